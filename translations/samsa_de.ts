@@ -712,8 +712,12 @@
     <translation>Test</translation></message>
   <message><source>Test of the alerts for %1</source>
     <translation>Test der Alarme für %1</translation></message>
+  <message><source>The URL and headers are saved again. If they differ, the previous ones are gone.</source>
+    <translation>URL und Header werden erneut gespeichert. Wenn sie abweichen, sind die bisherigen verloren.</translation></message>
   <message><source>The URL and the headers are saved in the keychain, or else in the vault. To try a URL first, run samsa watch --test-webhook.</source>
     <translation>Die URL und die Header werden im Schlüsselbund oder sonst im Tresor gespeichert. Um eine URL vorher auszuprobieren, führen Sie samsa watch --test-webhook aus.</translation></message>
+  <message><source>The URL is not saved. The window posts alerts until Samsa closes.</source>
+    <translation>Die URL wird nicht gespeichert. Das Fenster sendet Alarme, bis Samsa beendet wird.</translation></message>
   <message><source>The URL is saved in the keychain. The window posts alerts while it is open.</source>
     <translation>Die URL wird im Schlüsselbund gespeichert. Das Fenster sendet Alarme, solange es geöffnet ist.</translation></message>
   <message><source>The URL is saved in the vault. The window posts alerts while it is open and the vault is unlocked.</source>
@@ -1090,11 +1094,6 @@
     <translation>Anfrage an den Cluster</translation></message>
 </context>
 <context>
-  <name>ChangeFlow</name>
-  <message><source>It may have been partly applied.</source>
-    <translation>Es wurde möglicherweise teilweise angewendet.</translation></message>
-</context>
-<context>
   <name>Changes</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> und %n weitere</numerusform><numerusform> und %n weitere</numerusform></translation></message>
@@ -1206,6 +1205,8 @@
     <translation>Zeit</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
+  <message><source>Undo takes back all steps, but not all of each.</source>
+    <translation>Rückgängig nimmt alle Schritte zurück, aber nicht jeden vollständig.</translation></message>
   <message><source>Undo “%1”: %2</source>
     <translation>„%1“ rückgängig machen: %2</translation></message>
   <message><source>Undo: %1</source>
@@ -1268,6 +1269,8 @@
     <translation>die Änderung wurde auf %1 vorgenommen und kann nur dort rückgängig gemacht werden</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>der Cluster ist nicht verbunden</translation></message>
+  <message><source>the connection no longer leads to %1</source>
+    <translation>die Verbindung führt nicht mehr zu %1</translation></message>
   <message><source>the entry cannot be read: %1</source>
     <translation>der Eintrag kann nicht gelesen werden: %1</translation></message>
   <message><source>the entry was written by a newer Samsa</source>
@@ -1347,8 +1350,14 @@
 </context>
 <context>
   <name>ClusterHealth</name>
+  <message><source>Kafka does not answer</source>
+    <translation>Kafka nicht antwortet</translation></message>
+  <message><source>Kafka has no quorum</source>
+    <translation>Kafka kein Quorum hat</translation></message>
   <message><source>broker %1 has not answered</source>
     <translation>Broker %1 hat nicht geantwortet</translation></message>
+  <message><source>some partitions in Kafka have no leader</source>
+    <translation>einige Partitionen in Kafka keinen Leader haben</translation></message>
   <message><source>the cluster has not answered yet</source>
     <translation>der Cluster hat noch nicht geantwortet</translation></message>
   <message><source>there is no connection to the cluster</source>
@@ -1360,6 +1369,8 @@
   <name>ClusterNotice</name>
   <message><source>The cluster has no quorum because %1. It cannot elect leaders or update its metadata, so the state of its partitions is unknown.</source>
     <translation>Der Cluster hat kein Quorum. Grund: %1. Er kann weder Leader wählen noch seine Metadaten aktualisieren, daher ist der Zustand seiner Partitionen unbekannt.</translation></message>
+  <message><source>incomplete</source>
+    <translation>unvollständig</translation></message>
   <message><source>no answer since %1</source>
     <translation>keine Antwort seit %1</translation></message>
   <message><source>no quorum</source>
@@ -1368,6 +1379,10 @@
     <translation><numerusform>kein Quorum: %n weiteren Broker starten</numerusform><numerusform>kein Quorum: %n weitere Broker starten</numerusform></translation></message>
   <message><source>not connected</source>
     <translation>nicht verbunden</translation></message>
+  <message><source>not updated since %1</source>
+    <translation>seit %1 nicht aktualisiert</translation></message>
+  <message><source>partly unknown</source>
+    <translation>teilweise unbekannt</translation></message>
 </context>
 <context>
   <name>ClusterStatus</name>
@@ -1776,8 +1791,8 @@
     <translation>Wie der Wert geschrieben wird. Ohne Angabe mit einem Schema, falls das Topic eines hat, sonst als Text.</translation></message>
   <message><source>In the key: %1</source>
     <translation>Im Key: %1</translation></message>
-  <message><source>Kafka or the schema registry keeps its own data in this topic, and may fail on other messages.</source>
-    <translation>Kafka oder die Schema Registry speichert eigene Daten in diesem Topic und kann an anderen Nachrichten scheitern.</translation></message>
+  <message><source>Kafka or one of its services keeps its own data in this topic, and may fail on other messages.</source>
+    <translation>Kafka oder einer seiner Dienste speichert in diesem Topic eigene Daten und kann an anderen Nachrichten scheitern.</translation></message>
   <message><source>Like --%1, for the key.</source>
     <translation>Wie --%1, für den Key.</translation></message>
   <message><source>Messages may have arrived anyway.</source>
@@ -2556,6 +2571,8 @@
     <translation>Die Namen der Connectors.</translation></message>
   <message><source>The new level.</source>
     <translation>Das neue Level.</translation></message>
+  <message><source>The new secret in %1 stays, because Samsa keeps no copy of the previous one.</source>
+    <translation>Das neue Secret in %1 bleibt, weil Samsa keine Kopie des vorherigen aufbewahrt.</translation></message>
   <message><source>The offsets as 'connector offsets --json' prints them.</source>
     <translation>Die Offsets, wie 'connector offsets --json' sie ausgibt.</translation></message>
   <message><source>The offsets were changed, but %1 may still be stopped, so resume it. %2</source>
@@ -2596,6 +2613,8 @@
     <translation>Die Source beginnt von vorn und schreibt in der Regel alle ihre Daten erneut nach Kafka.</translation></message>
   <message><source>The state in which the connector starts.</source>
     <translation>Der Status, in dem der Connector startet.</translation></message>
+  <message><source>The states may be old, because %1. Kafka Connect keeps them there.</source>
+    <translation>Die Zustände können veraltet sein, weil %1. Kafka Connect speichert sie dort.</translation></message>
   <message><source>The trace does not point to a message, so the cause may lie in the system that the sink writes to.</source>
     <translation>Der Stacktrace weist auf keine Nachricht hin. Die Ursache kann daher in dem System liegen, in das die Sink schreibt.</translation></message>
   <message><source>The trace names it.</source>
@@ -3040,6 +3059,8 @@
     <translation>Beliebiges Kafka</translation></message>
   <message><source>Cannot be undone, because an address in its settings contains a password.</source>
     <translation>Lässt sich nicht rückgängig machen, weil eine Adresse in ihren Einstellungen ein Passwort enthält.</translation></message>
+  <message><source>Cannot be undone, because the audit log keeps no secrets. Edit the connection again.</source>
+    <translation>Kann nicht rückgängig gemacht werden, weil das Audit-Log keine Secrets enthält. Bearbeiten Sie die Verbindung erneut.</translation></message>
   <message><source>Cannot read the file %1</source>
     <translation>Die Datei %1 ist nicht lesbar</translation></message>
   <message><source>Change access</source>
@@ -3110,6 +3131,8 @@
     <translation>IAM auf Port 9098, SCRAM auf 9096, Client-Zertifikate auf 9094; von außerhalb der VPC 9198, 9196 und 9194. Mit IAM gelten Kafka-ACLs nicht.</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
+  <message><source>If the new servers are another cluster's, this connection's masking rules no longer cover the old one.</source>
+    <translation>Gehören die neuen Server zu einem anderen Cluster, gelten die Maskierungsregeln dieser Verbindung nicht mehr für den alten.</translation></message>
   <message><source>It answers.</source>
     <translation>Der Dienst antwortet.</translation></message>
   <message><source>It has no further settings.</source>
@@ -3388,6 +3411,8 @@
     <translation>ihre Secrets sind noch %1; Grund: %2</translation></message>
   <message><source>ksqlDB</source>
     <translation>ksqlDB</translation></message>
+  <message><source>name</source>
+    <translation>Name</translation></message>
   <message><source>no addresses</source>
     <translation>keine Adressen</translation></message>
   <message><source>not needed</source>
@@ -3464,6 +3489,8 @@
 </context>
 <context>
   <name>ConnectorsPage</name>
+  <message numerus="yes"><source>%n connector(s) failed</source>
+    <translation><numerusform>%n Connector fehlgeschlagen</numerusform><numerusform>%n Connectors fehlgeschlagen</numerusform></translation></message>
   <message><source>Connect</source>
     <translation>Connect</translation></message>
   <message><source>Connector</source>
@@ -3482,6 +3509,8 @@
     <translation>Zustand</translation></message>
   <message><source>Tasks</source>
     <translation>Tasks</translation></message>
+  <message><source>The state may be old, because %1</source>
+    <translation>Der Zustand kann veraltet sein, weil %1</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
   <message><source>Type</source>
@@ -3673,6 +3702,8 @@
     <translation>%1, über öffentlichen Zugriff</translation></message>
   <message><source>%1, over the route %2</source>
     <translation>%1, über die Route %2</translation></message>
+  <message><source>%1, through %2</source>
+    <translation>%1, über %2</translation></message>
   <message><source>%1; or create a key with --login %2</source>
     <translation>%1; oder erstellen Sie einen Schlüssel mit --login %2</translation></message>
   <message><source>A client certificate for MSK, in PEM.</source>
@@ -4430,8 +4461,8 @@
     <translation>Rufen Sie %1 in einer Schleife auf und setzen Sie pausierte Partitionen fort</translation></message>
   <message><source>Call %1 on the consumer before exiting</source>
     <translation>Rufen Sie vor dem Beenden %1 am Consumer auf</translation></message>
-  <message><source>Call %1 while processing or raise %2</source>
-    <translation>Rufen Sie während der Verarbeitung %1 auf oder erhöhen Sie %2</translation></message>
+  <message><source>Call %1 while processing, or raise %2 and %3</source>
+    <translation>Rufen Sie während der Verarbeitung %1 auf, oder erhöhen Sie %2 und %3</translation></message>
   <message><source>Carries out a request late, even if its client has left. Later requests on the connection wait behind it.</source>
     <translation>Führt eine Anfrage verspätet aus, auch wenn ihr Client nicht mehr da ist. Spätere Anfragen der Verbindung warten dahinter.</translation></message>
   <message><source>Carries out a request, and then closes the connection instead of answering.</source>
@@ -4790,8 +4821,10 @@
     <translation>Setzen Sie %1 und %2 und speichern Sie jeden Offset nach der Verarbeitung</translation></message>
   <message><source>Set %1 and call only %2</source>
     <translation>Setzen Sie %1 und rufen Sie nur %2 auf</translation></message>
-  <message><source>Set %1 to %2 with %3 and a murmur2 hash</source>
-    <translation>Setzen Sie %1 auf %2 mit %3 und einem murmur2-Hash</translation></message>
+  <message><source>Set %1, %2 and %3</source>
+    <translation>Setzen Sie %1, %2 und %3</translation></message>
+  <message><source>Set %1, which Sarama has since %2</source>
+    <translation>Setzen Sie %1; Sarama bietet das seit %2</translation></message>
   <message><source>Share group %1 archived messages of %2 from offset %3 without dead letters, because %4</source>
     <translation>Share-Gruppe %1 hat Nachrichten von %2 ab Offset %3 ohne Dead Letters archiviert. Grund: %4</translation></message>
   <message><source>Slow the disk of %1 by %2</source>
@@ -5713,6 +5746,8 @@
   <name>Flow</name>
   <message><source>%1 behind</source>
     <translation>%1 im Rückstand</translation></message>
+  <message><source>%1 cannot get a new leader, because the cluster has no quorum</source>
+    <translation>%1 kann keinen neuen Leader erhalten, weil der Cluster kein Quorum hat</translation></message>
   <message><source>%1 could last be read %2, so that part of the flow may be out of date: %3</source>
     <translation>%1: zuletzt lesbar %2. Dieser Teil des Datenflusses kann daher veraltet sein: %3</translation></message>
   <message><source>%1 could not be read</source>
@@ -5729,6 +5764,8 @@
     <translation>%1 hat fehlgeschlagene Tasks</translation></message>
   <message><source>%1 has offline partitions</source>
     <translation>%1 hat Partitionen, die offline sind</translation></message>
+  <message><source>%1 has partitions whose leader does not answer</source>
+    <translation>%1 hat Partitionen, deren Leader nicht antwortet</translation></message>
   <message><source>%1 has received dead letters</source>
     <translation>%1 hat Dead Letters erhalten</translation></message>
   <message><source>%1 has stalled</source>
@@ -5773,6 +5810,8 @@
     <translation><numerusform>%n Partition</numerusform><numerusform>%n Partitionen</numerusform></translation></message>
   <message numerus="yes"><source>%n task(s) failed</source>
     <translation><numerusform>%n Task fehlgeschlagen</numerusform><numerusform>%n Tasks fehlgeschlagen</numerusform></translation></message>
+  <message numerus="yes"><source>%n unreachable</source>
+    <translation><numerusform>%n nicht erreichbar</numerusform><numerusform>%n nicht erreichbar</numerusform></translation></message>
   <message><source>A broker saw the client %1 write to the topic.</source>
     <translation>Ein Broker hat gesehen, wie der Client %1 in das Topic schrieb.</translation></message>
   <message><source>Application</source>
@@ -5861,6 +5900,8 @@
     <translation>Keine Heartbeats</translation></message>
   <message><source>No problem was found.</source>
     <translation>Es wurde kein Problem gefunden.</translation></message>
+  <message><source>No quorum</source>
+    <translation>Kein Quorum</translation></message>
   <message><source>No reader or writer was found.</source>
     <translation>Es wurde kein Leser oder Schreiber gefunden.</translation></message>
   <message><source>No topic was found.</source>
@@ -8776,16 +8817,18 @@
     <translation><numerusform>%n Nachricht konnte nicht dekodiert werden</numerusform><numerusform>%n Nachrichten konnten nicht dekodiert werden</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n Regel</numerusform><numerusform>%n Regeln</numerusform></translation></message>
-  <message><source>A field such as value.customer.email. Append =last4, =hide or =remove if it should not get a pseudonym.</source>
-    <translation>Ein Feld wie value.customer.email. Hängen Sie =last4, =hide oder =remove an, wenn es kein Pseudonym erhalten soll.</translation></message>
+  <message><source>A field such as value.customer.email. Append =last4, =hide or =remove if it should not get a pseudonym. =show leaves a field of a masked group visible.</source>
+    <translation>Ein Feld wie value.customer.email. Hängen Sie =last4, =hide oder =remove an, wenn es kein Pseudonym erhalten soll. =show lässt ein Feld einer maskierten Gruppe sichtbar.</translation></message>
+  <message><source>A member's name or a map's key repeats a masked value. Add a rule that removes that object or map.</source>
+    <translation>Der Name eines Elements oder der Key einer Map wiederholt einen maskierten Wert. Fügen Sie eine Regel hinzu, die dieses Objekt oder diese Map entfernt.</translation></message>
   <message><source>A rule leads into a field whose content is encoded separately. Mask that field as a whole.</source>
     <translation>Eine Regel führt in ein Feld, dessen Inhalt gesondert kodiert ist. Maskieren Sie dieses Feld als Ganzes.</translation></message>
   <message><source>Add masking rules</source>
     <translation>Maskierungsregeln hinzufügen</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>Ein Fehlertext kann Teile der fehlgeschlagenen Nachricht zitieren.</translation></message>
-  <message><source>Dead-letter and retry topics that are named after the topic are masked, too. Those with other names, and keys that repeat the value, need rules of their own.</source>
-    <translation>Dead-Letter- und Retry-Topics, die nach dem Topic benannt sind, werden ebenfalls maskiert. Solche mit anderen Namen sowie Keys, die den Wert wiederholen, brauchen eigene Regeln.</translation></message>
+  <message><source>Dead-letter and retry topics that are named after the topic are masked, too. Those with other names, and the keys of tombstones, need rules of their own.</source>
+    <translation>Dead-Letter- und Retry-Topics, die nach dem Topic benannt sind, werden ebenfalls maskiert. Solche mit anderen Namen und die Keys von Tombstones brauchen eigene Regeln.</translation></message>
   <message><source>Field</source>
     <translation>Feld</translation></message>
   <message><source>Find fields that look personal</source>
@@ -8804,6 +8847,8 @@
     <translation>Sein Name deutet auf %1 hin.</translation></message>
   <message><source>Keep last 4</source>
     <translation>Letzte 4 behalten</translation></message>
+  <message><source>Leave visible</source>
+    <translation>Sichtbar lassen</translation></message>
   <message><source>List the masking rules of a cluster</source>
     <translation>Maskierungsregeln eines Clusters auflisten</translation></message>
   <message><source>Lists, exports, copies to other clusters, commands and assistants get masked values.</source>
@@ -8860,6 +8905,8 @@
     <translation>Das JSON Schema mit der ID %1 ist in der Schema Registry nicht verfügbar.</translation></message>
   <message><source>The field of a rule, as `samsa mask list` shows it.</source>
     <translation>Das Feld einer Regel, wie `samsa mask list` es zeigt.</translation></message>
+  <message><source>The fields that are left visible show their originals, also to assistants.</source>
+    <translation>Die sichtbar gelassenen Felder zeigen ihre Originale, auch Assistenten.</translation></message>
   <message><source>The key cannot be decoded. %1</source>
     <translation>Der Key lässt sich nicht dekodieren. %1</translation></message>
   <message><source>The key has fields that its Protobuf schema does not describe.</source>
@@ -8928,8 +8975,8 @@
     <translation>der Schlüssel der Pseudonyme ist beschädigt</translation></message>
   <message><source>the matches of a search</source>
     <translation>die Treffer einer Suche</translation></message>
-  <message><source>the method must be pseudonym, last4, hide or remove</source>
-    <translation>die Methode muss pseudonym, last4, hide oder remove sein</translation></message>
+  <message><source>the method must be pseudonym, last4, hide, remove or show</source>
+    <translation>die Methode muss pseudonym, last4, hide, remove oder show sein</translation></message>
   <message><source>there is no key for pseudonyms</source>
     <translation>es gibt keinen Schlüssel für Pseudonyme</translation></message>
   <message><source>write a field like value.customer.email, value.items[*].note, value["first name"], key or headers.trace-id</source>
@@ -8949,6 +8996,8 @@
     <translation>%1 hat nicht geantwortet, daher werden mindestens 3 Broker angenommen.</translation></message>
   <message><source>%1 has %2 brokers and min.insync.replicas=%3, so MirrorMaker cannot write while one of them is down.</source>
     <translation>%1 hat %2 Broker und min.insync.replicas=%3, daher kann MirrorMaker nicht schreiben, solange einer davon ausgefallen ist.</translation></message>
+  <message><source>%1 is not copied, because its name is that of an internal topic. To copy it, change topics.exclude.</source>
+    <translation>%1 wird nicht kopiert, weil sein Name der eines internen Topics ist. Um es zu kopieren, ändern Sie topics.exclude.</translation></message>
   <message><source>%1 names no schema registry</source>
     <translation>%1 nennt keine Schema Registry</translation></message>
   <message><source>%1 needs a token. Add the login callback handler and the settings that its Java clients use.</source>
@@ -10520,10 +10569,14 @@
     <translation>%1 angekommen, %2</translation></message>
   <message><source>%1 at %2</source>
     <translation>%1 (%2)</translation></message>
+  <message><source>%1 changes its type in %2 of the messages. A value that is not JSON, such as 12,5, is written as text.</source>
+    <translation>%1 ändert in %2 der Nachrichten seinen Typ. Ein Wert, der kein JSON ist, etwa 12,5, wird als Text geschrieben.</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
     <translation>%1 enthält Secrets von Kafka Connect. Samsa maskiert sie auf dem Bildschirm, aber die Kopie enthält sie im Klartext, damit sie funktioniert.</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
     <translation>%1 löscht Nachrichten, die älter sind als %2 (retention.ms): Alte Nachrichten werden bald nach ihrer Ankunft gelöscht.</translation></message>
+  <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
+    <translation>%1 erhält maskierte Nachrichten. Seine Consumer halten die Ersatzwerte für echte Werte.</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 hat ein Schema (%2, Subject %3).</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
@@ -10744,6 +10797,8 @@
     <translation>Kafkas Console Consumer</translation></message>
   <message><source>Keys of %1 are not where Samsa's partitioner, %2, puts them (%3 of %4 sampled). Its producers choose partitions in another way, or partitions were added.</source>
     <translation>Keys von %1 liegen nicht dort, wo Samsas Partitioner %2 sie ablegt (%3 von %4 in der Stichprobe). Die Producer wählen Partitionen anders, oder es wurden Partitionen hinzugefügt.</translation></message>
+  <message><source>Keys that repeat a masked value get a pseudonym, but those of tombstones do not, so they would delete nothing. Add a masking rule for the key.</source>
+    <translation>Keys, die einen maskierten Wert wiederholen, erhalten ein Pseudonym, die von Tombstones aber nicht; diese würden also nichts löschen. Fügen Sie eine Maskierungsregel für den Key hinzu.</translation></message>
   <message><source>Keys will land in a different partition than its producers choose.</source>
     <translation>Keys landen in einer anderen Partition, als die Producer des Topics wählen.</translation></message>
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
@@ -10976,6 +11031,8 @@
     <translation>Der Wert passt nicht zu %1: %2</translation></message>
   <message><source>The value, as text.</source>
     <translation>Der Wert als Text.</translation></message>
+  <message><source>These messages are masked, and %1 is protected. To send it substitutes in place of real values, add --allow-masked.</source>
+    <translation>Diese Nachrichten sind maskiert, und %1 ist geschützt. Um dorthin Ersatzwerte statt echter Werte zu senden, fügen Sie --allow-masked hinzu.</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
@@ -11022,6 +11079,8 @@
     <translation>eine Parquet-Datei: Wandeln Sie sie in JSON Lines um</translation></message>
   <message><source>a bzip2 archive: unpack it</source>
     <translation>ein bzip2-Archiv: Entpacken Sie es</translation></message>
+  <message><source>a copy cannot leave a field visible if its source has masking rules. Add the rule to the source instead</source>
+    <translation>eine Kopie kann kein Feld sichtbar lassen, wenn ihre Quelle Maskierungsregeln hat. Fügen Sie die Regel stattdessen der Quelle hinzu</translation></message>
   <message><source>a partition cannot be negative</source>
     <translation>eine Partition kann nicht negativ sein</translation></message>
   <message><source>a schema without a name</source>
@@ -11148,8 +11207,8 @@
     <translation>kcat konnte sie nicht dekodieren und hat sie ausgelassen. Exportieren Sie mit kcat -J ohne -s.</translation></message>
   <message><source>kept</source>
     <translation>beibehalten</translation></message>
-  <message><source>kept, because no known partitioner explains the keys</source>
-    <translation>beibehalten, weil kein bekannter Partitioner die Keys erklärt</translation></message>
+  <message><source>kept, because the keys do not show which partitioner placed them</source>
+    <translation>beibehalten, weil die Keys nicht zeigen, welcher Partitioner sie verteilt hat</translation></message>
   <message><source>key</source>
     <translation>Key</translation></message>
   <message><source>key %1, value %2</source>
@@ -11805,10 +11864,10 @@
 </context>
 <context>
   <name>SettingGuide</name>
-  <message><source>%1 will be only %2. A number without a unit is in bytes; a larger size can be written as 1GiB or 512MiB.</source>
-    <translation>%1 beträgt dann nur %2. Eine Zahl ohne Einheit gilt in Bytes; größere Mengen lassen sich als 1GiB oder 512MiB schreiben.</translation></message>
-  <message><source>%1 will be only %2. A number without a unit is in milliseconds; a longer time can be written as 7d or 12h.</source>
-    <translation>%1 beträgt dann nur %2. Eine Zahl ohne Einheit gilt in Millisekunden; längere Zeiten lassen sich als 7d oder 12h schreiben.</translation></message>
+  <message><source>%1 will be only %2. Kafka counts it in bytes; a larger size can be written as 1GiB or 512MiB.</source>
+    <translation>%1 wird nur %2 betragen. Kafka zählt in Bytes; eine größere Größe lässt sich als 1GiB oder 512MiB schreiben.</translation></message>
+  <message><source>%1 will be only %2. Kafka counts it in milliseconds; a longer time can be written as 7d or 12h.</source>
+    <translation>%1 wird nur %2 betragen. Kafka zählt in Millisekunden; eine längere Zeit lässt sich als 7d oder 12h schreiben.</translation></message>
   <message><source>A Java class that checks logins.</source>
     <translation>Eine Java-Klasse, die Anmeldungen prüft.</translation></message>
   <message><source>A Java class that decides which quota a client has.</source>
@@ -12770,6 +12829,8 @@
     <translation>%1 erlauben</translation></message>
   <message><source>Applied the state: %1</source>
     <translation>Zustand angewendet: %1</translation></message>
+  <message><source>Apply exactly the plan that state plan --out has saved, instead of FILE. It is refused if the cluster has changed since.</source>
+    <translation>Genau den Plan anwenden, den state plan --out gespeichert hat, statt FILE. Er wird abgelehnt, wenn sich der Cluster seitdem geändert hat.</translation></message>
   <message><source>Apply state</source>
     <translation>Zustand anwenden</translation></message>
   <message><source>Broker settings</source>
@@ -12828,6 +12889,8 @@
     <translation>Zeile %1 enthält diese Quota bereits.</translation></message>
   <message><source>Make a cluster match a state file</source>
     <translation>Cluster an eine Zustandsdatei angleichen</translation></message>
+  <message><source>No plugin declares these settings of connectors, and they are exported in clear: %1. If one is a secret, list it in the connection's setting connect.NAME.hide.</source>
+    <translation>Kein Plugin deklariert diese Einstellungen von Connectors, und sie werden im Klartext exportiert: %1. Ist eine davon ein Secret, tragen Sie sie in die Einstellung connect.NAME.hide der Verbindung ein.</translation></message>
   <message><source>Not in the file</source>
     <translation>Nicht in der Datei</translation></message>
   <message><source>Nothing was applied. Correct the file, or leave these out by kind or prefix.</source>
@@ -13002,14 +13065,26 @@
     <translation>Versionen dieser Subjects werden übersprungen, weil fehlt, worauf sie verweisen: %1.</translation></message>
   <message><source>Write a cluster's state as code</source>
     <translation>Zustand eines Clusters als Code schreiben</translation></message>
+  <message><source>a newer version of Samsa saved this plan</source>
+    <translation>eine neuere Version von Samsa hat diesen Plan gespeichert</translation></message>
+  <message><source>a saved plan has its own options</source>
+    <translation>ein gespeicherter Plan hat eigene Optionen</translation></message>
   <message><source>all subjects</source>
     <translation>alle Subjects</translation></message>
+  <message><source>give either a state file, or a plan with --saved</source>
+    <translation>geben Sie entweder eine Zustandsdatei oder mit --saved einen Plan an</translation></message>
   <message><source>it has no partitions yet</source>
     <translation>es hat noch keine Partitionen</translation></message>
+  <message><source>it lacks the step “%1”</source>
+    <translation>ihm fehlt der Schritt „%1“</translation></message>
+  <message><source>it lacks the warning “%1”</source>
+    <translation>ihm fehlt die Warnung „%1“</translation></message>
   <message><source>it needs --format %1</source>
     <translation>dafür ist --format %1 nötig</translation></message>
   <message><source>it needs a value</source>
     <translation>ein Wert ist nötig</translation></message>
+  <message><source>it was made for another cluster, %1</source>
+    <translation>er wurde für einen anderen Cluster erstellt, %1</translation></message>
   <message><source>its compatibility is still NONE, because it could not be restored: %1</source>
     <translation>die Kompatibilität ist noch NONE, weil sie nicht wiederhergestellt werden konnte: %1</translation></message>
   <message><source>min.insync.replicas is lowered to the number of replicas for %1.</source>
@@ -13030,12 +13105,20 @@
     <translation>der Cluster hat, was die Datei deklariert.</translation></message>
   <message><source>the export is incomplete</source>
     <translation>der Export ist unvollständig</translation></message>
+  <message><source>the plan sets a connector's secret, and a saved plan holds none. Use a reference such as ${file:PATH:KEY}, or apply the connectors separately</source>
+    <translation>der Plan setzt ein Secret eines Connectors, und ein gespeicherter Plan enthält keine Secrets. Verwenden Sie einen Verweis wie ${file:PATH:KEY}, oder wenden Sie die Connectors getrennt an</translation></message>
+  <message><source>the saved plan no longer fits: %1. Nothing was changed; make a new plan</source>
+    <translation>der gespeicherte Plan passt nicht mehr: %1. Es wurde nichts geändert; erstellen Sie einen neuen Plan</translation></message>
   <message><source>the schema became version %1 instead of %2; apply the file again</source>
     <translation>das Schema wurde Version %1 statt %2; wenden Sie die Datei erneut an</translation></message>
   <message><source>the state has not been planned</source>
     <translation>für den Zustand gibt es noch keinen Plan</translation></message>
+  <message><source>the step “%1” no longer applies</source>
+    <translation>der Schritt „%1“ trifft nicht mehr zu</translation></message>
   <message><source>there is no such kind</source>
     <translation>diese Art gibt es nicht</translation></message>
+  <message><source>this is not a file that state plan --out has written</source>
+    <translation>diese Datei wurde nicht von state plan --out geschrieben</translation></message>
   <message><source>version %1</source>
     <translation>Version %1</translation></message>
 </context>
@@ -13219,6 +13302,8 @@
     <translation>Der Zustand des Clusters wird gelesen.</translation></message>
   <message><source>The export is not ready.</source>
     <translation>Der Export ist noch nicht fertig.</translation></message>
+  <message><source>The state cannot be read now</source>
+    <translation>Der Zustand kann gerade nicht gelesen werden</translation></message>
   <message><source>What to do</source>
     <translation>Aufgabe</translation></message>
   <message><source>Writes the export to a file.</source>
@@ -13228,6 +13313,8 @@
 </context>
 <context>
   <name>StatusText</name>
+  <message><source>%1 has no quorum.</source>
+    <translation>%1 hat kein Quorum.</translation></message>
   <message><source>%1 is not connected.</source>
     <translation>%1 ist nicht verbunden.</translation></message>
   <message><source>%1 is not ready.</source>
@@ -13244,6 +13331,8 @@
     <translation>Verbinden</translation></message>
   <message><source>Edit connection…</source>
     <translation>Verbindung bearbeiten…</translation></message>
+  <message><source>It cannot elect leaders or change its metadata, so what you see may be out of date.</source>
+    <translation>Der Cluster kann weder Leader wählen noch seine Metadaten ändern. Die Anzeige kann daher veraltet sein.</translation></message>
   <message><source>It holds the password for %1.</source>
     <translation>Er enthält das Passwort für %1.</translation></message>
   <message><source>Its brokers are starting or down.</source>
@@ -13359,6 +13448,8 @@
     <translation>Connect-Cluster</translation></message>
   <message><source>Connect clusters</source>
     <translation>Connect-Cluster</translation></message>
+  <message><source>DATA LOSS</source>
+    <translation>DATENVERLUST</translation></message>
   <message><source>Difference</source>
     <translation>Unterschied</translation></message>
   <message><source>Drift</source>
@@ -13393,6 +13484,8 @@
     <translation>Instanz</translation></message>
   <message><source>Internal</source>
     <translation>Intern</translation></message>
+  <message><source>It is not known what would be lost.</source>
+    <translation>Es ist nicht bekannt, was verloren ginge.</translation></message>
   <message><source>Kafka cluster</source>
     <translation>Kafka-Cluster</translation></message>
   <message><source>Kill it again.</source>
@@ -13415,6 +13508,8 @@
     <translation>Logger</translation></message>
   <message><source>Loggers</source>
     <translation>Logger</translation></message>
+  <message><source>Losses</source>
+    <translation>Verluste</translation></message>
   <message><source>Meaning</source>
     <translation>Bedeutung</translation></message>
   <message><source>Member</source>
@@ -13429,6 +13524,8 @@
     <translation>Name</translation></message>
   <message><source>Next offset</source>
     <translation>Nächster Offset</translation></message>
+  <message><source>No data is lost.</source>
+    <translation>Es gehen keine Daten verloren.</translation></message>
   <message><source>No differences.</source>
     <translation>Keine Unterschiede.</translation></message>
   <message><source>No group has offsets in this topic.</source>
@@ -13443,6 +13540,8 @@
     <translation>Ohne Replikate</translation></message>
   <message><source>Note</source>
     <translation>Hinweis</translation></message>
+  <message><source>Nothing was changed. To change it anyway, add --unlock %1</source>
+    <translation>Es wurde nichts geändert. Um es trotzdem zu ändern, fügen Sie --unlock %1 hinzu</translation></message>
   <message><source>Offline</source>
     <translation>Offline</translation></message>
   <message><source>Offset</source>
@@ -13533,6 +13632,10 @@
     <translation>Die Quota braucht user, client-id oder ip.</translation></message>
   <message><source>The schema is not valid JSON: %1.</source>
     <translation>Das Schema ist kein gültiges JSON: %1.</translation></message>
+  <message><source>The server %1 belongs to %2, which is marked production.</source>
+    <translation>Der Server %1 gehört zu %2, das als Produktion markiert ist.</translation></message>
+  <message><source>The server %1 belongs to %2, which is marked read-only.</source>
+    <translation>Der Server %1 gehört zu %2, das als schreibgeschützt markiert ist.</translation></message>
   <message><source>The subject, such as orders-value.</source>
     <translation>Das Subject, etwa orders-value.</translation></message>
   <message><source>The version</source>
@@ -13559,6 +13662,10 @@
     <translation>Wert</translation></message>
   <message><source>Version</source>
     <translation>Version</translation></message>
+  <message><source>Warning</source>
+    <translation>Warnung</translation></message>
+  <message><source>What</source>
+    <translation>Was</translation></message>
   <message><source>What could be read matches the file.</source>
     <translation>Was gelesen werden konnte, stimmt mit der Datei überein.</translation></message>
   <message><source>What is not in the file is kept, unless you prune.</source>
@@ -13805,6 +13912,8 @@
     <translation>Intern</translation></message>
   <message><source>It contains no messages.</source>
     <translation>Es enthält keine Nachrichten.</translation></message>
+  <message><source>It has received messages in the last ten minutes, so a producer may still write to it.</source>
+    <translation>Es hat in den letzten zehn Minuten Nachrichten erhalten, ein Producer schreibt also möglicherweise noch hinein.</translation></message>
   <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
     <translation>Kafka löscht ganze Segmente. Eine Nachricht bleibt daher, bis auch der Rest ihres Segments jenseits der Grenze liegt.</translation></message>
   <message><source>Kafka itself keeps its state in this topic.</source>
@@ -14345,8 +14454,8 @@
 </context>
 <context>
   <name>Workbench</name>
-  <message><source>This server belongs to %1, which is locked. Open that connection and unlock it to make the change there.</source>
-    <translation>Dieser Server gehört zur gesperrten Verbindung %1. Öffnen und entsperren Sie diese Verbindung, um die Änderung dort vorzunehmen.</translation></message>
+  <message><source>To change it, open %1 and unlock it.</source>
+    <translation>Um ihn zu ändern, öffnen und entsperren Sie %1.</translation></message>
   <message><source>Warning: the saved connections cannot be read (%1), so %2 is taken to be the local cluster.</source>
     <translation>Warnung: Die gespeicherten Verbindungen lassen sich nicht lesen (%1), daher gilt %2 als der lokale Cluster.</translation></message>
   <message><source>a local cluster and a saved connection have this name; use -c %1 or -c %2</source>
@@ -14361,6 +14470,8 @@
     <translation>die gespeicherten Verbindungen lassen sich nicht lesen, um zu prüfen, ob dieser Cluster gesperrt ist: %1</translation></message>
   <message><source>for one command</source>
     <translation>für einen Befehl</translation></message>
+  <message><source>for one command on %1</source>
+    <translation>für einen Befehl auf %1</translation></message>
   <message><source>name the cluster with either -c or -b, not both</source>
     <translation>nennen Sie den Cluster entweder mit -c oder mit -b, nicht mit beidem</translation></message>
   <message><source>no connection has a Connect cluster of this name; give a URL such as http://localhost:8083</source>
@@ -14486,8 +14597,6 @@
     <translation>Schreibgeschützt.</translation></message>
   <message><source>Samsa then connects to the clusters whose passwords are in the vault.</source>
     <translation>Samsa verbindet sich dann mit den Clustern, deren Passwörter im Tresor liegen.</translation></message>
-  <message><source>Saved %1</source>
-    <translation>%1 gespeichert</translation></message>
   <message><source>The passwords for %1 were stored unencrypted and have been removed. Edit the connection to save them securely.</source>
     <translation>Die Passwörter für %1 waren unverschlüsselt gespeichert und wurden entfernt. Bearbeiten Sie die Verbindung, um sie sicher zu speichern.</translation></message>
   <message><source>The passwords in it are kept.</source>
@@ -15006,6 +15115,8 @@
     <translation>%1 (erhöhen Sie die Grenze mit „ulimit -n“, bevor Sie den Cluster starten)</translation></message>
   <message><source>%1 (reported by %2)</source>
     <translation>%1 (Quelle der Meldung: %2)</translation></message>
+  <message><source>%1 and %2 may be the same account of Confluent Cloud. Name all accounts by their IDs, as samsa acl list shows them</source>
+    <translation>%1 und %2 können dasselbe Konto von Confluent Cloud sein. Nennen Sie alle Konten mit ihren IDs, wie samsa acl list sie zeigt</translation></message>
   <message><source>%1 at byte %2</source>
     <translation>%1 bei Byte %2</translation></message>
   <message><source>%1 before the response arrived: the request may still have been applied</source>
@@ -15670,6 +15781,8 @@
     <translation>der Cluster hat bereits die Höchstzahl von %1 Brokern</translation></message>
   <message><source>the cluster is shutting down; try again once it has stopped</source>
     <translation>der Cluster fährt herunter; versuchen Sie es erneut, sobald er gestoppt ist</translation></message>
+  <message><source>the cluster was locked meanwhile</source>
+    <translation>der Cluster wurde inzwischen gesperrt</translation></message>
   <message><source>the cluster's supervisor did not exit within %1 ms</source>
     <translation>der Supervisor des Clusters wurde nicht innerhalb von %1 ms beendet</translation></message>
   <message><source>the cluster's supervisor did not respond within %1 ms</source>
@@ -15732,6 +15845,8 @@
     <translation>das Passwort ist leer</translation></message>
   <message><source>the path of the folder for clusters contains a control character or is not valid UTF-8, so brokers cannot be configured with it; set SAMSA_HOME to another folder</source>
     <translation>der Pfad des Ordners für Cluster enthält ein Steuerzeichen oder ist kein gültiges UTF-8, daher lassen sich Broker damit nicht konfigurieren; setzen Sie SAMSA_HOME auf einen anderen Ordner</translation></message>
+  <message><source>the plan does not name this server</source>
+    <translation>der Plan nennt diesen Server nicht</translation></message>
   <message><source>the principal of a certificate is its full name</source>
     <translation>der Principal eines Zertifikats ist sein vollständiger Name</translation></message>
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
@@ -16794,8 +16909,6 @@
     <translation>Alarmregeln werden gelesen</translation></message>
   <message><source>Remove rule</source>
     <translation>Regel entfernen</translation></message>
-  <message><source>Removed the rule “%1”</source>
-    <translation>Regel „%1“ entfernt</translation></message>
   <message><source>Select a rule first</source>
     <translation>Wählen Sie zuerst eine Regel aus</translation></message>
   <message><source>Set up webhook…</source>
@@ -16808,8 +16921,6 @@
     <translation>Es gibt keine Regeln</translation></message>
   <message><source>They have all been added</source>
     <translation>Alle wurden bereits hinzugefügt</translation></message>
-  <message><source>Undo</source>
-    <translation>Rückgängig</translation></message>
   <message><source>Unlock the vault…</source>
     <translation>Tresor entsperren…</translation></message>
   <message><source>Watch brokers, the quorum, partitions, disks and certificates</source>
@@ -17048,8 +17159,6 @@
     <translation>unvollständig</translation></message>
   <message><source>its outputs are not known</source>
     <translation>ihre Ausgaben sind nicht bekannt</translation></message>
-  <message><source>limited access: applications may be hidden</source>
-    <translation>eingeschränkter Zugriff: Anwendungen können verborgen sein</translation></message>
 </context>
 <context>
   <name>ui::audit::AuditPage</name>
@@ -17217,6 +17326,8 @@
     <translation>Nicht rückgängig gemacht: %1.</translation></message>
   <message><source>Nothing was changed, because %1.</source>
     <translation>Es wurde nichts geändert. Grund: %1.</translation></message>
+  <message><source>Nothing was changed.</source>
+    <translation>Es wurde nichts geändert.</translation></message>
   <message><source>Planning again…</source>
     <translation>Wird neu geplant…</translation></message>
   <message><source>Show the plan</source>
@@ -17315,8 +17426,6 @@
     <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>The page has not loaded</source>
     <translation>Die Seite ist nicht geladen</translation></message>
-  <message><source>not updated since %1</source>
-    <translation>seit %1 nicht aktualisiert</translation></message>
 </context>
 <context>
   <name>ui::changes::SettingsEditor</name>
@@ -17974,6 +18083,8 @@
   <name>ui::connect::ConnectorFeed</name>
   <message><source>%1 could not be read</source>
     <translation>nicht lesbar: %1</translation></message>
+  <message><source>%1 failed</source>
+    <translation>%1 fehlerhaft</translation></message>
   <message><source>%1 is rebalancing or busy</source>
     <translation>%1 ist im Rebalancing oder ausgelastet</translation></message>
   <message><source>%1 is slow to answer</source>
@@ -17986,6 +18097,8 @@
     <translation>Connect</translation></message>
   <message><source>Connect %1</source>
     <translation>Connect %1</translation></message>
+  <message><source>≥ %1 failed</source>
+    <translation>≥ %1 fehlerhaft</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorsPage</name>
@@ -18089,8 +18202,6 @@
     <translation>Ihre Eingaben wurden nicht angewendet.</translation></message>
   <message><source>draft</source>
     <translation>Entwurf</translation></message>
-  <message><source>≥ %1 failed</source>
-    <translation>≥ %1 fehlerhaft</translation></message>
 </context>
 <context>
   <name>ui::connect::DetailsPanel</name>
@@ -18118,6 +18229,8 @@
     <translation>Kein Connector ausgewählt</translation></message>
   <message><source>Offsets</source>
     <translation>Offsets</translation></message>
+  <message><source>Reported as running</source>
+    <translation>Als laufend gemeldet</translation></message>
   <message><source>Samsa keeps trying.</source>
     <translation>Samsa versucht es weiter.</translation></message>
   <message><source>Secrets are masked, and an edit keeps them.</source>
@@ -18211,6 +18324,8 @@
     <translation>Er überträgt keine Daten, bis Sie ihn fortsetzen.</translation></message>
   <message><source>Its tasks are not all running yet.</source>
     <translation>Noch laufen nicht alle seine Tasks.</translation></message>
+  <message><source>Kafka Connect reports that the connector and all of its tasks are running.</source>
+    <translation>Kafka Connect meldet, dass der Connector und alle seine Tasks laufen.</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
   <message><source>Main settings</source>
@@ -18249,8 +18364,6 @@
     <translation>Task %1</translation></message>
   <message><source>Tasks</source>
     <translation>Tasks</translation></message>
-  <message><source>The connector and all of its tasks are running.</source>
-    <translation>Der Connector und alle seine Tasks laufen.</translation></message>
   <message><source>The connector has started no task, so it moves no data. Its settings may match nothing; the worker's log has the details.</source>
     <translation>Der Connector hat keinen Task gestartet und überträgt daher keine Daten. Möglicherweise passen seine Einstellungen auf nichts; Details stehen im Log des Workers.</translation></message>
   <message><source>The failure could not be examined: %1</source>
@@ -19385,8 +19498,6 @@
     <translation>Alarmgrenze: %1</translation></message>
   <message><source>lag above alert of %1</source>
     <translation>Lag über Alarmgrenze (%1)</translation></message>
-  <message><source>limited access: groups may be hidden</source>
-    <translation>eingeschränkter Zugriff: Gruppen können verborgen sein</translation></message>
   <message><source>the lag of the groups is unknown</source>
     <translation>der Lag der Gruppen ist unbekannt</translation></message>
 </context>
@@ -19631,8 +19742,6 @@
     <translation>ksqlDB</translation></message>
   <message><source>ksqlDB %1</source>
     <translation>ksqlDB %1</translation></message>
-  <message><source>lists not updated since %1</source>
-    <translation>Listen seit %1 nicht aktualisiert</translation></message>
   <message><source>running</source>
     <translation>läuft</translation></message>
   <message><source>statements that change something must come before those that read. Reorder them, or select the ones to run</source>
@@ -20133,10 +20242,6 @@
     <translation>Traffic</translation></message>
   <message><source>a new one</source>
     <translation>ein neuer</translation></message>
-  <message><source>not updated since %1</source>
-    <translation>seit %1 nicht aktualisiert</translation></message>
-  <message><source>partly unknown</source>
-    <translation>teils unbekannt</translation></message>
 </context>
 <context>
   <name>ui::lab::MapLayout</name>
@@ -20213,16 +20318,10 @@
     <translation>Record</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
-  <message><source>Traffic</source>
-    <translation>Traffic</translation></message>
   <message><source>Type</source>
     <translation>Typ</translation></message>
-  <message><source>incomplete</source>
-    <translation>unvollständig</translation></message>
   <message><source>newest first; the newest may not be committed yet</source>
     <translation>neueste zuerst; die neuesten sind möglicherweise noch nicht committet</translation></message>
-  <message><source>not updated</source>
-    <translation>nicht aktualisiert</translation></message>
   <message><source>the newest %L1 records</source>
     <translation>die neuesten %L1 Records</translation></message>
 </context>
@@ -20567,8 +20666,6 @@
     <translation>Welche Anfragen</translation></message>
   <message><source>after %1</source>
     <translation>nach %1</translation></message>
-  <message><source>not updated</source>
-    <translation>nicht aktualisiert</translation></message>
   <message><source>only the newest are listed</source>
     <translation>nur die neuesten sind aufgelistet</translation></message>
 </context>
@@ -20873,8 +20970,8 @@
     <translation>Dieser Cluster meldet kein KRaft-Quorum.</translation></message>
   <message><source>Unregister</source>
     <translation>Abmelden</translation></message>
-  <message><source>limited access: replicas of hidden topics are not counted</source>
-    <translation>eingeschränkter Zugriff: Replikate verborgener Topics zählen nicht mit</translation></message>
+  <message><source>replicas of hidden topics are not counted</source>
+    <translation>Replikate verborgener Topics werden nicht gezählt</translation></message>
   <message><source>replication is throttled</source>
     <translation>die Replikation ist gedrosselt</translation></message>
   <message><source>replication is throttled to %1 per broker</source>
@@ -20967,8 +21064,6 @@
     <translation>idempotente und transaktionale, bis ihre IDs ablaufen</translation></message>
   <message><source>incomplete</source>
     <translation>unvollständig</translation></message>
-  <message><source>limited access: transactions may be hidden</source>
-    <translation>eingeschränkter Zugriff: Transaktionen können verborgen sein</translation></message>
   <message><source>read_committed consumers wait for them</source>
     <translation>Consumer mit read_committed warten auf sie</translation></message>
 </context>
@@ -21869,6 +21964,8 @@
     <translation>nach Topic</translation></message>
   <message><source>lag unknown</source>
     <translation>Lag unbekannt</translation></message>
+  <message numerus="yes"><source>not drawn: %n idle group(s) with lag, up to %1 for %2</source>
+    <translation><numerusform>nicht gezeichnet: %n untätige Gruppe mit Lag, %1 bei %2</numerusform><numerusform>nicht gezeichnet: %n untätige Gruppen mit Lag, bis zu %1 bei %2</numerusform></translation></message>
   <message><source>whole cluster</source>
     <translation>ganzer Cluster</translation></message>
 </context>
@@ -22338,6 +22435,8 @@
     <translation>Ein Feld, den Key oder einen Header jeder Nachricht ändern</translation></message>
   <message><source>Discard</source>
     <translation>Verwerfen</translation></message>
+  <message><source>Enter a value for %1. An empty text is written as "".</source>
+    <translation>Geben Sie einen Wert für %1 ein. Ein leerer Text wird als "" geschrieben.</translation></message>
   <message><source>Enter the path to change, for example value.amount.</source>
     <translation>Geben Sie den zu ändernden Pfad ein, zum Beispiel value.amount.</translation></message>
   <message><source>Field</source>
@@ -23364,6 +23463,8 @@
     <translation>Unbekannter Cluster</translation></message>
   <message><source>a link to this page</source>
     <translation>ein Link zu dieser Seite</translation></message>
+  <message><source>limited access: this login may not see everything</source>
+    <translation>eingeschränkter Zugriff: diese Anmeldung sieht möglicherweise nicht alles</translation></message>
   <message><source>“%1” has work in progress (%2), which may be lost.</source>
     <translation>In „%1“ gibt es unfertige Arbeit (%2), die verloren gehen kann.</translation></message>
 </context>
@@ -24044,8 +24145,6 @@
     <translation>Dieser Anmeldung fehlt für sie das Recht Describe, daher werden sie weder aufgelistet noch gezählt.</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
-  <message><source>limited access: topics may be hidden</source>
-    <translation>Zugriff begrenzt: evtl. Topics verborgen</translation></message>
 </context>
 <context>
   <name>ui::widgets::CodeEditor</name>

@@ -164,6 +164,11 @@
     <translation><numerusform>Not used here: %1 and %n more.</numerusform><numerusform>Not used here: %1 and %n more.</numerusform></translation></message>
 </context>
 <context>
+  <name>ConnectorsPage</name>
+  <message numerus="yes"><source>%n connector(s) failed</source>
+    <translation><numerusform>%n connector failed</numerusform><numerusform>%n connectors failed</numerusform></translation></message>
+</context>
+<context>
   <name>Decoder</name>
   <message numerus="yes"><source>%n byte(s) are left over</source>
     <translation><numerusform>%n byte is left over</numerusform><numerusform>%n bytes are left over</numerusform></translation></message>
@@ -270,6 +275,8 @@
     <translation><numerusform>%n partition</numerusform><numerusform>%n partitions</numerusform></translation></message>
   <message numerus="yes"><source>%n task(s) failed</source>
     <translation><numerusform>%n task failed</numerusform><numerusform>%n tasks failed</numerusform></translation></message>
+  <message numerus="yes"><source>%n unreachable</source>
+    <translation><numerusform>%n unreachable</numerusform><numerusform>%n unreachable</numerusform></translation></message>
 </context>
 <context>
   <name>FlowWording</name>
@@ -799,6 +806,11 @@
   <name>ui::overview::BrokerCard</name>
   <message numerus="yes"><source>%Ln partition(s)</source>
     <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::overview::ChartRow</name>
+  <message numerus="yes"><source>not drawn: %n idle group(s) with lag, up to %1 for %2</source>
+    <translation><numerusform>not drawn: %n idle group with lag, up to %1 for %2</numerusform><numerusform>not drawn: %n idle groups with lag, up to %1 for %2</numerusform></translation></message>
 </context>
 <context>
   <name>ui::overview::OverviewPage</name>

@@ -712,8 +712,12 @@
     <translation>测试</translation></message>
   <message><source>Test of the alerts for %1</source>
     <translation>%1 的告警测试</translation></message>
+  <message><source>The URL and headers are saved again. If they differ, the previous ones are gone.</source>
+    <translation>URL 和请求头会重新保存。如有不同，原有的将丢失。</translation></message>
   <message><source>The URL and the headers are saved in the keychain, or else in the vault. To try a URL first, run samsa watch --test-webhook.</source>
     <translation>URL 和请求头保存在密钥环中，否则保存在保险库中。要先试用 URL，请运行 samsa watch --test-webhook。</translation></message>
+  <message><source>The URL is not saved. The window posts alerts until Samsa closes.</source>
+    <translation>URL 不会保存。窗口会持续发送告警，直到 Samsa 关闭。</translation></message>
   <message><source>The URL is saved in the keychain. The window posts alerts while it is open.</source>
     <translation>URL 保存在密钥环中。窗口打开期间会发送告警。</translation></message>
   <message><source>The URL is saved in the vault. The window posts alerts while it is open and the vault is unlocked.</source>
@@ -1090,11 +1094,6 @@
     <translation>向集群发送请求</translation></message>
 </context>
 <context>
-  <name>ChangeFlow</name>
-  <message><source>It may have been partly applied.</source>
-    <translation>可能已部分应用。</translation></message>
-</context>
-<context>
   <name>Changes</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> 及另外 %n 个</numerusform></translation></message>
@@ -1206,6 +1205,8 @@
     <translation>时间</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
+  <message><source>Undo takes back all steps, but not all of each.</source>
+    <translation>撤销会回退所有步骤，但部分步骤无法完全回退。</translation></message>
   <message><source>Undo “%1”: %2</source>
     <translation>撤销“%1”：%2</translation></message>
   <message><source>Undo: %1</source>
@@ -1268,6 +1269,8 @@
     <translation>该更改是在 %1 上进行的，只能在那里撤销</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>集群未连接</translation></message>
+  <message><source>the connection no longer leads to %1</source>
+    <translation>该连接不再指向 %1</translation></message>
   <message><source>the entry cannot be read: %1</source>
     <translation>无法读取该条目：%1</translation></message>
   <message><source>the entry was written by a newer Samsa</source>
@@ -1347,8 +1350,14 @@
 </context>
 <context>
   <name>ClusterHealth</name>
+  <message><source>Kafka does not answer</source>
+    <translation>Kafka 无响应</translation></message>
+  <message><source>Kafka has no quorum</source>
+    <translation>Kafka 没有仲裁</translation></message>
   <message><source>broker %1 has not answered</source>
     <translation>Broker %1 未响应</translation></message>
+  <message><source>some partitions in Kafka have no leader</source>
+    <translation>Kafka 中部分分区没有 Leader</translation></message>
   <message><source>the cluster has not answered yet</source>
     <translation>集群尚未响应</translation></message>
   <message><source>there is no connection to the cluster</source>
@@ -1360,6 +1369,8 @@
   <name>ClusterNotice</name>
   <message><source>The cluster has no quorum because %1. It cannot elect leaders or update its metadata, so the state of its partitions is unknown.</source>
     <translation>集群没有仲裁。原因：%1。它无法选举 Leader 或更新元数据，因此其分区状态未知。</translation></message>
+  <message><source>incomplete</source>
+    <translation>不完整</translation></message>
   <message><source>no answer since %1</source>
     <translation>自 %1 起无响应</translation></message>
   <message><source>no quorum</source>
@@ -1368,6 +1379,10 @@
     <translation><numerusform>无仲裁：请再启动 %n 个 Broker</numerusform></translation></message>
   <message><source>not connected</source>
     <translation>未连接</translation></message>
+  <message><source>not updated since %1</source>
+    <translation>自 %1 起未更新</translation></message>
+  <message><source>partly unknown</source>
+    <translation>部分未知</translation></message>
 </context>
 <context>
   <name>ClusterStatus</name>
@@ -1776,8 +1791,8 @@
     <translation>值的写入方式。未指定时，主题有 Schema 则使用 Schema，否则作为文本。</translation></message>
   <message><source>In the key: %1</source>
     <translation>键中：%1</translation></message>
-  <message><source>Kafka or the schema registry keeps its own data in this topic, and may fail on other messages.</source>
-    <translation>Kafka 或 Schema Registry 在此主题中保存自身的数据，遇到其他消息可能会失败。</translation></message>
+  <message><source>Kafka or one of its services keeps its own data in this topic, and may fail on other messages.</source>
+    <translation>Kafka 或其某个服务在此主题中保存自身数据，遇到其他消息可能会出错。</translation></message>
   <message><source>Like --%1, for the key.</source>
     <translation>同 --%1，用于键。</translation></message>
   <message><source>Messages may have arrived anyway.</source>
@@ -2556,6 +2571,8 @@
     <translation>各连接器的名称。</translation></message>
   <message><source>The new level.</source>
     <translation>新的级别。</translation></message>
+  <message><source>The new secret in %1 stays, because Samsa keeps no copy of the previous one.</source>
+    <translation>%1 中的新机密会保留，因为 Samsa 不保存旧机密的副本。</translation></message>
   <message><source>The offsets as 'connector offsets --json' prints them.</source>
     <translation>'connector offsets --json' 所输出格式的偏移量。</translation></message>
   <message><source>The offsets were changed, but %1 may still be stopped, so resume it. %2</source>
@@ -2596,6 +2613,8 @@
     <translation>Source 将从头开始，通常会将其全部数据再次写入 Kafka。</translation></message>
   <message><source>The state in which the connector starts.</source>
     <translation>连接器的初始状态。</translation></message>
+  <message><source>The states may be old, because %1. Kafka Connect keeps them there.</source>
+    <translation>状态可能已过时，因为 %1。Kafka Connect 将状态保存在 Kafka 中。</translation></message>
   <message><source>The trace does not point to a message, so the cause may lie in the system that the sink writes to.</source>
     <translation>堆栈跟踪未指向任何消息，因此原因可能在 Sink 写入的系统中。</translation></message>
   <message><source>The trace names it.</source>
@@ -3040,6 +3059,8 @@
     <translation>任意 Kafka</translation></message>
   <message><source>Cannot be undone, because an address in its settings contains a password.</source>
     <translation>无法撤销，因为其配置中的某个地址包含密码。</translation></message>
+  <message><source>Cannot be undone, because the audit log keeps no secrets. Edit the connection again.</source>
+    <translation>无法撤销，因为审计日志不保存机密。请重新编辑连接。</translation></message>
   <message><source>Cannot read the file %1</source>
     <translation>无法读取文件 %1</translation></message>
   <message><source>Change access</source>
@@ -3110,6 +3131,8 @@
     <translation>IAM 使用端口 9098，SCRAM 使用 9096，客户端证书使用 9094；从 VPC 外部则为 9198、9196 和 9194。使用 IAM 时，Kafka ACL 不生效。</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
+  <message><source>If the new servers are another cluster's, this connection's masking rules no longer cover the old one.</source>
+    <translation>如果新服务器属于另一个集群，此连接的脱敏规则将不再适用于旧集群。</translation></message>
   <message><source>It answers.</source>
     <translation>有响应。</translation></message>
   <message><source>It has no further settings.</source>
@@ -3388,6 +3411,8 @@
     <translation>其机密仍%1，原因：%2</translation></message>
   <message><source>ksqlDB</source>
     <translation>ksqlDB</translation></message>
+  <message><source>name</source>
+    <translation>名称</translation></message>
   <message><source>no addresses</source>
     <translation>无地址</translation></message>
   <message><source>not needed</source>
@@ -3464,6 +3489,8 @@
 </context>
 <context>
   <name>ConnectorsPage</name>
+  <message numerus="yes"><source>%n connector(s) failed</source>
+    <translation><numerusform>%n 个连接器失败</numerusform></translation></message>
   <message><source>Connect</source>
     <translation>Connect</translation></message>
   <message><source>Connector</source>
@@ -3482,6 +3509,8 @@
     <translation>状态</translation></message>
   <message><source>Tasks</source>
     <translation>任务</translation></message>
+  <message><source>The state may be old, because %1</source>
+    <translation>状态可能已过时，因为 %1</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
   <message><source>Type</source>
@@ -3673,6 +3702,8 @@
     <translation>%1，通过公共访问</translation></message>
   <message><source>%1, over the route %2</source>
     <translation>%1，经路由 %2</translation></message>
+  <message><source>%1, through %2</source>
+    <translation>%1，经由 %2</translation></message>
   <message><source>%1; or create a key with --login %2</source>
     <translation>%1；或用 --login %2 创建密钥</translation></message>
   <message><source>A client certificate for MSK, in PEM.</source>
@@ -4430,8 +4461,8 @@
     <translation>循环调用 %1，并恢复已暂停的分区</translation></message>
   <message><source>Call %1 on the consumer before exiting</source>
     <translation>退出前对消费者调用 %1</translation></message>
-  <message><source>Call %1 while processing or raise %2</source>
-    <translation>在处理期间调用 %1，或调高 %2</translation></message>
+  <message><source>Call %1 while processing, or raise %2 and %3</source>
+    <translation>在处理期间调用 %1，或调高 %2 和 %3</translation></message>
   <message><source>Carries out a request late, even if its client has left. Later requests on the connection wait behind it.</source>
     <translation>推迟执行请求，即使其客户端已离开。该连接上的后续请求会排队等待。</translation></message>
   <message><source>Carries out a request, and then closes the connection instead of answering.</source>
@@ -4790,8 +4821,10 @@
     <translation>设置 %1 和 %2，并在处理后存储每个偏移量</translation></message>
   <message><source>Set %1 and call only %2</source>
     <translation>设置 %1，并且只调用 %2</translation></message>
-  <message><source>Set %1 to %2 with %3 and a murmur2 hash</source>
-    <translation>将 %1 设为 %2，并使用 %3 和 murmur2 哈希</translation></message>
+  <message><source>Set %1, %2 and %3</source>
+    <translation>设置 %1、%2 和 %3</translation></message>
+  <message><source>Set %1, which Sarama has since %2</source>
+    <translation>设置 %1，Sarama 自 %2 起支持</translation></message>
   <message><source>Share group %1 archived messages of %2 from offset %3 without dead letters, because %4</source>
     <translation>共享组 %1 归档了 %2 中从偏移量 %3 起的消息，且未写入死信，原因：%4</translation></message>
   <message><source>Slow the disk of %1 by %2</source>
@@ -5713,6 +5746,8 @@
   <name>Flow</name>
   <message><source>%1 behind</source>
     <translation>落后 %1</translation></message>
+  <message><source>%1 cannot get a new leader, because the cluster has no quorum</source>
+    <translation>集群没有仲裁，因此 %1 无法获得新的 Leader</translation></message>
   <message><source>%1 could last be read %2, so that part of the flow may be out of date: %3</source>
     <translation>%1 上次成功读取是在 %2，因此这部分数据流可能已过时：%3</translation></message>
   <message><source>%1 could not be read</source>
@@ -5729,6 +5764,8 @@
     <translation>%1 有多个失败的任务</translation></message>
   <message><source>%1 has offline partitions</source>
     <translation>%1 有离线分区</translation></message>
+  <message><source>%1 has partitions whose leader does not answer</source>
+    <translation>%1 有分区的 Leader 无响应</translation></message>
   <message><source>%1 has received dead letters</source>
     <translation>%1 收到过死信</translation></message>
   <message><source>%1 has stalled</source>
@@ -5773,6 +5810,8 @@
     <translation><numerusform>%n 个分区</numerusform></translation></message>
   <message numerus="yes"><source>%n task(s) failed</source>
     <translation><numerusform>%n 个任务失败</numerusform></translation></message>
+  <message numerus="yes"><source>%n unreachable</source>
+    <translation><numerusform>%n 个不可达</numerusform></translation></message>
   <message><source>A broker saw the client %1 write to the topic.</source>
     <translation>有 Broker 观察到客户端 %1 写入该主题。</translation></message>
   <message><source>Application</source>
@@ -5861,6 +5900,8 @@
     <translation>无心跳</translation></message>
   <message><source>No problem was found.</source>
     <translation>未发现问题。</translation></message>
+  <message><source>No quorum</source>
+    <translation>无仲裁</translation></message>
   <message><source>No reader or writer was found.</source>
     <translation>未找到读取方或写入方。</translation></message>
   <message><source>No topic was found.</source>
@@ -8776,16 +8817,18 @@
     <translation><numerusform>%n 条消息无法解码</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n 条规则</numerusform></translation></message>
-  <message><source>A field such as value.customer.email. Append =last4, =hide or =remove if it should not get a pseudonym.</source>
-    <translation>字段，例如 value.customer.email。如果不想使用假名，请追加 =last4、=hide 或 =remove。</translation></message>
+  <message><source>A field such as value.customer.email. Append =last4, =hide or =remove if it should not get a pseudonym. =show leaves a field of a masked group visible.</source>
+    <translation>字段，例如 value.customer.email。如果不使用假名，请追加 =last4、=hide 或 =remove。=show 可让已脱敏分组中的某个字段保持可见。</translation></message>
+  <message><source>A member's name or a map's key repeats a masked value. Add a rule that removes that object or map.</source>
+    <translation>某个成员名或映射的键与已脱敏的值重复。请添加规则以移除该对象或映射。</translation></message>
   <message><source>A rule leads into a field whose content is encoded separately. Mask that field as a whole.</source>
     <translation>有规则指向某个字段的内部，而其内容是单独编码的。请对该字段整体脱敏。</translation></message>
   <message><source>Add masking rules</source>
     <translation>添加脱敏规则</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>错误文本可能引用失败消息的部分内容。</translation></message>
-  <message><source>Dead-letter and retry topics that are named after the topic are masked, too. Those with other names, and keys that repeat the value, need rules of their own.</source>
-    <translation>以该主题命名的死信主题和重试主题也会被脱敏。使用其他名称的此类主题，以及重复该值的键，需要单独的规则。</translation></message>
+  <message><source>Dead-letter and retry topics that are named after the topic are masked, too. Those with other names, and the keys of tombstones, need rules of their own.</source>
+    <translation>以该主题命名的死信主题和重试主题也会脱敏。其他名称的主题以及墓碑消息的键需要单独的规则。</translation></message>
   <message><source>Field</source>
     <translation>字段</translation></message>
   <message><source>Find fields that look personal</source>
@@ -8804,6 +8847,8 @@
     <translation>从名称看可能是%1。</translation></message>
   <message><source>Keep last 4</source>
     <translation>保留后 4 位</translation></message>
+  <message><source>Leave visible</source>
+    <translation>保持可见</translation></message>
   <message><source>List the masking rules of a cluster</source>
     <translation>列出集群的脱敏规则</translation></message>
   <message><source>Lists, exports, copies to other clusters, commands and assistants get masked values.</source>
@@ -8860,6 +8905,8 @@
     <translation>无法从 Schema Registry 获取 ID 为 %1 的 JSON Schema。</translation></message>
   <message><source>The field of a rule, as `samsa mask list` shows it.</source>
     <translation>规则的字段，与 `samsa mask list` 显示的一致。</translation></message>
+  <message><source>The fields that are left visible show their originals, also to assistants.</source>
+    <translation>保持可见的字段会显示原始值，对助手也是如此。</translation></message>
   <message><source>The key cannot be decoded. %1</source>
     <translation>无法解码键。%1</translation></message>
   <message><source>The key has fields that its Protobuf schema does not describe.</source>
@@ -8928,8 +8975,8 @@
     <translation>假名的密钥已损坏</translation></message>
   <message><source>the matches of a search</source>
     <translation>搜索的匹配结果</translation></message>
-  <message><source>the method must be pseudonym, last4, hide or remove</source>
-    <translation>方法必须是 pseudonym、last4、hide 或 remove</translation></message>
+  <message><source>the method must be pseudonym, last4, hide, remove or show</source>
+    <translation>方法必须是 pseudonym、last4、hide、remove 或 show</translation></message>
   <message><source>there is no key for pseudonyms</source>
     <translation>没有用于假名的密钥</translation></message>
   <message><source>write a field like value.customer.email, value.items[*].note, value["first name"], key or headers.trace-id</source>
@@ -8949,6 +8996,8 @@
     <translation>%1 没有响应，因此假定它至少有 3 个 Broker。</translation></message>
   <message><source>%1 has %2 brokers and min.insync.replicas=%3, so MirrorMaker cannot write while one of them is down.</source>
     <translation>%1 有 %2 个 Broker 且 min.insync.replicas=%3，因此只要有一个宕机，MirrorMaker 就无法写入。</translation></message>
+  <message><source>%1 is not copied, because its name is that of an internal topic. To copy it, change topics.exclude.</source>
+    <translation>%1 不会被复制，因为其名称与内部主题相同。如需复制，请修改 topics.exclude。</translation></message>
   <message><source>%1 names no schema registry</source>
     <translation>%1 未指定 Schema Registry</translation></message>
   <message><source>%1 needs a token. Add the login callback handler and the settings that its Java clients use.</source>
@@ -10520,10 +10569,14 @@
     <translation>已送达 %1，%2</translation></message>
   <message><source>%1 at %2</source>
     <translation>%1（%2）</translation></message>
+  <message><source>%1 changes its type in %2 of the messages. A value that is not JSON, such as 12,5, is written as text.</source>
+    <translation>%1 在 %2 条消息中改变了类型。不是 JSON 的值（例如 12,5）会写为文本。</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
     <translation>%1 包含 Kafka Connect 的机密信息。Samsa 在屏幕上会对其脱敏，但为保证可用，复制出的数据中是明文。</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
     <translation>%1 会删除超过 %2 的消息（retention.ms）：旧消息到达后很快就会被删除。</translation></message>
+  <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
+    <translation>%1 将收到已脱敏的消息，其消费者会把替代值当作真实值。</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 有 Schema（%2，Subject %3）。</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
@@ -10744,6 +10797,8 @@
     <translation>Kafka 控制台消费者</translation></message>
   <message><source>Keys of %1 are not where Samsa's partitioner, %2, puts them (%3 of %4 sampled). Its producers choose partitions in another way, or partitions were added.</source>
     <translation>%1 的键不在 Samsa 的分区器 %2 会放置的位置（抽样 %4 个中有 %3 个）。其生产者以其他方式选择分区，或曾经添加过分区。</translation></message>
+  <message><source>Keys that repeat a masked value get a pseudonym, but those of tombstones do not, so they would delete nothing. Add a masking rule for the key.</source>
+    <translation>与已脱敏值重复的键会得到假名，但墓碑消息的键不会，因此它们不会删除任何内容。请为键添加脱敏规则。</translation></message>
   <message><source>Keys will land in a different partition than its producers choose.</source>
     <translation>键落入的分区将与该主题的生产者所选的不同。</translation></message>
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
@@ -10976,6 +11031,8 @@
     <translation>值不符合 %1：%2</translation></message>
   <message><source>The value, as text.</source>
     <translation>值（文本）。</translation></message>
+  <message><source>These messages are masked, and %1 is protected. To send it substitutes in place of real values, add --allow-masked.</source>
+    <translation>这些消息已脱敏，而 %1 受保护。若要向其发送替代值而非真实值，请添加 --allow-masked。</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
@@ -11022,6 +11079,8 @@
     <translation>Parquet 文件：请转换为 JSON Lines</translation></message>
   <message><source>a bzip2 archive: unpack it</source>
     <translation>bzip2 压缩包：请先解压</translation></message>
+  <message><source>a copy cannot leave a field visible if its source has masking rules. Add the rule to the source instead</source>
+    <translation>源有脱敏规则时，复制不能让字段保持可见。请改为将规则添加到源</translation></message>
   <message><source>a partition cannot be negative</source>
     <translation>分区不能为负数</translation></message>
   <message><source>a schema without a name</source>
@@ -11148,8 +11207,8 @@
     <translation>kcat 无法解码，已将其略去。请用不带 -s 的 kcat -J 导出。</translation></message>
   <message><source>kept</source>
     <translation>保留</translation></message>
-  <message><source>kept, because no known partitioner explains the keys</source>
-    <translation>保留，因为没有已知的分区器能解释键的分布</translation></message>
+  <message><source>kept, because the keys do not show which partitioner placed them</source>
+    <translation>保持不变，因为无法从键看出使用了哪种分区器</translation></message>
   <message><source>key</source>
     <translation>键</translation></message>
   <message><source>key %1, value %2</source>
@@ -11805,10 +11864,10 @@
 </context>
 <context>
   <name>SettingGuide</name>
-  <message><source>%1 will be only %2. A number without a unit is in bytes; a larger size can be written as 1GiB or 512MiB.</source>
-    <translation>%1 将只有 %2。不带单位的数字以字节计；更大的容量可写成 1GiB 或 512MiB。</translation></message>
-  <message><source>%1 will be only %2. A number without a unit is in milliseconds; a longer time can be written as 7d or 12h.</source>
-    <translation>%1 将只有 %2。不带单位的数字以毫秒计；更长的时间可写成 7d 或 12h。</translation></message>
+  <message><source>%1 will be only %2. Kafka counts it in bytes; a larger size can be written as 1GiB or 512MiB.</source>
+    <translation>%1 将只有 %2。Kafka 以字节计；更大的大小可写作 1GiB 或 512MiB。</translation></message>
+  <message><source>%1 will be only %2. Kafka counts it in milliseconds; a longer time can be written as 7d or 12h.</source>
+    <translation>%1 将只有 %2。Kafka 以毫秒计；更长的时间可写作 7d 或 12h。</translation></message>
   <message><source>A Java class that checks logins.</source>
     <translation>校验登录的 Java 类。</translation></message>
   <message><source>A Java class that decides which quota a client has.</source>
@@ -12770,6 +12829,8 @@
     <translation>允许 %1</translation></message>
   <message><source>Applied the state: %1</source>
     <translation>已应用状态：%1</translation></message>
+  <message><source>Apply exactly the plan that state plan --out has saved, instead of FILE. It is refused if the cluster has changed since.</source>
+    <translation>严格应用 state plan --out 保存的计划，而不是 FILE。如果集群此后有变化，则拒绝应用。</translation></message>
   <message><source>Apply state</source>
     <translation>应用状态</translation></message>
   <message><source>Broker settings</source>
@@ -12828,6 +12889,8 @@
     <translation>第 %1 行已有此配额。</translation></message>
   <message><source>Make a cluster match a state file</source>
     <translation>使集群与状态文件一致</translation></message>
+  <message><source>No plugin declares these settings of connectors, and they are exported in clear: %1. If one is a secret, list it in the connection's setting connect.NAME.hide.</source>
+    <translation>没有插件声明连接器的这些配置，它们会以明文导出：%1。如果其中有机密，请将其列入连接的 connect.NAME.hide 配置。</translation></message>
   <message><source>Not in the file</source>
     <translation>不在文件中</translation></message>
   <message><source>Nothing was applied. Correct the file, or leave these out by kind or prefix.</source>
@@ -13002,14 +13065,26 @@
     <translation>以下 Subject 的部分版本因引用的内容缺失而被跳过：%1。</translation></message>
   <message><source>Write a cluster's state as code</source>
     <translation>将集群状态写成代码</translation></message>
+  <message><source>a newer version of Samsa saved this plan</source>
+    <translation>此计划由更新版本的 Samsa 保存</translation></message>
+  <message><source>a saved plan has its own options</source>
+    <translation>已保存的计划自带选项</translation></message>
   <message><source>all subjects</source>
     <translation>所有 Subject</translation></message>
+  <message><source>give either a state file, or a plan with --saved</source>
+    <translation>请提供状态文件，或用 --saved 提供计划</translation></message>
   <message><source>it has no partitions yet</source>
     <translation>尚无分区</translation></message>
+  <message><source>it lacks the step “%1”</source>
+    <translation>缺少步骤“%1”</translation></message>
+  <message><source>it lacks the warning “%1”</source>
+    <translation>缺少警告“%1”</translation></message>
   <message><source>it needs --format %1</source>
     <translation>需要 --format %1</translation></message>
   <message><source>it needs a value</source>
     <translation>需要一个值</translation></message>
+  <message><source>it was made for another cluster, %1</source>
+    <translation>它是为另一个集群 %1 生成的</translation></message>
   <message><source>its compatibility is still NONE, because it could not be restored: %1</source>
     <translation>其兼容性仍为 NONE，因为未能恢复：%1</translation></message>
   <message><source>min.insync.replicas is lowered to the number of replicas for %1.</source>
@@ -13030,12 +13105,20 @@
     <translation>集群已具备文件声明的内容。</translation></message>
   <message><source>the export is incomplete</source>
     <translation>导出不完整</translation></message>
+  <message><source>the plan sets a connector's secret, and a saved plan holds none. Use a reference such as ${file:PATH:KEY}, or apply the connectors separately</source>
+    <translation>该计划设置了连接器的机密，而保存的计划不包含机密。请使用 ${file:PATH:KEY} 之类的引用，或单独应用连接器</translation></message>
+  <message><source>the saved plan no longer fits: %1. Nothing was changed; make a new plan</source>
+    <translation>已保存的计划不再适用：%1。未做任何更改；请生成新计划</translation></message>
   <message><source>the schema became version %1 instead of %2; apply the file again</source>
     <translation>Schema 成为了版本 %1 而不是 %2；请再次应用该文件</translation></message>
   <message><source>the state has not been planned</source>
     <translation>尚未为该状态生成计划</translation></message>
+  <message><source>the step “%1” no longer applies</source>
+    <translation>步骤“%1”不再适用</translation></message>
   <message><source>there is no such kind</source>
     <translation>没有此类别</translation></message>
+  <message><source>this is not a file that state plan --out has written</source>
+    <translation>这不是 state plan --out 写入的文件</translation></message>
   <message><source>version %1</source>
     <translation>版本 %1</translation></message>
 </context>
@@ -13219,6 +13302,8 @@
     <translation>正在读取集群状态。</translation></message>
   <message><source>The export is not ready.</source>
     <translation>导出尚未就绪。</translation></message>
+  <message><source>The state cannot be read now</source>
+    <translation>目前无法读取状态</translation></message>
   <message><source>What to do</source>
     <translation>要执行的操作</translation></message>
   <message><source>Writes the export to a file.</source>
@@ -13228,6 +13313,8 @@
 </context>
 <context>
   <name>StatusText</name>
+  <message><source>%1 has no quorum.</source>
+    <translation>%1 没有仲裁。</translation></message>
   <message><source>%1 is not connected.</source>
     <translation>%1 未连接。</translation></message>
   <message><source>%1 is not ready.</source>
@@ -13244,6 +13331,8 @@
     <translation>连接</translation></message>
   <message><source>Edit connection…</source>
     <translation>编辑连接…</translation></message>
+  <message><source>It cannot elect leaders or change its metadata, so what you see may be out of date.</source>
+    <translation>集群无法选举 Leader 或更改元数据，因此显示的内容可能已过时。</translation></message>
   <message><source>It holds the password for %1.</source>
     <translation>其中存有 %1 的密码。</translation></message>
   <message><source>Its brokers are starting or down.</source>
@@ -13359,6 +13448,8 @@
     <translation>Connect 集群</translation></message>
   <message><source>Connect clusters</source>
     <translation>Connect 集群</translation></message>
+  <message><source>DATA LOSS</source>
+    <translation>数据丢失</translation></message>
   <message><source>Difference</source>
     <translation>差异</translation></message>
   <message><source>Drift</source>
@@ -13393,6 +13484,8 @@
     <translation>实例</translation></message>
   <message><source>Internal</source>
     <translation>内部</translation></message>
+  <message><source>It is not known what would be lost.</source>
+    <translation>无法确定会丢失什么。</translation></message>
   <message><source>Kafka cluster</source>
     <translation>Kafka 集群</translation></message>
   <message><source>Kill it again.</source>
@@ -13415,6 +13508,8 @@
     <translation>日志记录器</translation></message>
   <message><source>Loggers</source>
     <translation>日志记录器</translation></message>
+  <message><source>Losses</source>
+    <translation>损失</translation></message>
   <message><source>Meaning</source>
     <translation>含义</translation></message>
   <message><source>Member</source>
@@ -13429,6 +13524,8 @@
     <translation>名称</translation></message>
   <message><source>Next offset</source>
     <translation>下一偏移量</translation></message>
+  <message><source>No data is lost.</source>
+    <translation>不会丢失数据。</translation></message>
   <message><source>No differences.</source>
     <translation>没有差异。</translation></message>
   <message><source>No group has offsets in this topic.</source>
@@ -13443,6 +13540,8 @@
     <translation>不计副本</translation></message>
   <message><source>Note</source>
     <translation>说明</translation></message>
+  <message><source>Nothing was changed. To change it anyway, add --unlock %1</source>
+    <translation>未做任何更改。如仍要更改，请添加 --unlock %1</translation></message>
   <message><source>Offline</source>
     <translation>离线</translation></message>
   <message><source>Offset</source>
@@ -13533,6 +13632,10 @@
     <translation>配额需要 user、client-id 或 ip。</translation></message>
   <message><source>The schema is not valid JSON: %1.</source>
     <translation>Schema 不是有效的 JSON：%1。</translation></message>
+  <message><source>The server %1 belongs to %2, which is marked production.</source>
+    <translation>服务器 %1 属于 %2，后者已标记为生产环境。</translation></message>
+  <message><source>The server %1 belongs to %2, which is marked read-only.</source>
+    <translation>服务器 %1 属于 %2，后者已标记为只读。</translation></message>
   <message><source>The subject, such as orders-value.</source>
     <translation>Subject，例如 orders-value。</translation></message>
   <message><source>The version</source>
@@ -13559,6 +13662,10 @@
     <translation>值</translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
+  <message><source>Warning</source>
+    <translation>警告</translation></message>
+  <message><source>What</source>
+    <translation>项目</translation></message>
   <message><source>What could be read matches the file.</source>
     <translation>能够读取的部分与文件一致。</translation></message>
   <message><source>What is not in the file is kept, unless you prune.</source>
@@ -13805,6 +13912,8 @@
     <translation>内部</translation></message>
   <message><source>It contains no messages.</source>
     <translation>其中没有消息。</translation></message>
+  <message><source>It has received messages in the last ten minutes, so a producer may still write to it.</source>
+    <translation>最近十分钟内收到过消息，可能仍有生产者在写入。</translation></message>
   <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
     <translation>Kafka 按整个日志段删除，因此消息会保留到所在日志段的其余部分也超出限制为止。</translation></message>
   <message><source>Kafka itself keeps its state in this topic.</source>
@@ -14345,8 +14454,8 @@
 </context>
 <context>
   <name>Workbench</name>
-  <message><source>This server belongs to %1, which is locked. Open that connection and unlock it to make the change there.</source>
-    <translation>此服务器属于已锁定的 %1。请打开该连接并解锁，然后在那里更改。</translation></message>
+  <message><source>To change it, open %1 and unlock it.</source>
+    <translation>如需更改，请打开 %1 并解锁。</translation></message>
   <message><source>Warning: the saved connections cannot be read (%1), so %2 is taken to be the local cluster.</source>
     <translation>警告：无法读取已保存的连接（%1），因此将 %2 视为本地集群。</translation></message>
   <message><source>a local cluster and a saved connection have this name; use -c %1 or -c %2</source>
@@ -14361,6 +14470,8 @@
     <translation>无法读取已保存的连接，因而无法检查此集群是否已锁定：%1</translation></message>
   <message><source>for one command</source>
     <translation>仅限一条命令</translation></message>
+  <message><source>for one command on %1</source>
+    <translation>用于 %1 上的一条命令</translation></message>
   <message><source>name the cluster with either -c or -b, not both</source>
     <translation>请用 -c 或 -b 之一指定集群，不要同时使用</translation></message>
   <message><source>no connection has a Connect cluster of this name; give a URL such as http://localhost:8083</source>
@@ -14486,8 +14597,6 @@
     <translation>只读。</translation></message>
   <message><source>Samsa then connects to the clusters whose passwords are in the vault.</source>
     <translation>随后 Samsa 会连接到密码存于保险库的集群。</translation></message>
-  <message><source>Saved %1</source>
-    <translation>已保存 %1</translation></message>
   <message><source>The passwords for %1 were stored unencrypted and have been removed. Edit the connection to save them securely.</source>
     <translation>%1 的密码曾以未加密形式存储，现已移除。请编辑连接以安全保存。</translation></message>
   <message><source>The passwords in it are kept.</source>
@@ -15006,6 +15115,8 @@
     <translation>%1（请在启动集群前用“ulimit -n”提高上限）</translation></message>
   <message><source>%1 (reported by %2)</source>
     <translation>%1（报告方：%2）</translation></message>
+  <message><source>%1 and %2 may be the same account of Confluent Cloud. Name all accounts by their IDs, as samsa acl list shows them</source>
+    <translation>%1 和 %2 可能是同一个 Confluent Cloud 账号。请按 samsa acl list 显示的 ID 指定所有账号</translation></message>
   <message><source>%1 at byte %2</source>
     <translation>%1（第 %2 字节处）</translation></message>
   <message><source>%1 before the response arrived: the request may still have been applied</source>
@@ -15670,6 +15781,8 @@
     <translation>集群的 Broker 数已达上限 %1 个</translation></message>
   <message><source>the cluster is shutting down; try again once it has stopped</source>
     <translation>集群正在关闭；请在停止后重试</translation></message>
+  <message><source>the cluster was locked meanwhile</source>
+    <translation>集群在此期间已被锁定</translation></message>
   <message><source>the cluster's supervisor did not exit within %1 ms</source>
     <translation>集群的监管进程未在 %1 毫秒内退出</translation></message>
   <message><source>the cluster's supervisor did not respond within %1 ms</source>
@@ -15732,6 +15845,8 @@
     <translation>密码为空</translation></message>
   <message><source>the path of the folder for clusters contains a control character or is not valid UTF-8, so brokers cannot be configured with it; set SAMSA_HOME to another folder</source>
     <translation>集群文件夹的路径包含控制字符或不是有效的 UTF-8，无法用于配置 Broker；请将 SAMSA_HOME 设为其他文件夹</translation></message>
+  <message><source>the plan does not name this server</source>
+    <translation>计划未指明此服务器</translation></message>
   <message><source>the principal of a certificate is its full name</source>
     <translation>证书的主体是其完整名称</translation></message>
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
@@ -16794,8 +16909,6 @@
     <translation>正在读取告警规则</translation></message>
   <message><source>Remove rule</source>
     <translation>移除规则</translation></message>
-  <message><source>Removed the rule “%1”</source>
-    <translation>已移除规则“%1”</translation></message>
   <message><source>Select a rule first</source>
     <translation>请先选择规则</translation></message>
   <message><source>Set up webhook…</source>
@@ -16808,8 +16921,6 @@
     <translation>没有规则</translation></message>
   <message><source>They have all been added</source>
     <translation>已全部添加</translation></message>
-  <message><source>Undo</source>
-    <translation>撤销</translation></message>
   <message><source>Unlock the vault…</source>
     <translation>解锁保险库…</translation></message>
   <message><source>Watch brokers, the quorum, partitions, disks and certificates</source>
@@ -17048,8 +17159,6 @@
     <translation>不完整</translation></message>
   <message><source>its outputs are not known</source>
     <translation>其输出未知</translation></message>
-  <message><source>limited access: applications may be hidden</source>
-    <translation>权限受限：部分应用可能不可见</translation></message>
 </context>
 <context>
   <name>ui::audit::AuditPage</name>
@@ -17217,6 +17326,8 @@
     <translation>未撤销：%1。</translation></message>
   <message><source>Nothing was changed, because %1.</source>
     <translation>未做任何更改。原因：%1。</translation></message>
+  <message><source>Nothing was changed.</source>
+    <translation>未做任何更改。</translation></message>
   <message><source>Planning again…</source>
     <translation>正在重新生成计划…</translation></message>
   <message><source>Show the plan</source>
@@ -17315,8 +17426,6 @@
     <translation>集群未连接</translation></message>
   <message><source>The page has not loaded</source>
     <translation>页面尚未加载</translation></message>
-  <message><source>not updated since %1</source>
-    <translation>自 %1 起未更新</translation></message>
 </context>
 <context>
   <name>ui::changes::SettingsEditor</name>
@@ -17974,6 +18083,8 @@
   <name>ui::connect::ConnectorFeed</name>
   <message><source>%1 could not be read</source>
     <translation>无法读取 %1</translation></message>
+  <message><source>%1 failed</source>
+    <translation>%1 个失败</translation></message>
   <message><source>%1 is rebalancing or busy</source>
     <translation>%1 正在再均衡或繁忙</translation></message>
   <message><source>%1 is slow to answer</source>
@@ -17986,6 +18097,8 @@
     <translation>Connect</translation></message>
   <message><source>Connect %1</source>
     <translation>Connect %1</translation></message>
+  <message><source>≥ %1 failed</source>
+    <translation>≥ %1 个失败</translation></message>
 </context>
 <context>
   <name>ui::connect::ConnectorsPage</name>
@@ -18089,8 +18202,6 @@
     <translation>输入的内容尚未应用。</translation></message>
   <message><source>draft</source>
     <translation>草稿</translation></message>
-  <message><source>≥ %1 failed</source>
-    <translation>≥ %1 个失败</translation></message>
 </context>
 <context>
   <name>ui::connect::DetailsPanel</name>
@@ -18118,6 +18229,8 @@
     <translation>未选择连接器</translation></message>
   <message><source>Offsets</source>
     <translation>偏移量</translation></message>
+  <message><source>Reported as running</source>
+    <translation>报告为运行中</translation></message>
   <message><source>Samsa keeps trying.</source>
     <translation>Samsa 会继续尝试。</translation></message>
   <message><source>Secrets are masked, and an edit keeps them.</source>
@@ -18211,6 +18324,8 @@
     <translation>恢复之前，它不会传输数据。</translation></message>
   <message><source>Its tasks are not all running yet.</source>
     <translation>其任务尚未全部运行。</translation></message>
+  <message><source>Kafka Connect reports that the connector and all of its tasks are running.</source>
+    <translation>Kafka Connect 报告连接器及其所有任务都在运行。</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
   <message><source>Main settings</source>
@@ -18249,8 +18364,6 @@
     <translation>任务 %1</translation></message>
   <message><source>Tasks</source>
     <translation>任务</translation></message>
-  <message><source>The connector and all of its tasks are running.</source>
-    <translation>连接器及其所有任务都在运行。</translation></message>
   <message><source>The connector has started no task, so it moves no data. Its settings may match nothing; the worker's log has the details.</source>
     <translation>连接器未启动任何任务，因此不传输数据。其配置可能没有匹配到任何内容；详情见 Worker 的日志。</translation></message>
   <message><source>The failure could not be examined: %1</source>
@@ -19385,8 +19498,6 @@
     <translation>告警阈值 %1</translation></message>
   <message><source>lag above alert of %1</source>
     <translation>积压超过告警阈值 %1</translation></message>
-  <message><source>limited access: groups may be hidden</source>
-    <translation>权限受限：部分组可能不可见</translation></message>
   <message><source>the lag of the groups is unknown</source>
     <translation>各组的积压未知</translation></message>
 </context>
@@ -19631,8 +19742,6 @@
     <translation>ksqlDB</translation></message>
   <message><source>ksqlDB %1</source>
     <translation>ksqlDB %1</translation></message>
-  <message><source>lists not updated since %1</source>
-    <translation>列表自 %1 起未更新</translation></message>
   <message><source>running</source>
     <translation>运行中</translation></message>
   <message><source>statements that change something must come before those that read. Reorder them, or select the ones to run</source>
@@ -20133,10 +20242,6 @@
     <translation>流量</translation></message>
   <message><source>a new one</source>
     <translation>新种子</translation></message>
-  <message><source>not updated since %1</source>
-    <translation>自 %1 起未更新</translation></message>
-  <message><source>partly unknown</source>
-    <translation>部分未知</translation></message>
 </context>
 <context>
   <name>ui::lab::MapLayout</name>
@@ -20213,16 +20318,10 @@
     <translation>记录</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
-  <message><source>Traffic</source>
-    <translation>流量</translation></message>
   <message><source>Type</source>
     <translation>类型</translation></message>
-  <message><source>incomplete</source>
-    <translation>不完整</translation></message>
   <message><source>newest first; the newest may not be committed yet</source>
     <translation>最新的在前；最新记录可能尚未提交</translation></message>
-  <message><source>not updated</source>
-    <translation>未更新</translation></message>
   <message><source>the newest %L1 records</source>
     <translation>最新的 %L1 条记录</translation></message>
 </context>
@@ -20567,8 +20666,6 @@
     <translation>请求范围</translation></message>
   <message><source>after %1</source>
     <translation>耗时 %1</translation></message>
-  <message><source>not updated</source>
-    <translation>未更新</translation></message>
   <message><source>only the newest are listed</source>
     <translation>仅列出最新的请求</translation></message>
 </context>
@@ -20873,8 +20970,8 @@
     <translation>此集群未报告 KRaft 仲裁。</translation></message>
   <message><source>Unregister</source>
     <translation>注销</translation></message>
-  <message><source>limited access: replicas of hidden topics are not counted</source>
-    <translation>权限受限：未计入不可见主题的副本</translation></message>
+  <message><source>replicas of hidden topics are not counted</source>
+    <translation>未计入隐藏主题的副本</translation></message>
   <message><source>replication is throttled</source>
     <translation>复制已限流</translation></message>
   <message><source>replication is throttled to %1 per broker</source>
@@ -20967,8 +21064,6 @@
     <translation>幂等和事务性生产者，直到其 ID 过期</translation></message>
   <message><source>incomplete</source>
     <translation>不完整</translation></message>
-  <message><source>limited access: transactions may be hidden</source>
-    <translation>权限受限：部分事务可能不可见</translation></message>
   <message><source>read_committed consumers wait for them</source>
     <translation>read_committed 消费者会等待这些事务</translation></message>
 </context>
@@ -21869,6 +21964,8 @@
     <translation>按主题</translation></message>
   <message><source>lag unknown</source>
     <translation>积压未知</translation></message>
+  <message numerus="yes"><source>not drawn: %n idle group(s) with lag, up to %1 for %2</source>
+    <translation><numerusform>未绘制：%n 个有积压的空闲组，最高为 %2 的 %1</numerusform></translation></message>
   <message><source>whole cluster</source>
     <translation>整个集群</translation></message>
 </context>
@@ -22338,6 +22435,8 @@
     <translation>修改每条消息的字段、键或消息头</translation></message>
   <message><source>Discard</source>
     <translation>放弃</translation></message>
+  <message><source>Enter a value for %1. An empty text is written as "".</source>
+    <translation>请为 %1 输入值。空文本写作 ""。</translation></message>
   <message><source>Enter the path to change, for example value.amount.</source>
     <translation>请输入要修改的路径，例如 value.amount。</translation></message>
   <message><source>Field</source>
@@ -23364,6 +23463,8 @@
     <translation>未知集群</translation></message>
   <message><source>a link to this page</source>
     <translation>此页面的链接</translation></message>
+  <message><source>limited access: this login may not see everything</source>
+    <translation>访问受限：此登录身份可能看不到全部内容</translation></message>
   <message><source>“%1” has work in progress (%2), which may be lost.</source>
     <translation>“%1”中有未完成的工作（%2），可能会丢失。</translation></message>
 </context>
@@ -24044,8 +24145,6 @@
     <translation>此登录身份对它们没有 Describe 权限，因此不会列出或计入。</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
-  <message><source>limited access: topics may be hidden</source>
-    <translation>访问受限：可能有主题不可见</translation></message>
 </context>
 <context>
   <name>ui::widgets::CodeEditor</name>

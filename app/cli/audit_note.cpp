@@ -2,6 +2,7 @@
 
 #include "app/cli/cli.h"
 #include "app/cli/output.h"
+#include "embedded-broker/base/names.h"
 #include "embedded-broker/base/user_name.h"
 
 #include <algorithm>
@@ -40,14 +41,10 @@ void append(const nlohmann::ordered_json& line) {
 
 /// "ssl.keystore.password=..." of a setting that has a secret: the log is read and exported.
 std::string withoutSecret(const std::string& word) {
-    std::string lower = word;
-    std::ranges::transform(lower, lower.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-    for (const char* secret : {"jaas", "password", "secret", "keystore.key"}) {
-        const auto name = lower.find(secret);
-        const auto equals = name == std::string::npos ? name : word.find('=', name);
-        if (equals != std::string::npos)
+    // The setting may follow an option, as in --set=NAME=VALUE.
+    for (auto equals = word.find('='); equals != std::string::npos; equals = word.find('=', equals + 1))
+        if (broker::namesSecret(word.substr(0, equals)))
             return word.substr(0, equals + 1) + "...";
-    }
     return word;
 }
 

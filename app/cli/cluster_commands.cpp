@@ -59,6 +59,11 @@ void addShape(CLI::App* command, Options& options) {
         "--no-registry", [&options] { options.registry = false; },
         "remove the schema registry; its schemas stay in the cluster");
     command
+        ->add_option("--state", options.stateFile,
+                     "create the topics, schemas and settings of a file from 'samsa state export', fitted to this "
+                     "cluster; schemas imply --registry")
+        ->type_name("FILE");
+    command
         ->add_option("--registry-port", options.registryPort,
                      "the schema registry's port (default: chosen once per cluster and kept)")
         ->check(CLI::Range(1, 65535));
@@ -147,11 +152,6 @@ int runCluster(int argc, char** argv) {
     CLI::App* command = add("up", "start a cluster, creating it if it is new; returns when it is ready", up);
     addName(command, options);
     addShape(command, options);
-    command
-        ->add_option("--state", options.stateFile,
-                     "create the topics, schemas and settings of a file from 'samsa state export', fitted to this "
-                     "cluster; schemas imply --registry")
-        ->type_name("FILE");
     command = add("down", "stop a cluster cleanly; its data, name and ports are kept", down);
     addName(command, options);
     command->add_flag("--delete", options.remove, "also delete the cluster and all its data");

@@ -143,12 +143,8 @@ int up(const Options& options) {
         return kUsage;
     }
     StateOption state;
-    if (options.stateFile) {
-        if (const int code = state.load(*options.stateFile); code != kOk)
-            return code;
-        if (state.hasSchemas() && !spec->registry)
-            spec->registry = true;
-    }
+    if (const int code = state.load(options.stateFile, *spec); code != kOk)
+        return code;
     if (const int code = confirmOpenAccess(*spec); code != kOk)
         return code;
     const auto start = [&] {
@@ -165,7 +161,7 @@ int up(const Options& options) {
     const bool configures = !options.settings.empty() || !options.listen.empty();
     const int code =
         configures ? changeCluster(options, "ConfigureCluster", {}, commandLine(options.words), start) : start();
-    return code == kOk && options.stateFile ? state.apply(options.name, options.json) : code;
+    return code == kOk ? state.apply(options.name, options.json) : code;
 }
 
 int list(const Options& options) {

@@ -93,6 +93,8 @@ int greetWithFailure(int code) {
 } // namespace
 
 int serveNew(const Options& options) {
+    if (options.stateFile == "-")
+        return greetWithFailure(reportUsage("--state: standard input carries the calls, so give a file"));
     bool started = false;
     const int code = withTemporaryCluster(options, "serve", [&](const ClusterStatus& cluster) {
         started = true;

@@ -90,7 +90,10 @@ StateAnswer runStateCommand(const std::string& verb, const std::vector<std::stri
 
 } // namespace
 
-int StateOption::load(const std::string& path) {
+int StateOption::load(const std::optional<std::string>& file, broker::cluster::ClusterSpec& spec) {
+    if (!file)
+        return kOk;
+    const std::string& path = *file;
     const int descriptor = path == "-" ? ::dup(STDIN_FILENO) : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
     const bool isRead = descriptor >= 0 && readToEnd(descriptor, m_content);
     const std::string reason = std::strerror(errno);
@@ -99,16 +102,19 @@ int StateOption::load(const std::string& path) {
     if (!isRead)
         return reportUsage(fmt::format("--state: cannot read '{}': {}", printable(path), reason));
     auto checked = runStateCommand("check", {}, m_content);
-    if (checked.code == kOk)
-        m_hasSchemas = checked.json["declared"]["subjects"] > 0;
+    m_isLoaded = checked.code == kOk;
+    if (m_isLoaded && !spec.registry && checked.json["declared"]["subjects"] > 0)
+        spec.registry = true;
     return checked.code;
 }
 
 int StateOption::apply(const std::string& cluster, bool json) const {
+    if (!m_isLoaded)
+        return kOk;
     std::fflush(stdout);
     auto applied = runStateCommand("apply", {"--fit", "--yes", "-c", "local:" + cluster}, m_content);
     if (applied.code != kOk) {
-        fmt::print(stderr, "samsa: {} is running, but the state file was not applied completely\n", cluster);
+        fmt::print(stderr, "samsa: {} started, but the state file was not applied completely\n", cluster);
         return applied.code;
     }
     std::vector<std::string> lines;

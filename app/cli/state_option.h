@@ -1,21 +1,22 @@
 #pragma once
-// `samsa cluster up --state FILE`. This program has no Qt, so it runs `samsa state` to read and apply the file.
+// The option --state FILE of `samsa cluster up`, `run` and `serve`. This program has no Qt, so it runs `samsa state` to
+// read and apply the file.
 
-#include <string>
+#include "app/cli/options.h"
 
 namespace app::cli {
 
 class StateOption {
 public:
-    /// Reads the file, or standard input for "-", and checks it before anything starts. Returns an exit code.
-    int load(const std::string& path);
-    [[nodiscard]] bool hasSchemas() const { return m_hasSchemas; }
+    /// Reads the file, or standard input for "-", checks it before anything starts, and adds a registry to `spec` if it
+    /// has schemas. Returns an exit code.
+    int load(const std::optional<std::string>& file, broker::cluster::ClusterSpec& spec);
     /// Applies the file to a running local cluster, and says what was adapted. Returns an exit code.
     [[nodiscard]] int apply(const std::string& cluster, bool json) const;
 
 private:
     std::string m_content; ///< The file may be a pipe, which can be read only once.
-    bool m_hasSchemas = false;
+    bool m_isLoaded = false;
 };
 
 } // namespace app::cli

@@ -2,6 +2,7 @@
 
 #include "app/cli/audit_note.h"
 #include "app/cli/output.h"
+#include "app/cli/state_option.h"
 #include "app/common/exit_code.h"
 
 #include <fmt/format.h>
@@ -49,6 +50,9 @@ int withTemporaryCluster(const Options& options, const std::string& prefix,
     spec->name = fmt::format("{}-{}-{:08x}", prefix, ::getpid(), std::random_device()());
     spec->lease = true;
     spec->ephemeral = true;
+    StateOption state;
+    if (const int code = state.load(options.stateFile, *spec); code != kOk)
+        return code;
     if (const int code = confirmOpenAccess(*spec); code != kOk)
         return code;
 
@@ -68,7 +72,9 @@ int withTemporaryCluster(const Options& options, const std::string& prefix,
                 "ForkCluster", spec->name, -1, {}, "a fork of " + spec->from, commandLine(options.words)};
             endNote(beginNote(fork), true, {});
         }
-        const int code = use(*started);
+        int code = state.apply(spec->name, true); // Standard output belongs to the command or the test suite.
+        if (code == kOk)
+            code = use(*started);
         if (stopAndRemove(*client, spec->name))
             return code;
         fmt::print(stderr, "samsa: the cluster ended early because its supervisor was killed\n");

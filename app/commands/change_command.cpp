@@ -53,13 +53,6 @@ void stopApplying(models::workbench::Cluster& cluster, const Plan& plan) {
     cluster.cancel();
 }
 
-/// Whether the cluster may have changed although applying failed.
-bool isOutcomeUncertain(const Plan& plan, ErrorCode code) {
-    if (code == ErrorCode::TimedOut || code == ErrorCode::Cancelled || code == ErrorCode::Unreachable)
-        return true;
-    return plan.hasSteps && code != ErrorCode::ReadOnly;
-}
-
 QString appliedText(const Plan& plan, const models::changes::Applied& applied, const QStringList& clusterOptions) {
     QString text = u'\n' + models::serdes::safeText(outcomeText(plan, applied)) + u'\n';
     if (plan.undo) {
@@ -93,10 +86,10 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
     if (!json && showsPlan && printOutput(text) != kOk)
         return kFailure;
 
-    const QString unlock = parsed.builtIn.text(u"unlock"_s);
+    QStringList unlock = parsed.builtIn.texts(u"unlock"_s);
+    unlock.removeAll(QString());
     if (parsed.builtIn.flag(u"plan"_s)) {
-        if (const auto& locked = pipeline.setup().locked;
-            locked && unlock.isEmpty() && !plan.change->type().needs.onlySavedSettings())
+        if (const auto locked = pipeline.lockOf(plan); locked && unlock.isEmpty())
             common::printToStderr(locked->why);
         return json ? printOutput(jsonText(document)) : kOk;
     }
@@ -115,9 +108,11 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
         return common::unlockAndApply(cluster, plan, unlock);
     }();
     if (!applied) {
-        if (isOutcomeUncertain(plan, applied.error().code)) {
+        if (models::changes::mayHaveApplied(plan, applied.error())) {
             document.insert(u"maybeApplied"_s, true);
             common::printToStderr(Text::tr("the change may have been applied, in whole or in part"));
+        } else if (applied.error().changedNothing && applied.error().code != ErrorCode::ReadOnly) {
+            common::printToStderr(Text::tr("nothing was changed"));
         }
         const int code = printError(applied.error(), json, document);
         return interrupted ? kInterrupted : code;

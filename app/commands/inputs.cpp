@@ -59,6 +59,8 @@ models::Result<Arguments> withInputs(const Syntax& syntax, const Parsed& parsed)
                 return models::fail(models::ErrorCode::Invalid, option.displayName(),
                                     Text::tr("only one option can read standard input"));
             arguments.addBytes(parameter.name, TRY(contentOf(option, value)));
+            if (!isSecret) // A plan shows this path in its command.
+                arguments.add(u'@' + parameter.name, value);
         }
     }
     return arguments;

@@ -59,6 +59,9 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     const QString output = parsed.builtIn.text(QStringLiteral("output"));
     if (parsed.builtIn.has(QStringLiteral("output")) && output.isEmpty())
         return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs a value"));
+    if (const QString out = parsed.builtIn.text(QStringLiteral("out"));
+        parsed.builtIn.has(QStringLiteral("out")) && (out.isEmpty() || out == u"-"))
+        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--out needs the name of a file"));
     models::workbench::Workbench workbench(common::commandLineOptions());
     auto address = parsed.address();
     address.onlyIdentity = !operation.needs.cluster() || operation.needs.onlySavedSettings();
@@ -93,6 +96,13 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         (void)cluster->lock();
     auto context = cluster->context();
     const auto answer = TRY(operation.query(arguments, context));
+    if (parsed.builtIn.has(QStringLiteral("out"))) {
+        const auto saved = answer.saved(context);
+        if (!saved && !parsed.json()) // The drift says why there is no plan.
+            (void)printOutput(answerText(answer));
+        const QString text = TRY(saved);
+        TRY(writeOutputFile(parsed.builtIn.text(QStringLiteral("out")), text));
+    }
     const bool writesFile = !output.isEmpty() && output != u"-";
     if (writesFile)
         TRY(writeOutputFile(output, answer.sections.first().table.rows.first().cells.first().text));

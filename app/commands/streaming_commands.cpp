@@ -58,13 +58,16 @@ void addSendingOptions(CLI::App& cli, replay::Request& request) {
     cli.add_option("--rate", request.rate, "send at most this many messages per second")->check(CLI::PositiveNumber);
     cli.add_flag("--without-transactions", request.withoutTransactions,
                  "do not use transactions: consumers see messages sooner, but a crash may repeat some");
+    cli.add_flag("--allow-masked", request.allowsMasked,
+                 "send masked messages even if the target is marked production or read-only");
     cli.add_option("--id", request.id,
                    "a name for this run; running it again under the same name continues it, and never starts over");
     cli.add_flag("--plan,--dry-run", request.planOnly,
                  "print the plan, with a preview of the first messages, without sending anything");
     cli.add_flag("-y,--yes", request.yes, "do not ask for confirmation");
     cli.add_option("--unlock", request.unlock,
-                   "name of the connection, when the target is marked production or read-only in the window");
+                   "name of the connection, when the target is marked production or read-only in the window")
+        ->allow_extra_args(false);
     cli.add_flag("-q,--quiet", request.quiet, "no progress on standard error");
 }
 

@@ -212,7 +212,8 @@ void Syntax::addOutputOptions(bool isChange) {
     options.append(
         {{u"yes"_s, flag, Text::tr("Apply the plan without asking.")}, {u"-y"_s, u"--yes"_s}, true, !isChange});
     options.append({{.name = u"unlock"_s,
-                     .help = Text::tr("The connection's name, if the cluster is marked production or read-only.")},
+                     .help = Text::tr("The connection's name, if the cluster is marked production or read-only."),
+                     .repeated = true},
                     {u"--unlock"_s},
                     true,
                     !isChange});
@@ -246,6 +247,11 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
         syntax.options.append(
             {{.name = u"output"_s, .help = Text::tr("Write to this file instead of standard output.")},
              {u"-o"_s, u"--output"_s},
+             true});
+    if (operation.id == u"state plan")
+        syntax.options.append(
+            {{.name = u"out"_s, .help = Text::tr("Save the plan in this file, for state apply --saved.")},
+             {u"--out"_s},
              true});
     if (operation.noun() == kClusterNoun)
         syntax.addClusterName(operation.change || std::ranges::any_of(operation.parameters, &Parameter::positional));

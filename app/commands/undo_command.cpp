@@ -8,7 +8,7 @@
 #include "models/changes/undo_entry.h"
 #include "models/changes/undo_record.h"
 #include "models/workbench/all_operations.h"
-#include "models/workbench/connect_locks.h"
+#include "models/workbench/server_locks.h"
 
 namespace app::commands {
 namespace {

@@ -3,20 +3,26 @@
 namespace app::common {
 
 models::Result<void> refuseIfLocked(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
-                                    const models::operations::Plan& plan, const QString& unlock) {
-    if (!pipeline.setup().locked || plan.change->type().needs.onlySavedSettings())
+                                    const models::operations::Plan& plan, const QStringList& unlock) {
+    if (!pipeline.lockOf(plan))
         return {};
-    if (const auto lock = cluster.lock(); lock && *lock && (*lock)->connection == unlock)
+    if (const auto lock = cluster.lock(plan.servers); lock && *lock && unlock.contains((*lock)->connection))
         return {};
     // A pipeline that is locked applies nothing, and records the attempt.
     return std::unexpected(pipeline.apply(plan).error());
 }
 
-models::Result<models::changes::Applied> unlockAndApply(models::workbench::Cluster& cluster,
-                                                        const models::operations::Plan& plan, const QString& unlock) {
-    if (!unlock.isEmpty())
-        TRY(cluster.unlock(unlock));
-    return TRY(cluster.pipeline()).apply(plan);
+models::Result<models::changes::Applied>
+unlockAndApply(models::workbench::Cluster& cluster, const models::operations::Plan& plan, const QStringList& unlock) {
+    const auto beforeApplying = [](models::Error error) {
+        error.changedNothing = true;
+        return error;
+    };
+    for (const auto& connection : unlock)
+        if (const auto unlocked = cluster.unlock(connection, plan.servers); !unlocked)
+            return std::unexpected(beforeApplying(unlocked.error()));
+    auto pipeline = cluster.pipeline();
+    return pipeline ? pipeline->apply(plan) : std::unexpected(beforeApplying(pipeline.error()));
 }
 
 } // namespace app::common

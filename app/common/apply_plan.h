@@ -6,12 +6,12 @@
 
 namespace app::common {
 
-/// ReadOnly if the cluster is locked and `unlock` is not the name of its connection. The audit log records the refusal.
+/// ReadOnly if the cluster is locked and `unlock` lacks the name of its connection. The audit log records the refusal.
 models::Result<void> refuseIfLocked(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
-                                    const models::operations::Plan& plan, const QString& unlock);
+                                    const models::operations::Plan& plan, const QStringList& unlock);
 
 /// Checks the lock again, because a connection may have been marked while the user read the plan.
-models::Result<models::changes::Applied> unlockAndApply(models::workbench::Cluster& cluster,
-                                                        const models::operations::Plan& plan, const QString& unlock);
+models::Result<models::changes::Applied>
+unlockAndApply(models::workbench::Cluster& cluster, const models::operations::Plan& plan, const QStringList& unlock);
 
 } // namespace app::common

@@ -183,7 +183,7 @@ int main(int argc, char** argv) {
                                        }};
     if (const auto seen = app::demo::run(options, events, g_stop); !seen) {
         fmt::print(stderr, "samsa demo: {}\n", seen.error().message);
-        return kFailure;
+        return seen.error().code == broker::ErrorCode::Fenced ? app::kRefused : kFailure; // The cluster is locked.
     }
     return gExitCode;
 }

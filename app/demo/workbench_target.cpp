@@ -114,7 +114,9 @@ int Target::open(TargetOptions wanted, LoadOptions& options) {
     options.mayWrite = [target = state->cluster.get(),
                         unlock = QString::fromStdString(wanted.unlock)]() -> broker::Result<void> {
         if (const auto passed = passLock(*target, unlock); !passed)
-            return broker::fail(broker::ErrorCode::Unavailable, passed.error().toString().toStdString());
+            return broker::fail(passed.error().code == ErrorCode::ReadOnly ? broker::ErrorCode::Fenced
+                                                                           : broker::ErrorCode::Unavailable,
+                                passed.error().toString().toStdString());
         return {};
     };
     return kOk;

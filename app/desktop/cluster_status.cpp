@@ -138,6 +138,11 @@ ui::shell::BandContent connectionBand(Services& services, const ui::shell::Actio
     if (session->state() == SessionState::Idle && !local)
         return {StatusText::tr("%1 is not connected.").arg(name), stale, Tone::Warn, u"cluster"_s,
                 button(StatusText::tr("Connect"), ui::shell::kConnectCluster)};
+    if (const auto& brokers = session->brokers(); session->state() == SessionState::Connected && brokers &&
+                                                  brokers->quorum.state == models::session::QuorumState::Lost)
+        return {StatusText::tr("%1 has no quorum.").arg(name),
+                StatusText::tr("It cannot elect leaders or change its metadata, so what you see may be out of date."),
+                Tone::Bad, u"failed"_s, showBrokers};
     if (session->state() != SessionState::Failed && session->state() != SessionState::Stale)
         return {};
     const models::Error& error = session->stateError();

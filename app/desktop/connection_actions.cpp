@@ -1,8 +1,9 @@
 #include "app/desktop/connection_actions.h"
 
 #include "models/base/format.h"
+#include "models/connections/add_connection.h"
+#include "models/connections/edit_connection.h"
 #include "models/connections/remove_connection.h"
-#include "models/connections/set_connection_access.h"
 #include "models/connections/stored_connections.h"
 #include "ui/changes/change_flow.h"
 #include "ui/connections/connection_dialog.h"
@@ -11,6 +12,7 @@
 #include "ui/connections/test_panel.h"
 #include "ui/connections/unlock_dialog.h"
 #include "ui/connections/vault_dialog.h"
+#include "ui/shell/error_text.h"
 
 namespace app::desktop {
 
@@ -197,7 +199,8 @@ void ConnectionActions::edit(const QString& key) {
 ui::connections::ConnectionDialog* ConnectionActions::openForm(const ConnectionProfile& profile) {
     auto* dialog = new ui::connections::ConnectionDialog(profile, m_services.secrets.get(), &m_main);
     connect(dialog, &ui::connections::ConnectionDialog::findWanted, this, [this, dialog] { findClusters(dialog); });
-    connect(dialog, &ui::connections::ConnectionDialog::saved, this, &ConnectionActions::save);
+    connect(dialog, &ui::connections::ConnectionDialog::saved, this,
+            [this, dialog](const ConnectionProfile& wanted, bool connects) { save(dialog, wanted, connects); });
     connect(dialog, &ui::connections::ConnectionDialog::removed, this, &ConnectionActions::remove);
     dialog->open();
     return dialog;
@@ -245,34 +248,36 @@ void ConnectionActions::addWithNewKey(const discovery::FoundConnection& found) {
     dialog->open();
 }
 
-void ConnectionActions::save(ConnectionProfile profile, bool connect) {
-    const auto* before = m_services.connections->find(profile.id);
-    // Weakening the lock is a change of its own, which asks for the name and goes into the audit log.
-    const auto wanted = profile.access();
-    const bool weakens = before != nullptr && wanted < before->access();
-    if (weakens) {
-        profile.production = before->production;
-        profile.readOnly = before->readOnly;
-    }
-    if (before && !profile.missingSecrets().isEmpty() && profile.place != SecretStorage::Session)
-        profile.place =
-            before->place; // what could not be fetched from there cannot be moved, and must not be forgotten
-    if (before && !before->secretNames.isEmpty() && (before->place != profile.place || profile.secretNames.isEmpty()))
-        m_services.secrets->forget(before->place, before->id);
-    profile.id = m_services.connections->save(profile);
-    keepSecrets(profile);
-    if (connect ||
-        (m_services.session(profile.id) && m_services.session(profile.id)->state() != session::SessionState::Idle))
-        m_services.reconnect(profile.id, profile);
-    else
-        m_services.update(profile.id, profile);
-    emit changed();
-    refresh();
-    if (connect)
-        m_main.showCluster(profile.id);
-    m_main.notify({tr("Saved %1").arg(profile.name), Tone::Good});
-    if (weakens)
-        flow().start(connections::SetConnectionAccess{.id = profile.id, .access = wanted, .confirmed = true});
+void ConnectionActions::save(ui::connections::ConnectionDialog* form, ConnectionProfile profile, bool connects) {
+    const bool isNew = profile.id.isEmpty();
+    if (isNew)
+        profile.id = connections::newConnectionId();
+    // The plan of an edit that lifts a lock asks for the connection's name.
+    flow().saveFrom(
+        form,
+        isNew ? operations::Change(connections::AddConnection{profile})
+              : connections::EditConnection{.id = profile.id, .settings = {}, .confirmed = true, .whole = profile},
+        [form](const Error& error) { form->setFooterText(ui::shell::failureSentence(error)); },
+        [this, profile, connects] { useSaved(profile, connects); });
+}
+
+/// The connections are being read again when a change has been applied.
+void ConnectionActions::useSaved(const ConnectionProfile& profile, bool connects) {
+    const auto use = [this, profile, connects] {
+        m_services.connections->giveSecrets(profile.id, profile.config.secrets);
+        const auto* session = m_services.session(profile.id);
+        if (session == nullptr)
+            return;
+        if (connects || session->state() != session::SessionState::Idle)
+            m_services.reconnect(profile.id, profile);
+        else
+            m_services.update(profile.id, profile);
+        emit changed();
+        refresh();
+        if (connects)
+            m_main.showCluster(profile.id);
+    };
+    connect(m_services.connections.get(), &connections::ConnectionStore::loaded, this, use, Qt::SingleShotConnection);
 }
 
 void ConnectionActions::keepSecrets(const ConnectionProfile& profile) {

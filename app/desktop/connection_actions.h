@@ -43,7 +43,8 @@ private:
     void refresh();
     [[nodiscard]] ui::shell::BandContent lockBand(const QString& key);
     void follow(models::session::ClusterSession* session);
-    void save(models::connections::ConnectionProfile profile, bool connect);
+    void save(ui::connections::ConnectionDialog* form, models::connections::ConnectionProfile profile, bool connects);
+    void useSaved(const models::connections::ConnectionProfile& profile, bool connects);
     void keepSecrets(const models::connections::ConnectionProfile& profile);
     void remove(const QString& key);
     void closeRemoved(const QString& key);

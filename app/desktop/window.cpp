@@ -70,6 +70,10 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     *restored = placesWithQueries(*m_main);
     m_main->setClusterMenu([this](QMenu* menu, const QString& key) { fillClusterMenu(menu, key); });
     m_main->setConnectionBand([this](const QString& key) { return connectionBand(m_services, m_actions, key); });
+    m_main->setLimitedAccess([this](const QString& key) {
+        const auto* session = m_services.session(key);
+        return session != nullptr && session->hasLimitedAccess();
+    });
     m_connect = m_actions.add({.id = ui::shell::kConnectCluster,
                                .text = tr("Connect"),
                                .menu = QStringLiteral("cluster"),

@@ -21,8 +21,8 @@ constexpr int kListLifetimeMs = 3'600'000;
 
 /// In this revision, each request names its version and there is no handshake.
 constexpr auto kStatelessVersion = "2026-07-28"_L1;
-/// These revisions begin with `initialize`. The newest is first.
-const QStringList kHandshakeVersions{u"2025-11-25"_s, u"2025-06-18"_s, u"2025-03-26"_s, u"2024-11-05"_s};
+/// These revisions begin with `initialize`. The newest is first. 2025-03-26 is missing, because it demands batches.
+const QStringList kHandshakeVersions{u"2025-11-25"_s, u"2025-06-18"_s, u"2024-11-05"_s};
 
 enum class RpcError {
     Parse = -32700,
@@ -101,11 +101,18 @@ private:
         if (!version.isUndefined() && !supported.contains(version))
             return refuse(request.id, RpcError::UnsupportedVersion, u"This protocol version is not supported."_s,
                           QJsonObject{{u"supported"_s, supported}, {u"requested"_s, version}});
+        if (request.stateless &&
+            !request.parameters.value(u"_meta")[u"io.modelcontextprotocol/clientCapabilities"].isObject())
+            return refuse(request.id, RpcError::InvalidParameters,
+                          u"The request's _meta lacks io.modelcontextprotocol/clientCapabilities."_s);
         const QJsonObject capabilities{{u"tools"_s, QJsonObject()}};
         if (method == u"initialize") {
             const QString wanted = request.parameters.value(u"protocolVersion").toString();
+            // A client knows the revisions before its own, but none after it.
+            const auto known =
+                std::ranges::find_if(kHandshakeVersions, [&](const auto& each) { return each <= wanted; });
             reply(request,
-                  {{u"protocolVersion"_s, kHandshakeVersions.contains(wanted) ? wanted : kHandshakeVersions.first()},
+                  {{u"protocolVersion"_s, known != kHandshakeVersions.end() ? *known : kHandshakeVersions.first()},
                    {u"capabilities"_s, capabilities},
                    {u"serverInfo"_s, serverInfo()},
                    {u"instructions"_s, m_tools.instructions()}});
@@ -180,7 +187,9 @@ private:
 
     /// One call of fwrite holds the stream's lock, so lines of several threads do not mix.
     static void send(const QJsonValue& id, const QString& key, const QJsonObject& body) {
-        const QJsonObject message{{u"jsonrpc"_s, u"2.0"_s}, {u"id"_s, id}, {key, body}};
+        QJsonObject message{{u"jsonrpc"_s, u"2.0"_s}, {key, body}};
+        if (!id.isNull())
+            message.insert(u"id", id);
         const QByteArray line = QJsonDocument(message).toJson(QJsonDocument::Compact) + '\n';
         std::fwrite(line.constData(), 1, static_cast<std::size_t>(line.size()), stdout);
         std::fflush(stdout);

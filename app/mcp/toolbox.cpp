@@ -3,8 +3,9 @@
 #include "app/mcp/bounded_answer.h"
 #include "app/mcp/tool_schema.h"
 #include "models/changes/undo_entry.h"
+#include "models/connect/connect_settings.h"
 #include "models/workbench/all_operations.h"
-#include "models/workbench/connect_locks.h"
+#include "models/workbench/server_locks.h"
 
 #include <QJsonDocument>
 #include <QUuid>
@@ -285,18 +286,9 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
     }());
 
     QJsonObject answer{{u"plan"_s, toJson(plan)}, {u"cluster"_s, cluster->info().name}, {u"applied"_s, false}};
-    auto locked = pipeline.setup().locked;
-    // Another connection may lock the Connect cluster of an undo, which is only known now.
-    if (const QString worker = models::workbench::connectClusterOf(plan.change);
-        call.operation == &kUndo && !worker.isEmpty() && !locked) {
-        if (models::connect::isAddress(worker))
-            return fail(ErrorCode::Refused, plan.title, u"only the user can undo this"_s);
-        call.address.connect = worker;
-        call.address.onlyServices = !plan.change->type().needs.kafka;
-        const auto withWorker = TRY(m_workbench.open(call.address));
-        locked = TRY(withWorker->pipeline()).setup().locked;
-    }
-    if (locked) {
+    if (call.operation == &kUndo && models::connect::isAddress(models::workbench::connectClusterOf(plan.change)))
+        return fail(ErrorCode::Refused, plan.title, u"only the user can undo this"_s);
+    if (const auto locked = pipeline.lockOf(plan)) {
         const auto& reason = *locked;
         answer.insert(u"cannotApply", reason.code == ErrorCode::ReadOnly ? kLockedText : reason.why);
         return answer;
@@ -331,7 +323,7 @@ Result<QJsonObject> Toolbox::applyPlan(Call& call) {
         return fail(ErrorCode::ChangedMeanwhile, stored.plan.title, u"the name now belongs to another cluster"_s);
     const auto outcome = pipeline.apply(stored.plan);
     // The pipeline's own words tell how to unlock, which an assistant with a shell would take as advice.
-    if (!outcome && outcome.error().code == ErrorCode::ReadOnly && pipeline.setup().locked)
+    if (!outcome && outcome.error().code == ErrorCode::ReadOnly && outcome.error().changedNothing)
         return fail(ErrorCode::ReadOnly, stored.plan.title, kLockedText);
     const auto applied = TRY(outcome);
     return QJsonObject{

@@ -114,6 +114,7 @@ Result<models::replay::Order> orderOf(const Request& request) {
     order.reading = request.reading;
     order.messagesPerSecond = request.rate;
     order.withoutTransactions = request.withoutTransactions;
+    order.allowsMasked = request.allowsMasked;
     if (!request.id.empty()) {
         order.id = QString::fromStdString(request.id);
         order.named = true;
@@ -247,7 +248,10 @@ public:
         printPlan(plan);
         if (m_request.planOnly)
             return kOk;
-        const QString unlock = QString::fromStdString(m_request.unlock);
+        QStringList unlock;
+        for (const auto& name : m_request.unlock)
+            if (!name.empty())
+                unlock.append(QString::fromStdString(name));
         TRY(common::refuseIfLocked(*m_target, pipeline, plan, unlock));
         if (!agreed(m_request, plan))
             return kRefused;
@@ -285,7 +289,7 @@ private:
         return change;
     }
 
-    int send(const operations::Plan& plan, const QString& unlock) {
+    int send(const operations::Plan& plan, const QStringList& unlock) {
         const auto applied = [&] {
             // A second signal ends the program at once, which loses nothing either.
             const common::InterruptScope interrupts([this] {

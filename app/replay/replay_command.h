@@ -25,14 +25,15 @@ struct Request {
     std::string from, until; ///< offsets or times
     long long rate = 0;
     bool withoutTransactions = false;
+    bool allowsMasked = false;
     std::string id; ///< the user's name for it; what is done under a name is never done again
     bool planOnly = false;
     bool yes = false;
     bool quiet = false;
     std::string file; ///< The file to import into `targetTopic` of `source`; "-" is standard input.
     models::replay::ImportOptions reading; ///< of the file
-    std::string unlock; ///< name of the production connection that may be written to
-    std::vector<std::string> set, remove;                                   ///< "value.amount=12.5", "headers.source"
+    std::vector<std::string> unlock;       ///< The names of the locked connections that may be written to
+    std::vector<std::string> set, remove;  ///< "value.amount=12.5", "headers.source"
     std::vector<std::tuple<std::string, std::string, std::string>> replace; ///< place, text, what it becomes
     bool toOriginal = false;
     std::string schema, keySchema, message; ///< of keys and values that are changed

@@ -4,6 +4,7 @@
 
 #include "embedded-broker/base/error.h"
 #include "embedded-broker/base/ids.h"
+#include "embedded-broker/base/names.h"
 #include "embedded-broker/base/random.h"
 #include "embedded-broker/base/time.h"
 #include "embedded-broker/protocol/kafka_error.h"
@@ -108,8 +109,10 @@ bool drawsHit(const Trigger& trigger, Random& random);
 /// "200ms", "1.5s", "4m", "2h", "8d".
 Result<Duration> parseDuration(std::string_view text);
 
-/// Only `*` and `?` are special. An empty glob matches everything.
-bool matchesGlob(std::string_view glob, std::string_view text);
+/// A selector that was not given matches everything.
+inline bool matchesGlob(std::string_view glob, std::string_view text) {
+    return glob.empty() || broker::matchesGlob(glob, text);
+}
 
 /// The window, the commands and the registry are exempt from faults and from the check-up. The demo is not.
 bool isSamsaClient(std::string_view clientId);

@@ -189,33 +189,4 @@ bool equalsIgnoringCase(std::string_view left, std::string_view right) {
                               [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); });
 }
 
-bool matchesGlob(std::string_view glob, std::string_view text) {
-    if (glob.empty())
-        return true;
-    const auto afterCharacter = [text](std::size_t at) {
-        ++at;
-        while (at < text.size() && (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80U)
-            ++at;
-        return at;
-    };
-    // Only the last star ever needs to take more text.
-    std::size_t inGlob = 0;
-    std::size_t afterStar = 0;
-    std::size_t starEnd = 0;
-    for (std::size_t inText = 0; inText < text.size();) {
-        if (inGlob < glob.size() && glob[inGlob] == '*') {
-            afterStar = ++inGlob;
-            starEnd = inText;
-        } else if (inGlob < glob.size() && (glob[inGlob] == '?' || glob[inGlob] == text[inText])) {
-            inText = glob[inGlob++] == '?' ? afterCharacter(inText) : inText + 1;
-        } else if (afterStar != 0) {
-            inGlob = afterStar;
-            inText = starEnd = afterCharacter(starEnd);
-        } else {
-            return false;
-        }
-    }
-    return glob.find_first_not_of('*', inGlob) == std::string_view::npos;
-}
-
 } // namespace broker::faults

@@ -1,5 +1,6 @@
 #include "embedded-broker/inspect/captured_frame.h"
 
+#include "embedded-broker/base/names.h"
 #include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/security/crypto.h"
 
@@ -11,11 +12,7 @@ namespace broker::inspect {
 namespace {
 
 bool isSensitiveConfig(const protocol::FrameField& config) {
-    constexpr std::array<std::string_view, 6> kWords{"password",   "secret",       "jaas",
-                                                     "credential", "keystore.key", "user.info"};
-    const std::string_view name = config["name"].text();
-    return config["is_sensitive"].number != 0 ||
-           std::ranges::any_of(kWords, [name](std::string_view word) { return name.contains(word); });
+    return config["is_sensitive"].number != 0 || namesSecret(config["name"].text());
 }
 
 class Blanker {

@@ -30,8 +30,10 @@ public:
         if (seen.kind != Observation::Kind::Member)
             return;
         const std::pair key(seen.name, client.info.name);
-        if (m_members.contains(key) || m_context.hasRoom(m_members.size(), kGroupMembersMax, seen.atMs))
-            m_members[key] = &client;
+        if (m_members.contains(key) || m_context.hasRoom(m_members.size(), kGroupMembersMax, seen.atMs)) {
+            auto& member = m_members[key];
+            member = {&client, member.client == &client ? member.sinceMs : seen.atMs, seen.atMs};
+        }
     }
 
     void rebalanced(const RebalanceEntry& entry) override {
@@ -79,7 +81,18 @@ private:
 
     [[nodiscard]] ClientInfo clientOf(const RebalanceEntry& entry) const {
         const auto found = m_members.find({entry.group, entry.client});
-        return found != m_members.end() ? found->second->info : ClientInfo{.name = entry.client};
+        return found != m_members.end() ? found->second.client->info : ClientInfo{.name = entry.client};
+    }
+
+    /// KafkaJS sends no heartbeats while a handler runs, so a slow one loses its session. The same process then joins
+    /// again.
+    [[nodiscard]] bool cameBack(const RebalanceEntry& timeout, const std::vector<RebalanceEntry>& entries) const {
+        const auto found = m_members.find({timeout.group, timeout.client});
+        return found != m_members.end() && found->second.client->info.pid != 0 &&
+               found->second.sinceMs < timeout.atMs && found->second.lastMs > timeout.atMs &&
+               std::ranges::any_of(entries, [&timeout](const RebalanceEntry& later) {
+                   return later.cause == "joined" && later.client == timeout.client && later.atMs > timeout.atMs;
+               });
     }
 
     [[nodiscard]] ByRule judge(const std::string& group, const GroupHistory& history) const {
@@ -91,7 +104,8 @@ private:
         Entries late;
         Entries vanished;
         for (const auto& entry : history.entries) {
-            if (entry.cause == "poll-timeout" || entry.cause == kOverran)
+            if (entry.cause == "poll-timeout" || entry.cause == kOverran ||
+                (entry.cause == "session-timeout" && cameBack(entry, history.entries)))
                 late.push_back(&entry);
             // Static members and Kafka Streams stay in their groups on purpose.
             else if (entry.cause == "session-timeout" && !entry.isStatic && !entry.client.contains("StreamThread"))
@@ -182,7 +196,12 @@ private:
     }
 
     CheckupContext& m_context;
-    std::map<std::pair<std::string, std::string>, const ObservedClient*> m_members; ///< By group and client ID.
+    struct LatestMember {
+        const ObservedClient* client = nullptr;
+        WallMs sinceMs = 0;
+        WallMs lastMs = 0;
+    };
+    std::map<std::pair<std::string, std::string>, LatestMember> m_members; ///< By group and client ID.
     std::map<std::string, GroupHistory> m_groups;
     std::size_t m_entryCount = 0;
     bool m_sawRebalance = false;

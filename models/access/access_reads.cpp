@@ -12,10 +12,10 @@ Result<wire::AccessClient*> accessClient(const operations::Context& context) {
     return &admin->access();
 }
 
-Result<QList<client::AclRule>> readAcls(operations::Context& context) {
+Result<QList<client::AclRule>> readAcls(operations::Context& context, const QList<client::AclRule>& named) {
     auto* client = TRY(accessClient(context));
     providers::providerOf(context); // What a provider told an earlier context may be out of date.
-    return client->acls(kAccessTimeout);
+    return client->aclsLike(named, kAccessTimeout);
 }
 
 Result<QList<client::ScramUser>> readUsers(operations::Context& context) {

@@ -16,7 +16,7 @@ namespace models::access {
 inline constexpr std::chrono::seconds kAccessTimeout(5);
 
 Result<wire::AccessClient*> accessClient(const operations::Context& context);
-Result<QList<client::AclRule>> readAcls(operations::Context& context);
+Result<QList<client::AclRule>> readAcls(operations::Context& context, const QList<client::AclRule>& named = {});
 Result<QList<client::ScramUser>> readUsers(operations::Context& context);
 /// The SASL user of the connection. Empty if it logs in with a certificate, or not at all.
 QString loginUser(const operations::Context& context);

@@ -193,7 +193,7 @@ Result<operations::Change> makeRemoveAcls(const operations::Arguments& arguments
         return rule.principal == base.principal && (onResource || onAny) && permission &&
                (!arguments.has(u"host"_s) || rule.host == base.host);
     };
-    auto rules = TRY(readAcls(context));
+    auto rules = TRY(readAcls(context, {base}));
     rules.removeIf([&matches](const AclRule& rule) { return !matches(rule); });
     if (rules.isEmpty())
         return fail(ErrorCode::NotFound, Text::tr("ACLs"), Text::tr("%1 has no such ACL").arg(shown(base.principal)));

@@ -135,7 +135,7 @@ Result<operations::Answer> checkAccess(const operations::Arguments& arguments, o
                                   {u"verdict"_s, Text::tr("Verdict")},
                                   {u"acl"_s, Text::tr("Deciding ACL")},
                                   {u"exceptFromHosts"_s, Text::tr("Except from")}}}};
-    const auto rules = readAcls(context);
+    const auto rules = readAcls(context, {{.name = {}, .principal = question.principal}});
     if (hasNoAuthorizer(rules)) {
         section.emptyText = Text::tr("No ACL decides.");
         return operations::Answer{{section}, {noAuthorizerNote()}};

@@ -376,7 +376,7 @@ Result<QString> AlterAcls::apply(const client::ApprovedPlan& approved, operation
 }
 
 Result<operations::Verified> AlterAcls::verify(const Plan&, operations::Context& context) const {
-    const auto now = TRY(providers::providerOf(context).storedAcls(context));
+    const auto now = TRY(providers::providerOf(context).storedAcls(context, add + remove));
     int there = 0, left = 0;
     for (const auto& rule : add)
         there += now.native.contains(rule) ? 1 : 0;

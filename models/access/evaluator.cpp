@@ -1,4 +1,5 @@
 #include "models/access/evaluator.h"
+#include "models/base/names.h"
 
 #include <QSet>
 #include <algorithm>
@@ -21,16 +22,26 @@ bool includes(const AclRule& rule, AclOperation asked) {
     return asked == AclOperation::DescribeConfigs && rule.operation == AclOperation::AlterConfigs;
 }
 
+namespace {
+
+bool speaksOf(const AclRule& rule, const QString& principal) {
+    return rule.principal == principal || rule.principal == kAnyUser ||
+           (rule.isGlob && matchesGlob(rule.principal, principal));
+}
+
+} // namespace
+
 Evaluator::Evaluator(QList<AclRule> rules) : m_rules(std::move(rules)) {
     for (int i = 0; i < m_rules.size(); ++i)
-        m_byPrincipal[m_rules[i].principal].append(i);
+        m_byPrincipal[m_rules[i].isGlob && hasWildcards(m_rules[i].principal) ? kAnyUser : m_rules[i].principal].append(
+            i);
 }
 
 QList<int> Evaluator::about(const Question& question) const {
     QList<int> found;
     const auto take = [&](const QString& principal) {
         for (const int i : m_byPrincipal.value(principal))
-            if (covers(m_rules[i], question.resource, question.name))
+            if (speaksOf(m_rules[i], question.principal) && covers(m_rules[i], question.resource, question.name))
                 found.append(i);
     };
     take(question.principal);
@@ -44,7 +55,7 @@ QList<int> Evaluator::relevantRules(const Question& question) const {
     QList<int> found;
     for (int i = 0; i < m_rules.size(); ++i) {
         const AclRule& rule = m_rules[i];
-        const bool whom = question.principal.isEmpty() || rule.principal == question.principal || rule.principal == kAnyUser;
+        const bool whom = question.principal.isEmpty() || speaksOf(rule, question.principal);
         if (whom && (question.name.isEmpty() || covers(rule, question.resource, question.name)))
             found.append(i);
     }

@@ -1,6 +1,7 @@
 #include "models/access/names.h"
 
 #include "models/access/text.h"
+#include "models/base/names.h"
 #include "models/serdes/decode.h"
 
 #include <array>
@@ -90,6 +91,8 @@ bool isWildcard(const AclRule& rule) { return rule.pattern == AclPattern::Litera
 bool covers(const AclRule& rule, AclResource resource, const QString& name) {
     if (rule.resource != resource)
         return false;
+    if (rule.isGlob && hasWildcards(rule.name))
+        return matchesGlob(rule.pattern == AclPattern::Prefixed ? QString(rule.name + u'*') : rule.name, name);
     if (rule.pattern == AclPattern::Prefixed)
         return name.startsWith(rule.name);
     return rule.pattern == AclPattern::Literal && (rule.name == name || rule.name == kWildcard);

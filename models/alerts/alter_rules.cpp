@@ -1,5 +1,6 @@
 // `alert set`, `alert add-recommended` and `alert remove`.
 
+#include "models/alerts/alert_changes.h"
 #include "models/alerts/alert_operations.h"
 #include "models/alerts/text.h"
 #include "models/base/moment.h"
@@ -10,14 +11,6 @@
 namespace models::alerts {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-struct AlterRules {
-    QList<Rule> set = {}; ///< A rule that exists keeps its silence, and still resolves if it is firing.
-    QList<Rule> remove = {};
-    SAMSA_CHANGE(AlterRules);
-};
 
 operations::ChangeType AlterRules::type() {
     return {.kinds = {{u"AlterAlertRules"_s, Text::tr("Change alert rules")}}, .needs = kAlertNeeds};
@@ -111,6 +104,8 @@ Result<operations::Verified> AlterRules::verify(const operations::Plan&, operati
     return operations::Verified{Text::tr("it has %n rule(s)", nullptr, static_cast<int>(stored.rules.size())),
                                 std::ranges::all_of(set, isStored) && std::ranges::none_of(remove, isStored)};
 }
+
+namespace {
 
 Result<operations::Change> ruleToSet(const operations::Arguments& arguments, const operations::Context& context) {
     Rule rule = TRY(namedRule(arguments));

@@ -40,7 +40,9 @@ public:
     [[nodiscard]] AlertStore& alertStore() { return m_store; }
     [[nodiscard]] ConnectChecks& connectChecks() { return m_connectChecks; }
     [[nodiscard]] History& history() { return m_history; }
+    [[nodiscard]] const History& history() const { return m_history; }
     [[nodiscard]] WebhookSender& webhookSender() { return m_sender; }
+    [[nodiscard]] const WebhookSender& webhookSender() const { return m_sender; }
 
 signals:
     void changed();                                    ///< the rules, or the status or silence of one

@@ -47,24 +47,6 @@ QString Rule::id() const {
     return group.isEmpty() ? u"%1*:%2"_s.arg(nameOf(kind), pattern) : u"%1*:%2:%3"_s.arg(nameOf(kind), pattern, group);
 }
 
-bool matchesPattern(const QString& pattern, const QString& group) {
-    const auto parts = QStringView(pattern).split(u'*');
-    if (parts.size() == 1)
-        return pattern == group;
-    if (!group.startsWith(parts.first()))
-        return false;
-    auto rest = QStringView(group).sliced(parts.first().size());
-    for (qsizetype i = 1; i + 1 < parts.size(); ++i) {
-        if (parts[i].isEmpty())
-            continue;
-        const auto at = rest.indexOf(parts[i]);
-        if (at < 0)
-            return false;
-        rest = rest.sliced(at + parts[i].size());
-    }
-    return parts.last().isEmpty() || rest.endsWith(parts.last());
-}
-
 bool Rule::isViolatedBy(qint64 value) const {
     return kind == Kind::Certificate ? value < threshold : value > threshold;
 }

@@ -56,8 +56,6 @@ struct Rule {
     bool operator==(const Rule&) const = default;
 };
 
-bool matchesPattern(const QString& pattern, const QString& group);
-
 /// "under-replicated": stable, for the database, JSON and the command line.
 QString nameOf(Kind kind);
 std::optional<Kind> kindNamed(const QString& name);

@@ -54,9 +54,10 @@ void SavedWebhook::setProblem(const QString& problem) {
 }
 
 void SavedWebhook::fetchUrl() {
-    m_secrets.fetch(m_entry->storage, m_owner, this, [this](const Result<SecretService::Named>& found) {
+    m_secrets.fetch(m_entry->storage, m_owner, this, [this](const Result<SecretService::Named>& fetched) {
         if (!m_needsUrl)
             return;
+        const auto found = m_entry->storage == SecretStorage::Session ? m_inMemory : fetched;
         if (!found) {
             setProblem(waitsForVault() ? tr("Nothing is sent until you unlock the vault.")
                                        : tr("Could not read the URL: %1.").arg(found.error().why));
@@ -70,22 +71,6 @@ void SavedWebhook::fetchUrl() {
             setProblem({});
         }
     });
-}
-
-void SavedWebhook::save(const Webhook& webhook, SecretStorage storage, const SecretService::Deliver& done) {
-    m_secrets.keep(
-        storage, m_owner, secretsOf(webhook), this, [this, webhook, storage, done](const Result<void>& kept) {
-            if (kept) {
-                if (m_entry && m_entry->storage != storage)
-                    m_secrets.forget(m_entry->storage, m_owner);
-                m_entry = {webhook.format, storage, webhook.heartbeatMs, QDateTime::currentMSecsSinceEpoch()};
-                m_needsUrl = false;
-                m_monitor.alertStore().saveWebhook(m_entry);
-                m_monitor.webhookSender().setWebhook(webhook);
-                setProblem({});
-            }
-            done(kept);
-        });
 }
 
 void SavedWebhook::remove() {

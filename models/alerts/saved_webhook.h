@@ -18,8 +18,9 @@ public:
     /// A sentence that says why alerts are not getting through; empty = nothing is known to be wrong.
     [[nodiscard]] const QString& problem() const { return m_problem; }
     [[nodiscard]] bool waitsForVault() const;
-    /// Changes nothing if the URL cannot be stored. The vault must be open to take it.
-    void save(const Webhook& webhook, secrets::SecretStorage storage, const secrets::SecretService::Deliver& done);
+    /// Call it before a SetWebhook whose URL is saved nowhere.
+    void keepInMemory(const Webhook& webhook) { m_inMemory = secretsOf(webhook); }
+    /// For a cluster that was removed.
     void remove();
 
 signals:
@@ -32,6 +33,7 @@ private:
     secrets::SecretService& m_secrets;
     QString m_owner;
     std::optional<WebhookEntry> m_entry;
+    secrets::SecretService::Named m_inMemory;
     bool m_needsUrl = false;
     QString m_problem;
 };

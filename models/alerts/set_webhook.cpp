@@ -1,5 +1,6 @@
 // `webhook set` and `webhook remove`. The URL and the headers are secrets, so they reach no plan and no audit entry.
 
+#include "models/alerts/alert_changes.h"
 #include "models/alerts/alert_operations.h"
 #include "models/alerts/text.h"
 #include "models/alerts/webhook_sender.h"
@@ -11,12 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct SetWebhook {
-    std::optional<Webhook> webhook = {}; ///< None removes it. One that was read from JSON has no URL.
-    secrets::SecretStorage storage = secrets::SecretStorage::Vault;
-    SAMSA_CHANGE(SetWebhook);
-};
-
 QStringList formatNames() {
     return {u"json"_s, u"slack"_s, u"teams"_s};
 }
@@ -26,6 +21,8 @@ QString webhookText(PayloadFormat format, qint64 heartbeatMs) {
                ? titleOf(format)
                : Text::tr("%1, with a heartbeat every %2").arg(titleOf(format), typedDuration(heartbeatMs));
 }
+
+} // namespace
 
 operations::ChangeType SetWebhook::type() {
     return {.kinds = {{u"SetWebhook"_s, Text::tr("Change webhook")}}, .needs = kAlertNeeds};
@@ -67,14 +64,20 @@ Result<operations::Plan> SetWebhook::plan(operations::Context& context) const {
     plan.lines = {{plan.target, before ? webhookText(before->format, before->heartbeatMs) : QString(),
                    webhook ? webhookText(webhook->format, webhook->heartbeatMs) : QString()}};
     plan.consequences = {!webhook ? Text::tr("Alerts are then shown only on the desktop.")
+                         : storage == secrets::SecretStorage::Session
+                             ? Text::tr("The URL is not saved. The window posts alerts until Samsa closes.")
                          : storage == secrets::SecretStorage::Keychain
                              ? Text::tr("The URL is saved in the keychain. The window posts alerts while it is open.")
                              : Text::tr("The URL is saved in the vault. The window posts alerts while it is open and "
                                         "the vault is unlocked.")};
     plan.expectation = operations::fingerprint({QString::number(before ? before->savedMs : -1)});
     if (before) {
-        plan.losses = {Text::tr("The saved URL and headers are deleted.")};
-        plan.safety = operations::Safety::Destructive;
+        if (webhook)
+            plan.warnings = {
+                Text::tr("The URL and headers are saved again. If they differ, the previous ones are gone.")};
+        else
+            plan.losses = {Text::tr("The saved URL and headers are deleted.")};
+        plan.safety = webhook ? operations::Safety::Disruptive : operations::Safety::Destructive;
         plan.undoText = Text::tr("Cannot be undone, because the audit log keeps no secrets.");
     } else {
         plan.undo = SetWebhook();
@@ -106,6 +109,8 @@ Result<operations::Verified> SetWebhook::verify(const operations::Plan&, operati
     return operations::Verified{saved ? Text::tr("it is saved") : Text::tr("none is saved"),
                                 saved == webhook.has_value()};
 }
+
+namespace {
 
 Result<operations::Change> webhookToSet(const operations::Arguments& arguments, const operations::Context& context) {
     Webhook webhook{.url = arguments.fileText(u"url"_s).trimmed()};

@@ -1,5 +1,6 @@
 // `alert silence`.
 
+#include "models/alerts/alert_changes.h"
 #include "models/alerts/alert_operations.h"
 #include "models/alerts/text.h"
 #include "models/base/moment.h"
@@ -12,11 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct SilenceRules {
-    QList<std::pair<Rule, qint64>> untilMs = {}; ///< 0 ends a rule's silence.
-    SAMSA_CHANGE(SilenceRules);
-};
-
 /// A silence that has run out is the same as none.
 qint64 silenceLeft(qint64 untilMs) {
     return untilMs > QDateTime::currentMSecsSinceEpoch() ? untilMs : 0;
@@ -26,6 +22,8 @@ QString silenceText(qint64 untilMs) {
     return untilMs == 0 ? Text::tr("not silenced")
                         : Text::tr("silenced until %1").arg(operations::timeCell(untilMs).text);
 }
+
+} // namespace
 
 operations::ChangeType SilenceRules::type() {
     return {.kinds = {{u"SilenceAlerts"_s, Text::tr("Silence alerts")}}, .needs = kAlertNeeds};
@@ -118,6 +116,8 @@ Result<operations::Verified> SilenceRules::verify(const operations::Plan&, opera
                                     return found && silenceLeft(found->silencedUntilMs) == silenceLeft(each.second);
                                 })};
 }
+
+namespace {
 
 Result<qint64> endOfSilence(const operations::Arguments& arguments) {
     const bool ends = arguments.flag(u"end"_s);

@@ -1,6 +1,7 @@
 #include "models/alerts/watched_rule.h"
 
 #include "models/alerts/group_reading.h"
+#include "models/base/names.h"
 #include "models/session/cluster_session.h"
 
 namespace models::alerts {
@@ -53,7 +54,7 @@ void WatchedRule::readMatches(const session::ClusterSession& session, qint64 now
     const auto& snapshot = *session.groups();
     QHash<QString, const session::Group*> listed;
     for (const auto& group : snapshot.groups) {
-        if (group.id.isEmpty() || !matchesPattern(rule.pattern, group.id))
+        if (group.id.isEmpty() || !matchesGlob(rule.pattern, group.id, true))
             continue;
         listed.insert(group.id, &group);
         if (!matches.contains(group.id))

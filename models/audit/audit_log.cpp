@@ -272,10 +272,15 @@ QFuture<Result<QList<AuditEntry>>> AuditLog::find(const AuditQuery& query) {
         values.append(value);
     };
     if (!query.clusterKey.isEmpty()) {
-        sql += " AND cluster_key IN (?" + QByteArray(",?").repeated(query.addresses.size()) + ')';
+        sql += " AND (cluster_key IN (?" + QByteArray(",?").repeated(query.addresses.size()) + ')';
         values.append(query.clusterKey);
         for (const auto& address : query.addresses)
             values.append(address);
+        // A change to a saved connection belongs to no cluster, but may have lifted this one's lock.
+        where(
+            " OR (cluster_key='' AND kind LIKE '%Connection%' AND target IN (SELECT name FROM connection WHERE id=?))",
+            query.undoCandidates ? QString() : query.clusterKey);
+        sql += ')';
     }
     where(" AND kind=?", query.kind);
     where(" AND cluster_name=?", query.clusterName);

@@ -38,9 +38,14 @@ struct Error {
     QString what;    ///< what was tried, as a noun phrase: "create topic orders", "read partition 3 of orders"
     QString why;     ///< the reason in the words of the broker, library or system: "Connection refused (localhost:19092)"
     int kafkaCode = 0; ///< Kafka's wire code or librdkafka's local one (negative); 0 = none
+    bool changedNothing = false; ///< A change has failed, and it is certain that none of it was carried out.
 
     /// "create topic orders: Topic 'orders' already exists." for logs and the audit trail, never for the window.
     [[nodiscard]] QString toString() const { return what.isEmpty() ? why : what + QStringLiteral(": ") + why; }
+    /// The other side has understood the request and turned it down.
+    [[nodiscard]] bool isRefusal() const {
+        return code == ErrorCode::NotAuthorized || code == ErrorCode::Invalid || code == ErrorCode::Refused;
+    }
     bool operator==(const Error&) const = default;
 };
 

@@ -175,6 +175,12 @@ void addUndo(Plan& batch, const QList<Plan>& plans, const std::shared_ptr<const 
         batch.undoText = sentencesOf(plans, [](const Plan& plan) { return QStringList{plan.undoText}; }).join(u' ');
     if (permanent.isEmpty())
         batch.undo = undo;
+    batch.undoIsPartial = permanent.isEmpty() && std::ranges::any_of(plans, &Plan::undoIsPartial);
+    if (batch.undoIsPartial && plans.size() > 1)
+        batch.undoText = Text::tr("Undo takes back all steps, but not all of each.") + u' ' +
+                         sentencesOf(plans, [](const Plan& plan) {
+                             return plan.undoIsPartial ? QStringList{plan.undoText} : QStringList();
+                         }).join(u' ');
     if (settled.size() == plans.size()) {
         Plan state;
         addState(state, settled);
@@ -236,6 +242,9 @@ Result<Plan> Batch::plan(Context& context) const {
         targets.append(one.target);
         subjects.append(one.subject);
         commands.append(one.command);
+        for (const auto& server : one.servers)
+            if (!batch.servers.contains(server))
+                batch.servers.append(server);
         planned.changes.append(one.change);
     }
     const QList<Plan>& all = planned.plans;
@@ -260,19 +269,26 @@ Result<Plan> Batch::plan(Context& context) const {
 
 Result<QString> Batch::apply(const client::ApprovedPlan& approved, Context& context) const {
     for (qsizetype i = 0; i < changes.size();) {
-        const auto some = runner ? runner->applySome(changes, i, approved, context) : Result<qsizetype>(0);
+        const auto unlocked = approved.checkUnlocked();
+        const auto some = runner && unlocked ? runner->applySome(changes, i, approved, context) : Result<qsizetype>(0);
         if (!some) {
             Error error = some.error();
+            error.changedNothing = error.changedNothing && i == 0;
+            if (error.changedNothing)
+                return std::unexpected(error);
             error.why = Text::tr("%1 of %2 changes were applied, and then a request for several failed: %3")
                             .arg(QString::number(i), QString::number(changes.size()), error.toString());
             return std::unexpected(error);
         }
-        const auto done = *some > 0 ? QString() : changes[i]->apply(approved, context);
+        const auto done = *some > 0  ? Result<QString>()
+                          : unlocked ? changes[i]->apply(approved, context)
+                                     : std::unexpected(unlocked.error());
         if (done) {
             i += std::max<qsizetype>(*some, 1);
             continue;
         }
         Error error = done.error();
+        error.changedNothing = i == 0 && (!unlocked || (!plans.value(0).hasSteps && error.isRefusal()));
         if (i == 0 && runner && changes.size() > 1)
             error.why = u"%1: %2"_s.arg(plans.value(i).target, error.why);
         if (i > 0)

@@ -121,7 +121,7 @@ std::optional<Error> ChangeService::refusal(operations::Needs needs) const {
 
 Pipeline ChangeService::pipeline() const {
     return Pipeline({m_target.info(), m_target.backends(), m_target.registry, m_audit.get(), m_target.locked(),
-                     QStringLiteral("window"), m_exclusive});
+                     QStringLiteral("window"), m_exclusive, m_target.protect ? m_target.protect() : Protect()});
 }
 
 void ChangeService::planOnWorker(operations::Needs needs, std::function<Result<Plan>(Worker&)> work, QObject* context,
@@ -131,6 +131,8 @@ void ChangeService::planOnWorker(operations::Needs needs, std::function<Result<P
         QCoreApplication::instance(),
         [worker = Worker(*this), refused = refusal(needs), work = std::move(work)]() mutable {
             auto plan = refused ? std::unexpected(*refused) : work(worker);
+            if (plan && plan->serverLock) // The plan's dialog can unlock only its own cluster.
+                plan = fail(ErrorCode::Refused, {}, plan->serverLock->why);
             worker.finish();
             return plan;
         },
@@ -188,7 +190,8 @@ void ChangeService::apply(const Plan& plan, QObject* context, std::function<void
     task::run(
         QCoreApplication::instance(),
         [worker = std::move(worker), plan, refused]() mutable {
-            auto outcome = refused ? fail(refused->code, plan.title, refused->why) : worker.pipeline().apply(plan);
+            auto outcome = refused ? std::unexpected(Error{refused->code, plan.title, refused->why, 0, true})
+                                   : worker.pipeline().apply(plan);
             worker.finish();
             return outcome;
         },

@@ -20,6 +20,7 @@ struct Target {
     std::function<std::shared_ptr<operations::Backends>()> backends; ///< Never returns null.
     std::function<void()> applied;                                   ///< Refreshes what is shown; may be null.
     const operations::Registry* registry = nullptr;
+    std::function<Protect()> protect = {}; ///< May be null.
 };
 
 /// One for each cluster. Use it on the interface thread. Results are dropped if `context` has been destroyed.

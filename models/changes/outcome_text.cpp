@@ -18,6 +18,15 @@ bool repeatsWords(const QString& text, const QString& addition) {
 
 } // namespace
 
+bool hadNoAnswer(const Error& error) {
+    return error.code == ErrorCode::TimedOut || error.code == ErrorCode::Cancelled ||
+           error.code == ErrorCode::Unreachable;
+}
+
+bool mayHaveApplied(const operations::Plan& plan, const Error& error) {
+    return !error.changedNothing && (hadNoAnswer(error) || plan.hasSteps);
+}
+
 QString outcomeText(const operations::Plan& plan, const Applied& applied) {
     QString seen = applied.verified;
     if (const QString named = plan.target + QStringLiteral(": "); seen.startsWith(named))

@@ -4,12 +4,14 @@
 #include "models/base/reason.h"
 #include "models/changes/command_notes.h"
 #include "models/changes/operator_check.h"
+#include "models/changes/outcome_text.h"
 #include "models/changes/principal.h"
 #include "models/changes/shown_once.h"
 #include "models/changes/state_check.h"
 #include "models/changes/text.h"
 #include "models/changes/undo_entry.h"
 #include "models/changes/undo_record.h"
+#include "models/client/service_settings.h"
 #include "models/operations/shell_text.h"
 
 #include <array>
@@ -46,8 +48,8 @@ QString samsaLines(const QList<QStringList>& commands, const Change& change, con
 }
 
 /// The user types when data is lost, or when production is disrupted.
-QString confirmationFor(const Plan& plan, const operations::ClusterInfo& cluster) {
-    if (plan.safety == Safety::Safe || (plan.safety == Safety::Disruptive && !cluster.production))
+QString confirmationFor(const Plan& plan, const operations::ClusterInfo& cluster, bool production) {
+    if (plan.safety == Safety::Safe || (plan.safety == Safety::Disruptive && !production))
         return {};
     if (!plan.subject.isEmpty())
         return plan.subject;
@@ -61,8 +63,14 @@ Result<Plan> makePlan(const Pipeline::Setup& setup, const Change& change) {
         plan.change = change;
     if (plan.samsaCommand.isEmpty())
         plan.samsaCommand = samsaLines(plan.change->commands(), plan.change, setup.cluster);
-    plan.typeToConfirm = confirmationFor(plan, setup.cluster);
+    if (plan.change->type().needs.registry)
+        plan.servers.append(client::Server::named(setup.cluster.config, client::kSchemaRegistry.prefix));
+    assumeServers(plan);
     return plan;
+}
+
+Protection protectionFor(const Pipeline::Setup& setup, const Plan& plan) {
+    return setup.protect && !plan.change->type().needs.onlySavedSettings() ? setup.protect(plan.servers) : Protection();
 }
 
 /// Commands and scripts read the audit log, so what it records of a plan is worded in English.
@@ -91,7 +99,7 @@ audit::AuditEntry entryFor(const Pipeline::Setup& setup, const Plan& plan) {
     entry.before = linesText(plan.lines, false);
     entry.after = linesText(plan.lines, true);
     entry.command = plan.command;
-    entry.samsaCommand = plan.samsaCommand;
+    entry.samsaCommand = plan.loggedCommand.isEmpty() ? plan.samsaCommand : plan.loggedCommand;
     entry.undo = toText(plan.undo);
     entry.undoText = plan.undoText;
     entry.undoes = plan.undoes;
@@ -112,13 +120,7 @@ std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, co
         entry.undo.clear();
         setup.audit->record({entry}).waitForFinished();
     }
-    return fail(reason.code, plan.title, reason.why, reason.kafkaCode);
-}
-
-/// A connection may also break after its request was sent.
-bool hadNoAnswer(const Error& error) {
-    return error.code == ErrorCode::TimedOut || error.code == ErrorCode::Cancelled ||
-           error.code == ErrorCode::Unreachable;
+    return std::unexpected(Error{reason.code, plan.title, reason.why, reason.kafkaCode, true});
 }
 
 Applied verifyChange(const Pipeline::Setup& setup, const Plan& plan) {
@@ -173,6 +175,10 @@ Result<Plan> Pipeline::plan(const Change& change) const {
         const auto alone = lockIfExclusive(m_setup, change);
         return makePlan(m_setup, change);
     }());
+    const Protection protection = protectionFor(m_setup, plan);
+    plan.warnings = protection.warnings + plan.warnings;
+    plan.serverLock = protection.refusal;
+    plan.typeToConfirm = confirmationFor(plan, m_setup.cluster, m_setup.cluster.production || protection.production);
     Context context(m_setup.cluster, m_setup.backends);
     if (const auto operators = context.backend<OperatorCheck>())
         addAdvice(plan, TRY((*operators)->check(plan.change, context)));
@@ -198,6 +204,10 @@ Result<Plan> Pipeline::planUndo(const audit::AuditEntry& entry) const {
     return undo;
 }
 
+std::optional<Error> Pipeline::lockOf(const Plan& plan) const {
+    return m_setup.locked && !plan.change->type().needs.onlySavedSettings() ? m_setup.locked : plan.serverLock;
+}
+
 Result<Applied> Pipeline::apply(const Plan& plan) const {
     if (!plan.change)
         return fail(ErrorCode::Invalid, plan.title, Text::tr("there is nothing to change"));
@@ -206,7 +216,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     if (m_setup.locked && !plan.change->type().needs.onlySavedSettings())
         return refuse(m_setup, plan, *m_setup.locked);
     if (m_setup.audit == nullptr)
-        return fail(ErrorCode::Storage, plan.title, Text::tr("there is no audit log to write to"));
+        return refuse(m_setup, plan, {ErrorCode::Storage, {}, Text::tr("there is no audit log to write to")});
     audit::AuditLog& log = *m_setup.audit;
 
     const auto alone = lockIfExclusive(m_setup, plan.change);
@@ -217,22 +227,30 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     if (const QString difference = changedSincePlan(plan, *again); !difference.isEmpty())
         return refuse(m_setup, recorded, {ErrorCode::ChangedMeanwhile, {}, difference});
 
+    const Protection protection = protectionFor(m_setup, *again);
+    if (protection.refusal)
+        return refuse(m_setup, recorded, *protection.refusal);
+    client::ApprovedPlan approved(m_setup.cluster.key, 0, again->servers, protection.isUnlocked);
+    if (const auto unlocked = approved.checkUnlocked(); !unlocked) // Planning again may have taken minutes.
+        return refuse(m_setup, recorded, unlocked.error());
+
     const auto row = log.intend(entryFor(m_setup, recorded)).result();
     if (!row && row.error().code == ErrorCode::ChangedMeanwhile)
         return refuse(m_setup, recorded, row.error());
     if (!row)
-        return fail(ErrorCode::Storage, plan.title,
-                    Text::tr("the audit log cannot be written: %1").arg(row.error().why));
+        return std::unexpected(Error{ErrorCode::Storage, plan.title,
+                                     Text::tr("the audit log cannot be written: %1").arg(row.error().why), 0, true});
+    approved.m_auditRow = *row;
 
     Context context(m_setup.cluster, m_setup.backends, false);
-    const auto report = plan.change->apply(client::ApprovedPlan(m_setup.cluster.key, *row), context);
+    const auto report = plan.change->apply(approved, context);
     if (!report) {
         const Error& error = report.error();
         // A request without an answer may have been carried out.
         log.close(*row, hadNoAnswer(error) ? audit::Outcome::Unknown : audit::Outcome::Failed, {},
                   Reason::inEnglish(error.why))
             .waitForFinished();
-        return fail(error.code, plan.title, error.why, error.kafkaCode);
+        return std::unexpected(Error{error.code, plan.title, error.why, error.kafkaCode, error.changedNothing});
     }
 
     Applied applied = verifyChange(m_setup, plan);

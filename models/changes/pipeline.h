@@ -16,6 +16,15 @@ struct Applied {
     bool seen = false; ///< Whether the cluster shows the change yet.
 };
 
+/// How the locks of other connections bear on a plan, and whether the plan may still run.
+struct Protection {
+    QStringList warnings = {};             ///< Sentences that name the locked connections which share its servers.
+    bool production = false;               ///< Whether one of them is production.
+    std::optional<Error> refusal = {};     ///< Why one of the servers may not be changed now.
+    std::function<bool()> isUnlocked = {}; ///< Whether the cluster and the servers still are. Thread-safe.
+};
+using Protect = std::function<Protection(const QList<client::Server>& servers)>;
+
 class Pipeline {
 public:
     struct Setup {
@@ -26,6 +35,7 @@ public:
         std::optional<Error> locked = {};               ///< Why the cluster may not be changed now.
         QString via = {};                               ///< "window", "command line" or "MCP", for the audit log.
         std::shared_ptr<std::mutex> exclusive = std::make_shared<std::mutex>(); ///< See ChangeType::exclusive.
+        Protect protect = {}; ///< It may block. Null if there are no other connections.
     };
     explicit Pipeline(Setup setup)
         : m_setup(std::move(setup)) {}
@@ -34,6 +44,8 @@ public:
     [[nodiscard]] Result<operations::Plan> plan(const operations::Change& change) const;
     /// ChangedMeanwhile if the cluster is no longer as the entry's change left it; the error says what differs.
     [[nodiscard]] Result<operations::Plan> planUndo(const audit::AuditEntry& entry) const;
+    /// Why the plan cannot be applied without an unlock.
+    [[nodiscard]] std::optional<Error> lockOf(const operations::Plan& plan) const;
     /// ReadOnly if the cluster is locked, and ChangedMeanwhile if an assumption no longer holds. The audit log records
     /// both refusals. When the call returns, the audit entry is complete.
     [[nodiscard]] Result<Applied> apply(const operations::Plan& plan) const;

@@ -78,6 +78,19 @@ QString changedSincePlan(const Plan& shown, const Plan& now) {
     return {};
 }
 
+void assumeServers(Plan& plan) {
+    const QString key = u"servers"_s;
+    QStringList urls;
+    for (const auto& server : std::as_const(plan.servers))
+        urls += server.urls;
+    urls.sort();
+    urls.removeDuplicates();
+    plan.assumptions.removeIf([&key](const Assumption& each) { return each.key == key; });
+    if (!urls.isEmpty())
+        plan.assumptions.append(
+            {key, urls.join(u' '), {}, Text::tr("the connection no longer leads to %1").arg(urls.join(u", "))});
+}
+
 QString foundBy(const Plan& undo) {
     QJsonObject json{{u"expectation"_s, undo.expectation}, {u"values"_s, valuesBefore(undo)}};
     QJsonArray assumptions;
@@ -93,15 +106,20 @@ QString foundBy(const Plan& undo) {
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
 
+Plan stateIn(const QJsonObject& found) {
+    Plan plan;
+    plan.expectation = found[u"expectation"].toString();
+    for (const QJsonValue one : found[u"assumptions"].toArray()) {
+        plan.assumptions.append({one[u"key"].toString(), one[u"value"].toString(), {}, one[u"ifBroken"].toString()});
+        if (one[u"atMost"].isString())
+            plan.assumptions.last().atMost = one[u"atMost"].toString().toLongLong();
+    }
+    return plan;
+}
+
 QString changedSince(const QString& found, const Plan& undo) {
     const QJsonObject json = QJsonDocument::fromJson(found.toUtf8()).object();
-    QList<Assumption> assumed;
-    for (const QJsonValue one : json[u"assumptions"].toArray()) {
-        assumed.append({one[u"key"].toString(), one[u"value"].toString(), {}, one[u"ifBroken"].toString()});
-        if (one[u"atMost"].isString())
-            assumed.last().atMost = one[u"atMost"].toString().toLongLong();
-    }
-    if (const QString broken = brokenAssumptions(assumed, undo); !broken.isEmpty())
+    if (const QString broken = brokenAssumptions(stateIn(json).assumptions, undo); !broken.isEmpty())
         return broken;
     if (json[u"expectation"] == QJsonValue(undo.expectation))
         return {};

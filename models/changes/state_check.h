@@ -8,8 +8,13 @@ namespace models::changes {
 /// Returns a clause that says what has changed since `shown` was planned, or an empty text if nothing has.
 QString changedSincePlan(const operations::Plan& shown, const operations::Plan& now);
 
+/// Makes the plan depend on the addresses of its servers, which an edit of the connection can change.
+void assumeServers(operations::Plan& plan);
+
 /// The state that the plan of an undo finds right after the change, as text for the audit log.
 QString foundBy(const operations::Plan& undo);
+/// A plan with the expectation and the assumptions that foundBy() has stored.
+operations::Plan stateIn(const QJsonObject& found);
 /// Returns a clause that says what differs from `found`, or an empty text if the undo finds the same state now.
 QString changedSince(const QString& found, const operations::Plan& undo);
 

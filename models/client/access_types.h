@@ -29,9 +29,10 @@ struct AclRule {
     QString host = QStringLiteral("*");
     AclOperation operation = AclOperation::Read;
     AclPermission permission = AclPermission::Allow;
+    bool isGlob = false; ///< The cluster reads * and ? in the principal and the name as wildcards, as Aiven does.
 
     [[nodiscard]] auto key() const { return std::tie(principal, resource, name, pattern, permission, operation, host); }
-    bool operator==(const AclRule&) const = default;
+    bool operator==(const AclRule& other) const { return key() == other.key(); }
     bool operator<(const AclRule& other) const { return key() < other.key(); }
 };
 

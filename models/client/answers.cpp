@@ -1,5 +1,6 @@
 #include "models/client/answers.h"
 
+#include "models/base/names.h"
 #include "models/base/reason.h"
 
 #include <algorithm>
@@ -61,8 +62,7 @@ ClusterMetadata metadata(const rd_kafka_metadata_t& from) {
         const auto& topic = from.topics[i];
         TopicState state;
         state.name = text(topic.topic);
-        state.internal = state.name == QLatin1String("__consumer_offsets") || state.name == QLatin1String("__transaction_state")
-            || state.name == QLatin1String("__share_group_state");
+        state.internal = ownerOfTopic(state.name) == TopicOwner::Kafka;
         if (topic.err != RD_KAFKA_RESP_ERR_NO_ERROR)
             state.error = native::makeError(state.name, topic.err, nullptr);
         state.partitions.reserve(topic.partition_cnt);

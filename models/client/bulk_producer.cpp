@@ -10,6 +10,7 @@
 namespace models::client {
 
 struct BulkProducer::Private {
+    std::optional<ApprovedPlan> plan;
     rd_kafka_t* handle = nullptr;
     rd_kafka_topic_t* topic = nullptr;
     QHash<QString, rd_kafka_topic_t*> others; ///< by name
@@ -56,7 +57,8 @@ void onReport(rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
 
 BulkProducer::BulkProducer(std::unique_ptr<Private> inside) : d(std::move(inside)) {}
 
-Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan&, const ClientConfig& config, const Options& options) {
+Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& plan, const ClientConfig& config,
+                                                         const Options& options) {
     const bool transactional = !options.transactionalId.isEmpty();
     auto extra = native::producerSettings(config, transactional || options.idempotent);
     extra.insert({
@@ -93,6 +95,7 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan&, co
     d->idempotent = transactional || (options.idempotent && allowsIdempotence(config));
     d->topicName = options.topic;
     d->topic = rd_kafka_topic_new(d->handle, options.topic.toUtf8().constData(), nullptr);
+    d->plan = plan;
     const bool named = d->topic != nullptr;
     auto made = std::unique_ptr<BulkProducer>(new BulkProducer(std::move(d)));
     if (!named)
@@ -134,7 +137,12 @@ Result<void> BulkProducer::initTransactions(std::chrono::milliseconds timeout) {
     return {};
 }
 
+bool BulkProducer::isLocked() const {
+    return !d->plan->checkUnlocked();
+}
+
 Result<void> BulkProducer::begin() {
+    TRY(d->plan->checkUnlocked());
     {
         const std::lock_guard lock(d->mutex);
         d->failure.reset();

@@ -32,6 +32,8 @@ public:
     [[nodiscard]] bool idempotent() const;
     /// Ends what an earlier producer of the same transactional id left open, and fences it. Once, before begin().
     Result<void> initTransactions(std::chrono::milliseconds timeout);
+    /// Whether the cluster was locked again. The caller then ends its portion, and begin() refuses the next one.
+    [[nodiscard]] bool isLocked() const;
     Result<void> begin();
     /// Why this message cannot be sent as it is; none = it can.
     static std::optional<Error> cannotSend(const Record& record);

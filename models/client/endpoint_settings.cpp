@@ -8,6 +8,7 @@
 
 #include <QCoreApplication>
 #include <QFile>
+#include <QRegularExpression>
 #include <QUrl>
 
 namespace models::client {
@@ -151,7 +152,11 @@ http::Endpoint endpointOf(const ClientConfig& config, const Service& service) {
             endpoint.password = url.password(QUrl::FullyDecoded);
             url.setUserInfo({});
         }
-        QString plain = url.toString(QUrl::FullyEncoded | QUrl::RemoveQuery | QUrl::RemoveFragment);
+        // A proxy would drop the dot of a registry's default context, and take the next segment for the context.
+        url.setPath(url.path(QUrl::FullyEncoded).remove(QRegularExpression(QStringLiteral("/contexts/[.]/*$"))),
+                    QUrl::TolerantMode);
+        QString plain =
+            url.toString(QUrl::FullyEncoded | QUrl::RemoveQuery | QUrl::RemoveFragment | QUrl::NormalizePathSegments);
         while (plain.endsWith(u'/'))
             plain.chop(1);
         endpoint.urls.append(plain);

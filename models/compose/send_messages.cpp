@@ -1,6 +1,7 @@
 #include "models/compose/send_messages.h"
 
 #include "models/base/format.h"
+#include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/compose/library.h"
 #include "models/compose/send_run.h"
@@ -212,9 +213,9 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
         plan.warnings.append(sample.unchecked);
     if (!sample.first.value)
         plan.warnings.append(Text::tr("A null value is a tombstone: in a compacted topic it deletes its key."));
-    if (state.internal || draft.topic == u"_schemas")
+    if (state.internal || isInternalTopic(draft.topic))
         plan.warnings.append(
-            Text::tr("Kafka or the schema registry keeps its own data in this topic, and may fail on other messages."));
+            Text::tr("Kafka or one of its services keeps its own data in this topic, and may fail on other messages."));
     plan.consequences.append(count == 1 ? Text::tr("All consumers of the topic will receive it.")
                                         : Text::tr("All consumers of the topic will receive them."));
     addTopicFindings(decided, sample, config, plan);

@@ -9,5 +9,5 @@ samsa_qt_library(models_connect
   SOURCES connect_client.cpp connect_clusters.cpp connector_plans.cpp diagnosis.cpp failure_trace.cpp responses.cpp
           sink_reader.cpp worker_connection.cpp
   LINKS models_connect_values models_base models_client models_operations Qt6::Core
-  PRIVATE_LINKS models_changes models_http models_wire Threads::Threads)
+  PRIVATE_LINKS models_changes models_http models_session models_wire Threads::Threads)
 samsa_cold(models_connect_values models_connect)

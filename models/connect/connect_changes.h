@@ -27,6 +27,7 @@ struct EditConnector {
     QStringList remove = {};
     bool removeOthers = false;    ///< `set` is the whole configuration.
     QSet<QString> passwords = {}; ///< The plan fills this in.
+    QStringList unrestored = {};  ///< In an undo: the secrets that stay as the change has set them.
     SAMSA_CHANGE(EditConnector);
 };
 /// The edit that turns `before` into `after`. It leaves alone what others have changed since `before` was read.

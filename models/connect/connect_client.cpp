@@ -1,6 +1,7 @@
 #include "models/connect/connect_client.h"
 
 #include "models/connect/config_text.h"
+#include "models/connect/failure_trace.h"
 #include "models/connect/responses.h"
 #include "models/connect/secret_masking.h"
 #include "models/connect/text.h"
@@ -67,6 +68,22 @@ struct ConnectClient::Private {
         , timeouts(limits)
         , connection(config, named, limits) {}
 
+    AreMasked areMasked;
+
+    /// A trace may quote any part of a message, so it loses its texts if the connector's topics are masked.
+    void hide(Connector& connector, const QSet<QString>& passwords) const {
+        hideSecrets(connector, passwords);
+        const bool hasTrace = !connector.trace.isEmpty() || std::ranges::any_of(connector.tasks, [](const Task& task) {
+            return !task.trace.isEmpty();
+        });
+        if (!hasTrace || !areMasked ||
+            !areMasked(cluster, connector.type == ConnectorType::Sink ? connector.configuredTopics() : QStringList()))
+            return;
+        connector.trace = withoutContent(connector.trace);
+        for (auto& task : connector.tasks)
+            task.trace = withoutContent(task.trace);
+    }
+
     Result<QJsonObject> object(const WorkerConnection::Request& request) {
         const auto reply = TRY(connection.send(request));
         if (!reply.json.isObject())
@@ -98,8 +115,9 @@ struct ConnectClient::Private {
         auto found = read(name, u"/status"_s);
         return !found && found.error().code == ErrorCode::NotFound ? QJsonObject() : found;
     }
-    Result<void> change(const QString& name, const char* method, const QString& path, const QJsonObject& body = {}) {
-        TRY(sendFor(name, {path, method, RequestKind::Change, body}));
+    Result<void> change(const client::ApprovedPlan& plan, const QString& name, const char* method, const QString& path,
+                        const QJsonObject& body = {}) {
+        TRY(sendFor(name, {path, method, plan, body}));
         return {};
     }
     [[nodiscard]] std::unexpected<Error> noConnector(const QString& name) const {
@@ -111,7 +129,7 @@ struct ConnectClient::Private {
             return fail(ErrorCode::Unsupported, {}, sentence);
         return {};
     }
-    Result<void> alterCloudOffsets(const QString& name, const QList<Offset>& offsets);
+    Result<void> alterCloudOffsets(const client::ApprovedPlan& plan, const QString& name, const QList<Offset>& offsets);
 
     const ConnectCluster cluster;
     const Timeouts timeouts;
@@ -124,8 +142,10 @@ struct ConnectClient::Private {
 };
 
 ConnectClient::ConnectClient(const client::ClientConfig& connection, const ConnectCluster& cluster,
-                             const Timeouts& timeouts)
-    : m_private(std::make_unique<Private>(connection, cluster, timeouts)) {}
+                             const Timeouts& timeouts, AreMasked areMasked)
+    : m_private(std::make_unique<Private>(connection, cluster, timeouts)) {
+    m_private->areMasked = std::move(areMasked);
+}
 
 ConnectClient::~ConnectClient() = default;
 
@@ -163,7 +183,8 @@ Result<QList<Connector>> ConnectClient::connectors() {
         auto connector =
             connectorOf(d.cluster.name, each.key(), entry[u"info"].toObject(), entry[u"status"].toObject());
         connector.cloudId = entry[u"id"][u"id"].toString();
-        QSet<QString> passwords;
+        const QSet<QString> marked(d.cluster.hidden.begin(), d.cluster.hidden.end());
+        QSet<QString> passwords = marked;
         if (mayQuotePassword(connector)) {
             const auto found = knowsPasswords ? passwordsOf(connector.config) : Result<QSet<QString>>();
             knowsPasswords = knowsPasswords && found.has_value();
@@ -171,8 +192,8 @@ Result<QList<Connector>> ConnectClient::connectors() {
             const QStringList names = connector.config.keys();
             passwords = knowsPasswords ? *found : QSet<QString>(names.begin(), names.end());
         }
-        const Config byName = maskedConfig(connector.config);
-        hideSecrets(connector, passwords);
+        const Config byName = maskedConfig(connector.config, marked);
+        d.hide(connector, passwords);
         if (!knowsPasswords)
             connector.config = byName;
         connectors.append(std::move(connector));
@@ -204,7 +225,7 @@ Result<Connector> ConnectClient::describe(const QString& name) {
     const auto status = TRY(d.status(name));
     auto connector = connectorOf(d.cluster.name, name, info, status);
     const auto passwords = TRY(passwordsOf(connector.config));
-    hideSecrets(connector, passwords);
+    d.hide(connector, passwords);
     return connector;
 }
 
@@ -274,7 +295,7 @@ Result<QList<Setting>> ConnectClient::pluginSettings(const QString& className) {
 
 Result<QSet<QString>> ConnectClient::passwordsOf(const Config& config) {
     auto& d = *m_private;
-    QSet<QString> passwords;
+    QSet<QString> passwords(d.cluster.hidden.begin(), d.cluster.hidden.end());
     const auto classes = d.cluster.isCloud ? QMap<QString, QString>() : pluginsUsedBy(config);
     for (auto plugin = classes.begin(); plugin != classes.end(); ++plugin) {
         if (plugin->isEmpty() || plugin->contains(u'/'))
@@ -361,27 +382,27 @@ Result<QList<Logger>> ConnectClient::loggers() {
     return loggers;
 }
 
-Result<void> ConnectClient::create(const client::ApprovedPlan&, const QString& name, const Config& config,
+Result<void> ConnectClient::create(const client::ApprovedPlan& plan, const QString& name, const Config& config,
                                    State initial) {
     const auto passwords = TRY(passwordsOf(config));
     QJsonObject body{{u"name"_s, name}, {u"config"_s, jsonOf(config)}};
     if (initial != State::Running)
         body.insert(u"initial_state", idOf(initial).toUpper());
-    TRY(m_private->connection.send({u"/connectors"_s, "POST", RequestKind::Change, body, [&](const QString& message) {
+    TRY(m_private->connection.send({u"/connectors"_s, "POST", plan, body, [&](const QString& message) {
                                         return maskedMessage(message, config, passwords);
                                     }}));
     return {};
 }
 
-Result<void> ConnectClient::replaceConfig(const client::ApprovedPlan&, const QString& name, const Config& config) {
+Result<void> ConnectClient::replaceConfig(const client::ApprovedPlan& plan, const QString& name, const Config& config) {
     const auto passwords = TRY(passwordsOf(config));
-    TRY(m_private->sendFor(name, {u"/config"_s, "PUT", RequestKind::Change, jsonOf(config),
+    TRY(m_private->sendFor(name, {u"/config"_s, "PUT", plan, jsonOf(config),
                                   [&](const QString& message) { return maskedMessage(message, config, passwords); }}));
     return {};
 }
 
-Result<void> ConnectClient::setState(const client::ApprovedPlan&, const QString& name, State target) {
-    return m_private->change(name, "PUT",
+Result<void> ConnectClient::setState(const client::ApprovedPlan& plan, const QString& name, State target) {
+    return m_private->change(plan, name, "PUT",
                              target == State::Paused    ? u"/pause"_s
                              : target == State::Stopped ? u"/stop"_s
                                                         : u"/resume"_s);
@@ -390,9 +411,9 @@ Result<void> ConnectClient::setState(const client::ApprovedPlan&, const QString&
 Result<void> ConnectClient::restart(const client::ApprovedPlan& plan, const QString& name, bool onlyFailed) {
     auto& d = *m_private;
     if (d.cluster.isCloud)
-        return d.change(name, "POST", u"/restart"_s);
+        return d.change(plan, name, "POST", u"/restart"_s);
     const QString path = u"/restart?includeTasks=true&onlyFailed=%1"_s.arg(onlyFailed ? u"true"_s : u"false"_s);
-    if (TRY(d.sendFor(name, {path, "POST", RequestKind::Change})).status == 202)
+    if (TRY(d.sendFor(name, {path, "POST", plan})).status == 202)
         return {};
     // Before Kafka 3.0, the worker ignores the parameters and restarts only the connector.
     const auto status = TRY(d.status(name));
@@ -402,18 +423,19 @@ Result<void> ConnectClient::restart(const client::ApprovedPlan& plan, const QStr
     return {};
 }
 
-Result<void> ConnectClient::restartTask(const client::ApprovedPlan&, const QString& name, int task) {
-    return m_private->change(name, "POST", u"/tasks/%1/restart"_s.arg(task));
+Result<void> ConnectClient::restartTask(const client::ApprovedPlan& plan, const QString& name, int task) {
+    return m_private->change(plan, name, "POST", u"/tasks/%1/restart"_s.arg(task));
 }
 
-Result<void> ConnectClient::remove(const client::ApprovedPlan&, const QString& name) {
-    return m_private->change(name, "DELETE", {});
+Result<void> ConnectClient::remove(const client::ApprovedPlan& plan, const QString& name) {
+    return m_private->change(plan, name, "DELETE", {});
 }
 
-Result<void> ConnectClient::Private::alterCloudOffsets(const QString& name, const QList<Offset>& offsets) {
+Result<void> ConnectClient::Private::alterCloudOffsets(const client::ApprovedPlan& plan, const QString& name,
+                                                       const QList<Offset>& offsets) {
     QJsonObject body = offsets.isEmpty() ? QJsonObject() : offsetsJson(offsets);
     body.insert(u"type", offsets.isEmpty() ? u"DELETE"_s : u"PATCH"_s);
-    TRY(change(name, "POST", u"/offsets/request"_s, body));
+    TRY(change(plan, name, "POST", u"/offsets/request"_s, body));
     for (const QDeadlineTimer deadline(timeouts.settle * kCloudPatience); !deadline.hasExpired();) {
         TRY(connection.pause(timeouts.poll * kCloudPatience));
         const auto answer = read(name, u"/offsets/request/status"_s);
@@ -432,24 +454,22 @@ Result<void> ConnectClient::Private::alterCloudOffsets(const QString& name, cons
                 Text::tr("Confluent Cloud has accepted the new offsets, but has not confirmed them yet."));
 }
 
-Result<void> ConnectClient::alterOffsets(const client::ApprovedPlan&, const QString& name,
+Result<void> ConnectClient::alterOffsets(const client::ApprovedPlan& plan, const QString& name,
                                          const QList<Offset>& offsets) {
     if (cluster().isCloud)
-        return m_private->alterCloudOffsets(name, offsets);
+        return m_private->alterCloudOffsets(plan, name, offsets);
     // A source may connect to its database for this, and name the password in its error.
     const auto config = TRY(clearConfig(name));
     const auto passwords = TRY(passwordsOf(config));
-    TRY(m_private->sendFor(name, {u"/offsets"_s, offsets.isEmpty() ? "DELETE" : "PATCH", RequestKind::Change,
+    TRY(m_private->sendFor(name, {u"/offsets"_s, offsets.isEmpty() ? "DELETE" : "PATCH", plan,
                                   offsets.isEmpty() ? QJsonObject() : offsetsJson(offsets),
                                   [&](const QString& message) { return maskedMessage(message, config, passwords); }}));
     return {};
 }
 
-Result<bool> ConnectClient::setLogLevel(const client::ApprovedPlan&, const QString& logger, const QString& level) {
-    const auto reply = TRY(m_private->connection.send({u"/admin/loggers/%1?scope=cluster"_s.arg(pathSegment(logger)),
-                                                       "PUT",
-                                                       RequestKind::Change,
-                                                       {{u"level"_s, level}}}));
+Result<bool> ConnectClient::setLogLevel(const client::ApprovedPlan& plan, const QString& logger, const QString& level) {
+    const auto reply = TRY(m_private->connection.send(
+        {u"/admin/loggers/%1?scope=cluster"_s.arg(pathSegment(logger)), "PUT", plan, {{u"level"_s, level}}}));
     return reply.status == 204;
 }
 

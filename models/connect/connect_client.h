@@ -25,10 +25,15 @@ struct Timeouts {
     std::chrono::milliseconds poll{100};       ///< How often it looks meanwhile.
 };
 
+/// Whether masking rules apply to any of these topics of the cluster's Kafka. No topics stand for all. It is called on
+/// any thread.
+using AreMasked = std::function<bool(const ConnectCluster& cluster, const QStringList& topics)>;
+
 class ConnectClient {
 public:
     /// Reads certificate files, and does not connect.
-    ConnectClient(const client::ClientConfig& connection, const ConnectCluster& cluster, const Timeouts& timeouts = {});
+    ConnectClient(const client::ClientConfig& connection, const ConnectCluster& cluster, const Timeouts& timeouts = {},
+                  AreMasked areMasked = {});
     ~ConnectClient();
 
     [[nodiscard]] const ConnectCluster& cluster() const;
@@ -84,7 +89,8 @@ private:
 /// The back end: the clients of all Connect clusters of a connection. Thread-safe.
 class ConnectClusters {
 public:
-    explicit ConnectClusters(const client::ClientConfig& connection, const Timeouts& timeouts = {});
+    explicit ConnectClusters(const client::ClientConfig& connection, const Timeouts& timeouts = {},
+                             AreMasked areMasked = {});
     ~ConnectClusters();
 
     [[nodiscard]] const QList<ConnectCluster>& clusters() const;
@@ -101,6 +107,7 @@ private:
 };
 
 Result<ConnectClient*> clientOf(operations::Context& context, const QString& cluster);
-void provideBackends(operations::Backends& backends, const Result<client::ClientConfig>& config);
+void provideBackends(operations::Backends& backends, const Result<client::ClientConfig>& config,
+                     const AreMasked& areMasked = {});
 
 } // namespace models::connect

@@ -1,5 +1,6 @@
 #include "models/connect/connect_client.h"
 #include "models/connect/text.h"
+#include "models/http/endpoint.h"
 #include "models/wire/admin_client.h"
 
 #include <QDeadlineTimer>
@@ -17,6 +18,7 @@ constexpr std::chrono::seconds kKafkaRetryInterval{15};
 struct ConnectClusters::Private {
     client::ClientConfig connection;
     Timeouts timeouts;
+    AreMasked areMasked;
     QList<ConnectCluster> clusters;
 
     std::mutex mutex; ///< Guards the next two members.
@@ -28,10 +30,11 @@ struct ConnectClusters::Private {
     QDeadlineTimer nextKafkaAttempt;
 };
 
-ConnectClusters::ConnectClusters(const client::ClientConfig& connection, const Timeouts& timeouts)
+ConnectClusters::ConnectClusters(const client::ClientConfig& connection, const Timeouts& timeouts, AreMasked areMasked)
     : m_private(std::make_unique<Private>()) {
     m_private->connection = connection;
     m_private->timeouts = timeouts;
+    m_private->areMasked = std::move(areMasked);
     m_private->clusters = connectClustersOf(connection);
 }
 
@@ -51,7 +54,7 @@ Result<ConnectClient*> ConnectClusters::client(const QString& name) {
     // An address may contain a login, which no error must repeat.
     QStringList wanted;
     for (const auto& part : name.split(u',', Qt::SkipEmptyParts))
-        wanted.append(isAddress(part) ? plainUrl(part) : part);
+        wanted.append(isAddress(part) ? http::plainUrl(part) : part);
     const auto found = std::ranges::find_if(all, [&](const ConnectCluster& cluster) {
         return name.isEmpty() ? all.size() == 1
                               : cluster.name == wanted.join(u',') || cluster.urls.contains(wanted.join(u','));
@@ -71,7 +74,7 @@ Result<ConnectClient*> ConnectClusters::client(const QString& name) {
     const std::lock_guard lock(d.mutex);
     auto& client = d.clients[found->name];
     if (!client) {
-        client = std::make_unique<ConnectClient>(d.connection, *found, d.timeouts);
+        client = std::make_unique<ConnectClient>(d.connection, *found, d.timeouts, d.areMasked);
         if (d.isCancelled)
             client->cancel();
     }
@@ -106,10 +109,11 @@ Result<ConnectClient*> clientOf(operations::Context& context, const QString& clu
     return clusters->client(cluster);
 }
 
-void provideBackends(operations::Backends& backends, const Result<client::ClientConfig>& config) {
-    backends.provide<ConnectClusters>([config]() -> Result<std::shared_ptr<ConnectClusters>> {
+void provideBackends(operations::Backends& backends, const Result<client::ClientConfig>& config,
+                     const AreMasked& areMasked) {
+    backends.provide<ConnectClusters>([config, areMasked]() -> Result<std::shared_ptr<ConnectClusters>> {
         const auto settings = TRY(config);
-        return std::make_shared<ConnectClusters>(settings);
+        return std::make_shared<ConnectClusters>(settings, Timeouts(), areMasked);
     });
 }
 

@@ -24,6 +24,9 @@ struct ConnectorList {
 /// One request to each cluster, side by side. It fails if no cluster answers and none has answered before.
 Result<ConnectorList> readConnectors(operations::Context& context, const QString& cluster = {});
 
+/// A sentence for a list that was read while Kafka has the trouble that `doubt` names.
+QString outageNote(const Certainty& doubt);
+
 struct ConnectorTopics {
     QStringList topics;      ///< Sorted: the active topics and the configured ones, without the dead-letter topic.
     QStringList active;      ///< Those that the worker has seen it use.

@@ -32,9 +32,11 @@ QList<ConnectCluster> connectClustersOf(const client::ClientConfig& config) {
         ConnectCluster cluster{name, settingsPrefix(name)};
         for (const auto& url : setting->split(u','))
             if (http::isUrl(url.trimmed()))
-                cluster.urls.append(plainUrl(url));
+                cluster.urls.append(http::plainUrl(url));
         if (name == kUnnamed)
             cluster.name = cluster.urls.join(u',');
+        cluster.hidden =
+            config.properties.value(cluster.prefix + u"hide"_s).remove(u' ').split(u',', Qt::SkipEmptyParts);
         cluster.isCloud = isCloudUrl(cluster.urls.value(0));
         clusters.append(cluster);
     }
@@ -71,20 +73,9 @@ bool isAddress(const QString& nameOrUrl) {
     return nameOrUrl.contains(u':') || nameOrUrl.contains(u'/');
 }
 
-QString plainUrl(const QString& url) {
-    QUrl parsed(url.trimmed());
-    if (parsed.port() == (parsed.scheme() == u"https" ? 443 : 80))
-        parsed.setPort(-1);
-    QString plain =
-        parsed.toString(QUrl::FullyEncoded | QUrl::RemoveUserInfo | QUrl::RemoveQuery | QUrl::RemoveFragment);
-    while (plain.endsWith(u'/'))
-        plain.chop(1);
-    return plain;
-}
-
 void addUnnamedCluster(client::ClientConfig& config, const QString& url) {
     for (const auto& cluster : connectClustersOf(config))
-        if (cluster.urls.contains(plainUrl(url)))
+        if (cluster.urls.contains(http::plainUrl(url)))
             return;
     config.set(settingsPrefix(kUnnamed) + u"url"_s, url);
 }

@@ -7,10 +7,11 @@
 namespace models::connect {
 
 struct ConnectCluster {
-    QString name;          ///< For a cluster that was given with --connect URL, the URL.
-    QString prefix = {};   ///< "connect.NAME."
-    QStringList urls = {}; ///< Its workers, without logins and final slashes.
-    bool isCloud = false;  ///< Confluent Cloud, which is recognized by the path of its URL.
+    QString name;            ///< For a cluster that was given with --connect URL, the URL.
+    QString prefix = {};     ///< "connect.NAME."
+    QStringList urls = {};   ///< Its workers, without logins and final slashes.
+    bool isCloud = false;    ///< Confluent Cloud, which is recognized by the path of its URL.
+    QStringList hidden = {}; ///< The settings of connectors that "connect.NAME.hide" declares to be secrets.
     bool operator==(const ConnectCluster&) const = default;
 };
 
@@ -27,8 +28,6 @@ QString cloudUrl(const QString& environment, const QString& kafkaCluster);
 
 /// Whether the value of --connect is an address instead of a name.
 bool isAddress(const QString& nameOrUrl);
-/// The URL without its login, query, default port and final slash.
-QString plainUrl(const QString& url);
 /// Makes sure that `config` has a Connect cluster at this URL. One that is added gets no saved login.
 void addUnnamedCluster(client::ClientConfig& config, const QString& url);
 

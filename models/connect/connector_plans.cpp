@@ -3,7 +3,6 @@
 #include "models/changes/batch_change.h"
 #include "models/client/route_settings.h"
 #include "models/connect/config_text.h"
-#include "models/connect/connect_lock.h"
 #include "models/connect/responses.h"
 #include "models/connect/secret_masking.h"
 #include "models/connect/text.h"
@@ -49,12 +48,8 @@ Result<operations::Plan> startPlan(operations::Context& context, ConnectClient& 
     const auto& cluster = client.cluster();
     const auto worker = TRY(workerOf(context, client));
     auto* clusters = TRY(context.backend<ConnectClusters>());
-    if (const auto guard = context.backend<ConnectGuard>()) {
-        const ConnectGuard::Target target{cluster, context.cluster().config.properties.value(client::kRouteSetting),
-                                          worker.kafkaClusterId, clusters->kafkaClusterId()};
-        TRY(context.once(u"connect-guard:"_s + cluster.name, [&] { return (*guard)->check(target); }));
-    }
     operations::Plan plan;
+    plan.servers = {{cluster.urls, worker.kafkaClusterId}};
     plan.target = plan.subject = subject;
     plan.linesOmitTarget = true;
     if (clusters->clusters().size() > 1 || (isAddress(cluster.name) && cluster.name != context.cluster().name))

@@ -5,6 +5,8 @@
 #include "models/connect/connector_plans.h"
 #include "models/connect/secret_masking.h"
 #include "models/connect/text.h"
+#include "models/session/cluster_health.h"
+#include "models/session/observer.h"
 
 #include <QDateTime>
 #include <future>
@@ -65,6 +67,16 @@ Answer listAnswer(const ConnectorList& list) {
             answer.notes.append(u"%1: %2"_s.arg(report.cluster.name, report.error->why));
     answer.detail = list;
     return answer;
+}
+
+Certainty certaintyOfStates(const client::ClientConfig& config) {
+    if (config.bootstrapServers.isEmpty())
+        return {};
+    const auto seen = session::Observer(config, std::chrono::seconds(3)).observeHealth();
+    if (seen)
+        return session::certaintyOfService(session::assessCluster(seen->brokers.get(), seen->topics.get()));
+    const bool isSilent = seen.error().code == ErrorCode::Unreachable || seen.error().code == ErrorCode::TimedOut;
+    return isSilent ? session::certaintyOfService(std::nullopt) : Certainty();
 }
 
 Answer detailsAnswer(const ConnectorDetails& details) {
@@ -231,6 +243,10 @@ ConnectorTopics readTopics(Context& context, const Connector& connector) {
     return topics;
 }
 
+QString outageNote(const Certainty& doubt) {
+    return Text::tr("The states may be old, because %1. Kafka Connect keeps them there.").arg(doubt.reason);
+}
+
 operations::Query listQuery(const QString& cluster) {
     return [cluster](const Arguments&, Context& context) -> Result<Answer> {
         const auto list = TRY(readConnectors(context, cluster));
@@ -291,7 +307,11 @@ void declareConnectorQueries(operations::Registry& registry) {
                   .needs = kNeedsConnect,
                   .examples = {{}, {u"--connect"_s, u"http://localhost:8083"_s}},
                   .query = [](const Arguments& arguments, Context& context) {
-                      return listQuery(arguments.text(u"connect"_s))({}, context);
+                      auto kafka = std::async(std::launch::async, certaintyOfStates, context.cluster().config);
+                      auto answer = listQuery(arguments.text(u"connect"_s))({}, context);
+                      if (const auto doubt = kafka.get(); answer && !doubt.isExact())
+                          answer->notes.append(outageNote(doubt));
+                      return answer;
                   }});
     registry.add({.id = u"connector describe"_s,
                   .title = Text::tr("Show a connector's tasks, topics and settings"),

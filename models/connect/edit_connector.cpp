@@ -54,6 +54,8 @@ void addUndoOfEdit(Plan& plan, const QString& cluster, const QString& name, cons
             lost.append(setting);
         }
     }
+    undo.unrestored = lost;
+    plan.undoIsPartial = !lost.isEmpty();
     if (!undo.set.isEmpty() || !undo.remove.isEmpty())
         plan.undo = undo;
     plan.undoText =
@@ -96,12 +98,19 @@ QJsonObject EditConnector::toJson() const {
     json.insert(u"set", jsonOf(maskedConfig(set, passwords)));
     json.insert(u"remove", QJsonArray::fromStringList(remove));
     json.insert(u"removeOthers", removeOthers);
+    if (!unrestored.isEmpty())
+        json.insert(u"unrestored", QJsonArray::fromStringList(unrestored));
     return json;
 }
 
 Result<EditConnector> EditConnector::fromJson(const QJsonObject& json) {
-    return EditConnector{json[u"connect"].toString(), json[u"name"].toString(), configOf(json[u"set"].toObject()),
-                         json[u"remove"].toVariant().toStringList(), json[u"removeOthers"].toBool()};
+    return EditConnector{json[u"connect"].toString(),
+                         json[u"name"].toString(),
+                         configOf(json[u"set"].toObject()),
+                         json[u"remove"].toVariant().toStringList(),
+                         json[u"removeOthers"].toBool(),
+                         {},
+                         json[u"unrestored"].toVariant().toStringList()};
 }
 
 QList<QStringList> EditConnector::commands() const {
@@ -147,6 +156,9 @@ Result<Plan> EditConnector::plan(operations::Context& context) const {
     const bool isIdle = connector.ownState == State::Paused || connector.ownState == State::Stopped;
     plan.consequences.append(isIdle ? Text::tr("The settings take effect when the connector is resumed.")
                                     : Text::tr("The connector and its tasks restart with the new settings."));
+    if (!unrestored.isEmpty())
+        plan.warnings.append(Text::tr("The new secret in %1 stays, because Samsa keeps no copy of the previous one.")
+                                 .arg(changes::someOf(unrestored)));
     if (changed.contains(u"consumer.override.group.id"))
         plan.warnings.append(
             Text::tr("The sink's offsets belong to its group, so it starts from those of the new group."));

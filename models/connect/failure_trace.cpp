@@ -50,6 +50,30 @@ std::optional<QJsonDocument> parsedAsConnect(const QByteArray& bytes) {
 
 } // namespace
 
+QString withoutContent(const QString& trace) {
+    static const QRegularExpression frame(uR"(^\s+(at [\w.$/<>@-]+\([\w.: $]*\)|\.\.\. \d+ more)\s*$)"_s);
+    static const QRegularExpression exception(
+        uR"(^\s*(Caused by: |Suppressed: )?([a-z]\w*\.)+[\w$]+(Exception|Error)(?=:|$))"_s);
+    static const QRegularExpression known(
+        uR"(requires "schema" and "payload"|Unknown magic byte|Converting byte\[\] to Kafka Connect data failed|Tolerance exceeded in error handler)"_s);
+    const QString withheld = u"[withheld, because the topic is masked]"_s;
+    QStringList lines;
+    for (const auto& line : trace.split(u'\n', Qt::SkipEmptyParts)) {
+        const QString name = exception.match(line).captured();
+        if (line.contains(frame) || line == name) {
+            lines.append(line);
+        } else if (!name.isEmpty() || lines.isEmpty()) {
+            QStringList kept{known.match(line).captured()};
+            if (const auto read = readFailureTrace(line); read.offset >= 0)
+                kept.append(
+                    u"topic=%1, partition=%2, offset=%3"_s.arg(read.topic).arg(read.partition).arg(read.offset));
+            kept.removeAll(QString());
+            lines.append((name.isEmpty() ? name : name + u": "_s) + (kept.isEmpty() ? withheld : kept.join(u", ")));
+        }
+    }
+    return lines.join(u'\n');
+}
+
 FailureTrace readFailureTrace(const QString& trace) {
     // "topic=orders, partition=0, offset=7", "topic 'orders' partition 0 at offset 7", "partition orders-0 at offset 7"
     static const QRegularExpression position(

@@ -17,6 +17,8 @@ struct FailureTrace {
     qint64 offset = -1;
 };
 FailureTrace readFailureTrace(const QString& trace);
+/// Keeps the classes of the exceptions, their frames, and what readFailureTrace needs except for the quote.
+QString withoutContent(const QString& trace);
 
 /// Converters let null pass.
 bool hasFault(MessageFault fault, const std::optional<QByteArray>& bytes);

@@ -1,5 +1,6 @@
 #include "models/connect/responses.h"
 
+#include "models/base/names.h"
 #include "models/connect/secret_masking.h"
 
 #include <QJsonArray>
@@ -132,7 +133,7 @@ bool mayQuotePassword(const Connector& connector) {
         return false;
     for (auto setting = connector.config.begin(); setting != connector.config.end(); ++setting)
         if (!setting->isEmpty() && traces.contains(setting->trimmed()) && !isCommonSetting(setting.key()) &&
-            !isSecretName(setting.key()))
+            !namesSecret(setting.key()))
             return true;
     return false;
 }
@@ -148,7 +149,7 @@ Setting settingOf(const QJsonObject& definition) {
     setting.order = definition[u"order_in_group"].toInt(definition[u"order"].toInt(-1));
     setting.displayName = definition[u"display_name"].toString();
     setting.dependents = textsOf(definition[u"dependents"]);
-    setting.secret = setting.type == u"PASSWORD" || isSecretName(setting.name);
+    setting.secret = setting.type == u"PASSWORD" || namesSecret(setting.name);
     return setting;
 }
 

@@ -1,5 +1,6 @@
 #include "models/connect/secret_masking.h"
 
+#include "models/base/names.h"
 #include "models/connect/text.h"
 
 #include <QRegularExpression>
@@ -24,23 +25,26 @@ enum class TextKind { Prose, Setting };
 
 /// Each pattern puts the secret into group 1.
 QList<QRegularExpression> secretPatterns(TextKind kind) {
-    const QString name = uR"re((?:password|passwd|pwd|passphrase|secret|token|\bsig|(?<=[?&;])pass)re"
+    const QString name = uR"re((?:password|passwd|pwd|passphrase|secret|token|\bx-auth|\bsig|(?<=[?&;])pass)re"
                          uR"re(|(?:api|access|account|private|secret|subscription|functions)[-_.]?key))re"_s;
     QStringList patterns{
         // The login in a URL. SQL Server's ://host:1433;user=a@b is none.
-        uR"re(://[^/:@\s]{0,256}:(?!\d{1,5};\w+=)([^\s/]{1,1024})@)re"_s,
-        uR"re(https?://([^/:@\s?#"']{1,1024})@)re"_s,
+        uR"re(://[^/:@\s]{0,256}:(?!\d{1,5};\w+=)([^\s/]{1,1024})@)re"_s, uR"re(https?://([^/:@\s?#"']{1,1024})@)re"_s,
         uR"re(jdbc:oracle:\w{1,8}:[^/@:\s]{1,256}/(?|"([^"]{1,1024})"|([^@\s]{1,1024}))@)re"_s,
+        // Whoever knows the path of a webhook can post to it.
+        uR"re(https://(?:hooks\.[\w.-]{1,64}/\w+|[\w.-]{1,128}(?:/\w+)?/webhook(?:s|b2)?)/([^\s"'?]{8,1024}))re"_s,
         uR"re([?&](?:key|code|auth|[\w-]{0,32}(?:signature|credentials?))=([^&\s"']+))re"_s,
         uR"re(authorization["']?\s?[=:]\s?["']?(?:bearer|basic|token|apikey|splunk)\s([^\s,;|"']+))re"_s,
         uR"re(-----BEGIN [A-Z ]{0,32}PRIVATE KEY-----((?:[^-]++|-(?!----))++))re"_s,
-        name + uR"re((?:\\?["']\s{0,8}:|\s{0,8}=|(?<=-key|-token|apikey):)\s{0,8})re"
+        name + uR"re((?:\\?["']\s{0,8}:|\s{0,8}=|(?<=-key|-token|-auth|apikey):)\s{0,8})re"
                uR"re((?|"((?:[^"\\]++|\\.)++)"|\\"(.{1,4096}?)\\"|'((?:[^'\\]++|\\.|'')++)'|'([^']+)')re"
                uR"re(|\{((?:[^}]++|\}\})++)\}|\{([^}]+)\}|([^&;\s"']+)))re"_s};
     if (kind == TextKind::Setting)
         patterns += {
             // A password with a slash or a space, unless the text reads as a host and its port.
             uR"re(://[^/:@\s\[{;?]{0,256}:(?!\d{1,5}[/,;?\s]|\$\{)([^@\r\n]{1,1024}(?:@[^@?;=,\s]{0,256}(?=@))*)@)re"_s,
+            // Oracle's USER/PASSWORD@HOST
+            uR"re(^[\w$#]{1,128}/(?|"([^"]{1,1024})"|([^@\s/]{1,1024}))@[\w./:(-])re"_s,
             // These values end only at the separator of a connection string, of a URL's query or of lines.
             uR"re((?:;|^(?=[^=;]{1,64}=[^=;]*;))\s?[\w.-]{0,64}?)re"_s + name + uR"re(\s?=\s?([^;\s"'{][^;\r\n]*))re"_s,
             uR"re([?&][\w.-]{0,64}?)re"_s + name + uR"re(=([^&\s"'{][^&\r\n]*))re"_s,
@@ -57,7 +61,7 @@ QList<QRegularExpression> secretPatterns(TextKind kind) {
 QList<SecretSpan> embeddedSecrets(const QString& text, TextKind kind = TextKind::Setting) {
     static const auto inProse = secretPatterns(TextKind::Prose);
     static const auto inSettings = secretPatterns(TextKind::Setting);
-    if (!text.contains(u'=') && !text.contains(u':') && !text.contains(u"-----"))
+    if (!text.contains(u'=') && !text.contains(u':') && !text.contains(u'@') && !text.contains(u"-----"))
         return {};
     QList<SecretSpan> found;
     for (const auto& pattern : kind == TextKind::Prose ? inProse : inSettings)
@@ -86,7 +90,7 @@ QString withoutEmbeddedSecrets(const QString& text, TextKind kind) {
 }
 
 bool isWhollySecret(const QString& name, const QString& value, const QSet<QString>& passwords) {
-    return !value.isEmpty() && (passwords.contains(name) || isSecretName(name)) && !isReference(value);
+    return !value.isEmpty() && (passwords.contains(name) || namesSecret(name)) && !isReference(value);
 }
 
 QString withoutSecret(const QString& text, const QString& secret) {
@@ -112,7 +116,7 @@ std::optional<QString> restoredValue(const QString& name, const QString& edited,
     // Confluent Cloud sends asterisks of its own, and keeps the secret when it gets them back.
     if (edited == current || edited == maskedValue(name, current, passwords))
         return current;
-    if (passwords.contains(name) || isSecretName(name))
+    if (passwords.contains(name) || namesSecret(name))
         return std::nullopt;
     const auto places = embeddedSecrets(edited);
     const auto secrets = embeddedSecrets(current);
@@ -131,19 +135,6 @@ std::optional<QString> restoredValue(const QString& name, const QString& edited,
 }
 
 } // namespace
-
-bool isSecretName(const QString& name) {
-    static const QRegularExpression secret(
-        u"password|passwd|passphrase|secret|credential|jaas.config|user.info|authorization|keyfile|license$|key.pem$|"
-        u"(^|[^a-z])(pwd|pass)$|token$|token.(value|key)$|"
-        u"(api|access|account|private|shared|sas|keystore|encryption|signing|service|master|cosmos).?key"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    // These say where a secret is or how it is used.
-    static const QRegularExpression aboutSecret(
-        u"[._-](source|provider|class|path|location|file|url|uri|type|enabled?|ms|seconds|mode|method|arn|region)$"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    return name.contains(secret) && !name.contains(aboutSecret);
-}
 
 bool isReference(const QString& value) {
     const QString text = value.trimmed();

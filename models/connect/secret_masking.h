@@ -13,7 +13,6 @@ namespace models::connect {
 /// Replaces a secret. In an edit, it means "keep the value that the connector has".
 inline constexpr QLatin1String kMask("********");
 
-bool isSecretName(const QString& name);
 /// Whether the whole value is one reference to a config provider.
 bool isReference(const QString& value);
 /// Whether the value is a mask or contains one.

@@ -5,7 +5,6 @@
 #include "models/connect/text.h"
 
 #include <QUrl>
-#include <poll.h>
 #include <sys/eventfd.h>
 #include <unistd.h>
 
@@ -41,7 +40,8 @@ bool asksToRepeat(const http::Response& response) {
 
 WorkerConnection::WorkerConnection(const client::ClientConfig& connection, const ConnectCluster& cluster,
                                    const Timeouts& timeouts)
-    : m_timeouts(timeouts)
+    : m_server{cluster.urls}
+    , m_timeouts(timeouts)
     , m_cancelFd(::eventfd(0, EFD_CLOEXEC)) {
     const QByteArray prefix = cluster.prefix.toLatin1();
     m_endpoint = client::endpointOf(connection, {QLatin1String(prefix)});
@@ -57,8 +57,7 @@ void WorkerConnection::cancel() const {
 }
 
 Result<void> WorkerConnection::pause(std::chrono::milliseconds duration) const {
-    pollfd cancelled{m_cancelFd, POLLIN, 0};
-    if (::poll(&cancelled, 1, static_cast<int>(duration.count())) > 0)
+    if (!http::pause(duration, m_cancelFd))
         return fail(ErrorCode::Cancelled, {}, Text::tr("The request was cancelled."));
     return {};
 }
@@ -70,24 +69,22 @@ QString WorkerConnection::host() const {
 Result<WorkerConnection::Reply> WorkerConnection::send(const Request& request) {
     if (m_endpoint.isEmpty())
         return fail(ErrorCode::Invalid, {}, problemOfUrls({}));
-    const auto timeout = request.kind == Kind::Read ? m_timeouts.read : m_timeouts.change;
-    const auto deadline = std::chrono::steady_clock::now() + timeout;
-    for (int repetitions = 0;; ++repetitions) {
-        TRY(pause({}));
-        const auto response = sendToAnyWorker(request, timeout);
-        if (!response)
-            return std::unexpected(failureOf(response.error()));
-        if (response->status / 100 == 2)
-            return Reply{response->status, QJsonDocument::fromJson(response->body)};
-        // A connector that reports STOPPED may not have removed its tasks yet.
-        const bool isStillStopping = response->status == 400 && messageOf(*response).contains(u"STOPPED state");
-        const auto wait = response->retryAfter.count() > 0 ? std::chrono::milliseconds(response->retryAfter)
-                                                           : m_timeouts.firstRetry * (1 << repetitions);
-        if (!(asksToRepeat(*response) || isStillStopping) || repetitions == kRepetitionsMax ||
-            std::chrono::steady_clock::now() + wait >= deadline)
-            return std::unexpected(failureOf(request, *response));
-        TRY(pause(wait));
-    }
+    if (request.kind.change != nullptr)
+        TRY(request.kind.change->checkCovers(m_server));
+    const auto timeout = request.kind.isSlow ? m_timeouts.change : m_timeouts.read;
+    const auto response = http::repeat(
+        {std::chrono::steady_clock::now() + timeout, m_cancelFd}, {kRepetitionsMax, m_timeouts.firstRetry},
+        [&] { return sendToAnyWorker(request, timeout); },
+        [](const Result<http::Response>& last) {
+            // A connector that reports STOPPED may not have removed its tasks yet.
+            return last &&
+                   (asksToRepeat(*last) || (last->status == 400 && messageOf(*last).contains(u"STOPPED state")));
+        });
+    if (!response)
+        return std::unexpected(failureOf(response.error()));
+    if (response->status / 100 != 2)
+        return std::unexpected(failureOf(request, *response));
+    return Reply{response->status, QJsonDocument::fromJson(response->body)};
 }
 
 Result<http::Response> WorkerConnection::sendToAnyWorker(const Request& request, std::chrono::milliseconds timeout) {
@@ -106,11 +103,11 @@ Result<http::Response> WorkerConnection::sendToAnyWorker(const Request& request,
     for (qsizetype tried = 0; tried < workers; ++tried) {
         const qsizetype worker = (first + tried) % workers;
         response = client->send(
-            {m_endpoint.urls.at(worker) + request.path, request.method, body, {}, {}, request.kind != Kind::Change},
+            {m_endpoint.urls.at(worker) + request.path, request.method, body, {}, {}, request.kind.change == nullptr},
             {std::chrono::steady_clock::now() + timeout, m_cancelFd, kResponseBytesMax});
         m_current = worker;
         // A change goes only to the worker that answered its plan, because it may have arrived although it failed.
-        if ((response && response->status < 502) || request.kind == Kind::Change ||
+        if ((response && response->status < 502) || request.kind.change != nullptr ||
             (!response && response.error().code == ErrorCode::Cancelled))
             break;
     }
@@ -151,7 +148,7 @@ Error WorkerConnection::failureOf(const Request& request, const http::Response& 
         return error(ErrorCode::Unsupported,
                      Text::tr("Kafka Connect at %1 redirects to %2. Samsa does not follow redirects, so change the "
                               "address in the connection.")
-                         .arg(host(), plainUrl(response.redirect)));
+                         .arg(host(), http::plainUrl(response.redirect)));
     if (status == 401 && !m_endpoint.hasLogin())
         return error(ErrorCode::AuthenticationFailed,
                      Text::tr("Kafka Connect at %1 needs a login. Add it to the connection.").arg(host()));
@@ -182,7 +179,7 @@ Error WorkerConnection::failureOf(const Request& request, const http::Response& 
     if (status == 409)
         return error(ErrorCode::AlreadyExists, message);
     if (status == 504 || (status == 500 && message.contains(u"timed out")) ||
-        (status == 502 && request.kind == Kind::Change))
+        (status == 502 && request.kind.change != nullptr))
         return error(ErrorCode::TimedOut,
                      Text::tr("Kafka Connect at %1 did not finish in time (%2).").arg(host(), reason));
     if (status == 502 || status == 503)

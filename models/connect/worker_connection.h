@@ -13,10 +13,18 @@ namespace models::connect {
 
 class WorkerConnection {
 public:
-    enum class Kind {
-        Read,
-        SlowRead, ///< It changes nothing, but may take as long as a change.
-        Change,   ///< It is repeated only if the worker says that it did nothing.
+    /// A change is repeated only if the worker says that it did nothing.
+    struct Kind {
+        enum Reading {
+            Read,
+            SlowRead, ///< It changes nothing, but may take as long as a change.
+        };
+        Kind(Reading reading)
+            : isSlow(reading == SlowRead) {}
+        Kind(const client::ApprovedPlan& plan)
+            : change(&plan) {}
+        const client::ApprovedPlan* change = nullptr;
+        bool isSlow = true;
     };
     struct Request {
         QString path; ///< Percent-encoded.
@@ -50,6 +58,7 @@ private:
     [[nodiscard]] Error failureOf(const Error& transport) const;
     [[nodiscard]] QString host() const;
 
+    const client::Server m_server;
     const Timeouts m_timeouts;
     http::Endpoint m_endpoint;
     const int m_cancelFd;

@@ -1,5 +1,6 @@
 #include "models/connections/connection_operations.h"
 
+#include "models/base/names.h"
 #include "models/connections/connection_form.h"
 #include "models/connections/stored_connections.h"
 #include "models/connections/text.h"
@@ -91,7 +92,7 @@ QList<operations::PlanLine> planLinesOf(const ConnectionProfile& profile, bool r
     add(Text::tr("access"), accessText(profile.access()));
     for (auto it = profile.config.properties.begin(); it != profile.config.properties.end(); ++it) {
         const QString pem = it.value().contains(u"-----BEGIN") ? describePem(it.value()) : QString();
-        add(it.key(), pem.isEmpty() ? withoutUrlPassword(it.value()) : pem);
+        add(it.key(), namesSecret(it.key()) ? u"********"_s : pem.isEmpty() ? withoutUrlPassword(it.value()) : pem);
     }
     for (const auto& name : profile.secretNames)
         add(name, Text::tr("a secret, %1").arg(placeText(profile.place)));

@@ -8,6 +8,7 @@
 #include "models/connections/service_urls.h"
 #include "models/connections/stored_connections.h"
 #include "models/connections/text.h"
+#include "models/secrets/secret_client.h"
 
 namespace models::connections {
 
@@ -50,6 +51,66 @@ Result<ConnectionProfile> editedProfile(ConnectionProfile profile, const QMap<QS
         if (fields.contains(problem.field))
             return fail(ErrorCode::Invalid, profile.name, problem.text);
     return profile;
+}
+
+/// The settings that say what a protected connection locks.
+QMap<QString, QString> lockedPlacesOf(const ConnectionProfile& profile) {
+    auto places = profile.config.properties;
+    places.removeIf([](const auto& each) {
+        const QString& name = each.key();
+        const bool atProvider = name == u"provider.name" || name == u"provider.project" || name == u"provider.cluster";
+        return !atProvider && (!isEditableSetting(name) || name.startsWith(client::kPrometheus.prefix));
+    });
+    places.insert(client::kRouteSetting, places.value(client::kRouteSetting));
+    places.insert(u"servers"_s, profile.config.servers().join(u','));
+    return profile.opensReadOnly() ? places : QMap<QString, QString>();
+}
+
+/// Whether something that `before` locks may be locked less, or not at all, by `after`.
+bool liftsLock(const ConnectionProfile& before, const ConnectionProfile& after) {
+    const auto places = lockedPlacesOf(before);
+    const auto kept = lockedPlacesOf(after);
+    return after.access() < before.access() ||
+           std::ranges::any_of(
+               places.keys(), [&](const QString& name) { return places.value(name) != kept.value(name); });
+}
+
+QList<operations::PlanLine> differencesOf(const ConnectionProfile& before, const ConnectionProfile& after) {
+    const auto linesOf = [](const ConnectionProfile& profile) {
+        QMap<QString, QString> lines{{Text::tr("name"), profile.name}};
+        for (const auto& line : planLinesOf(profile, false))
+            lines.insert(line.what, line.after);
+        return lines;
+    };
+    const auto was = linesOf(before);
+    const auto now = linesOf(after);
+    QStringList names = was.keys() + now.keys();
+    names.removeDuplicates();
+    QList<operations::PlanLine> lines;
+    for (const auto& name : std::as_const(names))
+        if (was.value(name) != now.value(name))
+            lines.append({name, was.value(name), now.value(name)});
+    return lines;
+}
+
+Result<void> replaceConnection(const QList<ConnectionProfile>& profiles, ConnectionProfile profile,
+                               const operations::Context& context) {
+    const auto before = TRY(findConnection(profiles, profile.id));
+    if (profile.clusterId.isEmpty() && profile.config.servers() == before.config.servers() &&
+        profile.config.properties.value(client::kRouteSetting) == before.config.properties.value(client::kRouteSetting))
+        profile.clusterId = before.clusterId;
+    // Secrets that could not be fetched stay where they are.
+    const bool hasAll = profile.missingSecrets().isEmpty();
+    if (!hasAll && profile.place != SecretStorage::Session)
+        profile.place = before.place;
+    auto* secrets = TRY(context.backend<secrets::SecretClient>());
+    if (hasAll && !profile.secretNames.isEmpty() && profile.place != SecretStorage::Session)
+        TRY(secrets->keep(profile.place, profile.id, profile.config.secrets));
+    auto* database = TRY(context.backend<store::Database>());
+    TRY(storeProfile(*database, profile).result());
+    if (!before.secretNames.isEmpty() && (before.place != profile.place || profile.secretNames.isEmpty()))
+        (void)secrets->forget(before.place, before.id);
+    return {};
 }
 
 Result<operations::Change> connectionToEdit(const operations::Arguments& arguments,
@@ -100,6 +161,8 @@ QJsonObject EditConnection::toJson() const {
 }
 
 QList<QStringList> EditConnection::commands() const {
+    if (whole)
+        return {};
     QStringList words{u"connection"_s, u"edit"_s, name};
     QMap<QString, QString> urls;
     for (const auto& [setting, value] : settings.asKeyValueRange()) {
@@ -122,23 +185,22 @@ Result<operations::Plan> EditConnection::plan(operations::Context& context) cons
     const auto profiles = TRY(savedConnections(context));
     const auto profile = TRY(findConnection(profiles, id));
     const auto& now = profile.config.properties;
-    EditConnection decided{id, settings, commandNameOf(profiles, profile)};
+    EditConnection decided{id, settings, commandNameOf(profiles, profile), false, whole};
     decided.settings.removeIf([&now](const auto& each) { return now.value(each.key()) == each.value(); });
-    if (decided.settings.isEmpty())
+    if (decided.settings.isEmpty() && !whole)
         return fail(ErrorCode::NothingToDo, profile.name, Text::tr("it already has these settings"));
-    TRY(editedProfile(profile, decided.settings));
+    const auto edited = whole ? *whole : TRY(editedProfile(profile, decided.settings));
+    decided.confirmed = liftsLock(profile, edited);
 
     operations::Plan plan;
+    if (whole)
+        plan.lines = differencesOf(profile, edited);
     EditConnection undo{id, {}, decided.name};
-    bool locksMore = false;
     for (const auto& [setting, value] : std::as_const(decided.settings).asKeyValueRange()) {
         const QString before = now.value(setting);
         const bool isRoute = setting == client::kRouteSetting;
         plan.lines.append({setting, withoutUrlPassword(before), withoutUrlPassword(value)});
         undo.settings.insert(setting, before);
-        if (profile.opensReadOnly() && !setting.startsWith(client::kPrometheus.prefix) &&
-            setting != kRegistryUrlSetting)
-            (isRoute || !before.isEmpty() ? decided.confirmed : locksMore) = true;
         const auto isLogin = [prefix = setting.chopped(3),
                               isRegistry = setting == kRegistryUrlSetting](const QString& secret) {
             return secret.startsWith(prefix) ||
@@ -159,14 +221,25 @@ Result<operations::Plan> EditConnection::plan(operations::Context& context) cons
     plan.action = Text::tr("Save connection");
     plan.doneText = Text::tr("Saved the connection %1").arg(profile.name);
     plan.target = plan.subject = profile.name;
-    plan.expectation = operations::fingerprint(QStringList{u"connection settings"_s, id} + undo.settings.keys() +
-                                               undo.settings.values());
+    plan.expectation = operations::fingerprint(
+        QStringList{u"connection settings"_s, id} + undo.settings.keys() + undo.settings.values() +
+        (whole ? lockedPlacesOf(profile).values() << accessName(profile.access()) : QStringList()));
+    if (edited.config.servers() != profile.config.servers())
+        plan.warnings.append(Text::tr(
+            "If the new servers are another cluster's, this connection's masking rules no longer cover the old one."));
     if (decided.confirmed) {
         plan.safety = operations::Safety::Destructive;
-        plan.warnings.append(Text::tr("The connection then locks what the new settings lead to, and no longer what the "
-                                      "old ones led to."));
+        plan.warnings.append(
+            !edited.opensReadOnly() ? Text::tr("This connection no longer locks its cluster.")
+            : lockedPlacesOf(profile) == lockedPlacesOf(edited)
+                ? Text::tr("The cluster stays locked, but this connection no longer makes it production.")
+                : Text::tr("The connection then locks what the new settings lead to, and no longer what the "
+                           "old ones led to."));
     }
-    if (decided.confirmed || locksMore) {
+    if (whole) {
+        plan.undoText =
+            Text::tr("Cannot be undone, because the audit log keeps no secrets. Edit the connection again.");
+    } else if (decided.confirmed || liftsLock(edited, profile)) {
         plan.undoText = Text::tr("An undo never lifts a lock. Edit the connection by its name instead.");
     } else {
         plan.undo = undo;
@@ -177,6 +250,10 @@ Result<operations::Plan> EditConnection::plan(operations::Context& context) cons
 
 Result<QString> EditConnection::apply(const client::ApprovedPlan&, operations::Context& context) const {
     const auto profiles = TRY(savedConnections(context));
+    if (whole) {
+        TRY(replaceConnection(profiles, *whole, context));
+        return QString();
+    }
     const auto profile = TRY(findConnection(profiles, id));
     const auto edited = TRY(editedProfile(profile, settings));
     auto* database = TRY(context.backend<store::Database>());
@@ -188,7 +265,7 @@ Result<operations::Verified> EditConnection::verify(const operations::Plan&, ope
     const auto profiles = TRY(savedConnections(context));
     const auto saved = TRY(findConnection(profiles, id));
     QStringList found;
-    bool matches = true;
+    bool matches = !whole || saved.config.properties == whole->config.properties;
     for (const auto& [setting, value] : settings.asKeyValueRange()) {
         found.append(setting + u'=' + withoutUrlPassword(saved.config.properties.value(setting)));
         matches = matches && saved.config.properties.value(setting) == value;

@@ -130,7 +130,8 @@ QFuture<Result<void*>> storeProfile(store::Database& database, const ConnectionP
     const QString properties = QString::fromUtf8(QJsonDocument(propertiesOf(profile)).toJson(QJsonDocument::Compact));
     return execute(database,
                    "INSERT INTO connection(id, position, name, servers, properties, colour, production, read_only)"
-                   " VALUES(?,coalesce(?,(SELECT max(position)+1 FROM connection),0),?,?,?,?,?,?)"
+                   " VALUES(?1,coalesce(?2,(SELECT position FROM connection WHERE id=?1),"
+                   "(SELECT max(position)+1 FROM connection),0),?3,?4,?5,?6,?7,?8)"
                    " ON CONFLICT(id) DO UPDATE SET position=excluded.position, name=excluded.name,"
                    " servers=excluded.servers, properties=excluded.properties, colour=excluded.colour,"
                    " production=excluded.production, read_only=excluded.read_only",

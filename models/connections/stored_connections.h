@@ -19,7 +19,7 @@ Result<QList<store::Row>> selectProfiles(store::Connection& connection);
 /// Reads a row of selectProfiles(). Returns whether an old version of Samsa left the value of a secret in it.
 bool readProfile(const store::Row& row, ConnectionProfile& profile);
 
-/// Adds or replaces the connection. Without a position it goes to the end of the list.
+/// Adds or replaces the connection. Without a position, a new one goes to the end of the list.
 QFuture<Result<void*>> storeProfile(store::Database& database, const ConnectionProfile& profile,
                                     std::optional<int> position = {});
 /// Replaces the settings of a connection, and leaves its name, access and position alone.

@@ -75,12 +75,6 @@ private:
             TRY(rest().call({.path = u"/cmk/v2/clusters/"_s + encoded(cluster.id) + query, .what = what}));
         FoundConnection common;
         auto& config = common.profile.config;
-        config.bootstrapServers = described[u"spec"][u"kafka_bootstrap_endpoint"].toString().section(u"://"_s, -1);
-        if (config.bootstrapServers.isEmpty())
-            return QList<Offer>();
-        if (described[u"spec"][u"network"].isObject())
-            common.warnings.append(
-                Text::tr("The cluster belongs to a private network, and may be reachable only from there."));
         useService(config, u"connect.cloud."_s,
                    rest().urlOf(u"/connect/v1/environments/"_s + encoded(cluster.project) + u"/clusters/"_s +
                                 encoded(cluster.id)),
@@ -94,10 +88,46 @@ private:
             common.warnings.append(Text::tr("The schema registry could not be looked up, so it was left out. %1")
                                        .arg(registries.error().why));
         const QJsonValue registry = registries.value_or(QJsonArray()).at(0);
-        QString url = registry[u"spec"][u"http_endpoint"].toString();
-        if (url.isEmpty())
-            url = registry[u"spec"][u"private_http_endpoint"].toString();
-        config.set(u"schema.registry.url"_s, url);
+
+        // Each access point has an endpoint. The older member names one of them, which keeps the plain login IDs.
+        const QJsonValue spec = described[u"spec"];
+        const auto serversOf = [](const QJsonValue& endpoint) {
+            return endpoint[u"kafka_bootstrap_endpoint"].toString().section(u"://"_s, -1);
+        };
+        const auto endpoints = spec[u"endpoints"].toObject();
+        QList<Offer> offers;
+        bool isListed = false;
+        for (const auto& point : endpoints.keys()) {
+            const QJsonValue endpoint = endpoints[point];
+            config.bootstrapServers = serversOf(endpoint);
+            const bool isDefault = config.bootstrapServers == serversOf(spec);
+            isListed = isListed || isDefault;
+            auto some = offersAt(cluster, common, registry, endpoint[u"connection_type"] != u"PUBLIC"_s);
+            for (auto& offer : some)
+                if (!isDefault && endpoints.size() + (serversOf(spec).isEmpty() ? 0 : 1) > 1)
+                    offer.login = {offer.login.id + u':' + point,
+                                   Text::tr("%1, through %2").arg(offer.login.title, point), offer.login.fields,
+                                   offer.login.createsKey};
+            offers = isDefault ? some + offers : offers + some;
+        }
+        config.bootstrapServers = isListed ? QString() : serversOf(spec);
+        return offersAt(cluster, common, registry, spec[u"network"].isObject()) + offers;
+    }
+
+    static QList<Offer> offersAt(const FoundCluster& cluster, FoundConnection common, const QJsonValue& registry,
+                                 bool isPrivate) {
+        if (common.profile.config.bootstrapServers.isEmpty())
+            return {};
+        if (isPrivate)
+            common.warnings.prepend(
+                Text::tr("The cluster belongs to a private network, and may be reachable only from there."));
+        const QJsonValue spec = registry[u"spec"];
+        const QString regional = spec[u"private_networking_config"][u"regional_endpoints"][cluster.region].toString();
+        QStringList urls{isPrivate ? regional : QString(), spec[u"http_endpoint"].toString(), regional,
+                         spec[u"private_http_endpoint"].toString()};
+        urls.removeAll(QString());
+        const QString url = urls.value(0);
+        common.profile.config.set(u"schema.registry.url"_s, url);
 
         Offer created{{u"new-key"_s,
                        Text::tr("Create an API key"),

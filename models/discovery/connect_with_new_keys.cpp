@@ -23,7 +23,8 @@ void useCreatedKey(connections::ConnectionProfile& profile, const KeyToCreate& k
     profile.secretNames = profile.config.secrets.keys();
 }
 
-Result<void> createKeys(providers::RestClient& rest, FoundConnection& found, QStringList& created) {
+Result<void> createKeys(const client::ApprovedPlan& approved, providers::RestClient& rest, FoundConnection& found,
+                        QStringList& created) {
     const QString environment = providers::valueOf(found.profile.config, providers::setting::kProject);
     for (const auto& key : std::as_const(found.keys)) {
         const QJsonObject spec{{u"display_name"_s, u"Samsa"_s},
@@ -31,7 +32,7 @@ Result<void> createKeys(providers::RestClient& rest, FoundConnection& found, QSt
                                {u"owner"_s, QJsonObject{{u"id"_s, key.owner}}},
                                {u"resource"_s, QJsonObject{{u"id"_s, key.resource}, {u"environment"_s, environment}}}};
         const QString what = Text::tr("create an API key for %1").arg(key.resource);
-        const auto response = TRY(rest.call({"POST", kApiKeysPath, QJsonObject{{u"spec"_s, spec}}, what}));
+        const auto response = TRY(rest.call({{approved, "POST"}, kApiKeysPath, QJsonObject{{u"spec"_s, spec}}, what}));
         const QString id = response[u"id"].toString();
         const QString secret = response[u"spec"][u"secret"].toString();
         if (!id.isEmpty())
@@ -44,10 +45,11 @@ Result<void> createKeys(providers::RestClient& rest, FoundConnection& found, QSt
 }
 
 /// Deletes keys whose secrets were not saved, and adds what became of them to the error.
-Error afterDeletingKeys(providers::RestClient& rest, const QStringList& ids, Error error) {
+Error afterDeletingKeys(const client::ApprovedPlan& approved, providers::RestClient& rest, const QStringList& ids,
+                        Error error) {
     for (const auto& id : ids) {
         const auto deleted =
-            rest.call({.method = "DELETE", .path = kApiKeysPath + u'/' + encoded(id), .repeatable = true});
+            rest.call({.method = {approved, "DELETE"}, .path = kApiKeysPath + u'/' + encoded(id), .repeatable = true});
         error.why += u' ';
         error.why += deleted || deleted.error().code == ErrorCode::NotFound
                          ? Text::tr("The new API key %1 was deleted again.").arg(id)
@@ -125,12 +127,12 @@ Result<QString> ConnectWithNewKeys::apply(const client::ApprovedPlan& approved, 
     const auto rest = TRY(providers::RestClient::open(found.signIn));
     auto completed = found;
     QStringList created;
-    auto done = createKeys(*rest, completed, created);
+    auto done = createKeys(approved, *rest, completed, created);
     if (done)
         if (const auto saved = connections::AddConnection{completed.profile}.apply(approved, context); !saved)
             done = std::unexpected(saved.error());
     if (!done)
-        return std::unexpected(afterDeletingKeys(*rest, created, done.error()));
+        return std::unexpected(afterDeletingKeys(approved, *rest, created, done.error()));
     return Text::tr("API keys: %1").arg(created.join(u", "_s));
 }
 

@@ -70,6 +70,7 @@ Inputs FlowFeed::inputs() const {
     inputs.topics = m_session->topics().data;
     inputs.groups = m_session->groups().data;
     inputs.clusterId = m_session->brokers() ? m_session->brokers()->clusterId : QString();
+    inputs.isQuorumLost = m_session->brokers() && m_session->brokers()->quorum.state == session::QuorumState::Lost;
     inputs.nowMs = QDateTime::currentMSecsSinceEpoch();
     return inputs;
 }

@@ -2,6 +2,7 @@
 #include "models/flow/graph_builder.h"
 
 #include "models/base/format.h"
+#include "models/base/names.h"
 #include "models/flow/sources.h"
 #include "models/flow/text.h"
 
@@ -78,11 +79,8 @@ int GraphBuilder::addNode(Node node) {
 }
 
 bool GraphBuilder::isHidden(const session::Topic& topic) const {
-    const QString& name = topic.name;
     return !m_withInternalTopics &&
-           (topic.internal || name.startsWith(u"__") || name.startsWith(u"_confluent") || name == u"_schemas" ||
-            name == u"connect-configs" || name == u"connect-offsets" || name == u"connect-status" ||
-            (name.startsWith(u"mm2-") && name.endsWith(u".internal")) || m_mirrorTopics.contains(name));
+           (topic.internal || isInternalTopic(topic.name) || m_mirrorTopics.contains(topic.name));
 }
 
 int GraphBuilder::topicNode(const QString& name, int user) {
@@ -112,6 +110,12 @@ Node GraphBuilder::describeTopic(const session::Topic& topic) {
     if (topic.offline > 0) {
         node.status = Text::tr("%n offline", nullptr, topic.offline);
         node.problem = Text::tr("%1 has offline partitions").arg(topic.name);
+    } else if (topic.leaderSilent > 0) {
+        node.status = Text::tr("%n unreachable", nullptr, topic.leaderSilent);
+        node.problem = Text::tr("%1 has partitions whose leader does not answer").arg(topic.name);
+    } else if (m_inputs.isQuorumLost) {
+        node.status = Text::tr("No quorum");
+        node.problem = Text::tr("%1 cannot get a new leader, because the cluster has no quorum").arg(topic.name);
     } else if (topic.underMinIsr > 0) {
         node.status = Text::tr("%n below min ISR", nullptr, topic.underMinIsr);
         node.problem = Text::tr("%1 refuses writes").arg(topic.name);

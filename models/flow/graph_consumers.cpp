@@ -41,7 +41,8 @@ void GraphBuilder::addApplications() {
             m_ownerOfInternalTopic.insert(topic.name, node);
             // The lag of its group must not hide a changelog that cannot be written.
             const auto* state = m_inputs.topics->find(topic.name);
-            if (m_withInternalTopics || (state != nullptr && state->offline + state->underMinIsr > 0))
+            if (m_withInternalTopics ||
+                (state != nullptr && state->offline + state->leaderSilent + state->underMinIsr > 0))
                 link(node, topicNode(topic.name, -1), {Evidence::Kind::InternalTopic});
         }
     }

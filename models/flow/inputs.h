@@ -54,6 +54,7 @@ struct Inputs {
     std::shared_ptr<const session::TopicsSnapshot> topics; ///< Never null.
     std::shared_ptr<const session::GroupsSnapshot> groups; ///< Null until they have been listed.
     QString clusterId;
+    bool isQuorumLost = false;
     qint64 nowMs = 0;
     ReadRates readRates;
     /// The topics' rates in each of the last few seconds, except those that were zero. A snapshot's own rate covers

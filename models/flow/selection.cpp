@@ -1,6 +1,7 @@
 #include "models/flow/selection.h"
 
 #include "models/base/format.h"
+#include "models/base/names.h"
 #include "models/flow/text.h"
 
 #include <QRegularExpression>
@@ -72,24 +73,16 @@ private:
     std::vector<bool> m_allowed;
 };
 
-bool hasWildcards(const QString& text) {
-    return text.contains(u'*') || text.contains(u'?');
-}
-
 /// A node also answers to the names of what is folded into it.
 QList<int> nodesNamed(const Graph& graph, const QString& text, bool partly) {
     if (const int node = graph.indexOf(text); node >= 0)
         return {node};
     const bool isPattern = hasWildcards(text);
-    const QString pattern = QRegularExpression::escape(text).replace(u"\\*"_s, u".*"_s).replace(u"\\?"_s, u"."_s);
-    const QRegularExpression regex(QRegularExpression::anchoredPattern(pattern),
-                                   partly ? QRegularExpression::CaseInsensitiveOption
-                                          : QRegularExpression::NoPatternOption);
     const auto matches = [&](const QString& name) {
         if (name.isEmpty())
             return false;
         if (isPattern)
-            return regex.match(name).hasMatch();
+            return partly ? matchesGlob(text.toCaseFolded(), name.toCaseFolded()) : matchesGlob(text, name);
         return partly ? name.contains(text, Qt::CaseInsensitive) : name == text;
     };
     QList<int> found;

@@ -78,6 +78,7 @@ Result<Inputs> readInputs(operations::Context& context) {
     inputs.topics = std::make_shared<session::TopicsSnapshot>(TRY(withOffsets(*seen.topics, context)));
     inputs.groups = seen.groups;
     inputs.clusterId = seen.brokers->clusterId;
+    inputs.isQuorumLost = seen.brokers->quorum.state == session::QuorumState::Lost;
 
     auto later = sources;
     sources.removeIf([](Source source) { return prerequisiteOf(source).has_value(); });

@@ -17,7 +17,6 @@ public:
         const auto it = rules().constFind(LagRule{group}.id());
         return it == rules().cend() ? nullptr : &it->alert;
     }
-    void remove(const QString& group) { removeRule(LagRule{group}.id()); }
 };
 
 } // namespace models::groups

@@ -1,4 +1,5 @@
 // `group list` and `group describe`: one look at the groups, through the same code that feeds the window.
+#include "models/base/names.h"
 #include "models/client/admin_types.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/protocol_tables.h"
@@ -103,8 +104,8 @@ QString trendNote() {
 }
 
 /// Adds the groups that were created at the provider, but that Kafka does not know yet.
-void addUnusedGroups(operations::Context& context, const session::GroupsSnapshot& known,
-                     const QRegularExpression& pattern, operations::Section& section, QStringList& notes) {
+void addUnusedGroups(operations::Context& context, const session::GroupsSnapshot& known, const QString& wildcard,
+                     operations::Section& section, QStringList& notes) {
     if (!providers::hasProviderAdmin(context.cluster().config))
         return;
     auto& provider = providers::providerOf(context);
@@ -116,7 +117,8 @@ void addUnusedGroups(operations::Context& context, const session::GroupsSnapshot
     }
     const auto none = operations::nullCell();
     for (const auto& id : *registered)
-        if (pattern.match(id).hasMatch() && std::ranges::count(known.groups, id, &session::Group::id) == 0)
+        if ((wildcard.isEmpty() || matchesGlob(wildcard, id)) &&
+            std::ranges::count(known.groups, id, &session::Group::id) == 0)
             section.table.rows.append(
                 {id, {{id}, none, none, wordCell(Text::tr("Created"), u"Created"_s), none, none, none, none, none}});
 }
@@ -124,9 +126,6 @@ void addUnusedGroups(operations::Context& context, const session::GroupsSnapshot
 Result<operations::Answer> listGroups(const operations::Arguments& arguments, operations::Context& context) {
     constexpr int kNotesMax = 10;
     const QString wildcard = arguments.text(u"pattern"_s);
-    // Group names may contain slashes, which Qt's own wildcards do not match.
-    const QRegularExpression pattern(QRegularExpression::anchoredPattern(
-        QRegularExpression::escape(wildcard).replace(u"\\*"_s, u".*"_s).replace(u"\\?"_s, u"."_s)));
     auto* observer = TRY(context.backend<session::Observer>());
     const auto seen = TRY(observer->observeGroups());
     operations::Section section{u"groups"_s, Text::tr("Groups"), {groupColumns()}, seen.groups->completeness};
@@ -134,7 +133,7 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
     QStringList notes;
     bool anyLag = false;
     for (const auto& group : seen.groups->groups) {
-        if (!wildcard.isEmpty() && !pattern.match(group.id).hasMatch())
+        if (!wildcard.isEmpty() && !matchesGlob(wildcard, group.id))
             continue;
         section.table.rows.append(groupRow(group, seen.takenMs));
         anyLag = anyLag || group.lag > 0;
@@ -145,7 +144,7 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
         notes = notes.first(kNotesMax) << Text::tr("The lag of %n more group(s) is not exact.", nullptr, more);
     if (anyLag)
         notes.append(trendNote());
-    addUnusedGroups(context, *seen.groups, wildcard.isEmpty() ? QRegularExpression() : pattern, section, notes);
+    addUnusedGroups(context, *seen.groups, wildcard, section, notes);
     return operations::Answer{{section}, notes};
 }
 

@@ -4,10 +4,12 @@
 #include "models/base/reason.h"
 #include "models/network/dial.h"
 
+#include <QDeadlineTimer>
 #include <QFile>
 #include <QUrl>
 #include <algorithm>
 #include <curl/curl.h>
+#include <poll.h>
 
 namespace models::http {
 namespace {
@@ -174,6 +176,7 @@ Result<void> setRoute(CURL* easy, const Endpoint& endpoint, const QUrl& url, con
 
 void setRequest(CURL* easy, const Request& request) {
     ::curl_easy_setopt(easy, CURLOPT_URL, request.url.toUtf8().constData());
+    ::curl_easy_setopt(easy, CURLOPT_PATH_AS_IS, 1L); // Without its dots, the path of a read may be that of a write.
     ::curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, request.method);
     const bool mayRepeat = request.mayRepeat || std::string_view(request.method) == "GET";
     ::curl_easy_setopt(easy, CURLOPT_FRESH_CONNECT, mayRepeat ? 0L : 1L);
@@ -310,6 +313,30 @@ Result<Response> Client::sendOnce(const Request& request, const Limits& limits) 
     if (!response && m_curl->route.connectTo)
         return std::unexpected(network::explained(response.error(), m_endpoint.route, began, url.host(), portOf(url)));
     return response;
+}
+
+bool pause(std::chrono::milliseconds time, int cancelFd) {
+    for (const QDeadlineTimer end(time, Qt::PreciseTimer);;) {
+        pollfd cancelled{cancelFd, POLLIN, 0};
+        if (::poll(&cancelled, 1, static_cast<int>(std::min<qint64>(end.remainingTime(), 60'000))) > 0)
+            return false;
+        if (end.hasExpired())
+            return true;
+    }
+}
+
+Result<Response> repeat(const Limits& limits, Repetitions repetitions, const std::function<Result<Response>()>& send,
+                        const std::function<bool(const Result<Response>&)>& mayRepeat) {
+    std::chrono::milliseconds wait{0};
+    for (int done = 0; pause(wait, limits.cancelFd); ++done) {
+        auto response = send();
+        wait = std::max<std::chrono::milliseconds>(repetitions.firstPause * (1 << done),
+                                                   response ? response->retryAfter : std::chrono::seconds(0));
+        if (done >= repetitions.most || !mayRepeat(response) ||
+            std::chrono::steady_clock::now() + wait >= limits.deadline)
+            return response;
+    }
+    return fail(ErrorCode::Cancelled, {}, Reason::tr("cancelled"));
 }
 
 } // namespace models::http

@@ -50,4 +50,15 @@ private:
     std::unique_ptr<Curl> m_curl;
 };
 
+/// Returns false if `cancelFd` is or becomes readable.
+bool pause(std::chrono::milliseconds time, int cancelFd);
+
+struct Repetitions {
+    int most = 3;
+    std::chrono::milliseconds firstPause{100}; ///< It doubles each time, unless Retry-After asks for more.
+};
+/// Calls `send` until `mayRepeat` says no, or no repetition or time is left. Returns the last outcome, or Cancelled.
+Result<Response> repeat(const Limits& limits, Repetitions repetitions, const std::function<Result<Response>()>& send,
+                        const std::function<bool(const Result<Response>&)>& mayRepeat);
+
 } // namespace models::http

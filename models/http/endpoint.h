@@ -53,6 +53,8 @@ struct Endpoint {
 
 /// Whether this is a valid http:// or https:// URL.
 bool isUrl(const QString& url);
+/// One spelling of an address: without a login, a query, the default port or a final slash.
+QString plainUrl(const QString& url);
 /// Whether nobody else can read what is sent there: it uses HTTPS, or HTTP to this computer.
 bool isSafeUrl(const QString& url);
 

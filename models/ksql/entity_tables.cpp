@@ -1,5 +1,6 @@
 #include "models/ksql/entity_tables.h"
 
+#include "models/base/names.h"
 #include "models/connect/secret_masking.h"
 #include "models/ksql/statement.h"
 #include "models/ksql/text.h"
@@ -33,7 +34,7 @@ PlainCell valueCell(const QString& name, const QJsonValue& value) {
     if (value.isString() && name.endsWith(u"trace")) // DESCRIBE CONNECTOR passes on the traces of Kafka Connect.
         return {connect::maskedText(value.toString())};
     if (value.isString())
-        return {isSecretProperty(name) ? unquoted(kHidden) : value.toString()};
+        return {namesSecret(name) ? unquoted(kHidden) : value.toString()};
     if (name == u"schema" && value[u"type"].isString())
         return {.text = typeOf(value), .json = value};
     const QByteArray json = QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact);

@@ -159,7 +159,10 @@ Result<QString> KsqlClient::awaitCommand(const QJsonObject& entity) {
     }
 }
 
-Result<KsqlClient::Done> KsqlClient::change(const client::ApprovedPlan&, const Statement& statement, qint64 after) {
+Result<KsqlClient::Done> KsqlClient::change(const client::ApprovedPlan& approved, const Statement& statement,
+                                            qint64 after) {
+    TRY(approved.checkCovers(server()));
+    TRY(approved.checkUnlocked());
     Done done{{}, after};
     for (const auto& value : TRY(entitiesOf(TRY(ask(u"/ksql"_s, requestBody(statement, after), false))))) {
         const QJsonObject entity = value.toObject();

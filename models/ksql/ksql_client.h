@@ -3,6 +3,7 @@
 // can use one client.
 
 #include "models/client/approved_plan.h"
+#include "models/client/service_settings.h"
 #include "models/http/client.h"
 #include "models/ksql/row_stream.h"
 #include "models/ksql/statement.h"
@@ -23,6 +24,7 @@ public:
 
     /// The address that answered last, without a login.
     [[nodiscard]] QString url() const;
+    [[nodiscard]] client::Server server() const { return client::Server::named(m_config, client::kKsql.prefix); }
     /// The content of KsqlServerInfo.
     Result<QJsonObject> info();
     /// Returns the server's entities. It refuses any statement that is not of the kind Read.

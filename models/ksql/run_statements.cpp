@@ -1,7 +1,6 @@
 #include "models/ksql/run_statements.h"
 
 #include "models/client/route_settings.h"
-#include "models/connect/connect_lock.h"
 #include "models/ksql/catalog.h"
 #include "models/ksql/ksql_client.h"
 #include "models/ksql/read_statements.h"
@@ -133,18 +132,12 @@ Result<Plan> RunStatements::plan(operations::Context& context) const {
                         Text::tr("this statement only reads. Run it with ksql query"));
     const auto catalog = TRY(readCatalog(context));
     const auto* client = TRY(clientOf(context));
-    if (const auto guard = context.backend<connect::ConnectGuard>()) { // A locked connection may name this server too.
-        const connect::ConnectGuard::Target target{{u"ksqlDB"_s, {}, {client->url()}},
-                                                   context.cluster().config.properties.value(client::kRouteSetting),
-                                                   {},
-                                                   {}};
-        TRY((*guard)->check(target));
-    }
     const int count = static_cast<int>(script.size());
     Plan plan;
     plan.title = Text::tr("Run %n ksqlDB statement(s)", nullptr, count);
     plan.action = Text::tr("Run");
     plan.doneText = Text::tr("Ran %n ksqlDB statement(s)", nullptr, count);
+    plan.servers = {client->server()};
     plan.target = client->url();
     plan.hasSteps = count > 1;
     QStringList facts{u"ksql"_s};

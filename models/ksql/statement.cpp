@@ -1,5 +1,6 @@
 #include "models/ksql/statement.h"
 
+#include "models/base/names.h"
 #include "models/connect/secret_masking.h"
 #include "models/ksql/text.h"
 
@@ -61,7 +62,8 @@ bool isSecretValue(const QString& name, const QString& token) {
         return false;
     // CREATE CONNECTOR carries a connector's settings, so what is a secret there is one here.
     const QString value = unquoted(token);
-    return isSecretProperty(name) || token.contains(loginInUrl) || connect::maskedValue(unquoted(name), value) != value;
+    return namesSecret(unquoted(name)) || token.contains(loginInUrl) ||
+           connect::maskedValue(unquoted(name), value) != value;
 }
 
 std::unexpected<Error> invalidAt(const QString& text, qsizetype at, const QString& why) {
@@ -242,13 +244,6 @@ QString unquoted(const QString& token) {
 
 QString quotedName(const QString& name) {
     return u'`' + QString(name).replace(u'`', u"``"_s) + u'`';
-}
-
-bool isSecretProperty(const QString& name) {
-    static const QRegularExpression secret(
-        u"passw|passphrase|secret|token|credential|jaas|user\\.info|(api|access|private|account)[._]?key"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    return name.contains(secret);
 }
 
 } // namespace models::ksql

@@ -54,6 +54,5 @@ QString withoutSecrets(const QString& text);
 QString unquoted(const QString& token);
 /// The name as a statement must spell it. It is always quoted, because it may be a reserved word.
 QString quotedName(const QString& name);
-bool isSecretProperty(const QString& name);
 
 } // namespace models::ksql

@@ -75,7 +75,17 @@ QMap<QString, QString> serverProperties(const QJsonObject& configMap) {
     return properties;
 }
 
-void readBitnamiSecurity(const QMap<QString, QString>& properties, FoundCluster& cluster) {
+/// The secret or config map behind one of the chart's volumes, which may be the user's own.
+QString sourceOfVolume(const QJsonObject& statefulSet, const QString& name, const QString& otherwise) {
+    for (const QJsonValue volume : statefulSet[u"spec"][u"template"][u"spec"][u"volumes"].toArray())
+        if (volume[u"name"] == name)
+            return volume[u"configMap"][u"name"].toString(volume[u"secret"][u"secretName"].toString(
+                volume[u"projected"][u"sources"][0][u"secret"][u"name"].toString(otherwise)));
+    return otherwise;
+}
+
+void readBitnamiSecurity(const QMap<QString, QString>& properties, const QJsonObject& statefulSet,
+                         FoundCluster& cluster) {
     QString protocol;
     for (const auto& pair : properties.value(u"listener.security.protocol.map"_s).toUpper().split(u','))
         if (pair.trimmed().startsWith(u"CLIENT:"))
@@ -85,7 +95,7 @@ void readBitnamiSecurity(const QMap<QString, QString>& properties, FoundCluster&
     auto& listener = cluster.listeners.first();
     listener.tls = protocol.endsWith(u"SSL");
     if (listener.tls)
-        listener.caSecret = cluster.name + u"-tls"_s;
+        listener.caSecret = sourceOfVolume(statefulSet, u"kafka-certs"_s, cluster.name + u"-tls"_s);
     const QString mechanisms = properties.value(u"sasl.enabled.mechanisms"_s).toUpper();
     const QString clientAuth =
         properties.value(u"listener.name.client.ssl.client.auth"_s, properties.value(u"ssl.client.auth"_s));
@@ -100,17 +110,18 @@ void readBitnamiSecurity(const QMap<QString, QString>& properties, FoundCluster&
         listener.authentication = mechanisms.contains(u"PLAIN") ? Authentication::Plain : Authentication::Custom;
 }
 
-/// The chart passes the users' names to its pods in one variable, and their passwords in another.
+/// The chart passes the users' names to its pods in one variable, and their passwords in another or in a volume.
 void readBitnamiUsers(const QJsonObject& statefulSet, FoundCluster& cluster) {
     const QJsonValue pod = statefulSet[u"spec"][u"template"][u"spec"];
-    QString names, secret;
+    QString names;
+    QString secret = sourceOfVolume(statefulSet, u"kafka-sasl"_s, cluster.name + u"-user-passwords"_s);
     for (const auto& kind : {u"initContainers"_s, u"containers"_s}) {
         for (const QJsonValue container : pod[kind].toArray()) {
             for (const QJsonValue variable : container[u"env"].toArray()) {
                 if (variable[u"name"] == u"KAFKA_CLIENT_USERS"_s)
                     names = variable[u"value"].toString();
                 if (variable[u"name"] == u"KAFKA_CLIENT_PASSWORDS"_s)
-                    secret = variable[u"valueFrom"][u"secretKeyRef"][u"name"].toString();
+                    secret = variable[u"valueFrom"][u"secretKeyRef"][u"name"].toString(secret);
             }
         }
     }
@@ -118,7 +129,7 @@ void readBitnamiUsers(const QJsonObject& statefulSet, FoundCluster& cluster) {
         cluster.users.append({.name = name.trimmed(),
                               .nameSpace = cluster.nameSpace,
                               .authentication = cluster.listeners.first().authentication,
-                              .secret = secret.isEmpty() ? cluster.name + u"-user-passwords"_s : secret,
+                              .secret = secret,
                               .passwordIndex = static_cast<int>(cluster.users.size())});
 }
 
@@ -172,16 +183,24 @@ Result<void> readBitnamiDetails(const network::Kubectl& kubectl, FoundCluster& c
     cluster.usersKnown = false;
     // Dedicated brokers exist only if they were asked for. Otherwise the controllers serve clients.
     QString nodes = cluster.name + u"-broker"_s;
-    auto configMap = kubectl.get(u"configmaps"_s, cluster.nameSpace, nodes + u"-configuration"_s);
-    if (!configMap && configMap.error().code == ErrorCode::NotFound) {
+    const auto isMissing = [](const Result<QJsonObject>& found) {
+        return !found && found.error().code == ErrorCode::NotFound;
+    };
+    auto statefulSet = kubectl.get(u"statefulsets.apps"_s, cluster.nameSpace, nodes);
+    // A role may be allowed to read config maps, but not stateful sets.
+    if (!statefulSet && (isMissing(statefulSet) ||
+                         isMissing(kubectl.get(u"configmaps"_s, cluster.nameSpace, nodes + u"-configuration"_s)))) {
         nodes = cluster.name + u"-controller"_s;
-        configMap = kubectl.get(u"configmaps"_s, cluster.nameSpace, nodes + u"-configuration"_s);
+        statefulSet = kubectl.get(u"statefulsets.apps"_s, cluster.nameSpace, nodes);
     }
-    readBitnamiSecurity(serverProperties(TRY(configMap)), cluster);
+    const QJsonObject set = statefulSet.value_or(QJsonObject());
+    const auto configMap = TRY(kubectl.get(u"configmaps"_s, cluster.nameSpace,
+                                           sourceOfVolume(set, u"kafka-configmaps"_s, nodes + u"-configuration"_s)));
+    readBitnamiSecurity(serverProperties(configMap), set, cluster);
     const auto authentication = cluster.listeners.first().authentication;
     if (authentication == Authentication::Scram256 || authentication == Authentication::Scram512 ||
         authentication == Authentication::Plain)
-        readBitnamiUsers(TRY(kubectl.get(u"statefulsets.apps"_s, cluster.nameSpace, nodes)), cluster);
+        readBitnamiUsers(TRY(statefulSet), cluster);
     cluster.usersKnown = true;
     return {};
 }

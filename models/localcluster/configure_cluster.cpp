@@ -1,5 +1,6 @@
 #include "models/localcluster/configure_cluster.h"
 
+#include "models/base/names.h"
 #include "models/localcluster/local_control.h"
 #include "models/localcluster/text.h"
 #include "models/operations/operation.h"
@@ -14,17 +15,11 @@ namespace {
 
 using SettingList = QList<std::pair<QString, QString>>;
 
-/// Broker settings can have a listener's name as a prefix, as in listener.name.external.plain.sasl.jaas.config.
-bool isSecretSetting(const QString& name) {
-    return client::ClientConfig::isSecretName(name) || name.contains(u"jaas", Qt::CaseInsensitive) ||
-           name.endsWith(u"keystore.key", Qt::CaseInsensitive);
-}
-
 /// The values that may be shown and stored.
 QMap<QString, QString> shownSettings(const SettingList& settings) {
     QMap<QString, QString> shown;
     for (const auto& [name, value] : settings)
-        shown.insert(name, isSecretSetting(name) ? u"..."_s : value);
+        shown.insert(name, namesSecret(name) ? u"..."_s : value);
     return shown;
 }
 
@@ -44,7 +39,7 @@ operations::ChangeType ConfigureCluster::type() {
 Result<ConfigureCluster> ConfigureCluster::fromJson(const QJsonObject& json) {
     ConfigureCluster read{.cluster = json[u"cluster"].toString(), .withoutPassword = json[u"withoutPassword"].toBool()};
     const auto settings = json[u"settings"].toObject();
-    if (read.cluster.isEmpty() || std::ranges::any_of(settings.keys(), isSecretSetting))
+    if (read.cluster.isEmpty() || std::ranges::any_of(settings.keys(), namesSecret))
         return fail(ErrorCode::Corrupt, u"ConfigureCluster"_s, Text::tr("the stored change is incomplete"));
     for (auto it = settings.begin(); it != settings.end(); ++it)
         read.settings.append({it.key(), it.value().toString()});

@@ -123,13 +123,16 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
             Text::tr("Lists, exports, copies to other clusters, commands and assistants get masked values."),
             Text::tr("Messages in which the field cannot be found for certain are withheld."),
             Text::tr("Dead-letter and retry topics that are named after the topic are masked, too. Those with other "
-                     "names, and keys that repeat the value, need rules of their own.")};
+                     "names, and the keys of tombstones, need rules of their own.")};
     }
     plan.consequences.append(Text::tr("The rules are kept on this computer. The cluster is not changed."));
-    if (!undo.rules.isEmpty()) {
+    const bool shows = std::ranges::count(added, Method::Show, &Rule::method) > 0;
+    if (!undo.rules.isEmpty() || shows) {
         plan.safety = operations::Safety::Disruptive;
-        plan.warnings.append(removed.isEmpty() ? Text::tr("This replaces a rule, and the new method may show more.")
-                                               : Text::tr("Originals will be visible, also to assistants."));
+        plan.warnings.append(
+            shows               ? Text::tr("The fields that are left visible show their originals, also to assistants.")
+            : removed.isEmpty() ? Text::tr("This replaces a rule, and the new method may show more.")
+                                : Text::tr("Originals will be visible, also to assistants."));
     }
     plan.undo = undo.rules.isEmpty() ? operations::Change(RemoveMasks{undo.removed}) : operations::Change(undo);
     plan.undoText = Text::tr("Undo restores the rules as they are now.");
@@ -237,18 +240,21 @@ void declareMaskChanges(operations::Registry& registry) {
     registry.addChange<AddMasks>();
     registry.addChange<RemoveMasks>();
     // Assistants cannot add rules either, because a new rule can replace a stricter one.
-    registry.add({.id = u"mask add"_s,
-                  .title = Text::tr("Mask fields of a topic's messages"),
-                  .description = Text::tr("The rules are kept on this computer, so a locked cluster can get them too."),
-                  .parameters = {topic, fields(Text::tr("A field such as value.customer.email. Append =last4, =hide or "
-                                                        "=remove if it should not get a pseudonym."))},
-                  .needs = {.savedSettings = true},
-                  .examples = {{u"orders"_s, u"value.email"_s, u"value.iban=last4"_s},
-                               {u"shop.*"_s, u"headers.authorization=remove"_s}},
-                  .change = [](const Arguments& arguments, operations::Context&) -> Result<Change> {
-                      return Change(AddMasks{TRY(rulesOfArguments(arguments))});
-                  },
-                  .forAssistants = false});
+    registry.add(
+        {.id = u"mask add"_s,
+         .title = Text::tr("Mask fields of a topic's messages"),
+         .description = Text::tr("The rules are kept on this computer, so a locked cluster can get them too."),
+         .parameters =
+             {topic, fields(Text::tr(
+                         "A field such as value.customer.email. Append =last4, =hide or "
+                         "=remove if it should not get a pseudonym. =show leaves a field of a masked group visible."))},
+         .needs = {.savedSettings = true},
+         .examples = {{u"orders"_s, u"value.email"_s, u"value.iban=last4"_s},
+                      {u"shop.*"_s, u"headers.authorization=remove"_s}},
+         .change = [](const Arguments& arguments, operations::Context&) -> Result<Change> {
+             return Change(AddMasks{TRY(rulesOfArguments(arguments))});
+         },
+         .forAssistants = false});
     registry.add({.id = u"mask remove"_s,
                   .title = Text::tr("Stop masking fields"),
                   .parameters = {topic, fields(Text::tr("The field of a rule, as `samsa mask list` shows it."))},

@@ -1,22 +1,18 @@
 #include "models/masking/masker.h"
 
 #include "models/masking/connect_secrets.h"
-#include "models/masking/part_masker.h"
+#include "models/masking/repeats.h"
 #include "models/masking/text.h"
+#include "models/serdes/framing.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace models::masking {
 namespace {
 
 std::string_view bytesView(const QByteArray& bytes) {
     return {bytes.constData(), static_cast<std::size_t>(bytes.size())};
-}
-
-/// Readers need these headers to decode the message, so only a rule that names one changes it.
-bool namesSchema(std::string_view header) {
-    return header == "__key_schema_id" || header == "__value_schema_id" || header == "content-type" ||
-           header.starts_with("apicurio.");
 }
 
 /// Dead letters say in these headers where they came from, and a number there may equal a masked one by chance.
@@ -34,8 +30,10 @@ struct Masker::Private {
         : rules(masks.rulesFor(topic))
         , hidesConnectSecrets(masks.hidesConnectSecretsIn(topic))
         , substitutes(masks.key, static_cast<std::size_t>(rules.size()))
-        , key(std::move(keyDecoder), substitutes)
-        , value(std::move(valueDecoder), substitutes)
+        , key(keyDecoder, substitutes)
+        , value(valueDecoder, substitutes)
+        , repeatsInKey(std::move(keyDecoder), substitutes, masks.key.isEmpty() ? Method::Hide : Method::Pseudonym)
+        , repeatsInValue(std::move(valueDecoder), substitutes, std::nullopt)
         , hits(rules.size(), 0) {}
 
     std::expected<client::Record, QString> applyRules(const client::Record& record);
@@ -47,7 +45,8 @@ struct Masker::Private {
     QString problem;
     Substitutes substitutes;
     PartMasker key, value;
-    RuleTree headerRules;
+    RepeatMasker repeatsInKey, repeatsInValue; ///< Keys get pseudonyms, so that they stay distinct.
+    RuleTree headerRules, shownHeaders;
     QStringList namedHeaders;
     QList<qint64> hits;
     std::vector<serdes::HeaderView> headers;
@@ -60,28 +59,41 @@ void Masker::Private::maskHeaders(const client::Record& original, client::Record
     RuleNode* const root = headerRules.root();
     if (root != nullptr && !headers.empty())
         substitutes.metGroup(*root);
-    for (qsizetype i = original.headers.size() - 1; i >= 0; --i) {
-        const auto& [name, content] = headers[static_cast<std::size_t>(i)];
-        const RuleNode* node = headerRules.member(root, name);
-        if (namesSchema(name) && !namedHeaders.contains(QString::fromUtf8(original.headers[i].name)))
-            continue;
-        if (node != nullptr) {
+    std::vector<qsizetype> unruled; // Their places among the masked headers.
+    masked.headers.clear();
+    for (client::Header header : original.headers) {
+        const auto content = header.value ? bytesView(*header.value) : std::string_view();
+        const bool isFraming = serdes::namesSchema(header.name, header.value.value_or(QByteArray())) &&
+                               !namedHeaders.contains(QString::fromUtf8(header.name));
+        if (const RuleNode* node = isFraming ? nullptr : headerRules.member(root, bytesView(header.name))) {
             substitutes.metScalar(*node);
-            if (node->method == Method::Remove) {
-                masked.headers.removeAt(i);
-            } else if (original.headers[i].value) {
+            if (header.value) {
                 const auto made = serdes::isUtf8(content) && !content.contains('\0')
                                       ? substitutes.text(*node->method, content)
                                       : substitutes.bytes(*node->method, content, true);
-                masked.headers[i].value = QByteArrayView(made).toByteArray();
+                header.value = QByteArrayView(made).toByteArray();
             }
-        } else if (const auto cleaned = substitutes.withoutOriginals(content); cleaned && !namesOrigin(name)) {
-            repeating.prepend(fieldOf({QStringLiteral("headers"), QString::fromUtf8(original.headers[i].name)}));
-            if (serdes::isUtf8(content))
-                masked.headers[i].value = QByteArray::fromStdString(*cleaned);
-            else // It may hold the whole message in some serialized form.
-                masked.headers.removeAt(i);
+            if (node->method == Method::Remove)
+                continue;
+        } else if (header.value && !isFraming && !namesOrigin(bytesView(header.name)) &&
+                   shownHeaders.member(shownHeaders.root(), bytesView(header.name)) == nullptr) {
+            unruled.push_back(masked.headers.size());
         }
+        masked.headers.append(std::move(header));
+    }
+    for (const qsizetype i : unruled | std::views::reverse) {
+        auto& [name, content] = masked.headers[i];
+        const bool inName = substitutes.methodOfRepeat(bytesView(name), Substitutes::Place::Name).has_value();
+        if (!inName && !substitutes.methodOfRepeat(bytesView(*content), Substitutes::Place::Text))
+            continue;
+        repeating.prepend(inName ? QStringLiteral("headers[*]")
+                                 : fieldOf({QStringLiteral("headers"), QString::fromUtf8(name)}));
+        const auto cleaned = substitutes.withoutOriginals(bytesView(*content));
+        if (!inName && cleaned && serdes::isUtf8(*cleaned) && serdes::isUtf8(bytesView(*content)) &&
+            !substitutes.methodOfRepeat(*cleaned, Substitutes::Place::Text))
+            content = QByteArray::fromStdString(*cleaned);
+        else // It may hold the whole message in some serialized or encoded form.
+            masked.headers.removeAt(i);
     }
 }
 
@@ -99,8 +111,9 @@ std::shared_ptr<const client::MaskNote> Masker::Private::noteOfMessage(const QSt
     }
     if (repeating.isEmpty())
         return lastNote;
-    return std::make_shared<const client::MaskNote>(
-        client::MaskNote{(lastNote ? lastNote->fields : QStringList()) + repeating});
+    QStringList fields = (lastNote ? lastNote->fields : QStringList()) + repeating;
+    fields.removeDuplicates();
+    return std::make_shared<const client::MaskNote>(client::MaskNote{fields});
 }
 
 Masker::Masker(const Masks& masks, const QString& topic, std::shared_ptr<const serdes::Decoder> key,
@@ -119,6 +132,11 @@ Masker::Masker(const Masks& masks, const QString& topic, std::shared_ptr<const s
         using Part = RulePath::Part;
         auto& tree = path->part == Part::Key ? d.key.rules : path->part == Part::Value ? d.value.rules : d.headerRules;
         tree.add(i, path->steps, d.rules[i].method);
+        auto& shown = path->part == Part::Key     ? d.repeatsInKey.shown
+                      : path->part == Part::Value ? d.repeatsInValue.shown
+                                                  : d.shownHeaders;
+        if (d.rules[i].method == Method::Show)
+            shown.add(i, path->steps, Method::Hide);
         if (path->part == Part::Headers && !path->steps.empty())
             d.namedHeaders.append(QString::fromStdString(path->steps[0].name));
     }
@@ -150,7 +168,7 @@ std::expected<client::Record, QString> Masker::Private::applyRules(const client:
         return std::unexpected(problem);
     if (rules.isEmpty())
         return record;
-    substitutes.beginMessage(!record.headers.isEmpty());
+    substitutes.beginMessage();
     headers.clear();
     for (const auto& header : record.headers)
         headers.push_back({bytesView(header.name), header.value ? bytesView(*header.value) : std::string_view()});
@@ -177,6 +195,14 @@ std::expected<client::Record, QString> Masker::Private::applyRules(const client:
     }
     QStringList repeating;
     maskHeaders(record, masked, repeating);
+    if (masked.value)
+        if (auto done =
+                repeatsInValue.mask({bytesView(*masked.value), false, headers, keyBytes}, *masked.value, repeating);
+            !done)
+            return std::unexpected(done.error());
+    if (masked.key)
+        if (auto done = repeatsInKey.mask({bytesView(*masked.key), true, headers}, *masked.key, repeating); !done)
+            return std::unexpected(done.error());
     if (auto note = noteOfMessage(repeating))
         masked.mask = std::move(note);
     return masked;

@@ -1,5 +1,6 @@
 #include "models/masking/masks.h"
 
+#include "models/base/names.h"
 #include "models/masking/connect_secrets.h"
 #include "models/masking/failure_names.h"
 #include "models/masking/rule_path.h"
@@ -19,6 +20,8 @@ QString toId(Method method) {
         return u"hide"_s;
     case Method::LastFour:
         return u"last4"_s;
+    case Method::Show:
+        return u"show"_s;
     case Method::Pseudonym:
         break;
     }
@@ -33,6 +36,8 @@ QString toTitle(Method method) {
         return Text::tr("Hide");
     case Method::LastFour:
         return Text::tr("Keep last 4");
+    case Method::Show:
+        return Text::tr("Leave visible");
     case Method::Pseudonym:
         break;
     }
@@ -51,7 +56,8 @@ Result<Rule> parseRule(const QString& topic, const QString& text) {
         const QString id = rule.field.sliced(equals + 1).trimmed();
         const auto* method = std::ranges::find(kMethods, id, toId);
         if (method == std::end(kMethods))
-            return fail(ErrorCode::Invalid, text, Text::tr("the method must be pseudonym, last4, hide or remove"));
+            return fail(ErrorCode::Invalid, text,
+                        Text::tr("the method must be pseudonym, last4, hide, remove or show"));
         rule.method = *method;
         rule.field = rule.field.first(equals).trimmed();
     }
@@ -113,7 +119,7 @@ QList<Rule> Masks::rulesFor(const QString& topic) const {
     while (!names.isEmpty()) { // The topic's own rules come last, so they count.
         const QString name = names.takeLast();
         for (const auto& rule : rules) {
-            if (!matchesTopic(rule.topic, name))
+            if (!matchesGlob(rule.topic, name, true))
                 continue;
             found.removeIf([&rule](const Rule& earlier) { return earlier.field == rule.field; });
             found.append(rule);
@@ -128,7 +134,7 @@ bool Masks::hidesConnectSecretsIn(const QString& topic) const {
 
 bool Masks::appliesTo(const QString& topic) const {
     return !problem.isEmpty() || hidesConnectSecretsIn(topic) ||
-           std::ranges::any_of(rules, [&topic](const Rule& rule) { return matchesTopic(rule.topic, topic); }) ||
+           std::ranges::any_of(rules, [&topic](const Rule& rule) { return matchesGlob(rule.topic, topic, true); }) ||
            !rulesFor(topic).isEmpty();
 }
 

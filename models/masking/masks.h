@@ -18,10 +18,11 @@ enum class Method {
     Hide,      ///< The field gets a constant of its type.
     LastFour,  ///< All but the last four characters are replaced.
     Pseudonym, ///< Equal values get the same substitute, which is valid for the field.
+    Show,      ///< The field stays as it is, although a rule masks a group that contains it.
 };
 /// In the order in which they are offered.
-inline constexpr Method kMethods[] = {Method::Pseudonym, Method::LastFour, Method::Hide, Method::Remove};
-/// "remove", "hide", "last4" or "pseudonym", as in commands and in storage.
+inline constexpr Method kMethods[] = {Method::Pseudonym, Method::LastFour, Method::Hide, Method::Remove, Method::Show};
+/// "remove", "hide", "last4", "pseudonym" or "show", as in commands and in storage.
 QString toId(Method method);
 /// The translated name, such as "Keep last 4".
 QString toTitle(Method method);

@@ -101,22 +101,4 @@ QString toText(const RulePath& path) {
     return text;
 }
 
-bool matchesTopic(QStringView pattern, QStringView name) {
-    if (!pattern.contains(u'*'))
-        return pattern == name;
-    const auto pieces = pattern.split(u'*');
-    if (!name.startsWith(pieces.first()))
-        return false;
-    qsizetype at = pieces.first().size();
-    for (qsizetype i = 1; i + 1 < pieces.size(); ++i) {
-        if (pieces[i].isEmpty())
-            continue;
-        at = name.indexOf(pieces[i], at);
-        if (at < 0)
-            return false;
-        at += pieces[i].size();
-    }
-    return pieces.last().isEmpty() || name.sliced(at).endsWith(pieces.last());
-}
-
 } // namespace models::masking

@@ -24,7 +24,5 @@ struct RulePath {
 Result<RulePath> parsePath(const QString& field);
 /// The one spelling under which a path is stored.
 QString toText(const RulePath& path);
-/// Whether `name` matches `pattern`, in which * matches any text.
-bool matchesTopic(QStringView pattern, QStringView name);
 
 } // namespace models::masking

@@ -59,9 +59,23 @@ RuleNode* RuleTree::step(const Node& from, const std::string* name, bool inArray
 }
 
 RuleNode* RuleTree::nodeOf(Node::Positions positions) {
-    if (positions.empty())
-        return nullptr;
     std::ranges::sort(positions);
+    // A rule that shows this place ends those of the groups around it, unless they remove the group.
+    const auto hasArrived = [this](const auto& position) {
+        return position.second >= m_rules.at(position.first).steps.size();
+    };
+    const auto rankOf = [this](const auto& position) {
+        return std::pair(m_rules.at(position.first).steps.size(), position.first);
+    };
+    const auto methodOf = [this](const auto& position) { return m_rules.at(position.first).method; };
+    for (const auto& shown : Node::Positions(positions))
+        if (methodOf(shown) == Method::Show && hasArrived(shown))
+            std::erase_if(positions, [&](const auto& other) {
+                const bool isInRemovedGroup = methodOf(other) == Method::Remove && other.second > rankOf(other).first;
+                return hasArrived(other) && rankOf(other) <= rankOf(shown) && !isInRemovedGroup;
+            });
+    if (std::ranges::all_of(positions, [&](const auto& each) { return methodOf(each) == Method::Show; }))
+        return nullptr;
     positions.erase(std::unique(positions.begin(), positions.end()), positions.end());
     const auto [place, isNew] = m_nodes.try_emplace(positions);
     Node& node = place->second;
@@ -83,7 +97,7 @@ RuleNode* RuleTree::nodeOf(Node::Positions positions) {
         if (taken == steps.size())
             node.endingRules.push_back(rule);
         const auto rest = steps.begin() + static_cast<std::ptrdiff_t>(std::min(taken, steps.size()));
-        if (std::all_of(rest, steps.end(), [](const PathStep& each) { return each.any; })) {
+        if (method != Method::Show && std::all_of(rest, steps.end(), [](const PathStep& each) { return each.any; })) {
             if (!isInside)
                 node.scalarRules.push_back(rule);
             if (own >= scalarRank) {

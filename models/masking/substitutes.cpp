@@ -6,13 +6,19 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 namespace models::masking {
 namespace {
 
 constexpr std::size_t kKeptCharacters = 4;
-constexpr std::size_t kRepeatedSizeMin = 5; ///< A shorter text turns up in headers by chance.
+constexpr std::size_t kRepeatedSizeMin = 5; ///< A shorter text turns up by chance.
 constexpr std::size_t kRepeatedTextsMax = 256;
+constexpr std::size_t kDistinctSizeMin = 12; ///< A shorter text turns up inside others by chance.
+
+bool isLetterOrDigit(char c) {
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
 
 void appendLastFour(std::string_view original, std::string& to) {
     const auto startsCharacter = [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; };
@@ -74,14 +80,13 @@ bool mayHoldFields(std::string_view text) {
     return text[0] == '{' || text[0] == '[' || text[0] == '<' || text.starts_with("\"{") || text.starts_with("eyJ");
 }
 
-void Substitutes::beginMessage(bool remembersTexts) {
+void Substitutes::beginMessage() {
     std::ranges::fill(m_applied, 0);
-    m_remembersTexts = remembersTexts;
     m_textCount = m_momentCount = 0;
 }
 
-void Substitutes::remember(std::string_view original, std::string_view substitute, bool isMoment) {
-    if (!m_remembersTexts || original.size() < kRepeatedSizeMin ||
+void Substitutes::remember(Method method, std::string_view original, std::string_view substitute, bool isMoment) {
+    if (replacesOnlyRepeats || original.size() < kRepeatedSizeMin ||
         (isMoment ? m_momentCount : m_textCount - m_momentCount) == kRepeatedTextsMax)
         return;
     if (m_textCount == m_texts.size())
@@ -90,7 +95,58 @@ void Substitutes::remember(std::string_view original, std::string_view substitut
     text.original = original;
     text.substitute = substitute.empty() ? kHiddenText : substitute;
     text.isMoment = isMoment;
+    text.method = method == Method::Remove ? Method::Hide : method;
     m_momentCount += isMoment ? 1 : 0;
+}
+
+bool Substitutes::Repeatable::isAt(std::string_view text, std::size_t at, bool isText) const {
+    if (!text.substr(at).starts_with(original))
+        return false;
+    const std::size_t end = at + original.size();
+    if (isMoment)
+        return !isInsideFigures(text, at, end);
+    // The letter of an escape, as in \n, belongs to no word.
+    const auto continues = [text](std::size_t place) {
+        return place < text.size() && isLetterOrDigit(text[place]) && (place == 0 || text[place - 1] != '\\');
+    };
+    return !isText || original.size() >= kDistinctSizeMin || (!continues(at - 1) && !continues(end));
+}
+
+std::optional<Method> Substitutes::methodOfPlainRepeat(std::string_view field, Place place) const {
+    const Repeatable* longest = nullptr;
+    for (const auto& each : std::span(m_texts.data(), m_textCount)) {
+        auto at = field.find(each.original);
+        if (at == std::string_view::npos)
+            continue;
+        const bool isWhole = each.original.size() == field.size();
+        const bool isWord = each.original.find_first_of("0123456789@ ") == std::string::npos;
+        if (place == Place::Name ? isWord
+                                 : !isWhole && (place == Place::Number || (place == Place::Key && isWord &&
+                                                                           each.original.size() < kDistinctSizeMin)))
+            continue;
+        const bool isText = serdes::isUtf8(field);
+        while (at != std::string_view::npos && !each.isAt(field, at, isText))
+            at = field.find(each.original, at + 1);
+        if (at != std::string_view::npos && (longest == nullptr || each.original.size() > longest->original.size()))
+            longest = &each;
+    }
+    return longest != nullptr ? std::optional(longest->method) : std::nullopt;
+}
+
+std::optional<Method> Substitutes::methodOfRepeat(std::string_view field, Place place) const {
+    auto method = methodOfPlainRepeat(field, place);
+    for (std::size_t begin = 0, end = 0; !method && place != Place::Name && begin < field.size(); begin = end + 1) {
+        for (end = begin;
+             end < field.size() && (isLetterOrDigit(field[end]) || std::string_view("+/-_").contains(field[end]));)
+            ++end;
+        if (end - begin < kRepeatedSizeMin * 4 / 3 + 1)
+            continue;
+        QByteArray run(field.data() + begin, static_cast<qsizetype>(end - begin));
+        run = QByteArray::fromBase64(run.replace('-', '+').replace('_', '/'));
+        method = methodOfPlainRepeat({run.constData(), static_cast<std::size_t>(run.size())}, Place::Text);
+    }
+    const std::span texts(m_texts.data(), m_textCount);
+    return method && std::ranges::count(texts, field, &Repeatable::substitute) == 0 ? method : std::nullopt;
 }
 
 std::optional<std::string> Substitutes::withoutOriginals(std::string_view bytes) const {
@@ -104,11 +160,9 @@ std::optional<std::string> Substitutes::withoutOriginals(std::string_view bytes)
     std::ranges::stable_sort(found, std::greater(), [](const auto* each) { return each->original.size(); });
     std::string made;
     bool hasReplaced = false;
+    const bool isText = serdes::isUtf8(bytes);
     for (std::size_t at = 0; at < bytes.size();) {
-        const auto text = std::ranges::find_if(found, [bytes, at](const auto* each) {
-            return bytes.substr(at).starts_with(each->original) &&
-                   !(each->isMoment && isInsideFigures(bytes, at, at + each->original.size()));
-        });
+        const auto text = std::ranges::find_if(found, [=](const auto* each) { return each->isAt(bytes, at, isText); });
         hasReplaced = hasReplaced || text != found.end();
         made += text != found.end() ? std::string_view((*text)->substitute) : bytes.substr(at, 1);
         at += text != found.end() ? (*text)->original.size() : 1;
@@ -118,13 +172,16 @@ std::optional<std::string> Substitutes::withoutOriginals(std::string_view bytes)
 
 std::string_view Substitutes::text(Method method, std::string_view original) {
     m_result.clear();
-    if (method == Method::Pseudonym)
+    if (auto cleaned = replacesOnlyRepeats ? withoutOriginals(original) : std::nullopt;
+        cleaned && !methodOfRepeat(*cleaned, Place::Text))
+        m_result = std::move(*cleaned);
+    else if (method == Method::Pseudonym)
         m_pseudonyms.text(original, m_result);
     else if (method == Method::LastFour)
         appendLastFour(original, m_result);
     else if (method == Method::Hide)
         m_result = kHiddenText;
-    remember(original, m_result);
+    remember(method, original, m_result);
     return m_result;
 }
 
@@ -135,7 +192,7 @@ std::string_view Substitutes::uuid(Method method, std::string_view original) {
     if (method == Method::LastFour && isUuid(original))
         m_result.replace(m_result.size() - kKeptCharacters, kKeptCharacters,
                          original.substr(original.size() - kKeptCharacters));
-    remember(original, m_result);
+    remember(method, original, m_result);
     return m_result;
 }
 
@@ -152,7 +209,7 @@ std::string_view Substitutes::number(Method method, std::string_view original) {
     }
     if (m_result.empty())
         m_result = "0";
-    remember(original, m_result);
+    remember(method, original, m_result);
     return m_result;
 }
 
@@ -162,8 +219,7 @@ std::int64_t Substitutes::integer(Method method, std::int64_t original) {
         made = m_pseudonyms.integer(original);
     else if (method == Method::LastFour && original / 10'000 != 0)
         made = std::abs(original % 10'000);
-    if (m_remembersTexts)
-        remember(std::to_string(original), std::to_string(made));
+    remember(method, std::to_string(original), std::to_string(made));
     return made;
 }
 
@@ -193,18 +249,16 @@ std::string_view Substitutes::bytes(Method method, std::string_view original, bo
         m_pseudonyms.bytes(original, m_result);
     else if (keepSize)
         m_result.assign(original.size(), '\0');
-    remember(original, m_result);
+    remember(method, original, m_result);
     return m_result;
 }
 
 std::int64_t Substitutes::moment(Method method, Moment kind, std::int64_t units, int digits) {
     const std::int64_t made = method == Method::Pseudonym ? pseudonymOf(m_pseudonyms, kind, units, digits) : 0;
-    if (m_remembersTexts) {
-        const auto originals = spellingsOf(kind, units, digits);
-        const auto substitutes = spellingsOf(kind, made, digits);
-        for (std::size_t i = 0; i < originals.size(); ++i)
-            remember(originals[i], substitutes[i], true);
-    }
+    const auto originals = spellingsOf(kind, units, digits);
+    const auto substitutes = spellingsOf(kind, made, digits);
+    for (std::size_t i = 0; i < originals.size(); ++i)
+        remember(method, originals[i], substitutes[i], true);
     return made;
 }
 
@@ -212,7 +266,7 @@ std::string_view Substitutes::symbol(Method method, const std::vector<std::strin
                                      std::string_view original) {
     const auto made = method == Method::Pseudonym ? m_pseudonyms.symbol(symbols, original) : symbols.front();
     if (made != original)
-        remember(original, made);
+        remember(method, original, made);
     return made;
 }
 

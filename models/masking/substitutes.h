@@ -17,8 +17,12 @@ public:
         : m_pseudonyms(secret)
         , m_applied(rules, 0) {}
 
-    /// With `remembersTexts`, withoutOriginals() works for this message.
-    void beginMessage(bool remembersTexts);
+    /// applied() leaves out the rules from this number on.
+    static constexpr int kFirstUncountedRule = 1 << 20;
+    /// While it is set, a text that repeats an original keeps its other characters, and no original is remembered.
+    bool replacesOnlyRepeats = false;
+
+    void beginMessage();
     /// Notes that the message has the group or the single value of `node`.
     void metGroup(const RuleNode& node) { mark(node.endingRules); }
     void metScalar(const RuleNode& node) { mark(node.scalarRules); }
@@ -42,21 +46,31 @@ public:
 
     /// Replaces the texts of this message that were masked, wherever `bytes` repeat them. Empty if there are none.
     [[nodiscard]] std::optional<std::string> withoutOriginals(std::string_view bytes) const;
+    [[nodiscard]] bool hasOriginals() const { return m_textCount > 0; }
+    /// A Number must equal an original. A Key or a Name has many ordinary words, so a short word counts only as a
+    /// whole Key, and never in a Name.
+    enum class Place { Text, Number, Key, Name };
+    /// The method for a field that repeats an original, also in base64. A substitute needs none.
+    [[nodiscard]] std::optional<Method> methodOfRepeat(std::string_view field, Place place) const;
 
 private:
     void mark(const std::vector<int>& rules) {
         for (const int rule : rules)
-            m_applied[static_cast<std::size_t>(rule)] = 1;
+            if (rule < kFirstUncountedRule)
+                m_applied[static_cast<std::size_t>(rule)] = 1;
     }
-    void remember(std::string_view original, std::string_view substitute, bool isMoment = false);
+    [[nodiscard]] std::optional<Method> methodOfPlainRepeat(std::string_view field, Place place) const;
+    void remember(Method method, std::string_view original, std::string_view substitute, bool isMoment = false);
 
     Pseudonyms m_pseudonyms;
     std::vector<char> m_applied;
     std::string m_result;
-    bool m_remembersTexts = false;
     struct Repeatable {
         std::string original, substitute;
         bool isMoment = false; ///< It does not count inside a longer number or time.
+        Method method = Method::Hide;
+        /// In a text, a short value does not count inside a longer word or number.
+        [[nodiscard]] bool isAt(std::string_view text, std::size_t at, bool isText) const;
     };
     std::vector<Repeatable> m_texts; ///< Its strings are reused from message to message.
     std::size_t m_textCount = 0;

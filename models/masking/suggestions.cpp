@@ -203,7 +203,7 @@ private:
                                   Text::tr("It repeats %1 in %2 of %3 sampled messages.")
                                       .arg(other, format::count(count), format::count(m_messages))};
         for (const auto& rule : m_masks.rules)
-            if (rule.field == field && evidence.path.size() > 1)
+            if (rule.field == field && rule.method != Method::Show && evidence.path.size() > 1)
                 return Suggestion{{m_topic, field, rule.method}, Text::tr("It is masked in %1.").arg(rule.topic)};
         const auto endsWith = [&field](QStringView end) { return field.endsWith(end); };
         if (evidence.path[0] == u"headers" && !m_rules.isEmpty() &&

@@ -4,6 +4,7 @@
 #include "models/client/registry_settings.h"
 #include "models/registry/registry.h"
 #include "models/serdes/connect_json.h"
+#include "models/serdes/framing.h"
 
 namespace models::messages {
 namespace {
@@ -12,10 +13,9 @@ constexpr int kLinesKept = 10'000;
 constexpr qsizetype kHead = 512;
 constexpr qsizetype kBytesMax = 1 << 20; ///< of a message that is decoded for one line
 
-bool namesSchema(const client::Record& record) {
+bool hasSchemaHeader(const client::Record& record) {
     return std::any_of(record.headers.begin(), record.headers.end(), [](const client::Header& header) {
-        return header.name.endsWith("_schema_id") || header.name.startsWith("apicurio.") ||
-               (header.name == "content-type" && header.value && header.value->startsWith("avro/binary+"));
+        return serdes::namesSchema(header.name, header.value.value_or(QByteArray()));
     });
 }
 
@@ -105,7 +105,7 @@ bool TopicDecoding::isPlain(const client::Record& record, bool ofKey) const {
         return true;
     const auto head = bytes->first(std::min(bytes->size(), kHead));
     return choice(ofKey).isAutomatic() && serdes::looksLikeText(head, head.size() < bytes->size()) &&
-           !namesSchema(record) && !serdes::isConnectEnvelope({head.cbegin(), head.cend()});
+           !hasSchemaHeader(record) && !serdes::isConnectEnvelope({head.cbegin(), head.cend()});
 }
 
 QString TopicDecoding::line(const client::Record& record, bool ofKey, int charactersMax) {

@@ -1,5 +1,6 @@
 #include "models/mirrors/mirror_config.h"
 
+#include "models/base/names.h"
 #include "models/client/route_settings.h"
 #include "models/mirrors/mirror_topics.h"
 #include "models/mirrors/text.h"
@@ -330,6 +331,11 @@ Result<MirrorConfig> writeMirrorConfig(const MirrorSpec& spec) {
     MirrorConfig config;
     const JavaClient source(spec.source, u"MIRROR_SOURCE"_s, config.notes);
     const JavaClient target(spec.target, u"MIRROR_TARGET"_s, config.notes);
+    for (const auto& topic : spec.topics)
+        if (isInternalTopic(topic))
+            config.notes.append(Text::tr("%1 is not copied, because its name is that of an internal topic. To copy it, "
+                                         "change topics.exclude.")
+                                    .arg(topic));
     noteReplicas(spec.source, false, config.notes);
     noteReplicas(spec.target, true, config.notes);
     if (spec.keepsNames)

@@ -1,5 +1,6 @@
 #include "models/mirrors/mirror_topics.h"
 
+#include "models/base/names.h"
 #include "models/serdes/mirror_records.h"
 
 #include <QRegularExpression>
@@ -9,18 +10,17 @@ namespace models::mirrors {
 using namespace Qt::StringLiterals;
 
 bool isMirrorTopic(const QString& name) {
-    return (name.startsWith(u"mm2-") && name.endsWith(u"internal")) ||
+    return ownerOfTopic(name) == TopicOwner::MirrorMaker ||
            serdes::mirrorTopicKind(name.toStdString()) != serdes::MirrorTopicKind::None;
 }
 
 QStringList systemTopicPatterns() {
-    return {u"mm2-.*internal"_s, uR"(.*\.replica)"_s, u"__.*"_s,
-            u"_schemas"_s,       u"_confluent.*"_s,   u"connect-(configs|offsets|status)"_s};
+    return internalTopicPatterns() << uR"(.*\.replica)"_s;
 }
 
 bool isDataTopic(const client::TopicState& topic) {
-    static const QRegularExpression system(QRegularExpression::anchoredPattern(systemTopicPatterns().join(u'|')));
-    return !topic.internal && !isMirrorTopic(topic.name) && !system.match(topic.name).hasMatch();
+    return !topic.internal && !isMirrorTopic(topic.name) && !isInternalTopic(topic.name) &&
+           !topic.name.endsWith(u".replica");
 }
 
 bool isSeparator(QStringView text) {

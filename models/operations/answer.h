@@ -2,12 +2,15 @@
 // What a query returns: tables whose section and column IDs are stable, because programs read them as JSON keys.
 
 #include "models/base/certainty.h"
+#include "models/base/error.h"
 #include "models/base/plain_table.h"
 
 #include <any>
+#include <functional>
 
 namespace models::operations {
 
+class Context;
 struct Plan;
 
 struct Section {
@@ -24,6 +27,7 @@ struct Answer {
     QStringList notes = {}; ///< Sentences that qualify the tables.
     bool ok = true;         ///< False if a check has a negative result. The command then exits with 3.
     std::any detail = {};   ///< The values behind the tables, for a page that needs more than their cells.
+    std::function<Result<QString>(Context&)> saved = {}; ///< Makes the file for the command's --out.
 };
 
 /// A cell's `json` if it has one; else its number, which is null when negative; else its text.

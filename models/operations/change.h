@@ -135,10 +135,14 @@ struct Plan {
     /// must never change; a new fact becomes an assumption.
     QString expectation;
     QString command; ///< The equivalent with Kafka's own tools or curl, if there is one.
+    /// The servers beside Kafka that it writes to. Their clients refuse any other. A change that needs the schema
+    /// registry does not have to name it.
+    QList<client::Server> servers;
     Safety safety = Safety::Safe;
-    bool hasSteps = false; ///< It takes several requests, so a failure may leave it partly applied.
-    Change undo;           ///< Empty if it cannot be undone.
-    QString undoText;      ///< How it is undone, or why it cannot be. Never empty.
+    bool hasSteps = false;      ///< It takes several requests, so a failure may leave it partly applied.
+    Change undo;                ///< Empty if it cannot be undone.
+    QString undoText;           ///< How it is undone, or why it cannot be. Never empty.
+    bool undoIsPartial = false; ///< Something stays changed after the undo, and `undoText` names it.
     /// What the undo's plan will find once the change has settled. If this is null, the undo is planned right after
     /// the change to find out.
     std::shared_ptr<const Plan> settledUndo;
@@ -147,8 +151,10 @@ struct Plan {
 
     // The pipeline fills in these.
     QString samsaCommand;
-    QString typeToConfirm; ///< What the user has to type; empty if a click is enough.
-    qint64 undoes = 0;     ///< The audit entry that this plan takes back.
+    QString loggedCommand; ///< A change sets this if its command has message content, which the audit log may not hold.
+    std::optional<Error> serverLock; ///< Another cluster's connection locks one of `servers`.
+    QString typeToConfirm;           ///< What the user has to type; empty if a click is enough.
+    qint64 undoes = 0;               ///< The audit entry that this plan takes back.
 };
 
 /// What a change's verify() found.

@@ -31,6 +31,7 @@ struct ClusterInfo {
     bool production = false;         ///< Whether any connection to this cluster is marked as production.
     bool local = false;              ///< Whether Samsa runs it on this computer.
     QStringList commandOptions = {}; ///< How a samsa command names it, such as {"-c", "dev"}.
+    bool isProtected = false;        ///< Whether a connection locks it, even if it is unlocked for now.
 };
 
 /// One worker uses a context for one step: a query, a plan, an application or one attempt to verify.

@@ -79,7 +79,8 @@ QList<int> Arguments::integers(const QString& name) const {
 
 Result<Arguments> check(const Operation& operation, Arguments arguments) {
     for (const auto& name : arguments.names())
-        if (std::ranges::find(operation.parameters, name, &Parameter::name) == operation.parameters.end())
+        if (!name.startsWith(u'@') &&
+            std::ranges::find(operation.parameters, name, &Parameter::name) == operation.parameters.end())
             return fail(ErrorCode::Invalid, u"--"_s + name, Text::tr("%1 has no such option").arg(operation.id));
     for (const auto& parameter : operation.parameters) {
         if (!arguments.has(parameter.name) && !parameter.defaultValue.isEmpty())

@@ -136,16 +136,16 @@ public:
         return {};
     }
 
-    Result<QByteArray> generatePassword(const client::ApprovedPlan&, operations::Context&,
+    Result<QByteArray> generatePassword(const client::ApprovedPlan& plan, operations::Context&,
                                         const client::ScramUpsert& credential) override {
         const QString& user = credential.user;
         QString password;
         if (TRY(userNames()).contains(user)) {
-            for (const QJsonValue each : TRY(resetUser(user, {}))[u"service"][u"users"].toArray())
+            for (const QJsonValue each : TRY(resetUser(plan, user, {}))[u"service"][u"users"].toArray())
                 if (each[u"username"] == user)
                     password = each[u"password"].toString();
         } else {
-            password = TRY(createUser(user))[u"user"][u"password"].toString();
+            password = TRY(createUser(plan, user))[u"user"][u"password"].toString();
         }
         const auto isHidden = [&password] { return password.isEmpty() || password == u"<redacted>"; };
         const QString what = AdminText::tr("read the password of %1").arg(user);
@@ -190,7 +190,7 @@ private:
         return TopicPhase::Absent;
     }
 
-    Result<void> sendTopic(const client::NewTopic& topic) override {
+    Result<void> sendTopic(const client::ApprovedPlan& plan, const client::NewTopic& topic) override {
         QJsonObject body{{u"topic_name"_s, topic.name}};
         if (topic.partitions > 0)
             body.insert(u"partitions"_s, topic.partitions);
@@ -206,9 +206,9 @@ private:
         const auto isOpen = [](const Result<QJsonValue>& sent) {
             return !sent && sent.error().code == ErrorCode::Unsupported;
         };
-        auto sent = write("POST", u"/topic"_s, body, what);
+        auto sent = write(plan, "POST", u"/topic"_s, body, what);
         if (isOpen(sent)) {
-            waitUntil([&]() -> Result<bool> { return !isOpen(sent = write("POST", u"/topic"_s, body, what)); });
+            waitUntil([&]() -> Result<bool> { return !isOpen(sent = write(plan, "POST", u"/topic"_s, body, what)); });
             if (isOpen(sent))
                 return fail(ErrorCode::TimedOut, what,
                             AdminText::tr("Aiven has not confirmed the topic, and may still create it: %1")
@@ -221,19 +221,20 @@ private:
         return {};
     }
 
-    Result<void> sendDeletion(const QString& topic) override {
-        TRY(write("DELETE", topicPath(topic), QJsonValue::Undefined, AdminText::tr("delete topic %1").arg(topic)));
+    Result<void> sendDeletion(const client::ApprovedPlan& plan, const QString& topic) override {
+        TRY(write(plan, "DELETE", topicPath(topic), QJsonValue::Undefined,
+                  AdminText::tr("delete topic %1").arg(topic)));
         return {};
     }
 
-    Result<void> sendPartitions(const QString& topic, int totalCount) override {
-        TRY(write("PUT", topicPath(topic), QJsonObject{{u"partitions"_s, totalCount}},
+    Result<void> sendPartitions(const client::ApprovedPlan& plan, const QString& topic, int totalCount) override {
+        TRY(write(plan, "PUT", topicPath(topic), QJsonObject{{u"partitions"_s, totalCount}},
                   AdminText::tr("add partitions to %1").arg(topic)));
         return {};
     }
 
-    Result<void> sendSettings(const QString& topic, const Values& values) override {
-        TRY(write("PUT", topicPath(topic), QJsonObject{{u"config"_s, configJson(values)}},
+    Result<void> sendSettings(const client::ApprovedPlan& plan, const QString& topic, const Values& values) override {
+        TRY(write(plan, "PUT", topicPath(topic), QJsonObject{{u"config"_s, configJson(values)}},
                   AdminText::tr("configure %1").arg(topic)));
         return {};
     }
@@ -264,18 +265,18 @@ private:
         });
     }
 
-    Result<void> addNativeAcls(const QList<client::AclRule>& rules) override {
+    Result<void> addNativeAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules) override {
         for (const auto& rule : rules)
-            TRY(write("POST", u"/kafka/acl"_s, nativeAclJson(rule), AdminText::tr("add an ACL")));
+            TRY(write(plan, "POST", u"/kafka/acl"_s, nativeAclJson(rule), AdminText::tr("add an ACL")));
         waitForNative(rules, true);
         return {};
     }
 
-    Result<void> removeNativeAcls(const QList<client::AclRule>& rules) override {
+    Result<void> removeNativeAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules) override {
         const auto ids = TRY(aclIds());
         for (const auto& [rule, id] : ids.nativeAcls)
             if (rules.contains(rule))
-                TRY(write("DELETE", u"/kafka/acl/"_s + encoded(id), QJsonValue::Undefined,
+                TRY(write(plan, "DELETE", u"/kafka/acl/"_s + encoded(id), QJsonValue::Undefined,
                           AdminText::tr("delete an ACL")));
         waitForNative(rules, false);
         return {};
@@ -297,29 +298,31 @@ private:
         return ids;
     }
 
-    Result<QJsonValue> createUser(const QString& user) {
-        auto created =
-            TRY(write("POST", u"/user"_s, QJsonObject{{u"username"_s, user}}, AdminText::tr("add user %1").arg(user)));
+    Result<QJsonValue> createUser(const client::ApprovedPlan& plan, const QString& user) {
+        auto created = TRY(write(plan, "POST", u"/user"_s, QJsonObject{{u"username"_s, user}},
+                                 AdminText::tr("add user %1").arg(user)));
         waitUntil([&]() -> Result<bool> { return TRY(userNames()).contains(user); });
         return created;
     }
 
     /// Aiven generates the password if it is empty.
-    Result<QJsonValue> resetUser(const QString& user, const QByteArray& password) {
+    Result<QJsonValue> resetUser(const client::ApprovedPlan& plan, const QString& user, const QByteArray& password) {
         QJsonObject body{{u"operation"_s, u"reset-credentials"_s}};
         if (!password.isEmpty())
             body.insert(u"new_password"_s, QString::fromUtf8(password));
-        auto answer = write("PUT", userPath(user), body, AdminText::tr("set the password of %1").arg(user), false);
+        auto answer =
+            write(plan, "PUT", userPath(user), body, AdminText::tr("set the password of %1").arg(user), false);
         if (!answer && !password.isEmpty()) // A refusal may quote the value, and the audit log keeps refusals.
             answer.error().why.replace(QString::fromUtf8(password), u"***"_s);
         return answer;
     }
 
-    Result<void> setPassword(const QString& user, const QByteArray& password) override {
+    Result<void> setPassword(const client::ApprovedPlan& plan, const QString& user,
+                             const QByteArray& password) override {
         const bool isNew = !TRY(userNames()).contains(user);
         if (isNew)
-            TRY(createUser(user));
-        const auto reset = resetUser(user, password);
+            TRY(createUser(plan, user));
+        const auto reset = resetUser(plan, user, password);
         if (reset)
             return {};
         Error error = reset.error();
@@ -329,8 +332,8 @@ private:
         return std::unexpected(error);
     }
 
-    Result<void> deleteUser(const QString& user) override {
-        TRY(write("DELETE", userPath(user), QJsonValue::Undefined, AdminText::tr("delete user %1").arg(user)));
+    Result<void> deleteUser(const client::ApprovedPlan& plan, const QString& user) override {
+        TRY(write(plan, "DELETE", userPath(user), QJsonValue::Undefined, AdminText::tr("delete user %1").arg(user)));
         return {};
     }
 };

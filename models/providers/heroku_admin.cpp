@@ -111,10 +111,10 @@ public:
         return names;
     }
 
-    Result<void> registerGroup(const client::ApprovedPlan&, const QString& id) override {
+    Result<void> registerGroup(const client::ApprovedPlan& plan, const QString& id) override {
         if (!TRY(manages(Area::Groups)))
             return {};
-        TRY(sendGroup("POST", id, AdminText::tr("create group %1").arg(id)));
+        TRY(sendGroup(plan, "POST", id, AdminText::tr("create group %1").arg(id)));
         // Heroku grants access to the group, which the brokers learn a moment later.
         waitUntil([&]() -> Result<bool> { return TRY(registeredGroups()).contains(id) && committed(id).has_value(); });
         return {};
@@ -127,7 +127,7 @@ public:
         const auto inKafka = AdminClient::deleteGroup(plan, id);
         if (!inKafka && inKafka.error().code != ErrorCode::NotAuthorized && inKafka.error().code != ErrorCode::NotFound)
             return std::unexpected(inKafka.error());
-        TRY(sendGroup("DELETE", id, AdminText::tr("delete group %1").arg(id)));
+        TRY(sendGroup(plan, "DELETE", id, AdminText::tr("delete group %1").arg(id)));
         waitUntil([&]() -> Result<bool> { return !TRY(registeredGroups()).contains(id); });
         return {};
     }
@@ -208,40 +208,41 @@ private:
         return topics.value(topic)[u"partitions"].toInt() > 0 ? TopicPhase::Ready : TopicPhase::Changing;
     }
 
-    Result<void> sendTopic(const client::NewTopic& topic) override {
+    Result<void> sendTopic(const client::ApprovedPlan& plan, const client::NewTopic& topic) override {
         auto body = topicBody(TRY(shortName(topic.name)), topic.configs.value(u"cleanup.policy"_s),
                               topic.configs.value(u"retention.ms"_s).toLongLong());
         body.insert(u"partition_count"_s, topic.partitions);
         body.insert(u"replication_factor"_s, topic.replicationFactor);
-        TRY(write("POST", u"/topics"_s, QJsonObject{{u"topic"_s, body}},
+        TRY(write(plan, "POST", u"/topics"_s, QJsonObject{{u"topic"_s, body}},
                   AdminText::tr("create topic %1").arg(topic.name)));
         return {};
     }
 
-    Result<void> sendDeletion(const QString& topic) override {
+    Result<void> sendDeletion(const client::ApprovedPlan& plan, const QString& topic) override {
         const QString own = TRY(shortName(topic));
-        TRY(write("DELETE", u"/topics/"_s + encoded(own), QJsonObject{{u"topic_name"_s, own}},
+        TRY(write(plan, "DELETE", u"/topics/"_s + encoded(own), QJsonObject{{u"topic_name"_s, own}},
                   AdminText::tr("delete topic %1").arg(topic)));
         return {};
     }
 
-    Result<void> sendPartitions(const QString&, int) override { return unsupported(); }
+    Result<void> sendPartitions(const client::ApprovedPlan&, const QString&, int) override { return unsupported(); }
 
-    Result<void> sendSettings(const QString& topic, const Values& values) override {
+    Result<void> sendSettings(const client::ApprovedPlan& plan, const QString& topic, const Values& values) override {
         const QString own = TRY(shortName(topic));
         const auto now = TRY(topicSettings(topic));
         const auto next = [&values](const client::ConfigEntry& entry) {
             return values.value(entry.name, entry.value.value_or(QString()));
         };
         const QJsonObject body{{u"topic"_s, topicBody(own, next(now[0]), next(now[1]).toLongLong())}};
-        TRY(write("PUT", u"/topics/"_s + encoded(own), body, AdminText::tr("configure %1").arg(topic)));
+        TRY(write(plan, "PUT", u"/topics/"_s + encoded(own), body, AdminText::tr("configure %1").arg(topic)));
         return {};
     }
 
-    Result<void> sendGroup(const char* method, const QString& id, const QString& what) {
+    Result<void> sendGroup(const client::ApprovedPlan& plan, const char* method, const QString& id,
+                           const QString& what) {
         const QString own = TRY(shortName(id));
-        TRY(write(method, u"/consumer_groups"_s, QJsonObject{{u"consumer_group"_s, QJsonObject{{u"name"_s, own}}}},
-                  what));
+        TRY(write(plan, method, u"/consumer_groups"_s,
+                  QJsonObject{{u"consumer_group"_s, QJsonObject{{u"name"_s, own}}}}, what));
         return {};
     }
 

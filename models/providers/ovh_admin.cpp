@@ -57,14 +57,14 @@ public:
         return {};
     }
 
-    Result<QByteArray> generatePassword(const client::ApprovedPlan&, operations::Context&,
+    Result<QByteArray> generatePassword(const client::ApprovedPlan& plan, operations::Context&,
                                         const client::ScramUpsert& credential) override {
         const QString& user = credential.user;
         const QString id = TRY(userIds()).value(user);
         const QString what = AdminText::tr("set the password of %1").arg(user);
-        const auto answer =
-            TRY(id.isEmpty() ? write("POST", u"/user"_s, QJsonObject{{u"name"_s, user}}, what)
-                             : write("POST", userPath(id) + u"/credentials/reset"_s, QJsonValue::Undefined, what));
+        const auto answer = TRY(
+            id.isEmpty() ? write(plan, "POST", u"/user"_s, QJsonObject{{u"name"_s, user}}, what)
+                         : write(plan, "POST", userPath(id) + u"/credentials/reset"_s, QJsonValue::Undefined, what));
         const QString path = userPath(answer[u"id"].toString(id));
         waitUntil([&]() -> Result<bool> {
             const QString status = TRY(read(path, what))[u"status"].toString();
@@ -138,7 +138,7 @@ private:
         return TRY(topicIds()).contains(topic) ? TopicPhase::Ready : TopicPhase::Absent;
     }
 
-    Result<void> sendTopic(const client::NewTopic& topic) override {
+    Result<void> sendTopic(const client::ApprovedPlan& plan, const client::NewTopic& topic) override {
         Values values;
         for (const auto& [setting, value] : topic.configs.asKeyValueRange())
             values.insert(setting, value);
@@ -146,25 +146,26 @@ private:
         body.insert(u"name"_s, topic.name);
         body.insert(u"partitions"_s, topic.partitions);
         body.insert(u"replication"_s, topic.replicationFactor);
-        TRY(write("POST", u"/topic"_s, body, AdminText::tr("create topic %1").arg(topic.name)));
+        TRY(write(plan, "POST", u"/topic"_s, body, AdminText::tr("create topic %1").arg(topic.name)));
         return {};
     }
 
-    Result<void> sendToTopic(const char* method, const QString& topic, const QJsonValue& body, const QString& what) {
+    Result<void> sendToTopic(const client::ApprovedPlan& plan, const char* method, const QString& topic,
+                             const QJsonValue& body, const QString& what) {
         const QString path = TRY(topicPath(topic));
-        TRY(write(method, path, body, what));
+        TRY(write(plan, method, path, body, what));
         return {};
     }
-    Result<void> sendDeletion(const QString& topic) override {
-        return sendToTopic("DELETE", topic, QJsonValue::Undefined, AdminText::tr("delete topic %1").arg(topic));
+    Result<void> sendDeletion(const client::ApprovedPlan& plan, const QString& topic) override {
+        return sendToTopic(plan, "DELETE", topic, QJsonValue::Undefined, AdminText::tr("delete topic %1").arg(topic));
     }
-    Result<void> sendPartitions(const QString& topic, int totalCount) override {
-        return sendToTopic("PUT", topic, QJsonObject{{u"partitions"_s, totalCount}},
+    Result<void> sendPartitions(const client::ApprovedPlan& plan, const QString& topic, int totalCount) override {
+        return sendToTopic(plan, "PUT", topic, QJsonObject{{u"partitions"_s, totalCount}},
                            AdminText::tr("add partitions to %1").arg(topic));
     }
-    Result<void> sendSettings(const QString& topic, const Values& values) override {
+    Result<void> sendSettings(const client::ApprovedPlan& plan, const QString& topic, const Values& values) override {
         const auto body = TRY(fieldsOf(values));
-        return sendToTopic("PUT", topic, body, AdminText::tr("configure %1").arg(topic));
+        return sendToTopic(plan, "PUT", topic, body, AdminText::tr("configure %1").arg(topic));
     }
 
     [[nodiscard]] QString simpleAclPath() const override { return u"/topicAcl"_s; }
@@ -178,10 +179,10 @@ private:
         return ids;
     }
 
-    Result<void> deleteUser(const QString& user) override {
+    Result<void> deleteUser(const client::ApprovedPlan& plan, const QString& user) override {
         const QString id = TRY(userIds()).value(user);
         if (!id.isEmpty())
-            TRY(write("DELETE", userPath(id), QJsonValue::Undefined, AdminText::tr("delete user %1").arg(user)));
+            TRY(write(plan, "DELETE", userPath(id), QJsonValue::Undefined, AdminText::tr("delete user %1").arg(user)));
         return {};
     }
 };

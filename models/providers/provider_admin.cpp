@@ -63,16 +63,16 @@ Result<void> ProviderAdmin::registerGroup(const client::ApprovedPlan&, const QSt
     return {};
 }
 
-Result<AclSet> ProviderAdmin::storedAcls(operations::Context& context) {
+Result<AclSet> ProviderAdmin::storedAcls(operations::Context& context, const QList<client::AclRule>& named) {
     auto* admin = TRY(context.backend<wire::AdminClient>());
-    return AclSet{TRY(admin->access().acls(kKafkaAccessTimeout))};
+    return AclSet{TRY(admin->access().aclsLike(named, kKafkaAccessTimeout))};
 }
 
 Result<AclDecision> ProviderAdmin::decideAcls(operations::Context& context, const AclSet& add, const AclSet& remove) {
     if (!add.simple.isEmpty() || !remove.simple.isEmpty())
         return noSimpleAcls();
     AclDecision decision;
-    decision.before = decision.after = TRY(storedAcls(context)).native;
+    decision.before = decision.after = TRY(storedAcls(context, add.native + remove.native)).native;
     for (const auto& rule : remove.native)
         if (decision.after.removeAll(rule) > 0)
             decision.remove.native.append(rule);

@@ -50,7 +50,7 @@ public:
     virtual Result<void> registerGroup(const client::ApprovedPlan& approved, const QString& group);
 
     /// The ACLs as they are stored. AccessClient::acls() gives all that they grant, as Kafka's ACLs.
-    virtual Result<AclSet> storedAcls(operations::Context& context);
+    virtual Result<AclSet> storedAcls(operations::Context& context, const QList<client::AclRule>& named = {});
     /// Leaves out what exists already. Refused if the provider could only grant or remove more than was asked.
     virtual Result<AclDecision> decideAcls(operations::Context& context, const AclSet& add, const AclSet& remove);
     virtual Result<void> addSimpleAcls(const client::ApprovedPlan& approved, const QList<SimpleAcl>& acls);

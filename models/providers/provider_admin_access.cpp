@@ -33,7 +33,7 @@ Result<QList<client::AclRule>> AccessAdmin::effectiveAcls() {
     return effectiveRules(TRY(aclState({})));
 }
 
-Result<AclSet> AccessAdmin::storedAcls(operations::Context&) {
+Result<AclSet> AccessAdmin::storedAcls(operations::Context&, const QList<client::AclRule>&) {
     return aclSet();
 }
 
@@ -42,12 +42,12 @@ Result<AclDecision> AccessAdmin::decideAcls(operations::Context&, const AclSet& 
     return decideAclChange(name(), hasNativeAcls(), state, add, remove);
 }
 
-Result<void> AccessAdmin::addSimpleAcls(const client::ApprovedPlan&, const QList<SimpleAcl>& acls) {
+Result<void> AccessAdmin::addSimpleAcls(const client::ApprovedPlan& plan, const QList<SimpleAcl>& acls) {
     if (acls.isEmpty())
         return {};
     for (const auto& acl : acls) {
         const QJsonObject body{{u"username"_s, acl.user}, {u"topic"_s, acl.topic}, {u"permission"_s, acl.permission}};
-        TRY(write("POST", simpleAclPath(), body, AdminText::tr("add an ACL")));
+        TRY(write(plan, "POST", simpleAclPath(), body, AdminText::tr("add an ACL")));
     }
     waitUntil([&]() -> Result<bool> {
         const auto stored = TRY(aclSet()).simple;
@@ -56,13 +56,13 @@ Result<void> AccessAdmin::addSimpleAcls(const client::ApprovedPlan&, const QList
     return {};
 }
 
-Result<void> AccessAdmin::removeSimpleAcls(const client::ApprovedPlan&, const QList<SimpleAcl>& acls) {
+Result<void> AccessAdmin::removeSimpleAcls(const client::ApprovedPlan& plan, const QList<SimpleAcl>& acls) {
     if (acls.isEmpty())
         return {};
     const auto ids = TRY(aclIds());
     for (const auto& [acl, id] : ids.simpleAcls) // The same ACL may be stored several times.
         if (acls.contains(acl))
-            TRY(write("DELETE", simpleAclPath() + u'/' + encoded(id), QJsonValue::Undefined,
+            TRY(write(plan, "DELETE", simpleAclPath() + u'/' + encoded(id), QJsonValue::Undefined,
                       AdminText::tr("delete an ACL")));
     waitUntil([&]() -> Result<bool> {
         const auto stored = TRY(aclSet()).simple;

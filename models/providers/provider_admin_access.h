@@ -11,7 +11,7 @@ public:
     using RestAdmin::RestAdmin;
 
     Result<bool> manages(Area area) override { return area != Area::Groups; }
-    Result<AclSet> storedAcls(operations::Context& context) override;
+    Result<AclSet> storedAcls(operations::Context& context, const QList<client::AclRule>& named) override;
     Result<AclDecision> decideAcls(operations::Context& context, const AclSet& add, const AclSet& remove) override;
     Result<void> addSimpleAcls(const client::ApprovedPlan& approved, const QList<SimpleAcl>& acls) override;
     Result<void> removeSimpleAcls(const client::ApprovedPlan& approved, const QList<SimpleAcl>& acls) override;

@@ -1,5 +1,6 @@
 #include "models/providers/provider_admin_acls.h"
 
+#include "models/base/names.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin_text.h"
 
@@ -19,18 +20,14 @@ namespace {
 
 using RuleSet = std::set<AclRule>;
 
-bool hasWildcard(QStringView text) {
-    return text.contains(u'*') || text.contains(u'?');
-}
-
 /// Whether it is a name, or a prefix with a star after it.
 bool isNameOrPrefix(const QString& pattern) {
-    return !hasWildcard(QStringView(pattern).chopped(pattern.endsWith(u'*') ? 1 : 0));
+    return !hasWildcards(QStringView(pattern).chopped(pattern.endsWith(u'*') ? 1 : 0));
 }
 
-QStringList namesMatching(const QString& pattern, const QStringList& names) {
-    return names.filter(QRegularExpression(QRegularExpression::anchoredPattern(
-        QRegularExpression::escape(pattern).replace(u"\\*"_s, u".*"_s).replace(u"\\?"_s, u"."_s))));
+QStringList namesMatching(const QString& pattern, QStringList names) {
+    names.removeIf([&pattern](const QString& name) { return !matchesGlob(pattern, name); });
+    return names;
 }
 
 /// The operations are those that Aiven's documentation lists for each permission.
@@ -39,7 +36,7 @@ RuleSet grantsOf(const SimpleAcl& acl, const AclState& state) {
     const bool reads = admin || acl.permission == u"read" || acl.permission == u"readwrite";
     const bool writes = admin || acl.permission == u"write" || acl.permission == u"readwrite";
     const auto users =
-        acl.user == u"*" || !hasWildcard(acl.user) ? QStringList{acl.user} : namesMatching(acl.user, state.users);
+        acl.user == u"*" || !hasWildcards(acl.user) ? QStringList{acl.user} : namesMatching(acl.user, state.users);
     const auto topics = isNameOrPrefix(acl.topic) ? QStringList{acl.topic} : namesMatching(acl.topic, state.topics);
     RuleSet rules;
     for (const auto& user : users) {
@@ -70,7 +67,11 @@ RuleSet grantsOf(const SimpleAcl& acl, const AclState& state) {
 }
 
 RuleSet effectiveSet(const AclState& state) {
-    RuleSet rules(state.stored.native.begin(), state.stored.native.end());
+    RuleSet rules;
+    for (auto rule : state.stored.native) {
+        rule.isGlob = true;
+        rules.insert(rule);
+    }
     for (const auto& acl : state.stored.simple)
         rules.merge(grantsOf(acl, state));
     return rules;
@@ -100,8 +101,8 @@ std::optional<SimpleAcl> simpleTargetOf(const AclRule& rule) {
     const QString user = rule.principal.mid(5);
     const bool prefixed = rule.pattern == AclPattern::Prefixed;
     if (rule.resource != AclResource::Topic || rule.permission != client::AclPermission::Allow || rule.host != u"*" ||
-        !rule.principal.startsWith(u"User:") || (user != u"*" && hasWildcard(user)) ||
-        (hasWildcard(rule.name) && (prefixed || rule.name != u"*")))
+        !rule.principal.startsWith(u"User:") || (user != u"*" && hasWildcards(user)) ||
+        (hasWildcards(rule.name) && (prefixed || rule.name != u"*")))
         return std::nullopt;
     return SimpleAcl{user, prefixed ? rule.name + u'*' : rule.name, {}};
 }
@@ -177,7 +178,7 @@ QString simpleAclText(const SimpleAcl& acl) {
 }
 
 bool hasKafkaPatterns(const SimpleAcl& acl) {
-    return (acl.user == u"*" || !hasWildcard(acl.user)) && isNameOrPrefix(acl.topic);
+    return (acl.user == u"*" || !hasWildcards(acl.user)) && isNameOrPrefix(acl.topic);
 }
 
 QList<AclRule> effectiveRules(const AclState& state) {

@@ -53,18 +53,19 @@ public:
             users.append({name, {client::ScramCredential()}});
         return users;
     }
-    Result<void> createAcls(const client::ApprovedPlan&, const QList<client::AclRule>& rules, Timeout) override {
-        return rules.isEmpty() ? Result<void>() : m_admin.addNativeAcls(rules);
+    Result<void> createAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules, Timeout) override {
+        return rules.isEmpty() ? Result<void>() : m_admin.addNativeAcls(plan, rules);
     }
-    Result<void> deleteAcls(const client::ApprovedPlan&, const QList<client::AclRule>& rules, Timeout) override {
-        return rules.isEmpty() ? Result<void>() : m_admin.removeNativeAcls(rules);
+    Result<void> deleteAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules, Timeout) override {
+        return rules.isEmpty() ? Result<void>() : m_admin.removeNativeAcls(plan, rules);
     }
-    Result<void> setScramUser(const client::ApprovedPlan&, const client::ScramUpsert& credential, Timeout) override {
-        return m_admin.setPassword(credential.user, credential.password->bytes());
+    Result<void> setScramUser(const client::ApprovedPlan& plan, const client::ScramUpsert& credential,
+                              Timeout) override {
+        return m_admin.setPassword(plan, credential.user, credential.password->bytes());
     }
-    Result<void> deleteScramUser(const client::ApprovedPlan&, const QString& user, client::ScramMechanism,
+    Result<void> deleteScramUser(const client::ApprovedPlan& plan, const QString& user, client::ScramMechanism,
                                  Timeout) override {
-        TRY(m_admin.deleteUser(user));
+        TRY(m_admin.deleteUser(plan, user));
         m_admin.waitUntil([&]() -> Result<bool> { return !TRY(m_admin.userNames()).contains(user); });
         return {};
     }
@@ -109,32 +110,32 @@ Result<qsizetype> RestAdmin::partitionsInKafka(const QString& topic) {
     return found == topics.end() ? 0 : found->partitions.size();
 }
 
-Result<void> RestAdmin::createTopic(const client::ApprovedPlan&, const client::NewTopic& topic) {
+Result<void> RestAdmin::createTopic(const client::ApprovedPlan& plan, const client::NewTopic& topic) {
     forgetReads();
     // Kafka may hide the topic from this login, and a repeated request cannot tell whose topic it finds.
     if (TRY(topicPhase(topic.name)) != TopicPhase::Absent)
         return fail(ErrorCode::AlreadyExists, AdminText::tr("create topic %1").arg(topic.name),
                     AdminText::tr("%1 already has a topic with this name").arg(m_name));
-    TRY(sendTopic(topic));
+    TRY(sendTopic(plan, topic));
     waitUntil([&]() -> Result<bool> { return TRY(topicPhase(topic.name)) == TopicPhase::Ready; });
     waitUntil([&]() -> Result<bool> { return TRY(partitionsInKafka(topic.name)) > 0; }, kKafkaCatchesUp);
     return {};
 }
 
-Result<void> RestAdmin::deleteTopic(const client::ApprovedPlan&, const QString& topic) {
+Result<void> RestAdmin::deleteTopic(const client::ApprovedPlan& plan, const QString& topic) {
     forgetReads();
     if (TRY(topicPhase(topic)) == TopicPhase::Absent)
         return fail(ErrorCode::NotFound, AdminText::tr("delete topic %1").arg(topic),
                     AdminText::tr("%1 does not list this topic").arg(m_name));
-    TRY(sendDeletion(topic));
+    TRY(sendDeletion(plan, topic));
     waitUntil([&]() -> Result<bool> { return TRY(topicPhase(topic)) == TopicPhase::Absent; });
     waitUntil([&]() -> Result<bool> { return TRY(partitionsInKafka(topic)) == 0; }, kKafkaCatchesUp);
     return {};
 }
 
-Result<void> RestAdmin::createPartitions(const client::ApprovedPlan&, const QString& topic, int totalCount) {
+Result<void> RestAdmin::createPartitions(const client::ApprovedPlan& plan, const QString& topic, int totalCount) {
     forgetReads();
-    TRY(sendPartitions(topic, totalCount));
+    TRY(sendPartitions(plan, topic, totalCount));
     waitUntil([&]() -> Result<bool> {
         return TRY(topicPhase(topic)) == TopicPhase::Ready && TRY(partitionsInKafka(topic)) >= totalCount;
     });
@@ -152,7 +153,7 @@ Result<void> RestAdmin::alterConfigs(const client::ApprovedPlan& plan, const cli
     if (values.isEmpty())
         return {};
     forgetReads();
-    TRY(sendSettings(resource.name, values));
+    TRY(sendSettings(plan, resource.name, values));
     waitUntil([&]() -> Result<bool> { return showsValues(TRY(topicSettings(resource.name)), values); });
     waitUntil([&]() -> Result<bool> { return showsValues(TRY(configs(resource)), values); }, kKafkaCatchesUp);
     return {};
@@ -162,19 +163,19 @@ std::unexpected<Error> RestAdmin::unsupported() const {
     return fail(ErrorCode::Unsupported, {}, AdminText::tr("%1's API cannot do this").arg(m_name));
 }
 
-Result<void> RestAdmin::addNativeAcls(const QList<client::AclRule>&) {
+Result<void> RestAdmin::addNativeAcls(const client::ApprovedPlan&, const QList<client::AclRule>&) {
     return unsupported();
 }
 
-Result<void> RestAdmin::removeNativeAcls(const QList<client::AclRule>&) {
+Result<void> RestAdmin::removeNativeAcls(const client::ApprovedPlan&, const QList<client::AclRule>&) {
     return unsupported();
 }
 
-Result<void> RestAdmin::setPassword(const QString&, const QByteArray&) {
+Result<void> RestAdmin::setPassword(const client::ApprovedPlan&, const QString&, const QByteArray&) {
     return unsupported();
 }
 
-Result<void> RestAdmin::deleteUser(const QString&) {
+Result<void> RestAdmin::deleteUser(const client::ApprovedPlan&, const QString&) {
     return unsupported();
 }
 
@@ -245,11 +246,11 @@ Result<QJsonObject> RestAdmin::readConstant(const QString& path, const QString& 
     return object;
 }
 
-Result<QJsonValue> RestAdmin::write(const char* method, const QString& path, const QJsonValue& body,
-                                    const QString& what, bool repeatable) {
+Result<QJsonValue> RestAdmin::write(const client::ApprovedPlan& plan, const char* method, const QString& path,
+                                    const QJsonValue& body, const QString& what, bool repeatable) {
     const auto rest = TRY(m_writer);
     const QLatin1String verb(method);
-    auto answer = rest->call({.method = method,
+    auto answer = rest->call({.method = {plan, method},
                               .path = rest->clusterPath() + path,
                               .body = body,
                               .what = what,

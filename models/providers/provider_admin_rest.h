@@ -42,18 +42,18 @@ public:
 protected:
     enum class TopicPhase { Absent, Changing, Ready };
     virtual Result<TopicPhase> topicPhase(const QString& topic) = 0;
-    virtual Result<void> sendTopic(const client::NewTopic& topic) = 0;
-    virtual Result<void> sendDeletion(const QString& topic) = 0;
-    virtual Result<void> sendPartitions(const QString& topic, int totalCount) = 0;
-    virtual Result<void> sendSettings(const QString& topic, const Values& values) = 0;
+    virtual Result<void> sendTopic(const client::ApprovedPlan& plan, const client::NewTopic& topic) = 0;
+    virtual Result<void> sendDeletion(const client::ApprovedPlan& plan, const QString& topic) = 0;
+    virtual Result<void> sendPartitions(const client::ApprovedPlan& plan, const QString& topic, int totalCount) = 0;
+    virtual Result<void> sendSettings(const client::ApprovedPlan& plan, const QString& topic, const Values& values) = 0;
 
     // The calls of access(). The default for those that change something is Unsupported.
     virtual Result<QList<client::AclRule>> effectiveAcls() = 0;
     virtual Result<QStringList> userNames() = 0;
-    virtual Result<void> addNativeAcls(const QList<client::AclRule>& rules);
-    virtual Result<void> removeNativeAcls(const QList<client::AclRule>& rules);
-    virtual Result<void> setPassword(const QString& user, const QByteArray& password);
-    virtual Result<void> deleteUser(const QString& user);
+    virtual Result<void> addNativeAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules);
+    virtual Result<void> removeNativeAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules);
+    virtual Result<void> setPassword(const client::ApprovedPlan& plan, const QString& user, const QByteArray& password);
+    virtual Result<void> deleteUser(const client::ApprovedPlan& plan, const QString& user);
 
     // All paths follow that of the cluster.
     /// Answers and failures are remembered for a few seconds, or until this process changes something.
@@ -64,8 +64,8 @@ protected:
     Result<QJsonObject> readConstant(const QString& path, const QString& what);
     /// Returns the body of a 2xx response. PUT and DELETE may be sent more than once, unless `repeatable` is false, and
     /// a DELETE of what is gone succeeds.
-    Result<QJsonValue> write(const char* method, const QString& path, const QJsonValue& body, const QString& what,
-                             bool repeatable = true);
+    Result<QJsonValue> write(const client::ApprovedPlan& plan, const char* method, const QString& path,
+                             const QJsonValue& body, const QString& what, bool repeatable = true);
     /// Polls until `done` returns true, the time is over, or the client is cancelled. Failures count as "not yet".
     void waitUntil(const std::function<Result<bool>()>& done, std::chrono::seconds timeout = std::chrono::seconds(60));
     [[nodiscard]] std::unexpected<Error> unsupported() const;

@@ -9,7 +9,6 @@
 #include <QSet>
 #include <QUrl>
 #include <QUrlQuery>
-#include <poll.h>
 #include <sys/eventfd.h>
 
 namespace models::providers {
@@ -94,7 +93,7 @@ struct RestClient::Private {
     std::vector<std::unique_ptr<http::Client>> idle;
 
     [[nodiscard]] http::Request requestOf(const Call& call) const {
-        http::Request request{.url = login->urlOf(call.path), .method = call.method, .headers = call.headers};
+        http::Request request{.url = login->urlOf(call.path), .method = call.method.name, .headers = call.headers};
         const bool isPlatformApi = login->provider() == Provider::Heroku && !call.path.startsWith(u"/data/");
         if (std::ranges::none_of(call.headers, [](const QByteArray& line) { return line.startsWith("Accept:"); }))
             request.headers.append(isPlatformApi ? "Accept: application/vnd.heroku+json; version=3"
@@ -202,37 +201,35 @@ Result<Reply> RestClient::send(const Call& call) {
                     RestText::tr("A name in the request is empty, \".\" or \"..\". Check it, and the connection's "
                                  "provider.project and provider.cluster."));
     const auto deadline = RestClock::now() + state.timing.call;
-    auto delay = state.timing.firstRetry;
     bool hasRenewed = false;
-    for (int attempt = 1;; ++attempt, delay *= 2) {
-        if (!pause({}))
-            return fail(ErrorCode::Cancelled, call.what, RestText::tr("cancelled"));
+    bool wasSent = false;
+    const auto sendOnce = [&]() -> Result<http::Response> {
         const http::Limits limits{std::min(deadline, RestClock::now() + state.timing.attempt), state.cancelled.get(),
                                   kRestResponseBytesMax};
         auto request = state.requestOf(call);
         request.mayRepeat = isRepeatable(call);
-        const auto login = state.login->headersFor(request, limits);
-        request.headers += login.value_or(QByteArrayList());
-        const auto response = login ? state.transfer(request, limits) : std::unexpected(login.error());
-        if (response && !hasRenewed && state.login->renewAfter(*response)) {
-            hasRenewed = true;
-            continue;
-        }
-
-        bool retries = false;
-        auto wait = delay;
-        if (response) {
-            retries = response->status == 429 || (isRepeatable(call) && isTransientStatus(response->status));
-            wait = std::max<std::chrono::milliseconds>(delay, response->retryAfter);
-        } else if (const auto code = response.error().code;
-                   code == ErrorCode::Unreachable || code == ErrorCode::TimedOut) {
-            retries = isRepeatable(call) || !login;
-        }
-        if (!retries || attempt >= state.timing.attemptsMax || RestClock::now() + wait >= deadline)
-            return response ? state.replyOf(call, *response)
-                            : std::unexpected(state.failureOf(call, response.error(), login.has_value()));
-        (void)pause(wait); // The next round reports a cancellation.
-    }
+        request.headers += TRY(state.login->headersFor(request, limits));
+        wasSent = true;
+        auto response = state.transfer(request, limits);
+        wasSent = !response; // Only a request without a response leaves a doubt.
+        return response;
+    };
+    const auto response = http::repeat(
+        {deadline, state.cancelled.get()}, {state.timing.attemptsMax - 1, state.timing.firstRetry},
+        [&] {
+            auto first = sendOnce();
+            const bool renews = first && !hasRenewed && state.login->renewAfter(*first);
+            hasRenewed = hasRenewed || renews;
+            return renews ? sendOnce() : first;
+        },
+        [&](const Result<http::Response>& last) {
+            if (last)
+                return last->status == 429 || (isRepeatable(call) && isTransientStatus(last->status));
+            const auto code = last.error().code;
+            return (code == ErrorCode::Unreachable || code == ErrorCode::TimedOut) && (isRepeatable(call) || !wasSent);
+        });
+    return response ? state.replyOf(call, *response)
+                    : std::unexpected(state.failureOf(call, response.error(), wasSent));
 }
 
 Result<QJsonValue> RestClient::call(const Call& call) {
@@ -278,15 +275,9 @@ Result<QJsonArray> RestClient::list(const Call& call, const QString& member) {
 }
 
 Result<void> RestClient::pause(std::chrono::milliseconds time) {
-    const auto end = RestClock::now() + time;
-    for (;;) {
-        const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - RestClock::now()).count();
-        pollfd cancelled{m_private->cancelled.get(), POLLIN, 0};
-        if (::poll(&cancelled, 1, static_cast<int>(std::clamp<qint64>(left, 0, 60'000))) > 0)
-            return fail(ErrorCode::Cancelled, {}, RestText::tr("cancelled"));
-        if (RestClock::now() >= end)
-            return {};
-    }
+    if (!http::pause(time, m_private->cancelled.get()))
+        return fail(ErrorCode::Cancelled, {}, RestText::tr("cancelled"));
+    return {};
 }
 
 void RestClient::cancel() {

@@ -8,6 +8,7 @@
 // The login goes only to the API's own address: redirects are not followed, and neither are links to other hosts.
 // No error contains a secret.
 
+#include "models/client/approved_plan.h"
 #include "models/providers/account.h"
 
 #include <QByteArrayList>
@@ -21,8 +22,16 @@ namespace models::providers {
 /// Percent-encodes a name so that it is one segment of a path, or one value of a query.
 QString encoded(const QString& name);
 
+/// Anything but a GET needs a permit.
+struct Method {
+    Method() = default;
+    Method(const client::ApprovedPlan&, const char* verb)
+        : name(verb) {}
+    const char* const name = "GET";
+};
+
 struct Call {
-    const char* method = "GET";
+    Method method = {};
     /// Percent-encoded, with its query. It follows the API's address, which ends in "/1.0" only at OVHcloud:
     /// "/apps/a/config-vars", "/v1/project", "/cloud/project". At Heroku, "/data/..." goes to the Data API.
     QString path;

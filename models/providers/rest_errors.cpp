@@ -65,7 +65,7 @@ QString permissionAdvice(Provider provider) {
 } // namespace
 
 bool isRepeatable(const Call& call) {
-    return call.repeatable || QByteArrayView(call.method) == "GET";
+    return call.repeatable || QByteArrayView(call.method.name) == "GET";
 }
 
 QString refusalMessage(const QJsonValue& body) {

@@ -6,12 +6,10 @@
 #include <QJsonObject>
 #include <QUrl>
 #include <algorithm>
-#include <poll.h>
 
 namespace models::registry {
 namespace {
 
-constexpr int kRetriesMax = 3;
 constexpr qsizetype kResponseBytesMax = 32 << 20;
 
 /// Confluent's client repeats a request after the same statuses.
@@ -19,19 +17,9 @@ bool isTemporary(int status) {
     return status == 408 || status == 429 || status == 500 || (status >= 502 && status <= 504);
 }
 
-/// Returns false if `cancelFd` became readable first.
-bool sleepUntil(std::chrono::steady_clock::time_point end, int cancelFd) {
-    for (;;) {
-        const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
-        if (left.count() <= 0)
-            return true;
-        pollfd cancel{cancelFd, POLLIN, 0};
-        if (::poll(&cancel, 1, static_cast<int>(left.count())) > 0)
-            return false;
-    }
-}
-
 QString transportProblem(const Error& error) {
+    if (error.code == ErrorCode::Cancelled)
+        return Text::tr("The request was cancelled.");
     if (error.code == ErrorCode::TlsFailed)
         return Text::tr("No secure connection to the schema registry %1: %2. Check the certificates.")
             .arg(error.what, error.why);
@@ -61,20 +49,14 @@ QString RegistryConnection::apicurioAddress() const {
 Result<http::Response> RegistryConnection::send(const Request& request, Clock::time_point deadline) {
     if (!isConfigured())
         return fail(ErrorCode::Invalid, {}, problemOfUrl({}));
-    for (int retries = 0;; ++retries) {
-        auto response = sendToAnyAddress(request, deadline);
-        if (!response)
-            return fail(response.error().code, {}, transportProblem(response.error()));
-        if (retries == kRetriesMax || !(request.isChange ? response->status == 429 : isTemporary(response->status)))
-            return response;
-        const auto next =
-            Clock::now() + (response->retryAfter.count() > 0 ? std::chrono::milliseconds(response->retryAfter)
-                                                             : m_firstRetry * (1 << retries));
-        if (next >= deadline)
-            return response;
-        if (!sleepUntil(next, m_cancelFd))
-            return fail(ErrorCode::Cancelled, {}, Text::tr("The request was cancelled."));
-    }
+    auto response = http::repeat(
+        {deadline, m_cancelFd}, {.firstPause = m_firstRetry}, [&] { return sendToAnyAddress(request, deadline); },
+        [&request](const Result<http::Response>& last) {
+            return last && (request.isChange ? last->status == 429 : isTemporary(last->status));
+        });
+    if (!response)
+        return fail(response.error().code, {}, transportProblem(response.error()));
+    return response;
 }
 
 Result<http::Response> RegistryConnection::sendToAnyAddress(const Request& request, Clock::time_point deadline) {

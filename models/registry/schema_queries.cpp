@@ -1,4 +1,5 @@
 // `schema list` and `schema describe`.
+#include "models/base/names.h"
 #include "models/registry/schema_diff.h"
 #include "models/registry/schema_plans.h"
 #include "models/registry/subject_reads.h"
@@ -38,13 +39,10 @@ Result<operations::Answer> listSubjects(const operations::Arguments& arguments, 
     auto* client = TRY(registryOf(context, Text::tr("list subjects")));
     const auto list = TRY(readSubjects(*client));
     const QString wildcard = arguments.text(u"pattern"_s);
-    // Subjects may contain slashes, which Qt's own wildcards do not match.
-    const QRegularExpression pattern(QRegularExpression::anchoredPattern(
-        QRegularExpression::escape(wildcard).replace(u"\\*"_s, u".*"_s).replace(u"\\?"_s, u"."_s)));
     auto subjects = list.subjects;
     subjects.removeIf([&](const SubjectFacts& each) {
         return (each.deleted && !arguments.flag(u"deleted"_s)) ||
-               (!wildcard.isEmpty() && !pattern.match(each.name).hasMatch());
+               (!wildcard.isEmpty() && !matchesGlob(wildcard, each.name));
     });
     const auto latest = latestVersions(*client, subjects.size() > kAskedSinglyMax ? list.subjects.size() : 0);
 

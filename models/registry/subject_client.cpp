@@ -1,5 +1,6 @@
 #include "models/registry/subject_client.h"
 
+#include "models/client/service_settings.h"
 #include "models/registry/registry_connection.h"
 #include "models/registry/text.h"
 
@@ -81,7 +82,9 @@ struct SubjectClient::Private {
                 return answer;
         return ask("GET", plain, {}, what);
     }
-    Result<QJsonValue> change(const char* method, const QString& path, const QByteArray& body, const QString& what) {
+    Result<QJsonValue> change(const client::ApprovedPlan& plan, const char* method, const QString& path,
+                              const QByteArray& body, const QString& what) {
+        TRY(plan.checkCovers(client::Server::named(connection, client::kSchemaRegistry.prefix)));
         return send({path, method, body, true}, what);
     }
     Result<QJsonValue> send(const RegistryConnection::Request& request, const QString& what) {
@@ -265,26 +268,27 @@ Result<QList<SchemaVersion>> SubjectClient::versionsWithId(int id, const QString
     return all;
 }
 
-Result<int> SubjectClient::add(const client::ApprovedPlan&, const QString& subject, const SchemaDraft& schema) {
+Result<int> SubjectClient::add(const client::ApprovedPlan& plan, const QString& subject, const SchemaDraft& schema) {
     const auto answer =
-        TRY(m_private->change("POST", u"/subjects/%1/versions"_s.arg(encoded(subject)), jsonOf(schema), subject));
+        TRY(m_private->change(plan, "POST", u"/subjects/%1/versions"_s.arg(encoded(subject)), jsonOf(schema), subject));
     return answer.toObject()[u"id"].toInt();
 }
 
-Result<void> SubjectClient::remove(const client::ApprovedPlan&, const QString& subject, int version, bool permanent) {
-    TRY(m_private->change("DELETE",
+Result<void> SubjectClient::remove(const client::ApprovedPlan& plan, const QString& subject, int version,
+                                   bool permanent) {
+    TRY(m_private->change(plan, "DELETE",
                           u"/subjects/%1/versions/%2%3"_s.arg( // at once: %2F and %3A are no places
                               encoded(subject), QString::number(version), permanent ? u"?permanent=true"_s : QString()),
                           {}, subject));
     return {};
 }
 
-Result<void> SubjectClient::setLevel(const client::ApprovedPlan&, const QString& subject, const QString& level) {
+Result<void> SubjectClient::setLevel(const client::ApprovedPlan& plan, const QString& subject, const QString& level) {
     const QString path = subject.isEmpty() ? u"/config"_s : u"/config/"_s + encoded(subject);
     const auto answer =
         level.isEmpty()
-            ? m_private->change("DELETE", path, {}, subject)
-            : m_private->change("PUT", path,
+            ? m_private->change(plan, "DELETE", path, {}, subject)
+            : m_private->change(plan, "PUT", path,
                                 QJsonDocument(QJsonObject{{u"compatibility"_s, level}}).toJson(QJsonDocument::Compact),
                                 subject);
     if (!answer)

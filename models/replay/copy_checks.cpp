@@ -34,8 +34,14 @@ Result<void> decideMasks(Prepared& prepared) {
     const auto& source = order.sourceMasks;
     QList<masking::Rule> rules = order.options.masks;
     // The last rule for a field counts, so an order cannot weaken a rule of the source.
-    if (!prepared.withinCluster)
-        rules += source.rulesFor(order.sourceTopic);
+    if (const auto own = prepared.withinCluster ? QList<masking::Rule>() : source.rulesFor(order.sourceTopic);
+        !own.isEmpty()) {
+        if (std::ranges::count(rules, masking::Method::Show, &masking::Rule::method) > 0)
+            return fail(ErrorCode::Refused, u"--mask"_s,
+                        Text::tr("a copy cannot leave a field visible if its source has masking rules. Add the rule to "
+                                 "the source instead"));
+        rules += own;
+    }
     rules += order.decided.rules;
     if (!source.problem.isEmpty() && (!prepared.withinCluster || !rules.isEmpty()))
         return fail(ErrorCode::Storage, Text::tr("read the source's masking rules"), source.problem);
@@ -60,8 +66,9 @@ Result<void> decideMasks(Prepared& prepared) {
 }
 
 bool masksKeys(const Order& order) {
-    return std::ranges::any_of(order.decided.rules,
-                               [](const masking::Rule& rule) { return isAtOrBelow(rule.field, u"key"_s); });
+    return std::ranges::any_of(order.decided.rules, [](const masking::Rule& rule) {
+        return isAtOrBelow(rule.field, u"key"_s) && rule.method != masking::Method::Show;
+    });
 }
 
 Result<std::unique_ptr<MaskTrial>> MaskTrial::open(const Prepared& prepared) {
@@ -92,6 +99,9 @@ std::optional<client::Record> MaskTrial::mask(const client::Record& record) {
                               .arg(QString::number(record.partition), QString::number(record.offset), masked.error());
         return std::nullopt;
     }
+    for (const auto& field : masked->mask ? masked->mask->fields : QStringList())
+        m_changesKeys = m_changesKeys || (isAtOrBelow(field, u"key"_s) &&
+                                          std::ranges::count(m_masks.rules, field, &masking::Rule::field) == 0);
     if (masked->mask && m_facts.examples.size() < kMaskExamplesMax)
         addExample(record, *masked);
     return std::move(*masked);
@@ -120,17 +130,24 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
         const auto rules = m_masks.rulesFor(order.sourceTopic);
         const auto hits = m_masker->hits();
         for (qsizetype i = 0; i < rules.size(); ++i)
-            m_facts.hits.insert(rules[i].field, hits.value(i));
+            if (rules[i].method != masking::Method::Show)
+                m_facts.hits.insert(rules[i].field, hits.value(i));
     }
     if (m_suggests)
         m_facts.suggestions =
             masking::suggestRules(m_originals, m_masks, order.sourceTopic, m_decoders.key, m_decoders.value);
     for (const auto& rule : order.decided.rules)
-        if (isAtOrBelow(rule.field, u"key"_s) && rule.method != masking::Method::Pseudonym)
+        if (isAtOrBelow(rule.field, u"key"_s) && rule.method != masking::Method::Pseudonym &&
+            rule.method != masking::Method::Show)
             findings.append({Level::Warning, Text::tr("Masking %1 this way can make different keys equal. A compacted "
                                                       "topic then keeps only one of them. A pseudonym avoids that.")
                                                  .arg(rule.field)});
-    if (masksKeys(order) && order.placement == Placement::Keep)
+    if (m_changesKeys)
+        findings.append(
+            {prepared.source.configs.value(u"cleanup.policy"_s).contains(u"compact") ? Level::Blocker : Level::Warning,
+             Text::tr("Keys that repeat a masked value get a pseudonym, but those of tombstones do not, so "
+                      "they would delete nothing. Add a masking rule for the key.")});
+    if ((m_changesKeys || masksKeys(order)) && order.placement == Placement::Keep)
         findings.append({Level::Warning, Text::tr("The keys are masked but keep their partitions, so they will not be "
                                                   "where a producer would put them.")});
     if (prepared.withinCluster && !(order.edits && order.edits->toOriginal)) {
@@ -166,7 +183,8 @@ void decidePartitioner(Prepared& prepared, const KeySample& sourceKeys, const Re
     } else if (!order.target.properties.contains(u"partitioner"_s) && order.placement == Placement::ByKey) {
         order.decided.partitioner = prepared.detection.partitioner;
         const bool isCopy = prepared.newTopic || order.options.schemaIds == SchemaIds::Copy;
-        order.decided.keepsPartitions = isCopy && isCustom(ofSource) && !ofTarget.partitioner && !masksKeys(order) &&
+        const bool isUncertain = !ofSource.partitioner && !explainsAll(ofSource, client::Partitioner::Murmur2);
+        order.decided.keepsPartitions = isCopy && isUncertain && !ofTarget.partitioner && !masksKeys(order) &&
                                         prepared.source.partitions == prepared.target.partitions;
     }
 }

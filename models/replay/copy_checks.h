@@ -29,6 +29,7 @@ private:
     std::unique_ptr<masking::Masker> m_masker; ///< Null if no rule applies.
     bool m_hasConnectSecrets = false;
     bool m_suggests = false;
+    bool m_changesKeys = false;
     QList<client::Record> m_originals; ///< For suggestions.
     qint64 m_originalBytes = 0;
     MaskingFacts m_facts;

@@ -113,7 +113,7 @@ QString describePlacement(const Order& order) {
     if (order.placement == Placement::Keep)
         return Text::tr("kept");
     if (order.decided.keepsPartitions)
-        return Text::tr("kept, because no known partitioner explains the keys");
+        return Text::tr("kept, because the keys do not show which partitioner placed them");
     const auto partitioner = client::partitionerOf(producerConfig(order));
     if (!partitioner)
         return Text::tr("chosen at random, as the client properties say");

@@ -181,6 +181,10 @@ Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range
     const auto& uses = editor.uses();
     for (qsizetype i = 0; i < uses.size(); ++i) {
         const QString& place = editor.edits().list[i].place;
+        if (uses[i].retyped > 0)
+            editPreview.unchecked.append(Text::tr("%1 changes its type in %2 of the messages. A value that is not "
+                                                  "JSON, such as 12,5, is written as text.")
+                                             .arg(place, format::count(uses[i].retyped)));
         if (uses[i].added > 0)
             editPreview.added[place] = uses[i].added;
         else if (uses[i].hits == 0 && editPreview.looked > editPreview.problemCount)

@@ -138,6 +138,7 @@ public:
         walk(root, 0);
         m_use.hits += m_hit ? 1 : 0;
         m_use.added += m_added ? 1 : 0;
+        m_use.retyped += m_retyped ? 1 : 0;
     }
 
 private:
@@ -145,9 +146,11 @@ private:
         const auto& path = m_rule.place.path;
         if (step == path.size()) {
             m_hit = m_rule.kind != Kind::Replace || replaceIn(at, m_rule.find, m_rule.with) || m_hit;
-            if (m_rule.kind == Kind::Set)
-                put(at, m_rule.literal.over(&at));
-            return;
+            if (m_rule.kind != Kind::Set)
+                return;
+            JsonValue value = m_rule.literal.over(&at);
+            m_retyped = m_retyped || (value.kind != at.kind && value.kind != Of::Null && at.kind != Of::Null);
+            return put(at, std::move(value));
         }
         const auto& next = path[step];
         const bool last = step + 1 == path.size();
@@ -183,7 +186,7 @@ private:
     }
     const Rule& m_rule;
     Editor::Use& m_use;
-    bool m_hit = false, m_added = false;
+    bool m_hit = false, m_added = false, m_retyped = false;
 };
 
 } // namespace

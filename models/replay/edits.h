@@ -67,8 +67,9 @@ public:
 
     /// What came of an edit so far.
     struct Use {
-        qint64 hits = 0;  ///< messages that had the place
-        qint64 added = 0; ///< messages that did not, and have it now
+        qint64 hits = 0;    ///< messages that had the place
+        qint64 added = 0;   ///< messages that did not, and have it now
+        qint64 retyped = 0; ///< Messages in which the place now has another type, such as text instead of a number.
     };
     [[nodiscard]] const QList<Use>& uses() const;
     /// Sentences about edits so far that could not be checked against their JSON Schema: each reason once, a few at

@@ -265,6 +265,8 @@ QList<Finding> planSchemas(Prepared& prepared, SchemaCopier& copier, const Resul
         return {{Level::Blocker,
                  copied.error().code == ErrorCode::Unsupported ? copied.error().why : copied.error().toString()}};
     prepared.schemas = *copied;
+    order.decided.schemaIds += copier.rejected();
+    order.decided.schemaIds.removeDuplicates();
     QList<Finding> findings;
     for (const auto& warning : copied->warnings)
         findings.append({Level::Warning, warning});

@@ -112,7 +112,8 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     }
     if (!units.error().isEmpty())
         return unreadable(path, units.error());
-    if (!maskedFields.empty())
+    facts.isMasked = !maskedFields.empty();
+    if (facts.isMasked)
         facts.caveats.append(Text::tr("The file was exported with masks, so these fields have substitutes in place of "
                                       "their real values: %1.")
                                  .arg(QStringList(maskedFields.begin(), maskedFields.end()).join(u", ")));

@@ -44,7 +44,8 @@ struct FileFacts {
     qint64 modifiedMs = 0;
     QList<std::pair<qint64, QString>> problems; ///< line, sentence; at most kProblemsMax
     qint64 problemCount = 0;
-    QStringList caveats; ///< what the file leaves open, and how it is read; each becomes a warning of the plan
+    QStringList caveats;   ///< what the file leaves open, and how it is read; each becomes a warning of the plan
+    bool isMasked = false; ///< Some of its messages say that they were exported with masks.
     /// Null unless messages are encoded. Sizes are then those of the encoded messages, but `first` stays readable.
     std::shared_ptr<const ImportEncoder> encoder;
     QString valueEncoding, keyEncoding; ///< LoadedSchema::description(); empty for a part that is sent as it is

@@ -58,6 +58,7 @@ struct Order {
     QString sourceCluster;              ///< its id; empty until it is planned
     qint64 messagesPerSecond = 0;  ///< 0 = no limit
     bool withoutTransactions = false; ///< even where the target has them
+    bool allowsMasked = false; ///< The user knows that masked values go to a protected cluster, or will be asked.
     CopyOptions options;
     QString storedOptions;      ///< Those of a stored replay. Planning reads them into `options` and `decided`.
     masking::Masks sourceMasks; ///< The rules and the secret of the source's connection. They are never stored.

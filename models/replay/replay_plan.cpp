@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
+#include "models/client/service_settings.h"
 #include "models/masking/saved_masks.h"
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
@@ -272,7 +273,7 @@ QString unmaskedWarning(const Order& order, const QString& field) {
     if (isHeader && !order.options.keepHeaders)
         return {};
     const QString text =
-        isHeader && !order.decided.rules.isEmpty()
+        !order.decided.rules.isEmpty()
             ? Text::tr("%1 may hold personal data. Only the masked values that it repeats are removed from it.")
             : Text::tr("%1 may hold personal data and will be copied as it is.");
     return text.arg(field);
@@ -317,6 +318,20 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
          : finding.level == Finding::Level::Warning ? plan.warnings
                                                     : plan.consequences)
             .append(finding.text);
+    // Under its real key, a masked message can take the place of the real one.
+    const bool needsYes =
+        context.cluster().isProtected && std::ranges::any_of(parts, [](const Prepared& part) {
+            return !part.earlier && (part.source.file.isMasked || !part.order.decided.rules.isEmpty());
+        });
+    if (needsYes && !order.allowsMasked)
+        blockers.append(
+            Text::tr("These messages are masked, and %1 is protected. To send it substitutes in place of real "
+                     "values, add --allow-masked.")
+                .arg(context.cluster().name));
+    else if (needsYes)
+        plan.warnings.prepend(
+            Text::tr("%1 gets masked messages. Its consumers will take their substitutes for real values.")
+                .arg(context.cluster().name));
     if (!blockers.isEmpty())
         return fail(ErrorCode::Refused, plan.title, blockers.join(u'\n'));
     if (!order.file.isEmpty() && parts.first().source.file.messages == 0)
@@ -341,10 +356,17 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
             decided.further.append(part.order);
     }
     describeWhole(parts, plan);
-    plan.safety = operations::Safety::Disruptive;
+    plan.safety = needsYes ? operations::Safety::Destructive : operations::Safety::Disruptive;
     plan.undoText = Text::tr("Cannot be undone: individual messages cannot be deleted from a topic.");
     plan.expectation = operations::fingerprint(facts);
-    plan.samsaCommand = replayCommand(decided.order, from, context.cluster(), Literals::Hidden);
+    decided.order.allowsMasked = needsYes;
+    Order shown = decided.order;
+    shown.named =
+        shown.named || (parts.first().earlier && parts.size() == 1); // Without its ID, the command would start over.
+    plan.samsaCommand = replayCommand(shown, from, context.cluster(), Literals::Shown);
+    plan.loggedCommand = replayCommand(shown, from, context.cluster(), Literals::Hidden);
+    if (order.options.schemaIds == SchemaIds::Copy)
+        plan.servers = {client::Server::named(order.target, client::kSchemaRegistry.prefix)};
     plan.change = decided;
     return plan;
 }

@@ -281,7 +281,8 @@ private:
             for (const auto& record : batch.records) {
                 // At a slow rate a batch takes long: what is left of it is read again, if at all. A transaction must end long before its coordinator aborts it.
                 cut = m_control.stopping() || m_control.paused() ||
-                      (messages > 0 && Clock::now() >= until + kSlowChunkTime);
+                      (messages > 0 &&
+                       (Clock::now() >= until + kSlowChunkTime || (m_control.rate() > 0 && m_producer->isLocked())));
                 if (cut)
                     break;
                 if (!m_reading.contains(record.partition))

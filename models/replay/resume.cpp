@@ -102,7 +102,14 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
         return false;
     const bool same =
         prepared.earlier->request == order.request || prepared.earlier->request == digestOf(order.request);
-    if (order.named && !same)
+    // The command that the window shows for an interrupted replay has its offsets in place of the original request.
+    const bool hasItsOffsets =
+        order.file.isEmpty() && order.chosen && order.ranges == prepared.earlier->ranges &&
+        order.sourceTopic == prepared.earlier->sourceTopic && order.targetTopic == prepared.earlier->targetTopic &&
+        order.source.bootstrapServers == prepared.earlier->sourceServers &&
+        order.target.bootstrapServers == prepared.earlier->targetServers && !order.edits == !prepared.earlier->edits &&
+        (!order.edits || order.edits->toJson() == prepared.earlier->edits->toJson());
+    if (order.named && !same && !hasItsOffsets)
         return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
                     Text::tr("this name belongs to another replay, from %1 to %2: choose a new name")
                         .arg(prepared.earlier->sourceTopic, prepared.earlier->targetTopic));

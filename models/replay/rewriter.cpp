@@ -2,21 +2,11 @@
 
 #include "models/client/registry_settings.h"
 #include "models/registry/registry.h"
+#include "models/serdes/framing.h"
 
 #include <QDateTime>
 
 namespace models::replay {
-namespace {
-
-/// Without these headers, consumers could not decode the message.
-bool namesSchema(const client::Header& header) {
-    return header.name == "__key_schema_id" || header.name == "__value_schema_id" ||
-           header.name.startsWith("apicurio.") ||
-           (header.name == "content-type" && header.value && header.value->startsWith("avro/binary+"));
-}
-
-} // namespace
-
 client::ClientConfig readingConfig(const Order& order) {
     auto config = order.source;
     if (!order.options.registry.isEmpty() && client::registryOf(config).url.isEmpty())
@@ -66,7 +56,8 @@ std::expected<Editor::EditedRecord, QString> Rewriter::rewrite(const client::Rec
         made->record.timestampMs = QDateTime::currentMSecsSinceEpoch();
     if (!m_keepHeaders)
         made->record.headers.removeIf([&record](const client::Header& header) {
-            return !namesSchema(header) && record.headers.contains(header);
+            return !serdes::namesSchema(header.name, header.value.value_or(QByteArray())) &&
+                   record.headers.contains(header);
         });
     return made;
 }

@@ -72,8 +72,10 @@ public:
         bool ofOtherPart = false;            ///< It is registered for values, but was met in a key, or vice versa.
         bool ofTopic = false;                ///< Its subject is named after the source topic and a record.
         bool isProven = false;               ///< The bytes that start like this ID are known to carry it.
-        bool hasMisfit = false;              ///< Some bytes with this ID did not fit the schema.
-        qint64 unproven = 0;                 ///< How often it was met before it was proven.
+        bool isRejected = false;             ///< The plan's samples have shown that such bytes are something else.
+        bool hasLongFit = false;             ///< Bytes that cannot be a 64-bit number have fitted the schema.
+        qint64 misfits = 0;                  ///< How many bytes with this ID did not fit the schema.
+        qint64 unproven = 0;                 ///< How often it was met without proof.
         bool isOnTarget = false;             ///< The source does not know the ID, but the target does.
         qint64 messages = 0;
         QByteArray targetId; ///< Empty until the schema is copied.
@@ -106,11 +108,14 @@ public:
         if (origin->schema) {
             if (origin->isProven || origin->ofOwnSubject || framing.inHeaders)
                 return origin;
-            const bool fits = !origin->ofOtherPart && TRY(fitsSchema(part.part(), framing.id));
-            origin->hasMisfit = origin->hasMisfit || !fits;
-            origin->isProven = fits && !mayBeNumber;
-            origin->unproven += origin->isProven ? 0 : 1;
-            return origin->isProven ? origin : nullptr;
+            const bool fits = !origin->ofOtherPart && !origin->isRejected && TRY(fitsSchema(part.part(), framing.id));
+            origin->misfits += fits ? 0 : 1;
+            origin->hasLongFit = origin->hasLongFit || (fits && !mayBeNumber);
+            // A plan decides after its last sample. A run changes only what fits, if it meets an ID that is new.
+            if (m_approved != nullptr && fits && origin->hasLongFit && origin->misfits == 0)
+                return origin;
+            ++origin->unproven;
+            return nullptr;
         }
         if (origin->isOnTarget && !mayBeNumber)
             return fail(ErrorCode::Unsupported, Text::tr("copy schemas"),
@@ -148,10 +153,19 @@ public:
     [[nodiscard]] QList<UsedSchema> noted() const {
         QList<UsedSchema> used;
         for (const auto& [key, origin] : m_origins)
-            // Most numbers fail to decode, so the ID counts if its subject is the topic's and every sample decoded.
-            if (origin.messages > 0 || (origin.ofTopic && origin.unproven > 0 && !origin.hasMisfit))
+            // Random bytes fit a schema now and then, and a topic of dead letters has some that are damaged.
+            if (origin.messages > 0 || (origin.hasLongFit && origin.misfits * 2 <= origin.unproven) ||
+                (origin.ofTopic && origin.unproven > 0 && origin.misfits == 0))
                 used.append({key.first, key.second});
         return used;
+    }
+
+    [[nodiscard]] QStringList rejected() const {
+        QStringList all;
+        for (const auto& [key, origin] : m_origins)
+            if (origin.misfits > 0 && !origin.isProven)
+                all.append(u'!' + UsedSchema{key.first, key.second}.storedText());
+        return all;
     }
 
     [[nodiscard]] QStringList warnings() const {
@@ -211,6 +225,7 @@ private:
         const bool byGuid = used.id.kind == SchemaId::Kind::Guid;
         Origin origin;
         origin.isProven = m_order.decided.schemaIds.contains(used.storedText());
+        origin.isRejected = m_order.decided.schemaIds.contains(u'!' + used.storedText());
         auto schema = m_source.schemaWithId(used.id.text(), byGuid, own);
         if (schema) {
             TRY(findSubject(*schema, used.ofKey, origin));
@@ -449,6 +464,10 @@ Result<void> SchemaCopier::note(const client::Record& record) {
 
 QList<UsedSchema> SchemaCopier::noted() const {
     return m_private->noted();
+}
+
+QStringList SchemaCopier::rejected() const {
+    return m_private->rejected();
 }
 
 Result<SchemaCopyPlan> SchemaCopier::copy(const QList<UsedSchema>& used, bool withEarlierVersions) {

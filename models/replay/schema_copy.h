@@ -53,6 +53,8 @@ public:
     /// Remembers the schemas of a sampled message.
     Result<void> note(const client::Record& record);
     [[nodiscard]] QList<UsedSchema> noted() const;
+    /// After copy(): the look-alikes of IDs among the samples, such as "!key:7", for CopyDecisions::schemaIds.
+    [[nodiscard]] QStringList rejected() const;
     /// Copies these schemas and their references, oldest version first. With `withEarlierVersions`, the versions before
     /// them come too, so that one that turns up later cannot become the target's latest.
     Result<SchemaCopyPlan> copy(const QList<UsedSchema>& used, bool withEarlierVersions);

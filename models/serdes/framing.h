@@ -46,6 +46,11 @@ struct Framing {
 };
 
 Framing framingOf(const Part& part);
+/// Whether readers need this header to find the schema of the key or the value.
+inline bool namesSchema(QByteArrayView header, QByteArrayView value) {
+    return header == "__key_schema_id" || header == "__value_schema_id" || header.startsWith("apicurio.") ||
+           (header == "content-type" && value.startsWith("avro/binary+"));
+}
 
 /// Where JSON begins: behind a schema's number, where there is one. -1 = the first character after it is neither `{`
 /// nor `[`.

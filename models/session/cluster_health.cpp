@@ -29,6 +29,15 @@ HealthLevel levelOf(const ClusterHealth& health) {
 
 } // namespace
 
+Certainty certaintyOfService(const std::optional<ClusterHealth>& health) {
+    if (!health)
+        return Certainty::unknown(HealthText::tr("Kafka does not answer"));
+    if (health->quorum.state == QuorumState::Lost)
+        return Certainty::unknown(HealthText::tr("Kafka has no quorum"));
+    return health->offline.value > 0 ? Certainty::unknown(HealthText::tr("some partitions in Kafka have no leader"))
+                                     : Certainty();
+}
+
 QString stableName(HealthLevel level) {
     switch (level) {
     case HealthLevel::Good:

@@ -25,6 +25,9 @@ struct ClusterHealth {
 /// Either snapshot is null before its first answer.
 ClusterHealth assessCluster(const BrokersSnapshot* brokers, const TopicsSnapshot* topics);
 
+/// How far the states hold that a service such as Kafka Connect keeps in a cluster. No `health` means no answer.
+Certainty certaintyOfService(const std::optional<ClusterHealth>& health);
+
 /// The words that programs read in JSON, such as "not-responding".
 QString stableName(HealthLevel level);
 QString stableName(BrokerState state);

@@ -194,12 +194,12 @@ void ClusterSession::setReadOnly(bool readOnly) {
     m_relock->stop();
     if (m_config.readOnly == readOnly && !lapsed)
         return;
-    m_config.readOnly = readOnly;
+    *m_readOnly = m_config.readOnly = readOnly;
     emit readOnlyChanged(readOnly);
 }
 
 void ClusterSession::unlockFor(std::chrono::milliseconds duration) {
-    m_config.readOnly = false;
+    *m_readOnly = m_config.readOnly = false;
     m_unlockedUntilMs = QDateTime::currentMSecsSinceEpoch() + duration.count();
     m_unlockEnds = QDeadlineTimer(duration);
     m_relock->start(duration);
@@ -238,6 +238,7 @@ void ClusterSession::setClientConfig(const client::ClientConfig& config) {
     m_configsRequested.clear();
     m_lastAnswerMs = 0;
     m_metrics->clear();
+    m_events->clear();
     emit brokersChanged();
     emit topicsChanged();
     emit groupsChanged();

@@ -12,6 +12,7 @@
 
 #include <QDeadlineTimer>
 #include <QObject>
+#include <atomic>
 #include <chrono>
 #include <memory>
 
@@ -57,6 +58,8 @@ public:
     [[nodiscard]] QString key() const { return m_config.key; }
     [[nodiscard]] QString name() const { return m_config.name; }
     [[nodiscard]] bool isReadOnly() const;
+    /// The same for other threads.
+    [[nodiscard]] std::shared_ptr<const std::atomic<bool>> readOnlyFlag() const { return m_readOnly; }
     void setReadOnly(bool readOnly); ///< unlocking is a deliberate act of the user
     /// May be changed until then; locks itself again, also when the computer slept meanwhile.
     void unlockFor(std::chrono::milliseconds duration);
@@ -123,6 +126,7 @@ private:
     void keepLogEnds();
 
     SessionConfig m_config;
+    std::shared_ptr<std::atomic<bool>> m_readOnly = std::make_shared<std::atomic<bool>>(m_config.readOnly);
     qint64 m_unlockedUntilMs = 0;
     QDeadlineTimer m_unlockEnds;
     QTimer* m_relock;

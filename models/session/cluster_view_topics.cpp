@@ -1,4 +1,5 @@
 // The part of ClusterView that builds the snapshot of topics and says how sure its figures are.
+#include "models/base/names.h"
 #include "models/session/cluster_view.h"
 
 #include <QCoreApplication>
@@ -147,7 +148,7 @@ TopicsSnapshot ClusterView::topics(qint64 monotonicNs) const {
         topic.name = from.name;
         const auto note = m_topicNotes.value(from.name);
         topic.id = note.id;
-        topic.internal = from.internal || note.internal || from.name == u"_schemas";
+        topic.internal = from.internal || note.internal || ownerOfTopic(from.name) == TopicOwner::Registry;
         topic.error = from.error;
         if (const auto retention = m_retention.constFind(from.name); retention != m_retention.cend())
             topic.retention = *retention;

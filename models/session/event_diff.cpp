@@ -1,6 +1,7 @@
 #include "models/session/event_diff.h"
 
 #include "models/base/format.h"
+#include "models/base/names.h"
 
 #include <QCoreApplication>
 #include <QHash>
@@ -38,7 +39,7 @@ QString partitionListText(const QMap<QString, QList<int>>& places) {
     // The user's own topics first: Kafka's have fifty partitions each and would hide them.
     for (const bool internal : {false, true})
         for (auto it = places.cbegin(); it != places.cend(); ++it)
-            if (it.key().startsWith(QLatin1String("__")) == internal)
+            if (isInternalTopic(it.key()) == internal)
                 name(it.key(), *it);
     if (total > named)
         parts.append(EventsText::tr("%1 more").arg(total - named));

@@ -113,6 +113,11 @@ void EventLog::restore(QList<Event> past) {
     emit restored();
 }
 
+void EventLog::clear() {
+    m_events.clear();
+    emit restored();
+}
+
 EventLog::EventLog(QObject* parent) : QObject(parent) {}
 
 void EventLog::add(Event event) {

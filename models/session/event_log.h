@@ -71,6 +71,7 @@ public:
     void add(Event event);
     /// What an earlier run saw, oldest first, before everything that is there.
     void restore(QList<Event> past);
+    void clear();
 
 signals:
     void restored();

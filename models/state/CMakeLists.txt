@@ -1,7 +1,7 @@
 samsa_qt_library(models_state
   OPERATIONS state_queries.cpp apply_state.cpp add_later_schema.cpp
   SOURCES acl_words.cpp bulk_topics.cpp cluster_state.cpp compare_access.cpp compare_connectors.cpp compare_schemas.cpp
-          compare_settings.cpp compare_topics.cpp drift.cpp file_checker.cpp parse_state.cpp read_state.cpp schema_text.cpp
+          compare_settings.cpp compare_topics.cpp drift.cpp file_checker.cpp parse_state.cpp read_state.cpp saved_plan.cpp schema_text.cpp
           state_arguments.cpp write_state.cpp
           export_notes.cpp strimzi_export.cpp terraform_aiven.cpp terraform_confluent.cpp terraform_export.cpp terraform_kafka.cpp
           terraform_ovh.cpp terraform_writer.cpp

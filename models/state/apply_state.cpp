@@ -1,7 +1,9 @@
 #include "models/state/apply_state.h"
 
 #include "models/changes/cluster_reads.h"
+#include "models/changes/state_check.h"
 #include "models/state/bulk_topics.h"
+#include "models/state/saved_plan.h"
 #include "models/state/state_arguments.h"
 #include "models/state/state_file.h"
 #include "models/state/text.h"
@@ -104,12 +106,16 @@ Result<ApplyState> ApplyState::fromJson(const QJsonObject& json) {
 }
 
 QList<QStringList> ApplyState::commands() const {
-    return {QStringList{u"state"_s, u"apply"_s, fileName.isEmpty() ? u"state.yaml"_s : fileName} +
-            optionWords(options)};
+    const QString file = fileName.isEmpty() ? u"FILE"_s : fileName;
+    if (!saved.isEmpty())
+        return {{u"state"_s, u"apply"_s, u"--saved"_s, file}};
+    return {QStringList{u"state"_s, u"apply"_s, file} + optionWords(options)};
 }
 
-Result<operations::Plan> ApplyState::plan(operations::Context& context) const {
-    const Drift drift = TRY(findDrift(context, state, options));
+namespace {
+
+Result<operations::Plan> planSteps(const ApplyState& change, operations::Context& context) {
+    const Drift drift = TRY(findDrift(context, change.state, change.options));
     TRY(refuseObstacles(drift));
     QStringList notes = drift.notes;
     for (const auto& gap : drift.gaps)
@@ -122,7 +128,7 @@ Result<operations::Plan> ApplyState::plan(operations::Context& context) const {
     }
 
     operations::Plan plan =
-        TRY(changes::makeBulkBatch(drift.changes, stateRunner(), commands().first())->plan(context));
+        TRY(changes::makeBulkBatch(drift.changes, stateRunner(), change.commands().first())->plan(context));
     plan.title = plan.action = Text::tr("Apply state");
     plan.doneText = Text::tr("Applied the state: %1").arg(summaryOfDrift(drift));
     plan.subject.clear(); // The user confirms a loss with the cluster's name.
@@ -132,7 +138,7 @@ Result<operations::Plan> ApplyState::plan(operations::Context& context) const {
             plan.lines.append({labelOfDifference(each), each.actual, each.declared, each.note});
     plan.consequences += kept;
     plan.warnings = notes + plan.warnings;
-    if (plan.undo && drift.changes.size() > 1)
+    if (plan.undo && drift.changes.size() > 1 && !plan.undoIsPartial)
         plan.undoText = plan.losses.isEmpty()
                             ? Text::tr("Undo takes back all steps, unless something has changed since.")
                             : Text::tr("Undo takes back all steps, but does not bring back lost data.");
@@ -141,6 +147,17 @@ Result<operations::Plan> ApplyState::plan(operations::Context& context) const {
         for (auto& assumption : plan.assumptions)
             assumption.statement.clear();
     }
+    return plan;
+}
+
+} // namespace
+
+Result<operations::Plan> ApplyState::plan(operations::Context& context) const {
+    auto plan = planSteps(*this, context);
+    if (plan)
+        changes::assumeServers(*plan);
+    if (!saved.isEmpty())
+        TRY(checkSavedPlan(context, saved, plan));
     return plan;
 }
 
@@ -155,17 +172,34 @@ Result<operations::Verified> ApplyState::verify(const operations::Plan&, operati
 
 void declareApplyState(operations::Registry& registry) {
     registry.addNestingKind(ApplyState::type().kinds.first(), readApplyState);
+    auto parameters = applyParameters();
+    parameters.first().required = false;
+    parameters.append(
+        {.name = u"saved"_s,
+         .type = operations::Parameter::Type::File,
+         .help = Text::tr("Apply exactly the plan that state plan --out has saved, instead of FILE. It is "
+                          "refused if the cluster has changed since.")});
     registry.add(
         {.id = u"state apply"_s,
          .title = Text::tr("Make a cluster match a state file"),
          .description = Text::tr("It creates and updates, and deletes only with --prune. A section that the "
                                  "file omits is not managed. If the file has a mistake, or asks for something "
                                  "impossible, nothing is applied."),
-         .parameters = applyParameters(),
+         .parameters = parameters,
          .examples = {{u"state.yaml"_s}, {u"state.yaml"_s, u"--kind"_s, u"acls"_s, u"--prune"_s}},
          .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
              const ApplyOptions options = TRY(applyOptionsIn(arguments));
-             return ApplyState{TRY(fromYaml(arguments.fileText(u"file"_s))), options};
+             if (arguments.has(u"saved"_s) == arguments.has(u"file"_s))
+                 return fail(ErrorCode::Invalid, u"FILE"_s,
+                             Text::tr("give either a state file, or a plan with --saved"));
+             if (arguments.has(u"saved"_s) && !optionWords(options).isEmpty())
+                 return fail(ErrorCode::Invalid, optionWords(options).first(),
+                             Text::tr("a saved plan has its own options"));
+             if (!arguments.has(u"saved"_s))
+                 return ApplyState{TRY(fromYaml(arguments.fileText(u"file"_s))), options, arguments.text(u"@file"_s)};
+             auto change = TRY(readSavedPlan(arguments.fileText(u"saved"_s)));
+             change.fileName = arguments.text(u"@saved"_s);
+             return change;
          }});
 }
 

@@ -13,7 +13,8 @@ namespace models::state {
 struct ApplyState {
     ClusterState state;
     ApplyOptions options = {};
-    QString fileName = {}; ///< For the equivalent command. Empty for "state.yaml".
+    QString fileName = {};  ///< For the equivalent command. Empty if it came from no file.
+    QJsonObject saved = {}; ///< A saved plan, which is the only one that may be applied.
     SAMSA_CHANGE(ApplyState);
 };
 

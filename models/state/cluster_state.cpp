@@ -68,13 +68,6 @@ bool ClusterState::hasGap(Kind kind) const {
     return std::ranges::any_of(gaps, [kind](const Gap& gap) { return gap.kind == kind; });
 }
 
-bool isInternalTopic(const QString& name) {
-    static const QRegularExpression internal(
-        uR"(^(__|_schemas|_confluent|_redpanda|_internal_connectors_|_aiven)|^mm2-.*\.internal$)"
-        uR"(|\.checkpoints\.internal$|connect[-_.](.*[-_.])?(offsets?|configs?|status(es)?)$)"_s);
-    return internal.match(name).hasMatch();
-}
-
 bool isPortableSetting(const QString& name) {
     static const QRegularExpression local(
         uR"(^(listener\.|ssl\.|sasl\.|principal\.builder\.|replica\.alter\.log\.dirs\.io\.))"

@@ -97,8 +97,6 @@ struct ClusterState {
     [[nodiscard]] bool hasGap(Kind kind) const;
 };
 
-/// Topics that Kafka, a schema registry, Kafka Connect or a vendor creates and manages by itself.
-bool isInternalTopic(const QString& name);
 /// Whether a state can hold this setting of a broker or a topic. Secrets, replication throttles, and the listeners
 /// and files of a machine belong to one cluster at one time.
 bool isPortableSetting(const QString& name);

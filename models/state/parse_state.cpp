@@ -2,6 +2,7 @@
 #include "embedded-broker/settings/setting.h"
 #include "models/access/names.h"
 #include "models/base/language.h"
+#include "models/base/names.h"
 #include "models/maintenance/quotas.h"
 #include "models/operations/operation.h"
 #include "models/registry/add_schema.h"
@@ -144,13 +145,11 @@ private:
 
     void checkTopicName(const yaml::Entry& entry) {
         static const QRegularExpression legal(uR"(\A(?!\.\.?\z)[A-Za-z0-9._-]{1,249}\z)"_s);
-        static const QStringList kafkasOwn{u"__consumer_offsets"_s, u"__transaction_state"_s, u"__share_group_state"_s,
-                                           u"__cluster_metadata"_s, u"__remote_log_metadata"_s};
         if (!legal.match(entry.key).hasMatch())
             m_check.report(entry.line, Text::tr("'%1' is not a valid topic name. A name has 1 to 249 letters, digits, "
                                                 "dots, underscores and hyphens.")
                                            .arg(entry.key.left(60)));
-        else if (kafkasOwn.contains(entry.key))
+        else if (ownerOfTopic(entry.key) == TopicOwner::Kafka)
             m_check.report(entry.line, Text::tr("Kafka manages %1 itself. Remove it from the file.").arg(entry.key));
         requirePrefix(entry.key, entry.line);
     }

@@ -1,6 +1,7 @@
 #include "models/state/read_state.h"
 
 #include "models/access/access_reads.h"
+#include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/client/config_scope.h"
 #include "models/connect/connect_client.h"
@@ -229,7 +230,9 @@ private:
     }
 
     Result<void> readAcls() {
-        const auto rules = access::readAcls(m_context);
+        const auto rules =
+            access::readAcls(m_context, m_declared != nullptr ? m_declared->acls.value_or(QList<client::AclRule>())
+                                                              : QList<client::AclRule>());
         if (!rules && rules.error().kafkaCode == wire::kSecurityDisabled) {
             noteAbsence(Kind::Acls, Text::tr("The cluster has no authorizer, so it has no ACLs."));
             return {};

@@ -1,10 +1,16 @@
 // `samsa state export`, `plan` and `check`.
+#include "models/connect/connect_changes.h"
+#include "models/connect/connect_client.h"
+#include "models/connect/secret_masking.h"
+#include "models/state/bulk_topics.h"
 #include "models/state/read_state.h"
+#include "models/state/saved_plan.h"
 #include "models/state/state_arguments.h"
 #include "models/state/state_file.h"
 #include "models/state/strimzi_export.h"
 #include "models/state/terraform_export.h"
 #include "models/state/text.h"
+#include <QRegularExpression>
 
 namespace models::state {
 namespace {
@@ -27,6 +33,34 @@ Result<FormatOptions> formatOptionsIn(const operations::Arguments& arguments, co
     return options;
 }
 
+/// Nothing says whether a setting that its plugin does not declare is a secret.
+QString clearSettingsNote(operations::Context& context, const ClusterState& state) {
+    static const QRegularExpression ofConnect(
+        uR"(^(connector\.class|tasks\.max|topics|topic\.creation\.|(key|value|header)\.converter|transforms|predicates|errors\.|(producer|consumer|admin)\.override\.))"_s);
+    QStringList names;
+    const auto clusters = state.connectors.value_or(QMap<QString, Connectors>());
+    for (const auto& [cluster, connectors] : clusters.asKeyValueRange())
+        for (const auto& connector : connectors) {
+            const QString plugin = connector.config.value(u"connector.class"_s);
+            const auto declared = context.once(u"state/plugin:%1:%2"_s.arg(cluster, plugin), [&] {
+                const auto client = connect::clientOf(context, cluster);
+                return client ? (*client)->pluginSettings(plugin).value_or(QList<connect::Setting>())
+                              : QList<connect::Setting>();
+            });
+            for (const auto& [name, value] : connector.config.asKeyValueRange())
+                if (!name.contains(ofConnect) && !connect::hasMask(value) && !connect::isReference(value) &&
+                    std::ranges::count(declared, name, &connect::Setting::name) == 0)
+                    names.append(name);
+        }
+    names.sort();
+    names.removeDuplicates();
+    return names.isEmpty()
+               ? QString()
+               : Text::tr("No plugin declares these settings of connectors, and they are exported in clear: %1. "
+                          "If one is a secret, list it in the connection's setting connect.NAME.hide.")
+                     .arg(names.join(u", "));
+}
+
 Result<operations::Answer> exportQuery(const operations::Arguments& arguments, operations::Context& context) {
     const QString format = arguments.text(u"format"_s);
     const FormatOptions options = TRY(formatOptionsIn(arguments, format));
@@ -43,13 +77,50 @@ Result<operations::Answer> exportQuery(const operations::Arguments& arguments, o
     if (!state.gaps.isEmpty())
         section.certainty = Certainty::atLeast(Text::tr("the export is incomplete"));
     notes += state.notes + exported.notes;
+    if (const QString note = clearSettingsNote(context, state); !note.isEmpty())
+        notes.append(note);
     notes.removeDuplicates();
     return operations::Answer{{section}, notes, state.gaps.isEmpty(), state};
 }
 
+/// What applying would destroy, and the warnings of those steps, such as who reads a topic.
+operations::Section lossesOf(operations::Context& context, QList<operations::Change> steps) {
+    // These lose nothing, and to plan a connector's settings, its worker logs in wherever they say.
+    steps.removeIf([](const operations::Change& step) {
+        const QString kind = step->auditKind();
+        return kind.startsWith(u"Create") || kind.startsWith(u"Add") || step.as<connect::EditConnector>() != nullptr;
+    });
+    operations::Section section{
+        u"losses"_s, Text::tr("Losses"), {{{u"kind"_s, Text::tr("Kind")}, {u"text"_s, Text::tr("What")}}}};
+    section.emptyText = Text::tr("No data is lost.");
+    const auto plan =
+        steps.isEmpty() ? operations::Plan() : changes::makeBulkBatch(steps, stateRunner())->plan(context);
+    if (!plan) {
+        section.emptyText = Text::tr("It is not known what would be lost.");
+        section.certainty = Certainty::unknown(plan.error().toString());
+        return section;
+    }
+    QStringList texts = plan->losses;
+    if (plan->safety == operations::Safety::Destructive ||
+        std::ranges::any_of(steps, [](const auto& step) { return step->auditKind().startsWith(u"Delete"); }))
+        texts += plan->warnings;
+    for (const auto& assumption : plan->assumptions) // How much more may be lost by the time that it is applied.
+        if (assumption.atMost && !assumption.statement.isEmpty() && !plan->losses.isEmpty())
+            texts.append(assumption.statement);
+    for (const auto& text : std::as_const(texts)) {
+        const bool isLoss = section.table.rows.size() < plan->losses.size();
+        section.table.rows.append(
+            {QString::number(section.table.rows.size()),
+             {{.text = isLoss ? Text::tr("DATA LOSS") : Text::tr("Warning"), .json = isLoss ? u"loss"_s : u"warning"_s},
+              {text}}});
+    }
+    return section;
+}
+
 Result<operations::Answer> planQuery(const operations::Arguments& arguments, operations::Context& context) {
-    const ClusterState declared = TRY(fromYaml(arguments.fileText(u"file"_s)));
-    Drift drift = TRY(findDrift(context, declared, TRY(applyOptionsIn(arguments))));
+    const ApplyOptions options = TRY(applyOptionsIn(arguments));
+    const ApplyState change{TRY(fromYaml(arguments.fileText(u"file"_s))), options};
+    Drift drift = TRY(findDrift(context, change.state, options));
     if (arguments.flag(u"ignore-unlisted"_s))
         drift.differences.removeIf([](const Difference& each) { return each.action == Difference::Action::Unlisted; });
     auto answer = driftAnswer(drift);
@@ -58,6 +129,10 @@ Result<operations::Answer> planQuery(const operations::Arguments& arguments, ope
         // Whatever the file lists and could not be read is a difference, so a gap can hide only what is unlisted.
         answer.ok = drift.differences.isEmpty();
     }
+    if (const auto losses = lossesOf(context, drift.changes);
+        !losses.table.rows.isEmpty() || !losses.certainty.isExact())
+        answer.sections.append(losses);
+    answer.saved = [change](operations::Context& same) { return savedPlanText(same, change); };
     return answer;
 }
 

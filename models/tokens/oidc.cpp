@@ -32,20 +32,6 @@ bool isBusy(int status) {
     return status == 408 || status == 429 || (status >= 500 && status != 501 && status != 505);
 }
 
-/// Asks a busy provider up to three more times, as far as the patience lasts.
-Result<http::Response> sendUntilServed(http::Client& provider, const http::Request& request,
-                                       const WaitLimit& patience) {
-    for (int retries = 0;; ++retries) {
-        auto response = TRY(provider.send(request, {patience.deadline, patience.cancelFd}));
-        const auto pause =
-            std::max<std::chrono::milliseconds>(response.retryAfter, std::chrono::milliseconds(100 << retries));
-        if (!isBusy(response.status) || retries == 3 || std::chrono::steady_clock::now() + pause >= patience.deadline)
-            return response;
-        if (pollfd cancel{patience.cancelFd, POLLIN, 0}; ::poll(&cancel, 1, static_cast<int>(pause.count())) > 0)
-            return fail(ErrorCode::Cancelled, {}, Reason::tr("cancelled"));
-    }
-}
-
 } // namespace
 
 Claims claimsOf(const QByteArray& token) {
@@ -81,8 +67,11 @@ Result<Token> exchangeGrant(const OidcClient& client, const QByteArray& form, co
                            .tls = {.authorities = client.authorities},
                            .route = client.route,
                            .confidential = true});
-    const auto response =
-        sendUntilServed(provider, {QUrl(client.url).toString(QUrl::FullyEncoded), "POST", form}, patience);
+    const http::Limits limits{patience.deadline, patience.cancelFd};
+    const auto response = http::repeat(
+        limits, {},
+        [&] { return provider.send({QUrl(client.url).toString(QUrl::FullyEncoded), "POST", form}, limits); },
+        [](const Result<http::Response>& last) { return last && isBusy(last->status); });
     if (!response)
         return fail(response.error().code, what, response.error().why);
     const auto& answer = *response;

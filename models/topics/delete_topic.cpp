@@ -7,6 +7,7 @@
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
 #include "models/wire/admin_client.h"
+#include <QDateTime>
 
 using namespace Qt::StringLiterals;
 
@@ -33,6 +34,23 @@ void describeDeletedMessages(const QString& topic, const TopicContents& contents
         plan.consequences.append(Text::tr("It contains no messages."));
     }
     plan.assumptions.append(assumption);
+}
+
+/// Kafka does not list a topic's producers, so this looks for a message with a recent timestamp.
+void warnOfWriters(operations::Context& context, const QString& topic, const TopicContents& contents,
+                   operations::Plan& plan) {
+    constexpr qint64 kRecentMs = 600'000;
+    QList<client::OffsetQuery> queries;
+    for (const auto& [id, partition] : contents.partitions.asKeyValueRange())
+        if (partition.messages() > 0)
+            queries.append({{topic, id}, client::OffsetAt::Timestamp, QDateTime::currentMSecsSinceEpoch() - kRecentMs});
+    const auto admin = context.backend<wire::AdminClient>();
+    if (queries.isEmpty() || !admin)
+        return;
+    const auto found = (*admin)->offsetsQuickly(queries).value_or(QList<client::OffsetResult>());
+    if (std::ranges::any_of(found, [](const auto& each) { return !each.error && each.offset >= 0; }))
+        plan.warnings.append(
+            Text::tr("It has received messages in the last ten minutes, so a producer may still write to it."));
 }
 
 } // namespace
@@ -66,8 +84,10 @@ Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     plan.target = plan.subject = topic;
     plan.lines.append({topic, changes::sized(state), {}});
     plan.assumptions.append(changes::assumeSameTopic(state));
-    describeDeletedMessages(topic, contentsOf(context, state), plan);
+    const auto contents = contentsOf(context, state);
+    describeDeletedMessages(topic, contents, plan);
     warnOfReaders(context, topic, plan);
+    warnOfWriters(context, topic, contents, plan);
     warnOfRegistryTopic(topic, plan);
     if (state.internal)
         plan.warnings.append(Text::tr("Kafka itself keeps its state in this topic."));

@@ -1,5 +1,6 @@
 // `topic list`. It reads offsets only if sizes are wanted.
 
+#include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/topics/silent_brokers.h"
 #include "models/topics/text.h"
@@ -15,15 +16,6 @@ using namespace Qt::StringLiterals;
 
 namespace models::topics {
 namespace {
-
-/// A pattern with * or ? must match the whole name. Any other text may occur anywhere in it.
-QRegularExpression namePattern(const QString& pattern) {
-    QString expression = QRegularExpression::escape(pattern);
-    if (pattern.contains(u'*') || pattern.contains(u'?'))
-        expression =
-            QRegularExpression::anchoredPattern(expression.replace(u"\\*"_s, u".*"_s).replace(u"\\?"_s, u"."_s));
-    return QRegularExpression(expression);
-}
 
 PlainRow topicRow(const client::TopicState& topic, const QList<int>& silent) {
     if (topic.partitions.isEmpty()) {
@@ -82,7 +74,7 @@ void addSizeColumns(operations::Context& context, wire::AdminClient& admin, cons
 
 Result<operations::Answer> listTopics(const operations::Arguments& arguments, operations::Context& context) {
     const auto metadata = TRY(changes::metadataOf(context));
-    const auto pattern = namePattern(arguments.text(u"pattern"_s));
+    const QString pattern = arguments.text(u"pattern"_s);
     const bool withInternal = arguments.flag(u"internal"_s);
     operations::Section section{.id = u"topics"_s,
                                 .title = Text::tr("Topics"),
@@ -105,7 +97,8 @@ Result<operations::Answer> listTopics(const operations::Arguments& arguments, op
                               "unknown whether its replicas are in sync.")
                          .arg(id));
     for (const auto& topic : metadata.topics) {
-        if ((topic.internal && !withInternal) || !pattern.match(topic.name).hasMatch())
+        const bool matches = hasWildcards(pattern) ? matchesGlob(pattern, topic.name) : topic.name.contains(pattern);
+        if ((topic.internal && !withInternal) || !matches)
             continue;
         topics.append(&topic);
         section.table.rows.append(topicRow(topic, silent));

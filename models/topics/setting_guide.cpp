@@ -224,9 +224,9 @@ QString implausibleValueWarning(const QString& name, const QString& value) {
         // A short local retention loses nothing.
         if (number <= 0 || number >= smallest || !name.endsWith(QLatin1String(ending)) || name.contains(u"local."))
             continue;
-        return (name.endsWith(u".ms") ? SettingGuideText::tr("%1 will be only %2. A number without a unit is in "
-                                                             "milliseconds; a longer time can be written as 7d or 12h.")
-                                      : SettingGuideText::tr("%1 will be only %2. A number without a unit is in bytes; "
+        return (name.endsWith(u".ms") ? SettingGuideText::tr("%1 will be only %2. Kafka counts it in milliseconds; "
+                                                             "a longer time can be written as 7d or 12h.")
+                                      : SettingGuideText::tr("%1 will be only %2. Kafka counts it in bytes; "
                                                              "a larger size can be written as 1GiB or 512MiB."))
             .arg(name, settingShown(name, value));
     }

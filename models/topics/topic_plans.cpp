@@ -1,6 +1,7 @@
 #include "models/topics/topic_plans.h"
 
 #include "models/base/format.h"
+#include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
 #include "models/topics/text.h"
@@ -90,7 +91,7 @@ void warnOfReaders(operations::Context& context, const QString& topic, operation
 }
 
 void warnOfRegistryTopic(const QString& topic, operations::Plan& plan) {
-    if (topic == u"_schemas")
+    if (ownerOfTopic(topic) == TopicOwner::Registry)
         plan.warnings.append(
             Text::tr("The schema registry keeps its schemas in this topic. Without them, messages that "
                      "were written with a schema can no longer be decoded."));

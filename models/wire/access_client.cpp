@@ -17,6 +17,7 @@
 #include "models/wire/client_runtime.h"
 #include "models/wire/kafka_error.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 #include <concepts>
 #include <span>
@@ -56,6 +57,7 @@ broker::security::ScramMechanism mechanismOf(client::ScramMechanism mechanism) {
 struct AccessClient::Private {
     const std::shared_ptr<ClientRuntime> runtime;
     const QList<Address> servers;
+    const bool isConfluentCloud;
 
     /// Each server in turn, until one answers; `again(answer)`: that one may not answer this, another may.
     template <class Response, class Request, std::predicate<const Response&> Again>
@@ -102,10 +104,13 @@ struct AccessClient::Private {
 };
 
 AccessClient::AccessClient(const client::ClientConfig& config)
-    : AccessClient(std::make_shared<ClientRuntime>(config), bootstrapAddresses(config)) {}
+    : AccessClient(config, std::make_shared<ClientRuntime>(config), bootstrapAddresses(config)) {}
 
-AccessClient::AccessClient(std::shared_ptr<ClientRuntime> runtime, const QList<Address>& servers)
-    : d(std::make_unique<Private>(std::move(runtime), servers)) {}
+AccessClient::AccessClient(const client::ClientConfig& config, std::shared_ptr<ClientRuntime> runtime,
+                           const QList<Address>& servers)
+    : d(std::make_unique<Private>(std::move(runtime), servers,
+                                  config.properties.value(QStringLiteral("provider.name")) == u"confluent" ||
+                                      config.bootstrapServers.contains(u".confluent.cloud", Qt::CaseInsensitive))) {}
 
 AccessClient::~AccessClient() = default;
 
@@ -114,12 +119,35 @@ void AccessClient::cancel() {
 }
 
 Result<QList<client::AclRule>> AccessClient::acls(std::chrono::milliseconds timeout) {
+    return describeAcls(d->isConfluentCloud, timeout);
+}
+
+Result<QList<client::AclRule>> AccessClient::aclsLike(const QList<client::AclRule>& named,
+                                                      std::chrono::milliseconds timeout) {
+    const auto principalLike = [&named](const char* form) {
+        const QRegularExpression pattern(QString::fromLatin1(form));
+        const auto found =
+            std::ranges::find_if(named, [&](const auto& rule) { return rule.principal.contains(pattern); });
+        return found == named.end() ? QString() : found->principal;
+    };
+    const QString number = d->isConfluentCloud ? principalLike("^User:[0-9]+$") : QString();
+    if (number.isEmpty())
+        return acls(timeout);
+    if (const QString id = principalLike("^User:(sa|u)-"); !id.isEmpty())
+        return fail(ErrorCode::Invalid, QStringLiteral("ACLs"),
+                    Reason::tr("%1 and %2 may be the same account of Confluent Cloud. Name all accounts by their IDs, "
+                               "as samsa acl list shows them")
+                        .arg(number, id));
+    return describeAcls(false, timeout);
+}
+
+Result<QList<client::AclRule>> AccessClient::describeAcls(bool withAccountIds, std::chrono::milliseconds timeout) {
     const QString what = QStringLiteral("ACLs");
     protocol::DescribeAclsRequest request;
     request.resourceTypeFilter = static_cast<std::int8_t>(client::AclResource::Any);
     request.resourceNameFilter = std::nullopt;
     request.patternTypeFilter = static_cast<std::int8_t>(client::AclPattern::Any);
-    request.principalFilter = std::nullopt;
+    request.principalFilter = withAccountIds ? std::optional<std::string>("UserV2:*") : std::nullopt;
     request.hostFilter = std::nullopt;
     request.operation = static_cast<std::int8_t>(client::AclOperation::Any);
     request.permissionType = static_cast<std::int8_t>(client::AclPermission::Any);

@@ -25,13 +25,17 @@ class AccessClient {
 public:
     explicit AccessClient(const client::ClientConfig& config);
     /// Over connections that others use as well.
-    AccessClient(std::shared_ptr<ClientRuntime> runtime, const QList<Address>& servers);
+    AccessClient(const client::ClientConfig& config, std::shared_ptr<ClientRuntime> runtime,
+                 const QList<Address>& servers);
     virtual ~AccessClient();
     AccessClient(const AccessClient&) = delete;
     AccessClient& operator=(const AccessClient&) = delete;
 
     /// All of them, sorted.
     virtual Result<QList<client::AclRule>> acls(std::chrono::milliseconds timeout);
+    /// Confluent Cloud gives each account an ID and a number, and acls() has the IDs. This has the numbers if `named`
+    /// does. Invalid if `named` has both, because two rules could then be one.
+    Result<QList<client::AclRule>> aclsLike(const QList<client::AclRule>& named, std::chrono::milliseconds timeout);
     /// All of them, by name.
     virtual Result<QList<client::ScramUser>> scramUsers(std::chrono::milliseconds timeout);
 
@@ -51,6 +55,7 @@ public:
     void cancel();
 
 private:
+    Result<QList<client::AclRule>> describeAcls(bool withAccountIds, std::chrono::milliseconds timeout);
     struct Private;
     std::unique_ptr<Private> d;
 };

@@ -63,7 +63,7 @@ auto& topicOf(Topics& topics, const QString& name) {
 struct AdminClient::Private {
     Private(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> handle)
         : router(config)
-        , access(router.runtime(), router.servers()) {
+        , access(config, router.runtime(), router.servers()) {
         if (WireClient::supportsConfig(config))
             return;
         if (!handle) {

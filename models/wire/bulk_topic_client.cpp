@@ -30,8 +30,12 @@ Result<void> sendForTopics(RequestRouter& router, const Request& request, Result
     for (const auto& each : answer.*results)
         if (each.errorCode != 0) {
             const std::optional<std::string> name = each.name;
-            return std::unexpected(
-                kafkaError(what.arg(QString::fromStdString(name.value_or(""))), each.errorCode, each.errorMessage));
+            Error error =
+                kafkaError(what.arg(QString::fromStdString(name.value_or(""))), each.errorCode, each.errorMessage);
+            error.changedNothing = std::ranges::all_of(answer.*results, [](const auto& one) {
+                return one.errorCode != 0 && kafkaError({}, one.errorCode, one.errorMessage).isRefusal();
+            });
+            return std::unexpected(error);
         }
     return {};
 }

@@ -2,7 +2,7 @@ samsa_qt_library(models_workbench
   SOURCES all_operations.cpp cluster_backends.cpp cluster_rules.cpp local_settings.cpp open_cluster.cpp services.cpp services.h
           services_alerts.cpp services_commands.cpp services_connections.cpp services_local.cpp services_masks.cpp
           session_lock.cpp
-          session_lock.h session_target.cpp user_profile.cpp workbench.cpp connect_locks.cpp services_urls.cpp
+          session_lock.h session_target.cpp user_profile.cpp workbench.cpp server_locks.cpp services_urls.cpp
     other_clusters.cpp
   LINKS models_access models_alerts_secrets models_applications models_audit models_base models_changes models_client
         models_compaction models_compose models_connect models_connections models_flow models_groups models_ksql

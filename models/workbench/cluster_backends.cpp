@@ -4,9 +4,11 @@
 #include "models/client/cluster_handle.h"
 #include "models/compaction/survey_estimator.h"
 #include "models/connect/connect_client.h"
+#include "models/connections/stored_connections.h"
 #include "models/ksql/ksql_client.h"
 #include "models/kubernetes/operator_guard.h"
 #include "models/localcluster/local_control.h"
+#include "models/masking/saved_masks.h"
 #include "models/mirrors/topic_reader.h"
 #include "models/prometheus/prometheus_client.h"
 #include "models/providers/provider_admin.h"
@@ -33,12 +35,34 @@ void provideKafka(operations::Backends& backends, const Result<std::shared_ptr<c
         compaction::provideEstimator(backends, (*handle)->config());
 }
 
+/// Like a lock, the rules of a connection cover its Connect clusters however they are reached.
+static bool areMasked(operations::Backends& backends, const connect::ConnectCluster& cluster,
+                      const QStringList& topics) {
+    const auto source = backends.get<masking::MaskSource>();
+    auto masks = source ? (*source)->load(false) : masking::Masks();
+    if (const auto database = backends.get<store::Database>()) {
+        const auto rules = masking::savedRules(**database);
+        const auto saved = connections::storedProfiles(**database);
+        if (!rules || !saved)
+            return true;
+        for (const auto& profile : *saved)
+            for (const auto& own : connect::connectClustersOf(profile.config))
+                if (std::ranges::find_first_of(own.urls, cluster.urls) != own.urls.end())
+                    for (const auto& each : *rules)
+                        if (each.clusterKey == profile.id)
+                            masks.rules.append(each.rule);
+    }
+    const auto hasRules = [&masks](const QString& topic) { return !masks.rulesFor(topic).isEmpty(); };
+    return !masks.problem.isEmpty() ||
+           (topics.isEmpty() ? !masks.rules.isEmpty() : std::ranges::any_of(topics, hasRules));
+}
+
 void provideServices(operations::Backends& backends, const Result<client::ClientConfig>& config) {
     backends.provide<registry::SubjectClient>([config]() -> Result<std::shared_ptr<registry::SubjectClient>> {
         const auto settings = TRY(config);
         return std::make_shared<registry::SubjectClient>(settings);
     });
-    connect::provideBackends(backends, config);
+    connect::provideBackends(backends, config, std::bind_front(areMasked, std::ref(backends)));
     mirrors::provideBackends(backends, config);
     ksql::provideBackends(backends, config);
     kubernetes::provideGuard(backends, config);

@@ -4,6 +4,7 @@
 #include "models/changes/principal.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/route_settings.h"
+#include "models/connect/connect_client.h"
 #include "models/connections/cluster_lock.h"
 #include "models/masking/saved_masks.h"
 #include "models/operations/shell_text.h"
@@ -12,8 +13,9 @@
 #include "models/wire/admin_client.h"
 #include "models/workbench/all_operations.h"
 #include "models/workbench/cluster_rules.h"
-#include "models/workbench/connect_locks.h"
+#include "models/workbench/server_locks.h"
 #include "models/workbench/text.h"
+#include <QDeadlineTimer>
 
 namespace models::workbench {
 namespace {
@@ -92,15 +94,20 @@ public:
     [[nodiscard]] QStringList warnings() const override { return m_resolved.warnings; }
     [[nodiscard]] operations::Context context() override { return {info(), m_backends}; }
 
-    Result<std::optional<Lock>> lock() override {
-        const auto locks = TRY(currentLocks());
+    Result<std::optional<Lock>> lock(const QList<client::Server>& servers) override {
+        auto locks = TRY(currentLocks());
+        if (locks.isEmpty())
+            locks = foreignLocksOn(servers).value(0).by;
         if (locks.isEmpty())
             return std::nullopt;
         return Lock{locks.first().name, locks.first().production};
     }
 
-    Result<void> unlock(const QString& connection) override {
-        const auto locks = TRY(currentLocks());
+    Result<void> unlock(const QString& connection, const QList<client::Server>& servers) override {
+        auto locks = TRY(currentLocks());
+        const auto ownCount = locks.size();
+        for (const auto& foreign : foreignLocksOn(servers))
+            locks += foreign.by;
         if (locks.isEmpty())
             return {};
         const auto named = std::ranges::find_if(locks, [&connection](const ConnectionProfile& profile) {
@@ -108,10 +115,16 @@ public:
         });
         if (named == locks.end())
             return std::unexpected(lockedBy(locks.first()));
-        const auto recorder = TRY(pipelineWith(std::nullopt));
-        TRY(recorder.recordUnlock(Text::tr("for one command")));
+        const bool isForeign = named - locks.begin() >= ownCount;
+        auto setup = TRY(pipelineWith(std::nullopt)).setup();
+        QString duration = Text::tr("for one command");
+        if (isForeign) { // The change is logged under this cluster, so the owner's log has to say where to look.
+            duration = Text::tr("for one command on %1").arg(setup.cluster.name);
+            setup.cluster = {.key = named->id, .name = named->name};
+        }
+        TRY(changes::Pipeline(setup).recordUnlock(duration));
         const std::lock_guard guard(m_mutex);
-        m_unlocked = {named->id, named->access()};
+        m_unlocked.insert(named->id, named->access());
         return {};
     }
 
@@ -133,9 +146,9 @@ private:
     /// An unlock does not cover a connection that was marked as production afterwards.
     bool isUnlocked(const QList<ConnectionProfile>& locks) const {
         const std::lock_guard guard(m_mutex);
-        return m_unlocked && std::ranges::any_of(locks, [this](const ConnectionProfile& profile) {
-                   return profile.id == m_unlocked->first && profile.access() <= m_unlocked->second;
-               });
+        return std::ranges::any_of(locks, [this](const ConnectionProfile& profile) {
+            return m_unlocked.contains(profile.id) && profile.access() <= m_unlocked[profile.id];
+        });
     }
 
     Result<changes::Pipeline> pipelineWith(const std::optional<Error>& locked) {
@@ -146,7 +159,48 @@ private:
                                   .audit = log.get(),
                                   .locked = locked,
                                   .via = m_profile->via(),
-                                  .exclusive = m_exclusive});
+                                  .exclusive = m_exclusive,
+                                  .protect = std::bind_front(&OpenCluster::protect, shared_from_this())});
+    }
+
+    /// It goes by the connections as currentLocks() last read them.
+    QList<ForeignLock> foreignLocksOn(const QList<client::Server>& servers) const {
+        std::unique_lock guard(m_mutex);
+        const auto saved = m_saved;
+        auto own = m_ownLocks;
+        guard.unlock();
+        return foreignLocks(saved, servers, m_resolved.info.config.properties.value(client::kRouteSetting),
+                            [&own] { return own; });
+    }
+
+    changes::Protection protect(const QList<client::Server>& servers) {
+        const auto self = shared_from_this();
+        return protectionOf(foreignLocksOn(servers),
+                            {.ofCluster = [self] { return self->isStillUnlocked(); },
+                             .ofConnection = [self](const ConnectionProfile& lock) { return self->isUnlocked({lock}); },
+                             .advice =
+                                 [](const QString& name) {
+                                     return Text::tr("Nothing was changed. To change it anyway, add --unlock %1")
+                                         .arg(operations::shellQuoted(name));
+                                 }});
+    }
+
+    /// Another process may mark the cluster while a change runs. The cluster is asked only if a connection has changed.
+    bool isStillUnlocked() {
+        std::unique_lock guard(m_mutex);
+        if (m_resolved.info.key.isEmpty() || !m_nextLook.hasExpired())
+            return true;
+        const auto before = m_saved;
+        guard.unlock();
+        if (m_profile->savedConnections() != before)
+            if (const auto locks = currentLocks(); !locks || !(locks->isEmpty() || isUnlocked(*locks))) {
+                guard.lock();
+                m_saved = before; // Every later call finds the difference, too.
+                return false;
+            }
+        guard.lock();
+        m_nextLook.setRemainingTime(std::chrono::milliseconds(100));
+        return true;
     }
 
     /// Those of `keys` that lead to this cluster.
@@ -231,7 +285,7 @@ private:
         const auto info = worker.worker();
         if (!info && info.error().code != ErrorCode::Unsupported && info.error().code != ErrorCode::NotAuthorized)
             return std::unexpected(info.error());
-        locks += locksOnConnect(saved, worker.cluster(), route, info ? info->kafkaClusterId : QString());
+        locks += locksOnServer(saved, {worker.cluster().urls, info ? info->kafkaClusterId : QString()}, route);
         std::ranges::stable_sort(locks, std::greater(), &ConnectionProfile::access);
         return {};
     }
@@ -273,15 +327,13 @@ private:
         auto locks = connections::locksOn(candidates, identity);
         if (worker != nullptr && hasStrongerThan(locks.isEmpty() ? Access::Writable : locks.first().access()))
             TRY(addWorkerLocks(locks, *saved, *worker, identity.route));
-        if (const auto servers = ksqlServersOf(config); m_resolved.connect && !servers.urls.isEmpty()) {
-            locks += locksOnConnect(*saved, servers, identity.route, {});
-            std::ranges::stable_sort(locks, std::greater(), &ConnectionProfile::access);
-        }
+        const auto all = locks;
         const auto access = locks.isEmpty() ? Access::Writable : locks.first().access();
         locks.removeIf([access](const ConnectionProfile& profile) { return profile.access() < access; });
 
         auto now = m_resolved.info;
         now.production = access == Access::Production;
+        now.isProtected = access != Access::Writable;
         if (unnamed) {
             const auto same = std::ranges::find_if(*saved, [&](const auto& one) { return leadsTo(one, identity); });
             if (const auto* known = !locks.isEmpty() ? &locks.first() : same != saved->end() ? &*same : nullptr) {
@@ -292,6 +344,8 @@ private:
         {
             const std::lock_guard guard(m_mutex);
             m_info = now;
+            m_saved = *saved;
+            m_ownLocks = all;
         }
         if (!asked && identity.id.isEmpty() && hasStrongerThan(access))
             return fail(asked.error().code, {},
@@ -308,7 +362,10 @@ private:
 
     mutable std::mutex m_mutex; ///< Guards the members below.
     operations::ClusterInfo m_info;
-    std::optional<std::pair<QString, Access>> m_unlocked; ///< The connection's ID, and its access at that time.
+    Profiles m_saved;    ///< As the lock was last checked.
+    Profiles m_ownLocks; ///< Those of them that protect the cluster.
+    QDeadlineTimer m_nextLook;
+    QMap<QString, Access> m_unlocked; ///< By a connection's ID, its access at that time.
 };
 
 } // namespace

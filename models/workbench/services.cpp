@@ -8,7 +8,6 @@
 #include "models/secrets/secret_client.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/all_operations.h"
-#include "models/workbench/connect_locks.h"
 #include "models/workbench/other_clusters.h"
 #include "models/workbench/services_urls.h"
 #include "models/workbench/session_lock.h"
@@ -101,11 +100,10 @@ changes::ChangeService* Services::changes(const QString& key) {
         return nullptr;
     if (auto* known = m_changes.value(key))
         return known;
-    const auto provideMore = [key, profile = m_profile, provideMasks = maskBackends(key),
+    const auto provideMore = [profile = m_profile, provideMasks = maskBackends(key),
                               store = QPointer(connections.get())](operations::Backends& backends) {
         provideProfile(backends, profile);
         provideOtherClusters(backends, profile, store);
-        provideConnectGuard(backends, profile, key);
         provideMasks(backends);
     };
     // The back ends keep the rules that they have read, so they are replaced when the rules change.
@@ -121,6 +119,7 @@ changes::ChangeService* Services::changes(const QString& key) {
         const auto reason = locked();
         return reason || !lock ? reason : lock->doubt();
     };
+    target.protect = std::bind_front(&Services::protect, this, key);
     auto* made = new changes::ChangeService(target, audit.get(), this);
     m_changes.insert(key, made);
     if (database) {

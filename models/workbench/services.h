@@ -100,6 +100,7 @@ private:
     // services_connections.cpp
     void connectSaved(const models::connections::ConnectionProfile& profile);
     void followConnections();
+    [[nodiscard]] changes::Protect protect(const QString& key) const;
     // services_masks.cpp
     class MaskLoader;
     std::function<void(operations::Backends&)> maskBackends(const QString& key);

@@ -3,7 +3,9 @@
 #include "models/workbench/services.h"
 
 #include "models/connections/connection_settings.h"
+#include "models/workbench/server_locks.h"
 #include "models/workbench/session_lock.h"
+#include "models/workbench/text.h"
 
 namespace models::workbench {
 
@@ -60,6 +62,26 @@ void Services::reconnect(const QString& key, const connections::ConnectionProfil
         known->disconnectFromCluster();
     update(key, profile);
     connectTo(key);
+}
+
+changes::Protect Services::protect(const QString& key) const {
+    const auto* own = m_sessions.value(key);
+    const auto* lock = own != nullptr ? own->findChild<SessionLock*>() : nullptr;
+    if (lock == nullptr)
+        return {};
+    QHash<QString, std::shared_ptr<const std::atomic<bool>>> readOnly;
+    for (const auto* each : m_sessions)
+        readOnly.insert(each->key(), each->readOnlyFlag());
+    const auto isUnlocked = [readOnly](const QString& id) { return readOnly.contains(id) && !*readOnly.value(id); };
+    const Unlocks unlocks{
+        .ofCluster = [isUnlocked, key] { return isUnlocked(key); },
+        .ofConnection = [isUnlocked](const connections::ConnectionProfile& profile) { return isUnlocked(profile.id); },
+        .advice = [](const QString& name) { return Text::tr("To change it, open %1 and unlock it.").arg(name); }};
+    return
+        [saved = connections->profiles(), cluster = lock->identity(), unlocks](const QList<client::Server>& servers) {
+            const auto ownLocks = [&] { return connections::locksOn(saved, cluster); };
+            return protectionOf(foreignLocks(saved, servers, cluster.route, ownLocks), unlocks);
+        };
 }
 
 /// Runs after the connections were read again. Each session's lock follows them by itself.

@@ -45,7 +45,13 @@ changes::Target targetOf(session::ClusterSession* session, std::function<void(op
         if (guard == nullptr)
             return {key, name};
         const auto& config = guard->config();
-        return {key, config.name, config.client, config.production, config.local, {QStringLiteral("-c"), config.name}};
+        return {key,
+                config.name,
+                config.client,
+                config.production,
+                config.local,
+                {QStringLiteral("-c"), config.name},
+                guard->isProtected()};
     };
     target.locked = [guard]() -> std::optional<Error> {
         if (guard == nullptr)

@@ -7,6 +7,7 @@
 #include "models/connections/cluster_lock.h"
 #include "models/connections/connection_settings.h"
 #include "models/connections/local_services.h"
+#include "models/http/endpoint.h"
 #include "models/operations/shell_text.h"
 #include "models/registry/registry_config.h"
 #include "models/secrets/secret_client.h"
@@ -51,7 +52,7 @@ Result<void> addServicesOfLocal(client::ClientConfig& config, const QString& nam
 QString plainUrls(const QString& urls) {
     QStringList plain;
     for (const auto& url : urls.split(u',', Qt::SkipEmptyParts))
-        plain.append(connect::plainUrl(url));
+        plain.append(http::plainUrl(url));
     return plain.join(u',');
 }
 

@@ -51,11 +51,11 @@ public:
     }
 
     /// Looks at the saved connections as they are now, and may ask the cluster for its ID. Empty if nothing protects
-    /// it.
-    virtual Result<std::optional<Lock>> lock() = 0;
+    /// it or `servers`, which are those of a plan.
+    virtual Result<std::optional<Lock>> lock(const QList<client::Server>& servers = {}) = 0;
     /// Allows changes through this object, and records that in the audit log. ReadOnly if the cluster is locked by a
-    /// connection with another name. It does nothing if the cluster is not locked.
-    virtual Result<void> unlock(const QString& connection) = 0;
+    /// connection with another name. It does nothing if neither the cluster nor `servers` are locked.
+    virtual Result<void> unlock(const QString& connection, const QList<client::Server>& servers = {}) = 0;
     /// Opens the audit log and checks the lock. Get a new pipeline for each plan and for each application. If the
     /// lock cannot be checked, the pipeline plans but does not apply.
     virtual Result<changes::Pipeline> pipeline() = 0;

@@ -62,7 +62,7 @@ private slots:
         }
         const QString address = u"127.0.0.1:"_qs + servers.section(u':', -1);
         const auto locked = demo({u"-b"_qs, address});
-        QCOMPARE(locked.first, 1);
+        QCOMPARE(locked.first, 3);
         QVERIFY2(locked.second.contains(u"'the shop'"_qs) && locked.second.contains(u"production"_qs),
                  qPrintable(locked.second));
         const auto unlocked = demo({u"-b"_qs, address, u"--unlock"_qs, u"the shop"_qs});

@@ -63,14 +63,22 @@ int brokerStep(const QString& name) {
     return -1;
 }
 
+/// The table "The levels of models/" of ARCHITECTURE.md, as "base < yaml < ...".
+QString orderOfModels() {
+    QFile page(root() + u"/ARCHITECTURE.md"_s);
+    if (!page.open(QIODevice::ReadOnly))
+        return {};
+    static const QRegularExpression level(uR"(^\| \d [a-zA-Z ]+ \| ([a-z, ]+) \|$)"_s,
+                                          QRegularExpression::MultilineOption);
+    QStringList folders;
+    for (const auto& match : level.globalMatch(QString::fromUtf8(page.readAll())))
+        folders += match.captured(1).split(u", "_s);
+    return folders.join(u" < "_s);
+}
+
 /// The folders of models/ and app/, lowest first. Names that are joined by "|" do not include each other.
 const QMap<QString, QString> kFolderOrder{
-    {u"models"_s,
-     u"base < yaml < network < http < tokens < client < operations < store < metrics < wire < providers < session < "
-     "serdes < audit < changes < registry < connect < prometheus < secrets < alerts < localcluster < topics < "
-     "compaction < maintenance < access < groups < connections < discovery < masking < ksql|lab < "
-     "messages < search < deadletters < replay < compose < applications|mirrors < kubernetes < flow|state < "
-     "workbench"_s},
+    {u"models"_s, orderOfModels()},
     {u"app"_s, u"common < cli < demo|registry|search|replay|watch|mcp|install < commands < desktop"_s}};
 
 /// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.
@@ -203,6 +211,19 @@ private slots:
         QTest::newRow("continuations go through task::then") << uR"(^[^/]*\.then\()"_s << QStringList{u"models/base"_s};
         QTest::newRow("one place checks the lock")
             << uR"(\block(On|ById)\()"_s << QStringList{u"models/connections"_s, u"models/workbench"_s};
+        QTest::newRow("one table of internal topics")
+            << u"\"(_schemas\"|_confluent|connect-offsets)|startsWith\\((u|QLatin1String\\()\"__\"\\)"_s
+            << QStringList{u"models/base"_s, u"app/registry"_s, u"embedded-broker"_s};
+        QTest::newRow("one matcher of wildcards")
+            << u"replace\\(u\"\\\\\\\\\\*\"|[wW]ildcardToRegular|fromWildcard"_s << QStringList{};
+        QTest::newRow("one list of secret settings")
+            << u"\"passphrase\"|\\|passphrase\\|"_s // models/client decides what the keychain stores.
+            << QStringList{u"embedded-broker/base"_s, u"models/client"_s, u"models/connect"_s};
+        QTest::newRow("one test for headers that name a schema")
+            << u"startsWith\\(\"apicurio\\.\"\\)"_s << QStringList{u"models/serdes"_s};
+        QTest::newRow("one loop repeats HTTP requests")
+            << u"^(?!.*failAll).*(response|last|answer)(->|\\.)retryAfter"_s
+            << QStringList{u"models/http"_s, u"models/alerts"_s, u"models/providers"_s};
         QTest::newRow("style sheets") << u"setStyleSheet\\s*\\("_qs << QStringList{};
     }
 

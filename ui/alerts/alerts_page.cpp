@@ -1,5 +1,6 @@
 #include "ui/alerts/alerts_page.h"
 
+#include "models/alerts/alert_changes.h"
 #include "models/connect/connect_settings.h"
 #include "models/session/cluster_session.h"
 #include "ui/alerts/alert_tables.h"
@@ -21,6 +22,7 @@ using namespace Qt::StringLiterals;
 AlertsPage::AlertsPage(shell::PageContext& context, AlertTools tools, QWidget* parent)
     : Page(context, parent)
     , m_tools(std::move(tools))
+    , m_flow(new changes::ChangeFlow(m_tools.changes, context, this))
     , m_rules(new RuleTable(this))
     , m_history(new HistoryTable(this)) {
     makeActions();
@@ -52,25 +54,25 @@ void AlertsPage::makeActions() {
         return context().actions().add(std::move(spec), this);
     };
     m_add = add({.id = u"alerts.add"_s, .text = tr("Add rule"), .key = QKeySequence(tr("Ctrl+N")), .run = [this] {
-                     (new RuleEditor(*m_tools.monitor, std::nullopt, this))->open();
+                     (new RuleEditor(*m_tools.monitor, *m_flow, std::nullopt, this))->open();
                  }});
     m_recommended = add({.id = u"alerts.recommended"_s,
                          .text = tr("Add recommended rules"),
                          .explanation = tr("Watch brokers, the quorum, partitions, disks and certificates"),
                          .run = [this] { addRecommendedRules(); }});
     m_edit = add({.id = u"alerts.edit"_s, .text = tr("Edit rule…"), .run = [this] {
-                      (new RuleEditor(*m_tools.monitor, currentRule(), this))->open();
+                      (new RuleEditor(*m_tools.monitor, *m_flow, currentRule(), this))->open();
                   }});
     m_remove = add({.id = u"alerts.remove"_s, .text = tr("Remove rule"), .run = [this] { removeCurrentRule(); }});
-    m_silence =
-        add({.id = u"alerts.silence"_s,
-             .text = tr("Silence…"),
-             .explanation = tr("Pause notifications, for example during maintenance"),
-             .run = [this] { (new SilenceDialog(*m_tools.monitor, m_ruleView->selectedKeys(), this))->open(); }});
+    m_silence = add(
+        {.id = u"alerts.silence"_s,
+         .text = tr("Silence…"),
+         .explanation = tr("Pause notifications, for example during maintenance"),
+         .run = [this] { (new SilenceDialog(*m_tools.monitor, *m_flow, m_ruleView->selectedKeys(), this))->open(); }});
     m_webhook = add({.id = u"alerts.webhook"_s,
                      .text = tr("Set up webhook…"),
                      .explanation = tr("Post alerts to Slack, Microsoft Teams or a service of your own"),
-                     .run = [this] { (new WebhookDialog(m_tools, this))->open(); }});
+                     .run = [this] { (new WebhookDialog(m_tools, *m_flow, this))->open(); }});
 }
 
 QWidget* AlertsPage::makeWebhookCard() {
@@ -150,25 +152,16 @@ QList<Rule> AlertsPage::missingRecommendedRules() const {
 }
 
 void AlertsPage::addRecommendedRules() {
-    for (const auto& rule : missingRecommendedRules())
-        m_tools.monitor->set(rule);
-    m_ruleView->setFocus();
+    m_flow->start(AlterRules{.set = missingRecommendedRules()}, false, [this] { m_ruleView->setFocus(); });
 }
 
 void AlertsPage::removeCurrentRule() {
-    const auto rule = currentRule();
-    if (!rule)
-        return;
-    m_tools.monitor->removeRule(rule->id());
-    const auto undo = [monitor = QPointer(m_tools.monitor), rule] {
-        if (monitor)
-            monitor->set(*rule);
-    };
-    context().notify({tr("Removed the rule “%1”").arg(titleOf(*rule)), theme::Tone::Good, tr("Undo"), undo});
+    if (const auto rule = currentRule())
+        m_flow->start(AlterRules{.remove = {*rule}}, false);
 }
 
 void AlertsPage::refresh() {
-    auto& monitor = *m_tools.monitor;
+    const auto& monitor = *m_tools.monitor;
     const bool hasRules = !monitor.rules().isEmpty();
     m_rules->setRules(monitor.rules());
     m_history->setRows(monitor.history().events());

@@ -44,6 +44,7 @@ private:
     void goToSubject(const models::alerts::Rule& rule);
 
     AlertTools m_tools;
+    changes::ChangeFlow* m_flow;
     shell::Location m_place;
     RuleTable* m_rules;
     HistoryTable* m_history;

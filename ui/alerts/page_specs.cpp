@@ -15,10 +15,10 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const Op
     const auto make = [&services, openVault](shell::PageContext& context, auto* session, QWidget* parent) {
         const QString key = session->key();
         const QString reason = AlertsPage::tr("The webhook's URL is kept in the vault.");
-        return new AlertsPage(
-            context,
-            {services.alerts(key), services.webhook(key), services.secrets.get(), std::bind_front(openVault, reason)},
-            parent);
+        return new AlertsPage(context,
+                              {services.alerts(key), services.changes(key), services.webhook(key),
+                               services.secrets.get(), std::bind_front(openVault, reason)},
+                              parent);
     };
     return {{.kind = u"alerts"_s,
              .title = AlertsPage::tr("Activity"),

@@ -1,6 +1,8 @@
 #include "ui/alerts/rule_editor.h"
 
+#include "models/alerts/alert_changes.h"
 #include "models/base/moment.h"
+#include "models/base/names.h"
 #include "models/base/typed_words.h"
 #include "models/session/cluster_session.h"
 #include "ui/widgets/label.h"
@@ -51,7 +53,8 @@ QString explanationOf(Kind kind) {
 
 } // namespace
 
-RuleEditor::RuleEditor(Monitor& monitor, const std::optional<Rule>& existing, QWidget* near)
+RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const std::optional<Rule>& existing,
+                       QWidget* near)
     : Dialog(existing ? tr("Edit alert rule") : tr("Add alert rule"),
              tr("Samsa notifies you when the alert fires, and again when it resolves."), near)
     , m_takenIds(existing ? QStringList() : monitor.rules().keys())
@@ -98,16 +101,16 @@ RuleEditor::RuleEditor(Monitor& monitor, const std::optional<Rule>& existing, QW
     m_note->setWordWrap(true);
     body()->addWidget(m_note);
 
-    connect(&monitor, &QObject::destroyed, this, &Dialog::dismiss);
+    connect(&flow, &QObject::destroyed, this, &Dialog::dismiss);
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     if (existing)
-        addChoice(tr("Remove"), theme::ButtonKind::Normal, [this, &monitor, id = existing->id()] {
-            monitor.removeRule(id);
+        addChoice(tr("Remove"), theme::ButtonKind::Normal, [this, &flow, rule = *existing] {
+            flow.start(AlterRules{.remove = {rule}}, false);
             dismiss();
         });
-    m_save = addChoice(tr("Save rule"), theme::ButtonKind::Primary, [this, &monitor] {
+    m_save = addChoice(tr("Save rule"), theme::ButtonKind::Primary, [this, &flow] {
         if (const auto rule = wanted()) {
-            monitor.set(*rule);
+            flow.start(AlterRules{.set = {*rule}}, false);
             dismiss();
         }
     });
@@ -154,7 +157,7 @@ QString RuleEditor::noteFor(const Rule& rule) const {
     if (!rule.isPattern())
         return explanationOf(rule.kind);
     QStringList matching = m_groupNames;
-    matching.removeIf([&rule](const QString& group) { return !matchesPattern(rule.pattern, group); });
+    matching.removeIf([&rule](const QString& group) { return !models::matchesGlob(rule.pattern, group, true); });
     return explanationOf(rule.kind) + u' ' +
            tr("Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.")
                .arg(matching.size())

@@ -2,6 +2,7 @@
 // Adds, changes or removes one alert rule.
 
 #include "models/alerts/monitor.h"
+#include "ui/changes/change_flow.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
 
@@ -11,7 +12,8 @@ class RuleEditor : public widgets::Dialog {
     Q_OBJECT
 public:
     /// `existing`: the rule to edit; none = a new one.
-    RuleEditor(models::alerts::Monitor& monitor, const std::optional<models::alerts::Rule>& existing, QWidget* near);
+    RuleEditor(const models::alerts::Monitor& monitor, changes::ChangeFlow& flow,
+               const std::optional<models::alerts::Rule>& existing, QWidget* near);
 
 private:
     enum Scope { OneGroup, AllGroups, MatchingGroups };

@@ -1,5 +1,6 @@
 #include "ui/alerts/silence_dialog.h"
 
+#include "models/alerts/alert_changes.h"
 #include "models/base/moment.h"
 #include "models/base/typed_words.h"
 #include "ui/widgets/fields.h"
@@ -9,7 +10,8 @@
 
 namespace ui::alerts {
 
-SilenceDialog::SilenceDialog(models::alerts::Monitor& monitor, const QStringList& selectedIds, QWidget* near)
+SilenceDialog::SilenceDialog(const models::alerts::Monitor& monitor, changes::ChangeFlow& flow,
+                             const QStringList& selectedIds, QWidget* near)
     : Dialog(tr("Silence alerts"),
              tr("Silenced alerts appear only in the history. You are notified of any that are still firing when the "
                 "silence ends."),
@@ -27,12 +29,15 @@ SilenceDialog::SilenceDialog(models::alerts::Monitor& monitor, const QStringList
     form->addRow(tr("For"), duration);
     body()->addLayout(form);
 
-    const auto silenceUntil = [this, &monitor, scope](qint64 untilMs) {
+    const auto silenceUntil = [this, &monitor, &flow, scope](qint64 untilMs) {
+        models::alerts::SilenceRules change;
         for (const auto& id : scope->currentData().toStringList())
-            monitor.silence(id, untilMs);
+            if (monitor.rules().contains(id))
+                change.untilMs.append({monitor.rules().value(id).alert.rule(), untilMs});
+        flow.start(change, false);
         dismiss();
     };
-    connect(&monitor, &QObject::destroyed, this, &Dialog::dismiss);
+    connect(&flow, &QObject::destroyed, this, &Dialog::dismiss);
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     auto* end = addChoice(tr("End silence"), theme::ButtonKind::Normal, [silenceUntil] { silenceUntil(0); });
     auto* start = addChoice(tr("Silence"), theme::ButtonKind::Primary, [silenceUntil, duration] {

@@ -1,5 +1,6 @@
 #include "ui/alerts/webhook_dialog.h"
 
+#include "models/alerts/alert_changes.h"
 #include "models/session/cluster_session.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -23,18 +24,19 @@ QString maskedHeader(const QString& header) {
 
 } // namespace
 
-WebhookDialog::WebhookDialog(AlertTools tools, QWidget* near)
+WebhookDialog::WebhookDialog(AlertTools tools, changes::ChangeFlow& flow, QWidget* near)
     : Dialog(tr("Webhook"), tr("Samsa posts this cluster's alerts to Slack, Microsoft Teams or a service of your own."),
              near)
     , m_tools(std::move(tools))
+    , m_flow(flow)
     , m_saved(m_tools.monitor->webhookSender().webhook().value_or(Webhook())) {
     makeForm();
-    connect(m_tools.monitor, &QObject::destroyed, this, &Dialog::dismiss);
+    connect(&flow, &QObject::destroyed, this, &Dialog::dismiss);
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     if (m_tools.webhook->entry())
         addChoice(tr("Remove"), theme::ButtonKind::Normal, [this] {
-            m_tools.webhook->remove();
             dismiss();
+            m_flow.start(SetWebhook());
         });
     m_test = addChoice(tr("Send test"), theme::ButtonKind::Normal, [this] { sendTest(); });
     m_save = addChoice(tr("Save"), theme::ButtonKind::Primary, [this] { save(); });
@@ -173,11 +175,9 @@ void WebhookDialog::save() {
         m_tools.openVault(this, [this] { save(); });
         return;
     }
-    m_tools.webhook->save(*webhook, storage, [self = QPointer(this)](const models::Result<void>& saved) {
-        if (self && saved)
-            self->dismiss();
-        else if (self)
-            self->say(tr("Could not save the webhook: %1").arg(saved.error().why), theme::Ink::Bad);
+    m_tools.webhook->keepInMemory(storage == SecretStorage::Session ? *webhook : Webhook());
+    m_flow.saveFrom(this, SetWebhook{*webhook, storage}, [this](const models::Error& error) {
+        say(tr("Could not save the webhook: %1").arg(error.why), theme::Ink::Bad);
     });
 }
 

@@ -2,6 +2,7 @@
 // Sets, tests or removes a cluster's webhook. A saved URL or header value is never shown again.
 
 #include "models/alerts/saved_webhook.h"
+#include "ui/changes/change_flow.h"
 #include "ui/widgets/dialog.h"
 
 class QComboBox;
@@ -12,7 +13,8 @@ namespace ui::alerts {
 
 /// What the Alerts page and this dialog need from the program.
 struct AlertTools {
-    models::alerts::Monitor* monitor = nullptr;
+    const models::alerts::Monitor* monitor = nullptr;
+    models::changes::ChangeService* changes = nullptr;
     models::alerts::SavedWebhook* webhook = nullptr;
     models::secrets::SecretService* secrets = nullptr;
     /// Asks for the master password, and calls `opened` once the vault is open.
@@ -22,7 +24,7 @@ struct AlertTools {
 class WebhookDialog : public widgets::Dialog {
     Q_OBJECT
 public:
-    WebhookDialog(AlertTools tools, QWidget* near);
+    WebhookDialog(AlertTools tools, changes::ChangeFlow& flow, QWidget* near);
 
 private:
     void makeForm();
@@ -35,6 +37,7 @@ private:
     void say(const QString& text, theme::Ink ink);
 
     AlertTools m_tools;
+    changes::ChangeFlow& m_flow;
     models::alerts::Webhook m_saved;
     std::unique_ptr<models::alerts::WebhookSender> m_tester;
     QLineEdit* m_url = nullptr;

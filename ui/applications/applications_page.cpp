@@ -191,7 +191,7 @@ models::Certainty ApplicationsPage::completeness() const {
 }
 
 shell::PageHeader ApplicationsPage::header() const {
-    auto header = headerTitled(tr("Groups"));
+    shell::PageHeader header{tr("Groups")};
     header.tools = m_search;
     header.quiet = {m_openTransactions, m_openGroup};
     header.actions = header.quiet + QList{m_reset};
@@ -204,8 +204,7 @@ shell::PageHeader ApplicationsPage::header() const {
 }
 
 QStringList ApplicationsPage::status() const {
-    return {cluster()->hasLimitedAccess() ? tr("limited access: applications may be hidden")
-                                          : models::applications::limitsNote()};
+    return {models::applications::limitsNote()};
 }
 
 } // namespace ui::applications

@@ -17,10 +17,10 @@ using models::operations::Plan;
 
 namespace {
 
-bool mayBePartlyDone(const Plan& plan, ErrorCode code) {
-    if (code == ErrorCode::ChangedMeanwhile || code == ErrorCode::ReadOnly || code == ErrorCode::Storage)
-        return false; // Nothing was sent.
-    return code == ErrorCode::TimedOut || code == ErrorCode::Cancelled || plan.hasSteps;
+QString extentOf(const Plan& plan, const models::Error& error) {
+    return models::changes::mayHaveApplied(plan, error) ? ChangeFlow::tr("It may have been partly applied.")
+           : error.changedNothing && error.code != ErrorCode::ReadOnly ? ChangeFlow::tr("Nothing was changed.")
+                                                                       : QString();
 }
 
 QString planFailureText(const models::Error& error, bool isUndo) {
@@ -31,10 +31,8 @@ QString planFailureText(const models::Error& error, bool isUndo) {
 shell::Notice outcomeNotice(const Plan& plan, const models::Result<Applied>& outcome) {
     if (outcome)
         return {models::changes::outcomeText(plan, *outcome), outcome->seen ? theme::Tone::Good : theme::Tone::Warn};
-    QString text = shell::failureSentence(outcome.error());
-    if (mayBePartlyDone(plan, outcome.error().code))
-        text += u' ' + ChangeFlow::tr("It may have been partly applied.");
-    return {text, theme::Tone::Bad};
+    return {QString(shell::failureSentence(outcome.error()) + u' ' + extentOf(plan, outcome.error())).trimmed(),
+            theme::Tone::Bad};
 }
 
 } // namespace
@@ -82,6 +80,27 @@ void ChangeFlow::startFrom(widgets::Dialog* form, const models::operations::Oper
     beginFrom(form, {plan}, refused);
 }
 
+void ChangeFlow::saveFrom(widgets::Dialog* form, const Change& change, const Refused& refused,
+                          const std::function<void()>& done) {
+    const auto closeForm = [open = QPointer(form), done] {
+        if (open && !open->isHidden())
+            open->dismiss();
+        if (done)
+            done();
+    };
+    Request request = requestFor(change, closeForm);
+    request.failed = [this, open = QPointer(form), refused](const models::Error& error) {
+        if (open && !open->isHidden())
+            return refused(error);
+        m_context.notify({shell::failureSentence(error), theme::Tone::Bad});
+    };
+    beginFrom(form, request, refused);
+}
+
+bool ChangeFlow::isLocked(const Plan& plan) const {
+    return m_service->locked() && !plan.change->type().needs.onlySavedSettings();
+}
+
 void ChangeFlow::undo(const models::audit::AuditEntry& entry) {
     undoEntry(entry.id);
 }
@@ -118,7 +137,7 @@ void ChangeFlow::begin(const Request& request, bool askIfSafe, const QString& ch
         const bool harmless = request.review.approved
                                   ? plan->warnings.isEmpty() && plan->losses.isEmpty() && plan->typeToConfirm.isEmpty()
                                   : plan->safety == models::operations::Safety::Safe;
-        if (!askIfSafe && harmless && !m_service->locked() && models::changes::operatorWarnings(*plan).isEmpty())
+        if (!askIfSafe && harmless && !isLocked(*plan) && models::changes::operatorWarnings(*plan).isEmpty())
             return apply(*plan, request, nullptr);
         if (!movedOn)
             return show(*plan, request, changed);
@@ -137,6 +156,8 @@ void ChangeFlow::beginFrom(widgets::Dialog* form, const Request& request, const 
             return;
         if (!plan)
             return refused(plan.error());
+        if (request.failed && plan->safety == models::operations::Safety::Safe && !isLocked(*plan))
+            return apply(*plan, request, nullptr);
         open->dismiss();
         show(*plan, request);
     });
@@ -188,13 +209,15 @@ void ChangeFlow::takeOutcome(const Plan& plan, const Request& request, widgets::
         return;
     }
     const models::Error& error = outcome.error();
-    if (error.code == ErrorCode::ChangedMeanwhile && (isOpen || !hadDialog))
+    if (!hadDialog && request.failed)
+        return request.failed(error);
+    if (error.code == ErrorCode::ChangedMeanwhile && error.changedNothing && (isOpen || !hadDialog))
         return planAgain(request, error, dialog);
     if (!isOpen)
         return m_context.notify(outcomeNotice(plan, outcome));
     dialog->setFailed(shell::failureSentence(error));
-    if (mayBePartlyDone(plan, error.code))
-        dialog->setFooterText(tr("It may have been partly applied."));
+    if (const QString extent = extentOf(plan, error); !extent.isEmpty())
+        dialog->setFooterText(extent);
 }
 
 void ChangeFlow::planAgain(const Request& request, const models::Error& refusal, widgets::PlanDialog* dialog) {

@@ -40,6 +40,9 @@ public:
     /// The same from a form, which the plan replaces. If no plan can be made, the form stays and `refused` is called.
     void startFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused,
                    const std::function<void()>& done);
+    /// Like startFrom(), but a safe change skips the dialog, and its form stays until it has been applied.
+    void saveFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused,
+                  const std::function<void()>& done = {});
     /// The same for the change that an operation makes of these arguments.
     void startFrom(widgets::Dialog* form, const models::operations::Operation& operation,
                    const models::operations::Arguments& arguments, const Refused& refused);
@@ -69,12 +72,14 @@ private:
         std::function<void()> done = {};
         bool isUndo = false;
         Review review = {};
+        Refused failed = {}; ///< Set while a form waits for the outcome.
     };
     struct Applying {
         QString title;
         shell::TaskProgress progress = {};
     };
     [[nodiscard]] Request requestFor(const models::operations::Change& change, std::function<void()> done) const;
+    [[nodiscard]] bool isLocked(const Plan& plan) const;
     void undoEntry(qint64 id);
     void begin(const Request& request, bool askIfSafe, const QString& changed = {});
     void beginFrom(widgets::Dialog* form, const Request& request, const Refused& refused);

@@ -125,15 +125,12 @@ void PolledPage::allow(shell::Action* action, bool possible, const QString& othe
                                        : otherwise);
 }
 
-shell::PageHeader PolledPage::headerTitled(const QString& title) const {
-    shell::PageHeader header{title};
-    if (const auto& error = m_poller->error(); hasContent() && (error || m_session->state() != SessionState::Connected))
-        header.pills.append({tr("not updated since %1").arg(models::format::clock(m_contentMs, false)),
-                             theme::Tone::Bad, error ? shell::whatFailed(*error) : QString()});
-    else if (const auto notice = shell::clusterNotice(*m_session);
-             notice && m_session->state() == SessionState::Connected)
-        header.pills.append(*notice);
-    return header;
+models::Certainty PolledPage::certainty() const {
+    if (!hasContent())
+        return {}; // The page says why it has none.
+    return m_session->state() == SessionState::Connected
+               ? shell::certaintyAfter(m_poller->error(), m_contentMs)
+               : models::Certainty::stale(m_contentMs, m_session->stateError().why);
 }
 
 void PolledPage::setView(const QString& key, const QString& value) {

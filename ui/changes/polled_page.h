@@ -22,6 +22,7 @@ class PolledPage : public shell::Page {
 public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::Location location() const override { return m_place; }
+    [[nodiscard]] models::Certainty certainty() const override;
 
 protected:
     /// The query runs on a worker and must not touch the page.
@@ -43,8 +44,6 @@ protected:
                              const std::function<void()>& run);
     /// Disables the action if no plan can be made, or unless `possible`. It stays enabled on a locked cluster.
     void allow(shell::Action* action, bool possible = true, const QString& otherwise = {});
-    /// A title, and a warning if the content is old.
-    [[nodiscard]] shell::PageHeader headerTitled(const QString& title) const;
     /// Drops the answer of the running query, and runs this one from now on.
     void setQuery(models::operations::Query query, models::operations::Arguments arguments = {}) {
         m_poller->setQuery(std::move(query), std::move(arguments));

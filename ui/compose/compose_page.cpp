@@ -1,6 +1,7 @@
 #include "ui/compose/compose_page.h"
 
 #include "models/base/format.h"
+#include "models/base/names.h"
 #include "models/changes/change_service.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
@@ -39,7 +40,7 @@ const QString kLastTopicKey = u"topic"_s;
 
 bool isInternalTopic(const ClusterSession& session, const QString& name) {
     const auto* topic = session.topics() ? session.topics()->find(name) : nullptr;
-    return (topic != nullptr && topic->internal) || name == u"_schemas" || name.startsWith(u"__");
+    return (topic != nullptr && topic->internal) || models::isInternalTopic(name);
 }
 
 QStringList writableTopics(const ClusterSession& session) {

@@ -24,7 +24,7 @@ shell::Notice sendingNotice(const Sending& sending, const models::operations::Pl
     const QString arrived = models::format::count(sending.arrived()), wanted = models::format::count(draft.count);
     if (!outcome) {
         QString text = shell::failureSentence(outcome.error());
-        if (sending.arrived() > 0)
+        if (sending.arrived() > 0 && outcome.error().code != models::ErrorCode::ReadOnly) // A relock says so itself.
             text += u' ' + QCoreApplication::translate("Compose", "At least %1 of %2 arrived.").arg(arrived, wanted);
         else if (outcome.error().code == models::ErrorCode::TimedOut)
             text += u' ' + QCoreApplication::translate("Compose", "Messages may have arrived anyway.");

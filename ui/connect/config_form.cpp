@@ -1,5 +1,6 @@
 #include "ui/connect/config_form.h"
 
+#include "models/base/names.h"
 #include "models/connect/secret_masking.h"
 #include "ui/connect/setting_field.h"
 #include "ui/widgets/label.h"
@@ -64,7 +65,7 @@ QList<ConfigForm::Section> ConfigForm::sectionsOf(const ConnectorDraft& draft, c
         if (defined.contains(name))
             continue;
         defined.insert(name);
-        settings.append({.name = name, .required = name == kNameSetting, .secret = isSecretName(name)});
+        settings.append({.name = name, .required = name == kNameSetting, .secret = models::namesSecret(name)});
     }
 
     QList<Section> sections{{tr("Required")}, {tr("Not known to this plugin")}};

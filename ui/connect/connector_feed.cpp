@@ -1,4 +1,6 @@
 #include "ui/connect/connector_feed.h"
+#include "models/base/format.h"
+#include "ui/connect/connector_actions.h"
 
 #include <QDateTime>
 
@@ -99,6 +101,23 @@ bool ConnectorFeed::hasAnswer() const {
 
 bool ConnectorFeed::isComplete() const {
     return std::ranges::all_of(m_sources, [](const Source& source) { return source.answeredMs > 0 && !source.error; });
+}
+
+int ConnectorFeed::failedCount() const {
+    int failed = 0;
+    for (const auto& source : m_sources)
+        if (!source.error)
+            failed += static_cast<int>(std::ranges::count_if(source.connectors, ConnectorActions::hasFailure));
+    return failed;
+}
+
+QString ConnectorFeed::countText() const {
+    if (const int failed = failedCount(); failed > 0)
+        return (isComplete() ? tr("%1 failed") : tr("≥ %1 failed")).arg(failed);
+    qsizetype count = 0;
+    for (const auto& source : m_sources)
+        count += source.connectors.size();
+    return isComplete() && count > 0 ? models::format::count(count) : QString();
 }
 
 const Connector* ConnectorFeed::find(const QString& cluster, const QString& name) const {

@@ -36,6 +36,10 @@ public:
     [[nodiscard]] bool hasAnswer() const;
     /// Whether every cluster has answered its last request.
     [[nodiscard]] bool isComplete() const;
+    /// The connectors with a failure, among the clusters that answer.
+    [[nodiscard]] int failedCount() const;
+    /// "1 failed", the number of connectors, or an empty text if neither is known.
+    [[nodiscard]] QString countText() const;
     /// An empty `cluster` means any. The pointer is valid until the next changed().
     [[nodiscard]] const models::connect::Connector* find(const QString& cluster, const QString& name) const;
 

@@ -7,6 +7,7 @@
 #include "ui/connect/details_panel.h"
 #include "ui/connect/status_view.h"
 #include "ui/connect/worker_dialogs.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
@@ -58,6 +59,10 @@ models::PlainRow connectorRow(const ClusterSession& session, const Connector& co
         if (problem.isEmpty())
             problem =
                 ConnectorsPage::tr("Not updated since %1").arg(models::format::clock(connector.staleSinceMs, false));
+    }
+    if (const auto doubt = shell::certaintyOfService(session); !doubt.isExact() && problem.isEmpty()) {
+        state.state = isTrouble(connector.state) ? state.state : CellState::Quiet;
+        problem = ConnectorsPage::tr("The state may be old, because %1").arg(doubt.reason);
     }
     const int running = connector.countTasks(State::Running);
     const QString regex = connector.topicsRegex();
@@ -121,8 +126,8 @@ QWidget* ConnectorsPage::makeList() {
     card->fill(m_table);
     m_panel = new DetailsPanel(context(), m_session, m_actions->flow()->service(), m_actions, split);
     split->setSizes({600, 400});
-    m_search = new widgets::SearchField(tr("Filter connectors"), this);
-    m_search->hide(); // The header line shows it.
+    m_search = new widgets::SearchField(tr("Filter connectors"), this, {}); // The page's action has the key.
+    m_search->hide();                                                       // The header line shows it.
     m_listState.attach(this, m_table, m_search);
 
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ConnectorsPage::followSelection);
@@ -324,10 +329,7 @@ void ConnectorsPage::showConnectors() {
     selectWanted();
     followSelection();
     showState();
-    const QString failed = (m_feed->isComplete() ? tr("%1 failed") : tr("≥ %1 failed")).arg(m_failed);
-    emit counted(m_failed > 0                          ? failed
-                 : m_feed->isComplete() && m_count > 0 ? models::format::count(m_count)
-                                                       : QString());
+    emit counted(m_feed->countText());
 }
 
 void ConnectorsPage::selectWanted() {
@@ -449,12 +451,18 @@ QStringList ConnectorsPage::status() const {
                             : tr("%n connector(s)", nullptr, m_count)};
 }
 
+models::Certainty ConnectorsPage::certainty() const {
+    return isEditing() || !m_stack->showsContent() ? models::Certainty() : shell::certaintyOfService(*m_session);
+}
+
 shell::Pill ConnectorsPage::banner() const {
     if (isEditing() || !m_stack->showsContent())
         return {};
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     QStringList sentences;
     Tone tone = Tone::Warn;
+    if (!certainty().isExact())
+        sentences.append(models::connect::outageNote(certainty()));
     for (const auto& source : m_feed->sources()) {
         const QString& name = source.cluster.name;
         const QString age = models::format::age(std::max<qint64>(now - source.answeredMs, 1000));

@@ -4,6 +4,7 @@
 #include "ui/connect/connector_feed.h"
 #include "ui/connect/offsets_view.h"
 #include "ui/connect/status_view.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
@@ -56,6 +57,7 @@ DetailsPanel::DetailsPanel(shell::PageContext& context, models::session::Cluster
                            models::changes::ChangeService* changes, ConnectorActions* actions, QWidget* parent)
     : ConnectorPanel(parent)
     , m_context(context)
+    , m_session(session)
     , m_actions(actions != nullptr ? actions : new ConnectorActions(context, changes, u"flow"_s, this))
     , m_poller(new Poller(changes, {}, {}, this, kNeedsConnect))
     , m_settling(new QTimer(this)) {
@@ -245,6 +247,8 @@ void DetailsPanel::showHead() {
         const qint64 sinceMs = m_describedMs > 0 ? m_describedMs : m_details->connector.staleSinceMs;
         if (sinceMs > 0 && (m_error || QDateTime::currentMSecsSinceEpoch() - sinceMs > kFreshMs))
             pill = {tr("As of %1").arg(models::format::clock(sinceMs, false)), Tone::Warn};
+        else if (pill.tone == Tone::Good && m_session != nullptr && !shell::certaintyOfService(*m_session).isExact())
+            pill = {tr("Reported as running"), Tone::Warn};
         if (pill.text != m_pill->text() || pill.tone != m_pill->tone())
             m_pill->set(pill.text, pill.tone);
         m_pill->setToolTip(m_error ? m_error->why.toHtmlEscaped() : QString());

@@ -55,6 +55,7 @@ private:
     void showHead();
 
     shell::PageContext& m_context;
+    models::session::ClusterSession* m_session;
     ConnectorActions* m_actions;
     models::changes::Poller* m_poller;
     QTimer* m_settling; ///< Delays the first request, so that moving through a list asks for nothing.

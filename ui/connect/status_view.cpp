@@ -78,7 +78,7 @@ void setOrHide(widgets::PlainLabel* label, const QString& text) {
 QString stateSentence(const Connector& connector) {
     switch (connector.state) {
     case State::Running:
-        return StatusView::tr("The connector and all of its tasks are running.");
+        return StatusView::tr("Kafka Connect reports that the connector and all of its tasks are running.");
     case State::Paused:
         return StatusView::tr("It moves no data until you resume it.");
     case State::Stopped:

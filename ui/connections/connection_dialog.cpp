@@ -165,7 +165,6 @@ void ConnectionDialog::save(bool connect) {
         if (!m_test->clusterId().isEmpty())
             profile.clusterId = m_test->clusterId();
         emit saved(profile, connect);
-        dismiss();
     });
 }
 

@@ -25,7 +25,7 @@ public:
     [[nodiscard]] ConnectionFields* fields() const { return m_fields; }
 
 signals:
-    /// With all its secrets in memory, the vault open where they go there.
+    /// With all its secrets in memory, the vault open where they go there. The receiver dismisses the form.
     void saved(const models::connections::ConnectionProfile& profile, bool connect);
     void removed(const QString& id);
     void findWanted();

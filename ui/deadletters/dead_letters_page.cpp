@@ -439,7 +439,7 @@ void DeadLettersPage::refresh() {
         state->showFailed(tr("Could not read the dead letters"), shell::whatFailed(*m_error), shell::nextStep(*m_error),
                           m_again);
         m_stack->showState();
-    } else if (m_session->state() != SessionState::Connected && !m_reading) {
+    } else if (m_session->state() != SessionState::Connected) {
         shell::showNoAnswerYet(state, context().actions(), *m_session, tr("Connecting to %1").arg(m_session->name()),
                                m_again);
         m_stack->showState();

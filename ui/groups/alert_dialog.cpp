@@ -1,5 +1,6 @@
 #include "ui/groups/alert_dialog.h"
 
+#include "models/alerts/alert_changes.h"
 #include "models/base/format.h"
 #include "models/base/moment.h"
 #include "models/base/typed_words.h"
@@ -20,7 +21,8 @@ using models::groups::LagRule;
 using Measure = LagRule::Measure;
 namespace format = models::format;
 
-AlertDialog::AlertDialog(models::groups::AlertService* alerts, const QString& group, const QString& now, QWidget* near)
+AlertDialog::AlertDialog(const models::groups::AlertService* alerts, changes::ChangeFlow& flow, const QString& group,
+                         const QString& now, QWidget* near)
     : Dialog(tr("Lag alert"),
              tr("Samsa notifies you when %1 falls behind, and again when it has caught up. Samsa must be running and "
                 "connected to the cluster.")
@@ -50,15 +52,16 @@ AlertDialog::AlertDialog(models::groups::AlertService* alerts, const QString& gr
     m_validationLabel->setWordWrap(true);
     body()->addWidget(m_validationLabel);
     setFooterText(now);
+    connect(&flow, &QObject::destroyed, this, &Dialog::dismiss);
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     if (known != nullptr)
-        addChoice(tr("Remove"), theme::ButtonKind::Normal, [this, alerts] {
-            alerts->remove(m_group);
+        addChoice(tr("Remove"), theme::ButtonKind::Normal, [this, &flow, rule] {
+            flow.start(models::alerts::AlterRules{.remove = {rule}}, false);
             dismiss();
         });
-    m_save = addChoice(tr("Set alert"), theme::ButtonKind::Primary, [this, alerts] {
+    m_save = addChoice(tr("Set alert"), theme::ButtonKind::Primary, [this, &flow] {
         if (const auto wish = wanted()) {
-            alerts->set(*wish);
+            flow.start(models::alerts::AlterRules{.set = {*wish}}, false);
             dismiss();
         }
     });

@@ -3,6 +3,7 @@
 
 #include "models/base/error.h"
 #include "models/groups/alert_service.h"
+#include "ui/changes/change_flow.h"
 #include "ui/widgets/dialog.h"
 
 class QComboBox;
@@ -18,7 +19,8 @@ class AlertDialog : public widgets::Dialog {
     Q_OBJECT
 public:
     /// `now`: how it stands, in words, for the foot.
-    AlertDialog(models::groups::AlertService* alerts, const QString& group, const QString& now, QWidget* near);
+    AlertDialog(const models::groups::AlertService* alerts, changes::ChangeFlow& flow, const QString& group,
+                const QString& now, QWidget* near);
 
 private:
     [[nodiscard]] models::Result<models::groups::LagRule> wanted() const;

@@ -165,7 +165,7 @@ void GroupsPage::promptForAlert() {
     if (group != nullptr && group->lag >= 0 && group->lagCertainty.kind != models::Certainty::Kind::Stale)
         now = tr("Now %1 message(s) behind.", nullptr, widgets::many(group->lag))
                   .arg(models::qualified(format::count(group->lag), group->lagCertainty));
-    (new AlertDialog(m_alerts, id, now, this))->open();
+    (new AlertDialog(m_alerts, *m_flow, id, now, this))->open();
 }
 
 void GroupsPage::refreshActions() {

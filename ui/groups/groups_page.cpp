@@ -489,7 +489,7 @@ QStringList GroupsPage::status() const {
     if (!groups || !m_place.name.isEmpty())
         return {}; // a group's own figure stands on its page; that of all groups beside it would be read as its own
     if (m_session->hasLimitedAccess())
-        return {tr("limited access: groups may be hidden")};
+        return {};
     const models::Figure lag = groups->totalLag();
     if (lag.value < 0)
         return {tr("the lag of the groups is unknown")};

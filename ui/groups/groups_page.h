@@ -74,7 +74,7 @@ private:
 
     models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_changes;
-    models::groups::AlertService* m_alerts;
+    const models::groups::AlertService* m_alerts;
     changes::ChangeFlow* m_flow;
     models::groups::GroupTableModel* m_model;
     models::groups::GroupPartitionTableModel* m_partitions;

@@ -8,6 +8,7 @@
 #include "ui/changes/service_setup.h"
 #include "ui/ksql/catalog_card.h"
 #include "ui/ksql/results_card.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/code_editor.h"
@@ -46,8 +47,10 @@ QList<widgets::Completion> completeSource(const models::ksql::Catalog& catalog, 
 } // namespace
 
 KsqlPage::KsqlPage(shell::PageContext& context, models::changes::ChangeService* changes,
-                   models::masking::ClusterMasks* masks, QWidget* parent)
+                   models::masking::ClusterMasks* masks, QWidget* parent,
+                   const models::session::ClusterSession* session)
     : Page(context, parent)
+    , m_session(session)
     , m_changes(changes)
     , m_masks(masks)
     , m_flow(new changes::ChangeFlow(changes, context, this))
@@ -229,15 +232,19 @@ void KsqlPage::reloadLists() {
     m_poller->refresh();
 }
 
+models::Certainty KsqlPage::certainty() const {
+    if (!m_stack->showsContent() || m_listsMs == 0)
+        return {};
+    return m_poller->error() || m_session == nullptr ? shell::certaintyAfter(m_poller->error(), m_listsMs)
+                                                     : shell::certaintyOfService(*m_session);
+}
+
 shell::PageHeader KsqlPage::header() const {
     shell::PageHeader header{tr("ksqlDB")};
     if (!m_stack->showsContent())
         return header;
     const auto& queries = m_catalog->catalog().queries;
     const auto failed = std::ranges::count(queries, u"ERROR"_s, &models::ksql::RunningQuery::state);
-    if (const auto& error = m_poller->error(); error && m_listsMs > 0)
-        header.pills.append({tr("lists not updated since %1").arg(models::format::clock(m_listsMs, false)),
-                             theme::Tone::Bad, shell::whatFailed(*error)});
     if (failed > 0)
         header.pills.append({failed == 1 ? tr("1 query failed") : tr("%1 queries failed").arg(failed),
                              theme::Tone::Bad,

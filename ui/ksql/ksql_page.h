@@ -12,6 +12,9 @@ class QComboBox;
 namespace models::masking {
 class ClusterMasks;
 }
+namespace models::session {
+class ClusterSession;
+}
 namespace ui::widgets {
 class CodeEditor;
 class StateStack;
@@ -27,12 +30,13 @@ class KsqlPage : public shell::Page {
 public:
     /// `masks` is null if the cluster can have no masking rules.
     KsqlPage(shell::PageContext& context, models::changes::ChangeService* changes, models::masking::ClusterMasks* masks,
-             QWidget* parent);
+             QWidget* parent, const models::session::ClusterSession* session = nullptr);
 
     /// The Location's name is a stream, table or query to select.
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::Location location() const override { return m_place; }
     [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] models::Certainty certainty() const override;
     [[nodiscard]] QStringList status() const override;
     [[nodiscard]] QWidget* firstFocus() override;
     [[nodiscard]] QString workInProgress() const override;
@@ -57,6 +61,7 @@ private:
     void stop();
     [[nodiscard]] bool isRunning() const { return m_query || m_reading; }
 
+    const models::session::ClusterSession* m_session; ///< It may be null.
     models::changes::ChangeService* m_changes;
     models::masking::ClusterMasks* m_masks;
     changes::ChangeFlow* m_flow;

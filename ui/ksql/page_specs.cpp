@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
-        return new KsqlPage(context, services.changes(session->key()), services.masks(session->key()), parent);
+        return new KsqlPage(context, services.changes(session->key()), services.masks(session->key()), parent, session);
     };
     const auto hasServer = [&services](const QString& cluster) {
         const auto* session = services.session(cluster);

@@ -177,7 +177,7 @@ void CheckupPage::allowLinks() {
 
 shell::PageHeader CheckupPage::header() const {
     if (m_allClients == nullptr)
-        return headerTitled(tr("Experiments"));
+        return {tr("Experiments")};
     auto header = clientHeader();
     header.actions = header.quiet = {m_allClients};
     return header;

@@ -7,6 +7,7 @@
 #include "ui/changes/change_flow.h"
 #include "ui/lab/fault_dialog.h"
 #include "ui/lab/wording.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/state_view.h"
 
@@ -153,27 +154,19 @@ bool LabPage::isStale() const {
     return std::ranges::any_of(m_parts, [this](Part part) { return lab().error(part).has_value(); });
 }
 
-shell::PageHeader LabPage::headerTitled(const QString& title) const {
-    shell::PageHeader header{title};
-    if (!m_stack->showsContent() || !refusal().isEmpty())
-        return header;
-    for (const Part part : m_parts) {
-        if (const auto& error = lab().error(part)) {
-            const qint64 since = lab().arrivedMs(part);
-            header.pills.append(
-                {since > 0 ? tr("not updated since %1").arg(models::format::clock(since, false)) : tr("partly unknown"),
-                 theme::Tone::Bad, shell::whatFailed(*error)});
-            break;
-        }
-    }
-    return header;
+models::Certainty LabPage::certainty() const {
+    models::Certainty all;
+    if (m_stack->showsContent() && refusal().isEmpty())
+        for (const Part part : m_parts)
+            all = weakest(all, shell::certaintyAfter(lab().error(part), lab().arrivedMs(part)));
+    return all;
 }
 
 shell::PageHeader LabPage::clientHeader() const {
     if (m_place.name.isEmpty())
-        return headerTitled(tr("Traffic"));
+        return {tr("Traffic")};
     const auto* client = lab().findClient(m_place.name);
-    auto header = headerTitled(client != nullptr ? client->name : m_place.name);
+    shell::PageHeader header{client != nullptr ? client->name : m_place.name};
     // A narrow header needs its room for the actions.
     if (client != nullptr && !Wording::describe(*client).isEmpty() &&
         width() >= qRound(1150 * theme::of(this).textScale))

@@ -62,6 +62,7 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::Location location() const override { return m_place; }
     [[nodiscard]] QStringList status() const override;
+    [[nodiscard]] models::Certainty certainty() const override;
     /// Asks for what is due. The window's tick calls it while the page is visible.
     void poll();
 
@@ -89,8 +90,6 @@ protected:
     /// The same, or `otherwise` unless `possible`.
     [[nodiscard]] QString refusalUnless(bool possible, const QString& otherwise) const;
     [[nodiscard]] bool isStale() const;
-    /// The title, and a warning if what is shown could not be refreshed.
-    [[nodiscard]] shell::PageHeader headerTitled(const QString& title) const;
     /// The title and the description of the client that the place names, or "Traffic".
     [[nodiscard]] shell::PageHeader clientHeader() const;
     /// Whether the place names this client, or none.

@@ -5,6 +5,7 @@
 #include "ui/lab/engine_table_model.h"
 #include "ui/lab/rows.h"
 #include "ui/lab/wording.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
@@ -463,13 +464,11 @@ QWidget* MetadataLogPage::firstFocus() {
     return m_table->isVisible() ? m_table : nullptr;
 }
 
-shell::PageHeader MetadataLogPage::header() const {
-    auto header = headerTitled(tr("Traffic"));
-    if (!m_partial.isEmpty() && refusal().isEmpty())
-        header.pills.append({tr("incomplete"), theme::Tone::Warn, m_partial});
-    if (m_error && header.pills.isEmpty() && refusal().isEmpty())
-        header.pills.append({tr("not updated"), theme::Tone::Bad, shell::whatFailed(*m_error)});
-    return header;
+models::Certainty MetadataLogPage::certainty() const {
+    if (!refusal().isEmpty())
+        return {};
+    return weakest(weakest(LabPage::certainty(), shell::certaintyAfter(m_error, 0)),
+                   m_partial.isEmpty() ? models::Certainty() : models::Certainty::atLeast(m_partial));
 }
 
 } // namespace ui::lab

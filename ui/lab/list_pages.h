@@ -40,7 +40,7 @@ public:
     SegmentsPage(shell::PageContext& context, LabTools tools, QWidget* parent);
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::Location location() const override;
-    [[nodiscard]] shell::PageHeader header() const override { return headerTitled(tr("Traffic")); }
+    [[nodiscard]] shell::PageHeader header() const override { return {tr("Traffic")}; }
     [[nodiscard]] QWidget* firstFocus() override;
 
 private:
@@ -71,7 +71,8 @@ class MetadataLogPage : public LabPage {
 public:
     MetadataLogPage(shell::PageContext& context, LabTools tools, QWidget* parent);
     void open(const shell::Location& place) override;
-    [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] shell::PageHeader header() const override { return {tr("Traffic")}; }
+    [[nodiscard]] models::Certainty certainty() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 
 private:

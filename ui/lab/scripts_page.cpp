@@ -317,7 +317,7 @@ void ScriptsPage::showContent() {
 }
 
 shell::PageHeader ScriptsPage::header() const {
-    auto header = headerTitled(tr("Experiments"));
+    shell::PageHeader header{tr("Experiments")};
     header.actions = {m_chaos, m_stop, m_run};
     header.quiet = {m_chaos};
     header.primary = m_run;

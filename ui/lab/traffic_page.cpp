@@ -7,6 +7,7 @@
 #include "ui/lab/wire_pane.h"
 #include "ui/lab/wording.h"
 #include "ui/query/chip.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/pieces.h"
 #include "ui/theme/style.h"
@@ -573,10 +574,12 @@ void TrafficPage::goToFirst() {
     m_table->setFocus();
 }
 
+models::Certainty TrafficPage::certainty() const {
+    return refusal().isEmpty() && !isStale() ? shell::certaintyAfter(m_error, 0) : LabPage::certainty();
+}
+
 shell::PageHeader TrafficPage::header() const {
     auto header = clientHeader();
-    if (m_error && refusal().isEmpty() && !isStale())
-        header.pills.prepend({tr("not updated"), theme::Tone::Bad, shell::whatFailed(*m_error)});
     header.quiet = {m_clear, m_export, m_add};
     header.actions = header.quiet + QList{m_pause};
     return header;

@@ -25,6 +25,7 @@ public:
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] models::Certainty certainty() const override;
     [[nodiscard]] QStringList status() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 

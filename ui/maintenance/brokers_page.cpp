@@ -275,7 +275,7 @@ void BrokersPage::cancelMoves(const QStringList& keys) {
 
 shell::PageHeader BrokersPage::header() const {
     using theme::Tone;
-    auto header = headerTitled(tr("Brokers"));
+    shell::PageHeader header{tr("Brokers")};
     header.actions = {m_unregister, m_elect, m_move};
     header.quiet = {m_unregister};
     if (!hasContent())
@@ -314,7 +314,7 @@ shell::PageHeader BrokersPage::header() const {
 QStringList BrokersPage::status() const {
     QStringList parts;
     if (cluster()->hasLimitedAccess())
-        parts.append(tr("limited access: replicas of hidden topics are not counted"));
+        parts.append(tr("replicas of hidden topics are not counted"));
     if (m_content.progress.bytesLeft > 0)
         parts.append(tr("%1 left to copy").arg(models::format::bytes(m_content.progress.bytesLeft)));
     if (const auto& time = m_content.progress.timeLeft; time.basis != TimeLeft::Basis::Unknown)

@@ -119,7 +119,7 @@ void QuotasPage::updateActions() {
 }
 
 shell::PageHeader QuotasPage::header() const {
-    auto header = headerTitled(tr("Access"));
+    shell::PageHeader header{tr("Access")};
     header.tools = m_search;
     header.actions = {m_remove, m_edit, m_add};
     header.quiet = {m_remove};

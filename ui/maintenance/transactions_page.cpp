@@ -118,7 +118,7 @@ void TransactionsPage::updateActions() {
 }
 
 shell::PageHeader TransactionsPage::header() const {
-    auto header = headerTitled(tr("Groups"));
+    shell::PageHeader header{tr("Groups")};
     header.tools = m_search;
     header.actions = {m_abort};
     if (!hasContent())
@@ -136,8 +136,7 @@ shell::PageHeader TransactionsPage::header() const {
 QStringList TransactionsPage::status() const {
     if (m_content.report.missing)
         return {shell::whatFailed(*m_content.report.missing)};
-    return cluster()->hasLimitedAccess() ? QStringList{tr("limited access: transactions may be hidden")}
-                                         : QStringList();
+    return {};
 }
 
 } // namespace ui::maintenance

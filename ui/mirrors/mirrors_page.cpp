@@ -301,7 +301,7 @@ void MirrorsPage::updateActions() {
 }
 
 shell::PageHeader MirrorsPage::header() const {
-    auto header = headerTitled(tr("Mirrors"));
+    shell::PageHeader header{tr("Mirrors")};
     if (m_content.found.flows.isEmpty()) {
         header.actions = {m_compare};
         return header;

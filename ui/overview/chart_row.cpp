@@ -1,5 +1,7 @@
 #include "ui/overview/chart_row.h"
 
+#include "models/base/format.h"
+#include "models/base/names.h"
 #include "models/session/cluster_session.h"
 #include "ui/charts/time_chart.h"
 #include "ui/overview/sentences.h"
@@ -50,6 +52,22 @@ QStringList withoutIdleGroups(const QStringList& ranked, const models::session::
         return !active.contains(id) || (groups.completeness.isExact() && !listed.contains(id));
     });
     return reading.isEmpty() ? ranked : reading;
+}
+
+QString uncharted(const models::session::GroupsSnapshot& groups, const QList<charts::ChartLine>& lines) {
+    const models::session::Group* furthest = nullptr;
+    int count = 0;
+    for (const auto& group : groups.groups) {
+        if (!group.isIdle() || group.lag <= 0 ||
+            std::ranges::any_of(lines, [&](const auto& line) { return line.key.entity == group.id; }))
+            continue;
+        ++count;
+        if (furthest == nullptr || group.lag > furthest->lag)
+            furthest = &group;
+    }
+    return furthest == nullptr ? QString()
+                               : ChartRow::tr("not drawn: %n idle group(s) with lag, up to %1 for %2", nullptr, count)
+                                     .arg(models::format::count(furthest->lag), furthest->id);
 }
 
 QStringList withInterruptedLines(QStringList ranked, const QStringList& shown,
@@ -189,8 +207,7 @@ void ChartRow::refresh(qint64 nowMs) {
         QStringList ranked = store->entities(quantity, scope);
         // Kafka's own topics are no traffic of the user's.
         if (scope == Scope::Topic)
-            ranked.removeIf(
-                [](const QString& name) { return name.startsWith(QLatin1String("__")) || name == u"_schemas"; });
+            ranked.removeIf(models::isInternalTopic);
         if (const auto groups = m_session->groups(); groups && scope == Scope::Group)
             ranked = withoutIdleGroups(ranked, *groups.data, m_activeGroups);
         QStringList shown;
@@ -232,9 +249,12 @@ void ChartRow::refresh(qint64 nowMs) {
         const auto groups = m_session->groups();
         m_lag->setEmptyText(stale ? tr("Lag is unknown while there is no connection.")
                                   : emptyLagText(groups.data.get(), m_session->hasLimitedAccess()));
-        const Sentence verdict =
-            stale ? Sentence{tr("lag unknown"), theme::Tone::Neutral, models::explanation(topics->health)}
-                  : lagSentence(groups.data.get(), nowMs);
+        Sentence verdict = stale
+                               ? Sentence{tr("lag unknown"), theme::Tone::Neutral, models::explanation(topics->health)}
+                               : lagSentence(groups.data.get(), nowMs);
+        if (const QString idle = groups && !stale ? uncharted(*groups.data, m_lag->lines()) : QString();
+            !idle.isEmpty())
+            verdict.rest += (verdict.rest.isEmpty() ? QString() : QStringLiteral("; ")) + idle;
         m_verdict->set(verdict.pill, verdict.tone);
         m_verdict->setVisible(!verdict.pill.isEmpty());
         m_verdictGroup = verdict.name;

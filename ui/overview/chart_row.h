@@ -13,6 +13,7 @@ struct GroupsSnapshot;
 }
 namespace ui::charts {
 class TimeChart;
+struct ChartLine;
 }
 namespace ui::widgets {
 class Button;
@@ -65,6 +66,9 @@ private:
 /// lines. A group that has been seen reading is added to `active`, and keeps its line when its consumers stop.
 QStringList withoutIdleGroups(const QStringList& ranked, const models::session::GroupsSnapshot& groups,
                               QSet<QString>& active);
+
+/// Counts the idle groups that have lag and no line. It is empty if there are none.
+QString uncharted(const models::session::GroupsSnapshot& groups, const QList<charts::ChartLine>& lines);
 
 /// Puts the shown lines whose readings have recently stopped at the front of `ranked`. The chart then shows a gap for a
 /// group whose coordinator has died, instead of dropping it.

@@ -117,6 +117,10 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
     };
     using models::session::ClusterSession;
     connect(session, &ClusterSession::brokersChanged, this, look); // often, and mostly the same
+    connect(session, &ClusterSession::brokersChanged, this, [this] {
+        if (!m_session->brokers()) // The connection now leads to another cluster.
+            m_history = {};
+    });
     connect(session, &ClusterSession::topicsChanged, this, later);
     connect(session, &ClusterSession::groupsChanged, this, later);
     connect(session, &ClusterSession::stateChanged, this, later);
@@ -247,6 +251,9 @@ void OverviewPage::tick() {
     if (++m_ticks % 4 == 0) { // ages and the lines that there are: once a second
         refreshCards(now);
         m_charts->refresh(now);
+        if (const auto pill = watchConnectors ? watchConnectors() : shell::Pill();
+            std::exchange(m_connectorPill, pill) != pill)
+            emit headerChanged();
     }
 }
 
@@ -467,6 +474,8 @@ shell::PageHeader OverviewPage::header() const {
         }
         }
     }
+    if (!m_connectorPill.text.isEmpty())
+        header.pills.insert(std::min<qsizetype>(1, header.pills.size()), m_connectorPill);
     if (m_throttles != nullptr && !m_throttles->pendingText().isEmpty())
         header.pills.append(
             {tr("throttle still set"),

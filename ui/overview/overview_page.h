@@ -41,6 +41,9 @@ public:
     OverviewPage(shell::PageContext& context, models::session::ClusterSession* session, models::changes::ChangeService* changes,
         models::localcluster::LocalClusterService* local, const QString& localName, QWidget* parent = nullptr);
 
+    /// It is called once a second while the page is visible. An empty pill means that no connector is in trouble.
+    std::function<shell::Pill()> watchConnectors;
+
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QString tabTitle() const override { return tr("Overview"); }
@@ -74,6 +77,7 @@ private:
     QList<BrokerCard*> m_cards;
     int m_selected = -1;
     int m_ticks = 0;
+    shell::Pill m_connectorPill;
     bool m_refreshPending = false;
     bool m_moreChanged = false; ///< than the brokers
 

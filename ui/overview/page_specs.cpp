@@ -6,10 +6,13 @@ namespace ui::overview {
 
 using namespace Qt::StringLiterals;
 
-QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
-    const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
-        return new OverviewPage(context, session, services.changes(session->key()), &services.local,
-                                models::workbench::Services::localName(session->key()), parent);
+QList<shell::PageSpec> pageSpecs(models::workbench::Services& services,
+                                 const std::function<shell::Pill(const QString& cluster)>& watchConnectors) {
+    const auto make = [&services, watchConnectors](shell::PageContext& context, auto* session, QWidget* parent) {
+        auto* page = new OverviewPage(context, session, services.changes(session->key()), &services.local,
+                                      models::workbench::Services::localName(session->key()), parent);
+        page->watchConnectors = std::bind_front(watchConnectors, session->key());
+        return page;
     };
     return {{.kind = u"overview"_s,
              .title = OverviewPage::tr("Overview"),

@@ -4,6 +4,7 @@
 
 namespace ui::overview {
 
-QList<shell::PageSpec> pageSpecs(models::workbench::Services& services);
+QList<shell::PageSpec> pageSpecs(models::workbench::Services& services,
+                                 const std::function<shell::Pill(const QString& cluster)>& watchConnectors);
 
 } // namespace ui::overview

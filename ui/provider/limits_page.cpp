@@ -64,7 +64,7 @@ void LimitsPage::updateActions() {
 }
 
 shell::PageHeader LimitsPage::header() const {
-    auto header = headerTitled(tr("Limits"));
+    shell::PageHeader header{tr("Limits")};
     if (m_hasGroups) {
         header.pills.append({tr("shared plan"), theme::Tone::Accent, m_notes.join(u' ')});
         header.actions = {m_delete, m_create};

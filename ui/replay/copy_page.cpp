@@ -146,7 +146,10 @@ void CopyPage::open(const shell::Location& place) {
     if (place.view.value(u"target"_s) != u"other")
         return;
     auto others = tools().clusters();
-    others.removeIf([this](const ClusterChoice& each) { return !each.local || each.key == cluster(); });
+    others.removeIf([this](const ClusterChoice& each) {
+        const auto* target = each.local && each.key != cluster() ? tools().endpoint(each.key).session : nullptr;
+        return target == nullptr || target->isProtected();
+    });
     std::ranges::stable_sort(others, {}, &ClusterChoice::stopped);
     if (!others.isEmpty()) // The window is still busy opening this place.
         QTimer::singleShot(0, this, [this, key = others.first().key] { moveTo(key); });

@@ -178,9 +178,12 @@ QString EditsPanel::problem() const {
         if (empty && (!line.text->text().isEmpty() || !line.with->text().isEmpty()))
             return tr("Enter the path to change, for example value.amount.");
     }
-    for (const auto& edit : edits())
+    for (const auto& edit : edits()) {
+        if (edit.kind == Kind::Set && edit.text.isEmpty())
+            return tr("Enter a value for %1. An empty text is written as \"\".").arg(edit.place);
         if (const auto fine = models::replay::check(edit); !fine)
             return tr("%1: %2.").arg(edit.place, fine.error().why);
+    }
     return {};
 }
 

@@ -243,6 +243,7 @@ std::expected<ReplayMessages, QString> ReplayPage::wholeChange() const {
         order.target = to.session->config().client;
         order.messagesPerSecond = m_rate->value();
         order.withoutTransactions = m_withoutTransactions;
+        order.allowsMasked = true; // The plan then asks for the name.
         order.alreadySent = m_tried.value(order.sourceTopic);
         order.planningOffsetsMax = m_countsAll ? 0 : kLivePlanOffsetsMax / (wanted->further.size() + 1);
     };

@@ -1,6 +1,7 @@
 #pragma once
-// The header pill that tells why nothing else on a cluster's page can be taken at face value.
+// How the window says that a page is stale, partial or unknown.
 
+#include "models/base/error.h"
 #include "ui/shell/page.h"
 
 #include <optional>
@@ -16,5 +17,12 @@ namespace ui::shell {
 std::optional<Pill> clusterNotice(const models::session::ClusterSession& session);
 /// The pill for a lost quorum. `canStartBrokers` is true for a local cluster.
 Pill noQuorumPill(const models::session::QuorumStatus& quorum, bool canStartBrokers);
+
+/// For content whose last request failed with `error`, if any. `answeredMs` is 0 before the first answer.
+models::Certainty certaintyAfter(const std::optional<models::Error>& error, qint64 answeredMs);
+/// For the states that Kafka Connect or ksqlDB report, which they keep in this cluster.
+models::Certainty certaintyOfService(const models::session::ClusterSession& session);
+/// Says in a header's pills how sure the page is. Nothing stays green if it is not, or if its cluster `isFailing`.
+void qualify(QList<Pill>& pills, const models::Certainty& certainty, bool isFailing);
 
 } // namespace ui::shell

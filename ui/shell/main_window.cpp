@@ -2,6 +2,7 @@
 #include "ui/shell/main_window.h"
 
 #include "models/base/time_zone.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/shell/header_bar.h"
 #include "ui/shell/page_keys.h"
 #include "ui/shell/pieces.h"
@@ -217,9 +218,17 @@ void MainWindow::refreshHeader() {
             header.crumb.clear();
         }
     }
-    m_header->show(header, subTabs);
     refreshBands();
-    m_status->setParts(shown != nullptr ? shown->status() : QStringList());
+    QStringList status;
+    if (shown != nullptr) {
+        qualify(header.pills, shown->certainty(), m_connectionBand->content().tone == theme::Tone::Bad);
+        status = shown->status();
+        if (const PageSpec* spec = m_pages.find(here.kind);
+            spec != nullptr && spec->needsConnection && m_isLimited && m_isLimited(here.cluster))
+            status.prepend(tr("limited access: this login may not see everything"));
+    }
+    m_header->show(header, subTabs);
+    m_status->setParts(status);
     if (windowTitle() != title)
         setWindowTitle(title);
     if (shown != nullptr && shown->hasFocus())

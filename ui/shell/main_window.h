@@ -98,6 +98,8 @@ public:
     void setLockBand(BandSource source) { m_lockSource = std::move(source); }
     /// The band below the header, which says that the cluster is stopped or cannot be reached.
     void setConnectionBand(BandSource source) { m_connectionSource = std::move(source); }
+    /// Tells whether a cluster hides things from its login.
+    void setLimitedAccess(std::function<bool(const QString& cluster)> isLimited) { m_isLimited = std::move(isLimited); }
     void refreshBands();
     /// The source of the tasks that wait for the user. It is asked again with each notice.
     void setTasks(std::function<QList<Task>()> tasks);
@@ -176,6 +178,7 @@ private:
     Band* m_lockBand = nullptr;
     HeaderBar* m_header = nullptr;
     Band* m_connectionBand = nullptr;
+    std::function<bool(const QString&)> m_isLimited;
     QStackedWidget* m_stack = nullptr;
     widgets::StateView* m_noPage = nullptr;
     StatusBar* m_status = nullptr;

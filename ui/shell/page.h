@@ -3,6 +3,7 @@
 // rest only through its PageContext: Locations out, Actions in the registry, notices to the user. ui/README.md shows a
 // whole one.
 
+#include "models/base/certainty.h"
 #include "ui/shell/action_registry.h"
 #include "ui/shell/location.h"
 #include "ui/theme/theme.h"
@@ -96,6 +97,9 @@ public:
     /// Shows a place of this page's kind and cluster. Called again with another name or view; keep what can be kept.
     virtual void open(const Location& place) = 0;
     [[nodiscard]] virtual PageHeader header() const = 0;
+    /// How sure the content is. Unless it is exact, the window says why in the header and shows nothing there as fine.
+    /// The window itself reports a cluster that is unreachable, has no quorum or hides things from the login.
+    [[nodiscard]] virtual models::Certainty certainty() const { return {}; }
     /// Parts of the status line at the bottom, left to right.
     [[nodiscard]] virtual QStringList status() const { return {}; }
     /// Where the reader is now, with the view state that Back, links and restore shall bring again.
@@ -115,7 +119,7 @@ public:
     [[nodiscard]] virtual QString workInProgress() const { return {}; }
 
 signals:
-    void headerChanged();   ///< header(), status() or banner() say something else
+    void headerChanged();   ///< header(), certainty(), status() or banner() say something else
     void locationChanged(); ///< the view changed: replaces the current entry of the history, makes no new one
 
 protected:

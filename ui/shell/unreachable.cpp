@@ -65,7 +65,7 @@ void showNoAnswerYet(widgets::StateView* state, const ActionRegistry& actions,
     using models::session::SessionState;
     if (connect == nullptr)
         connect = actions.find(kConnectCluster);
-    if (session.state() == SessionState::Failed)
+    if (session.state() == SessionState::Failed || session.state() == SessionState::Stale)
         showUnreachable(state, actions, session.name(), session.stateError(), again);
     else if (session.state() == SessionState::Idle && session.config().local) // It connects whenever it runs.
         state->showEmpty(Text::tr("%1 is stopped").arg(session.name()),

@@ -9,6 +9,7 @@
 #include "ui/state/scope_fields.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/state_view.h"
 
 #include <QDropEvent>
 #include <QFileDialog>
@@ -189,8 +190,14 @@ void StatePage::reload() {
 }
 
 void StatePage::loadIfDue() {
-    if (!m_isDue || !isVisible() || m_typing->isActive() || m_changes->refusal())
+    if (!m_isDue || !isVisible() || m_typing->isActive())
         return;
+    if (const auto refusal = m_changes->refusal()) {
+        if (!isComparing() || !m_compare->path().isEmpty())
+            m_views->currentWidget()->findChild<widgets::StateView*>()->showEmpty(
+                tr("The state cannot be read now"), shell::whatFailed(*refusal), nullptr, u"cluster"_s);
+        return;
+    }
     m_isDue = false;
     if (isComparing())
         m_compare->load(m_scope->scope());

@@ -150,7 +150,7 @@ void ConsumersPage::updateOpenAction() {
 }
 
 shell::PageHeader ConsumersPage::header() const {
-    auto header = topicHeader();
+    shell::PageHeader header{location().name};
     if (const auto groups = cluster()->groups(); groups && !groups->completeness.isExact() && header.pills.isEmpty())
         header.pills.append(
             {tr("groups may be missing"), theme::Tone::Info, models::explanation(groups->completeness)});

@@ -183,7 +183,7 @@ void PartitionsPage::showTopic() {
 }
 
 shell::PageHeader PartitionsPage::header() const {
-    auto header = topicHeader();
+    shell::PageHeader header{location().name};
     const auto* shown = topic();
     if (shown == nullptr)
         return header;

@@ -1,6 +1,5 @@
 #include "ui/topics/topic_page.h"
 
-#include "ui/shell/cluster_notice.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/state_view.h"
 
@@ -84,13 +83,6 @@ void TopicPage::explainMissingTopic(widgets::StateView* state) const {
     else
         state->showEmpty(tr("There is no topic %1").arg(m_place.name),
                          tr("It may have been deleted, or does not exist yet."));
-}
-
-shell::PageHeader TopicPage::topicHeader() const {
-    shell::PageHeader header{m_place.name};
-    if (const auto notice = shell::clusterNotice(*m_session))
-        header.pills.append(*notice);
-    return header;
 }
 
 void TopicPage::setView(const QString& key, const QString& value) {

@@ -33,8 +33,6 @@ protected:
     [[nodiscard]] const models::session::Topic* topic() const;
     /// Says why topic() is null.
     void explainMissingTopic(widgets::StateView* state) const;
-    /// The topic's name, and a warning if its figures are old.
-    [[nodiscard]] shell::PageHeader topicHeader() const;
     void setView(const QString& key, const QString& value);
 
     [[nodiscard]] const shell::Location& place() const { return m_place; }

@@ -121,7 +121,7 @@ void TopicSettingsPage::showEdits() {
 }
 
 shell::PageHeader TopicSettingsPage::header() const {
-    auto header = topicHeader();
+    shell::PageHeader header{location().name};
     if (topic() == nullptr)
         return header;
     const int edits = m_editor->pendingEditCount();

@@ -6,7 +6,6 @@
 #include "models/session/cluster_session.h"
 #include "models/topics/topic_prefixes.h"
 #include "models/topics/topic_table_model.h"
-#include "ui/shell/cluster_notice.h"
 #include "ui/shell/unreachable.h"
 #include "ui/topics/problem_pills.h"
 #include "ui/topics/topic_actions.h"
@@ -219,8 +218,6 @@ shell::PageHeader TopicsPage::header() const {
     if (topics) {
         // What is wrong comes first, because a narrow window drops the last pills.
         const bool listsInternal = m_internal->isChecked() || listsProblems();
-        if (const auto notice = shell::clusterNotice(*m_session))
-            header.pills.append(*notice);
         if (m_place.view.contains(u"only"_s))
             header.pills.append(
                 {tr("Show all topics"), theme::Tone::Accent, {}, {m_place.cluster, u"topics"_s, {}, {}}});
@@ -262,8 +259,6 @@ shell::PageHeader TopicsPage::header() const {
 
 QStringList TopicsPage::status() const {
     QStringList parts;
-    if (m_session->hasLimitedAccess())
-        parts << tr("limited access: topics may be hidden");
     const auto topics = m_session->topics();
     if (topics && topics->messages >= 0)
         parts << models::qualified(

@@ -1,6 +1,8 @@
 // Takes every registered operation through JSON, plan, lock, audit and undo. README.md describes the cluster.
 #include "app/commands/inputs.h"
+#include "models/store/state_paths.h"
 #include "models/workbench/all_operations.h"
+#include "tests/app/operations/doors.h"
 #include "tests/app/operations/other_language.h"
 #include "tests/app/operations/prepare_applications.h"
 #include "tests/app/operations/prepare_connect.h"
@@ -18,6 +20,7 @@
 #include <QDateTime>
 #include <QDir>
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace models;
@@ -111,7 +114,26 @@ class EveryOperationTest : public QObject {
     QString m_firstDirectory = QDir::currentPath();
     bool m_isPristine = false; ///< Whether the cluster is as README.md describes it.
 
+    /// Secrets, and a masked address. Nothing may show or store them.
+    static inline QByteArrayList markers;
+    static inline const QStringList kSecretInputs{u"password.txt"_s, u"webhook.url"_s};
+    static constexpr auto kAddress = "marker-of-a-person@example.org";
+
+    static void checkForMarkers(const QByteArray& text, const QString& source) {
+        for (const auto& marker : std::as_const(markers))
+            QVERIFY2(!text.contains(marker), qPrintable(u"%1 shows %2"_s.arg(source, QString::fromUtf8(marker))));
+    }
+    static void checkFilesForMarkers() {
+        for (const auto& info : QFileInfo(store::databasePath()).dir().entryInfoList(QDir::Files))
+            if (QFile file(info.filePath()); !kSecretInputs.contains(info.fileName()) && file.open(QIODevice::ReadOnly))
+                checkForMarkers(file.readAll(), info.fileName());
+    }
     static tests::Outcome run(const QStringList& words, bool onCluster = true) {
+        auto outcome = runUnchecked(words, onCluster);
+        checkForMarkers(outcome.out + outcome.err, words.join(u' '));
+        return outcome;
+    }
+    static tests::Outcome runUnchecked(const QStringList& words, bool onCluster) {
         if (words.first() == u"cluster")
             return tests::samsa(
                 words.first(2) + exampleWords(*allOperations().find(words.first(2).join(u' ')), words.sliced(2))
@@ -131,10 +153,10 @@ class EveryOperationTest : public QObject {
         QFile file(name);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
     }
-    static tests::RawClients rawClients() {
-        workbench::Workbench bench({u"test"_s});
-        return tests::RawClients(bench.open({u"dev"_s}).value()->info().config);
+    static client::ClientConfig devConfig() {
+        return workbench::Workbench({u"test"_s}).open({u"dev"_s}).value()->info().config;
     }
+    static tests::RawClients rawClients() { return tests::RawClients(devConfig()); }
     static void send(const QString& topic, int messages, int bytes) {
         auto clients = rawClients();
         for (int i = 0; i < messages; ++i)
@@ -158,6 +180,8 @@ class EveryOperationTest : public QObject {
                              .split(u' '));
         VERIFY_EXIT(started, 0);
         m_servers = started.json().value(u"bootstrapServers").toString();
+        markers = {"horse", tests::kConnectorPassword, kAddress,
+                   devConfig().secrets.value(u"sasl.password"_s).toUtf8()};
         write(u"first.avsc"_s, R"({"type":"record","name":"Order","fields":[]})");
         write(u"schema.avsc"_s, R"({"type":"record","name":"Order","fields":[{"name":"n","type":"int","default":0}]})");
         write(u"moves.json"_s, R"({"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3]}]})");
@@ -194,7 +218,7 @@ class EveryOperationTest : public QObject {
         if (operation.noun() == u"kubernetes")
             tests::prepareKubernetes();
         if (operation.noun() == u"mirror")
-            tests::prepareMirrors(workbench::Workbench({u"test"_s}).open({u"dev"_s}).value()->info().config);
+            tests::prepareMirrors(devConfig());
         return tests::prepareApplications(operation.id, must);
     }
 
@@ -241,6 +265,36 @@ class EveryOperationTest : public QObject {
             return preparePipelines(operation);
         }
         return true;
+    }
+
+    /// The settings, ACLs, quotas, schemas and connectors, and what another client reads of topics and offsets.
+    static tests::Observed observeCluster() {
+        auto seen = tests::observe(devConfig());
+        seen.layout += QString::fromUtf8(tests::samsa(u"state export -c dev"_s.split(u' ')).out).split(u'\n');
+        return seen;
+    }
+    [[nodiscard]] QStringList writesToServices() const {
+        QStringList writes = tests::writesToConnect();
+        for (const auto& request : m_ksql->requests())
+            if (const QString text = request[u"ksql"].toString();
+                !text.contains(QRegularExpression(u"^(SHOW|LIST|DESCRIBE|EXPLAIN|$)"_s)))
+                writes.append(text);
+        return writes;
+    }
+
+    /// Tries the window and an assistant on the locked cluster.
+    static void tryOtherDoors(const Operation& operation, const QStringList& example) {
+        const auto arguments = argumentsOfWords(operation, exampleWords(operation, example), true).value();
+        const auto answer = tests::askAssistant(u"dev"_s, operation, arguments);
+        QVERIFY2(!answer.isEmpty() && !answer.contains(u"planId"), QJsonDocument(answer).toJson().constData());
+        checkForMarkers(QJsonDocument(answer).toJson(), u"the assistant"_s);
+
+        tests::WindowDoor window(workbench::Services::localKey(u"dev"_s));
+        const auto plan = window.plan(operation.id, arguments);
+        VERIFY_RESULT(plan);
+        checkForMarkers(QJsonDocument(toJson(*plan)).toJson(), u"the window"_s);
+        const auto refused = window.apply(*plan);
+        QVERIFY(!refused && refused.error().code == ErrorCode::ReadOnly && refused.error().changedNothing);
     }
 
     static void addRows(bool changes) {
@@ -341,6 +395,31 @@ private slots:
         QCOMPARE(newestEntry(), before);
     }
 
+    void noQueryShowsAMaskedValue() {
+        if (!std::exchange(m_isPristine, false))
+            startCluster();
+        const QString sending =
+            uR"(send -t orders --format text --partition 0 --header failure=%1 {"customer":{"mail":"%1"}})"_s.arg(
+                QLatin1String(kAddress));
+        VERIFY_EXIT(runUnchecked(sending.split(u' ') << u"--yes"_s, true), 0); // It repeats the user's own input.
+        must(u"mask add orders value.customer.mail"_s);
+        QVERIFY(run(u"connector skip orders-search --plan"_s.split(u' ')).json().contains(u"plan"));
+        for (const auto& line : {u"search -t orders -c dev --where offset>=30"_s,
+                                 u"replay -t orders -c dev --from 30 --to-topic payments --set value.n=1 --plan"_s}) {
+            const auto outcome = tests::samsa(line.split(u' '));
+            checkForMarkers(outcome.out + outcome.err, line);
+            VERIFY_EXIT(outcome, 0);
+        }
+        for (const auto& operation : allOperations().operations()) {
+            if (!operation.query || !operation.needs.cluster() || operation.needs.localCluster)
+                continue;
+            const auto arguments = argumentsOfWords(operation, operation.examples.first(), true).value();
+            checkForMarkers(QJsonDocument(tests::askAssistant(u"dev"_s, operation, arguments)).toJson(), operation.id);
+            run(operation.id.split(u' ') + operation.examples.first());
+        }
+        checkFilesForMarkers();
+    }
+
     void theLabRefusesAConnection() {
         if (!std::exchange(m_isPristine, true))
             startCluster();
@@ -387,9 +466,14 @@ private slots:
             id.split(u' ') + (id == u"partition throttle" ? QStringList{u"2kB/s"_s} : operation.examples.first());
         QStringList consent{u"--yes"_s};
         if (onCluster) {
-            must(u"connection add prod --production --servers "_s + m_servers);
+            const bool isProduction = qHash(id, 0) % 2 == 0; // Both marks lock alike.
+            must(u"connection add prod --%1 --servers %2"_s.arg(isProduction ? u"production"_s : u"read-only"_s,
+                                                                m_servers));
             consent << u"--unlock"_s << u"prod"_s;
         }
+        const bool obeysLock = onCluster && !operation.needs.onlySavedSettings();
+        const auto original = obeysLock ? observeCluster() : tests::Observed();
+        const QStringList writesBefore = writesToServices();
         const auto before = newestEntry();
         const auto planned = run(words + consent + QStringList{u"--plan"_s}, onCluster);
         VERIFY_EXIT(planned, 0);
@@ -398,11 +482,18 @@ private slots:
             VERIFY_EXIT(unconfirmed, 3);
         }
         QCOMPARE(newestEntry(), before);
-        if (onCluster && !operation.needs.onlySavedSettings()) {
+        if (obeysLock) {
             const auto locked = run(words + consent.first(1));
             VERIFY_EXIT(locked, 3);
             QCOMPARE(locked.json().value(u"error")[u"code"].toString(), u"ReadOnly"_s);
             QCOMPARE(newestEntry().value(u"outcome").toString(), u"refused"_s);
+            QVERIFY(locked.out.contains("nothing was changed") && !locked.json().contains(u"maybeApplied"));
+            tryOtherDoors(operation, words.sliced(2));
+            const auto untouched = observeCluster();
+            QVERIFY(!untouched.ends.isEmpty());
+            QCOMPARE(untouched.layout, original.layout);
+            QCOMPARE(untouched.ends, original.ends);
+            QCOMPARE(writesToServices(), writesBefore);
         }
 
         const auto applied = run(words + consent, onCluster);
@@ -419,6 +510,8 @@ private slots:
         if (operation.needs.kafka)
             QCOMPARE(entry.value(u"principal").toString(), u"admin"_s);
 
+        checkFilesForMarkers();
+
         const QStringList undo = QStringList{u"undo"_s, QString::number(entry.value(u"id").toInt())} + consent;
         if (!plan[u"canUndo"].toBool()) {
             const auto refused = run(undo, false);
@@ -433,6 +526,8 @@ private slots:
         VERIFY_EXIT(twice, 3);
         if (moves)
             must(u"partition moves --wait"_s);
+        if (obeysLock && operation.noun() != u"cluster")
+            QTRY_COMPARE_WITH_TIMEOUT(observeCluster().layout, original.layout, kPatienceMs);
         // The undo has restored the state, so the change can be planned again.
         // A registry gives a restored schema a new version number.
         const auto again =

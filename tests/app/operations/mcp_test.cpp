@@ -37,6 +37,8 @@ private slots:
         QTest::newRow("too long") << QByteArray(9 << 20, '[') + '\n' << -32600;
         QTest::newRow("an unknown method") << request("resources/list") << -32601;
         QTest::newRow("a change on a read-only server") << request("tools/call", "{`name`:`apply_plan`}") << -32602;
+        QTest::newRow("no capabilities")
+            << request("tools/list", "{`_meta`:{`io.modelcontextprotocol/protocolVersion`:`2026-07-28`}}") << -32602;
         QTest::newRow("an unknown version")
             << request("tools/list", "{`_meta`:{`io.modelcontextprotocol/protocolVersion`:`2031-01-01`}}") << -32022;
     }
@@ -46,7 +48,14 @@ private slots:
         const auto responses = responsesTo(line + request("ping"));
         QCOMPARE(responses.size(), 2);
         QCOMPARE(responses[0][u"error"][u"code"].toInt(), code);
+        QVERIFY(!responses[0][u"id"].isNull());
         QVERIFY(responses[1][u"result"].isObject());
+    }
+
+    /// The revision 2025-03-26 demands batches, which the one before it does not.
+    void aClientGetsARevisionThatItKnows() {
+        const auto responses = responsesTo(request("initialize", "{`protocolVersion`:`2025-03-26`}"));
+        QCOMPARE(responses.value(0)[u"result"][u"protocolVersion"].toString(), u"2024-11-05"_s);
     }
 
     void noToolTakesASecretOrUnlocks() {

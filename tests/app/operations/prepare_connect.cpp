@@ -5,12 +5,21 @@
 
 namespace tests {
 
+namespace {
+std::unique_ptr<FakeConnect> worker;
+}
+
+QStringList writesToConnect() {
+    auto requests = worker->requests();
+    requests.removeIf([](const QString& line) { return line.startsWith(u"GET ") || line.endsWith(u"/validate"); });
+    return requests;
+}
+
 QString prepareConnect() {
     using namespace Qt::StringLiterals;
-    static std::unique_ptr<FakeConnect> worker;
     worker = std::make_unique<FakeConnect>();
     worker->setKafkaClusterId(models::localcluster::findCluster(u"dev"_s).value().clusterId);
-    worker->addSink(u"orders-archive"_s, u"orders"_s);
+    worker->addSink(u"orders-archive"_s, u"orders"_s, {{u"store.password"_s, QString::fromLatin1(kConnectorPassword)}});
     worker->setSinkOffset(u"orders-archive"_s, u"orders"_s, 0, 30);
     worker->addSink(u"orders-search"_s, u"orders"_s);
     worker->setSinkOffset(u"orders-search"_s, u"orders"_s, 0, 17);

@@ -299,6 +299,20 @@ private slots:
         QCOMPARE(rig.level("no-close"), "absent");
     }
 
+    void aProcessThatComesBackAfterItsSessionWasSlow() {
+        for (const auto& [pid, slow, unclosed] : {std::tuple(7, "warning", "absent"), {8, "passed", "warning"}}) {
+            Rig rig;
+            join(rig, rig.client("worker", 7, "kafkajs"));
+            rig.now += 6000;
+            rebalance(rig, {"session-timeout"});
+            rig.now += 4000;
+            join(rig, rig.client("worker", pid, "kafkajs"));
+            rebalance(rig, {"joined"});
+            QCOMPARE(rig.level("slow-poll"), slow);
+            QCOMPARE(rig.level("no-close"), unclosed);
+        }
+    }
+
     void countsWhatDoesNotFit() {
         Rig rig;
         for (std::int32_t pid = 1; pid <= 10'005; ++pid)

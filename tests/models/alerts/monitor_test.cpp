@@ -1,4 +1,5 @@
 // A cluster's rules over time: durations, silences, gaps and restarts.
+#include "models/alerts/alert_changes.h"
 #include "models/alerts/saved_webhook.h"
 #include "models/secrets/secret_client.h"
 #include "models/session/cluster_view.h"
@@ -46,6 +47,16 @@ class MonitorTest : public QObject {
             m_reported.append((event.delivery == Delivery::Silenced ? u"(%1)"_s : u"%1"_s).arg(nameOf(event.status)));
         });
         QTRY_VERIFY_WITH_TIMEOUT(m_monitor->isLoaded(), kWaitMs);
+    }
+    void saveWebhook(const Webhook& webhook, secrets::SecretStorage storage) {
+        tests::OperationRig rig;
+        rig.provide(m_database);
+        rig.provide(std::make_shared<secrets::SecretClient>(nullptr, m_secrets->vaultPath(),
+                                                            [] { return Result<QByteArray>("password"); }));
+        m_webhook->keepInMemory(webhook);
+        QVERIFY(rig.run(SetWebhook{webhook, storage}));
+        m_monitor->alertStore().reload();
+        QTRY_VERIFY_WITH_TIMEOUT(m_monitor->webhookSender().webhook().value_or(Webhook()).url == webhook.url, kWaitMs);
     }
     /// One partition with replicas on brokers 1 to 3.
     void show(const QList<int>& up, const QList<int>& inSync = {1}, const QList<int>& adding = {}) {
@@ -192,8 +203,7 @@ private slots:
     void heartbeatsAreSentOnlyWhileWatchingAndNeverRetried() {
         const tests::WebhookServer server({tests::HttpServer::reply(503, {})});
         const auto& sender = m_monitor->webhookSender();
-        m_webhook->save({PayloadFormat::Json, server.url(), {}, 60'000}, secrets::SecretStorage::Session,
-                        [](const Result<void>&) {});
+        saveWebhook({PayloadFormat::Json, server.url(), {}, 60'000}, secrets::SecretStorage::Session);
         QTRY_VERIFY_WITH_TIMEOUT(sender.webhook().has_value(), kWaitMs);
         m_monitor->set(defaultRule(Kind::Unreachable));
         QCOMPARE(sender.queuedCount(), 1);
@@ -258,9 +268,7 @@ private slots:
         const auto count = [&done](const Result<void>& result) { done += result ? 1 : 0; };
         m_secrets->createVault(u"password"_s, this, count);
         QTRY_COMPARE_WITH_TIMEOUT(done, 1, kWaitMs);
-        m_webhook->save({PayloadFormat::Slack, server.url(), {u"X-Key: s3cret-key"_s}}, secrets::SecretStorage::Vault,
-                        count);
-        QTRY_COMPARE_WITH_TIMEOUT(done, 2, kWaitMs);
+        saveWebhook({PayloadFormat::Slack, server.url(), {u"X-Key: s3cret-key"_s}}, secrets::SecretStorage::Vault);
         restart();
         QVERIFY(m_webhook->waitsForVault() && !m_webhook->problem().isEmpty());
         m_monitor->set(defaultRule(Kind::BrokersDown));

@@ -1,5 +1,6 @@
 // Rules on the quorum, on min.insync.replicas, on verdicts and on patterns, and what they do without evidence.
 #include "models/alerts/state_report.h"
+#include "models/base/names.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 
@@ -148,9 +149,9 @@ private slots:
 
     void patternsMatchWholeNames() {
         for (const auto& pattern : {u"*"_s, u"etl-*"_s, u"*.eu"_s, u"e*-**a*u"_s, u"etl-a.eu*"_s})
-            QVERIFY2(matchesPattern(pattern, u"etl-a.eu"_s), qPrintable(pattern));
+            QVERIFY2(matchesGlob(pattern, u"etl-a.eu"_s, true), qPrintable(pattern));
         for (const auto& pattern : {u"etl"_s, u"tl-*"_s, u"*.e"_s, u"etl-a*a.eu"_s, u"etl-?.*"_s, u"ETL*"_s})
-            QVERIFY2(!matchesPattern(pattern, u"etl-a.eu"_s), qPrintable(pattern));
+            QVERIFY2(!matchesGlob(pattern, u"etl-a.eu"_s, true), qPrintable(pattern));
     }
 
     void eachGroupOfAPatternHasItsOwnAlert() {

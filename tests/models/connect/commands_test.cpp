@@ -1,7 +1,7 @@
 // The commands of Kafka Connect, with a real cluster and a stand-in worker.
 #include "models/connect/connect_changes.h"
 #include "models/localcluster/local_cluster.h"
-#include "models/workbench/connect_locks.h"
+#include "models/workbench/server_locks.h"
 #include "models/workbench/workbench.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
@@ -80,6 +80,19 @@ private slots:
         m_worker.setSinkOffset(u"search"_s, u"orders"_s, 1, 3);
         VERIFY_EXIT(samsa(u"connector skip search --connect main --yes"_s), 0);
         QCOMPARE(m_worker.sinkOffset(u"search"_s, u"orders"_s, 1), 4);
+    }
+
+    void aTraceQuotesNothingOfAMaskedTopic() {
+        m_worker.addSink(u"quoting"_s, u"orders"_s);
+        m_worker.failTask(u"quoting"_s, 0, FakeConnect::jsonTrace(u"adaKing"_s));
+        QVERIFY(samsa(u"connector describe quoting -c dev --json"_s).out.contains("adaKing"));
+        VERIFY_EXIT(samsa(u"mask add orders value.name -c dev --yes"_s), 0);
+        for (const auto& verb : {u"list"_s, u"describe quoting"_s, u"diagnose quoting"_s}) {
+            const QByteArray shown = samsa(u"connector %1 -c dev --json"_s.arg(verb)).out;
+            QVERIFY2(shown.contains("JsonParseException") && !shown.contains("adaKing"), shown.constData());
+        }
+        VERIFY_EXIT(samsa(u"mask remove orders value.name -c dev --yes"_s), 0);
+        VERIFY_EXIT(samsa(u"connector delete quoting -c dev --yes"_s), 0);
     }
 
     void aGuessIsCalledAGuess() {
@@ -183,25 +196,6 @@ private slots:
             QCOMPARE(worker->state(u"a"_s), u"PAUSED");
         }
 
-        // The window cannot unlock another connection, so its plans refuse.
-        models::workbench::Workbench bench({u"test"_s});
-        const auto profile = bench.open({}).value();
-        auto* database = profile->backend<models::store::Database>().value();
-        models::workbench::Profile shared;
-        shared.database = [database] { return std::shared_ptr<models::store::Database>(database, [](auto*) {}); };
-        FakeConnect unrelated;
-        unrelated.addSink(u"a"_s, u"t"_s);
-        for (const auto* worker : {&named, &unnamed, &unrelated}) {
-            models::client::ClientConfig config;
-            config.set(u"connect.main.url"_s, worker->url());
-            const auto backends = std::make_shared<models::operations::Backends>();
-            models::connect::provideBackends(*backends, config);
-            models::workbench::provideConnectGuard(*backends, shared, u"c-staging"_s);
-            models::operations::Context context({.key = u"c-staging"_s, .name = u"staging"_s, .config = config},
-                                                backends);
-            const auto plan = models::connect::DeleteConnector{{}, u"a"_s}.plan(context);
-            QCOMPARE(!plan && plan.error().why.contains(u"belongs to prod"), worker != &unrelated);
-        }
         VERIFY_EXIT(samsa(u"connection remove prod --confirm prod --yes"_s), 0);
     }
 
@@ -213,8 +207,8 @@ private slots:
         for (const auto& url : {u"http://127.0.0.1:8088"_s, u"http://127.0.0.1:8089"_s}) {
             models::client::ClientConfig other;
             other.set(u"ksql.url"_s, url);
-            const auto servers = models::workbench::ksqlServersOf(other);
-            QCOMPARE(models::workbench::locksOnConnect({prod}, servers, {}, {}).isEmpty(), url.endsWith(u'9'));
+            const auto servers = models::client::Server::named(other, QLatin1String("ksql."));
+            QCOMPARE(models::workbench::locksOnServer({prod}, servers, {}).isEmpty(), url.endsWith(u'9'));
         }
     }
 

@@ -97,6 +97,29 @@ private slots:
             QCOMPARE(request.method, "GET");
     }
 
+    /// The members are those of cmk.v2.ClusterSpec in Confluent's OpenAPI description (ccloud-sdk-go-v2, cmk/v2).
+    void eachAccessPointOfConfluentCloudIsOffered() {
+        FakeProvider fake(Provider::Confluent);
+        fake.route("GET", "/cmk/v2/clusters/{id}", [](const tests::FakeRequest&) {
+            return tests::FakeReply{200, QJsonDocument::fromJson(R"({"spec": {"endpoints": {
+                "ap1": {"kafka_bootstrap_endpoint": "localhost:1", "connection_type": "PRIVATE_LINK"},
+                "ap2": {"kafka_bootstrap_endpoint": "localhost:2", "connection_type": "PUBLIC"}}}})")
+                                             .object()};
+        });
+        const auto finder = finderOf(fake);
+        const auto cluster = finder->clusters().value().clusters.first();
+        QStringList offered;
+        for (const auto logins = finder->logins(cluster).value(); const auto& login : logins) {
+            if (login.createsKey)
+                continue;
+            const auto found = finder->connection(cluster, login.id, userAndPassword()).value();
+            offered.append(found.profile.config.bootstrapServers +
+                           (found.warnings.join(u' ').contains(u"private") ? u" private"_s : QString()));
+        }
+        offered.removeDuplicates();
+        QCOMPARE(offered, (QStringList{u"localhost:1 private"_s, u"localhost:2"_s}));
+    }
+
     void theConnectionReachesItsBroker() {
         for (const auto provider : {Provider::Heroku, Provider::Aiven, Provider::Ovh}) {
             tests::WireBroker broker;
@@ -196,3 +219,4 @@ private slots:
 
 SAMSA_TEST(FinderTest)
 #include "finder_test.moc"
+#include <QJsonDocument>

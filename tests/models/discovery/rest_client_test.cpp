@@ -1,6 +1,7 @@
 #include "models/providers/rest_client.h"
 #include "models/tokens/aws_signature.h"
 #include "tests/models/discovery/checks.h"
+#include "tests/support/permit.h"
 
 #include <QElapsedTimer>
 #include <future>
@@ -27,7 +28,9 @@ class RestClientTest : public QObject {
         return clientOf(fake.config());
     }
     static providers::Call get() { return {.path = u"/things"_s}; }
-    static providers::Call post() { return {"POST", u"/things"_s, QJsonObject{{u"name"_s, u"bücher"_s}}}; }
+    static providers::Call post() {
+        return {{tests::permit(), "POST"}, u"/things"_s, QJsonObject{{u"name"_s, u"bücher"_s}}};
+    }
 
 private slots:
     void logsIn_data() { tests::addProviderRows(); }
@@ -115,8 +118,9 @@ private slots:
         FakeProvider fake(Provider::Aiven);
         const auto rest = clientOf(fake);
         for (const auto& name : {u".."_s, u"."_s, QString()})
-            VERIFY_FAILS(rest->call({"DELETE", rest->clusterPath() + u"/user/"_s + providers::encoded(name)}), Invalid,
-                         "empty");
+            VERIFY_FAILS(
+                rest->call({{tests::permit(), "DELETE"}, rest->clusterPath() + u"/user/"_s + providers::encoded(name)}),
+                Invalid, "empty");
         QCOMPARE(fake.requests().size(), 0);
     }
 
@@ -160,7 +164,7 @@ private slots:
         VERIFY_FAILS(rest->call(post()), TimedOut, "may have taken effect");
         QCOMPARE(fake.requests(u"POST"_s).size(), 1);
         fake.failNext(u"PUT"_s, {status});
-        QVERIFY(rest->call({.method = "PUT", .path = u"/things"_s, .repeatable = true}));
+        QVERIFY(rest->call({.method = {tests::permit(), "PUT"}, .path = u"/things"_s, .repeatable = true}));
         fake.failNext(u"GET"_s, {status}, 100);
         VERIFY_FAILS(rest->call(get()), Unreachable, "Aiven");
     }

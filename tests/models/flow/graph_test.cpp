@@ -86,6 +86,17 @@ private slots:
         QVERIFY(buildGraph(cluster.inputs(), true).indexOf(u"topic:__consumer_offsets"_s) >= 0);
     }
 
+    void aSilentLeaderAndALostQuorumAreProblems() {
+        MadeUpCluster cluster;
+        cluster.addTopic(u"orders"_s).leaderSilent = 1;
+        cluster.addTopic(u"payments"_s);
+        Inputs inputs = cluster.inputs();
+        QVERIFY(nodeOf(buildGraph(inputs), u"topic:orders"_s).problem.contains(u"does not answer"));
+        QCOMPARE(nodeOf(buildGraph(inputs), u"topic:payments"_s).problem, QString());
+        inputs.isQuorumLost = true;
+        QVERIFY(nodeOf(buildGraph(inputs), u"topic:payments"_s).problem.contains(u"no quorum"));
+    }
+
     void foldsASinksGroupIntoItsConnector() {
         MadeUpCluster cluster;
         for (const auto& name : {u"orders"_s, u"rejects"_s, u"routed"_s, u"logs-a"_s})

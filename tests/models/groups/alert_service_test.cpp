@@ -114,7 +114,7 @@ private slots:
             service->set(rule);
             service->set(at);
             service->set({QStringLiteral("gone"), LagRule::Measure::Messages, 1, 0});
-            service->remove(QStringLiteral("gone"));
+            service->removeRule(LagRule{QStringLiteral("gone")}.id());
         }
         auto service = loaded();
         QCOMPARE(service->rules().size(), 2);

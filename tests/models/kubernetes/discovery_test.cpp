@@ -196,13 +196,17 @@ private slots:
                     .replace("NAME", name);
             kubectl.add("services", service.constData());
         }
-        kubectl.add("configmaps", "{'metadata': {'name': 'bit-controller-configuration'}, 'data': {'server.properties':"
+        // The volumes are those of bitnami/charts, kafka/templates/controller-eligible/statefulset.yaml.
+        kubectl.add("configmaps", "{'metadata': {'name': 'own-settings'}, 'data': {'server.properties':"
                                   " 'listener.security.protocol.map=INTERNAL:SSL,CLIENT:SASL_PLAINTEXT\\n"
                                   "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256'}}");
-        kubectl.add("statefulsets.apps", "{'metadata': {'name': 'bit-controller'}, 'spec': {'template': {'spec': {"
-                                         "'initContainers': [{'env': [{'name': 'KAFKA_CLIENT_USERS',"
-                                         " 'value': 'user1,user2'}]}]}}}}");
-        addKubeSecret(kubectl, "bit-user-passwords", {{"client-passwords", "first,second"}});
+        kubectl.add("statefulsets.apps",
+                    "{'metadata': {'name': 'bit-controller'}, 'spec': {'template': {'spec': {"
+                    "'initContainers': [{'env': [{'name': 'KAFKA_CLIENT_USERS',"
+                    " 'value': 'user1,user2'}]}], 'volumes': [{'name': 'kafka-configmaps', 'configMap': {'name': "
+                    "'own-settings'}},"
+                    " {'name': 'kafka-sasl', 'projected': {'sources': [{'secret': {'name': 'own-passwords'}}]}}]}}}}");
+        addKubeSecret(kubectl, "own-passwords", {{"client-passwords", "first,second"}});
         kubectl.add(
             "kafkas.platform.confluent.io",
             "{'metadata': {'name': 'cfk'}, 'status': {'phase': 'RUNNING'},"

@@ -36,6 +36,27 @@ private slots:
         row("one value for a list", "value.a[*]=hide", "{`a`:7}", "{`a`:0}");
         row("the longer path wins", "value.a.b=last4 value.a=hide", "{`a`:{`b`:12345,`c`:1}}",
             "{`a`:{`b`:2345,`c`:0}}");
+        row("all but one field", "value=hide value.a.b=show", "{`a`:{`b`:`x`,`c`:1}}", "{`a`:{`b`:`x`,`c`:0}}");
+        row("nothing of a removed group", "value.a=remove value.a.b=show", "{`a`:{`b`:1},`c`:2}", "{`c`:2}");
+        row("a repeat", "value.a=last4", "{`b`:[1,{`c`:`DE124417`}],`a`:`DE124417`}",
+            "{`b`:[1,{`c`:`****4417`}],`a`:`****4417`}");
+        row("a repeat in a text", "value.a=remove", "{`a`:`Ada King`,`b`:`Dear Ada King,`}", "{`b`:`Dear ********,`}");
+        row("an escaped repeat", "value.a=hide", "{`a`:`Ada King`,`b`:`\\u0041da King`}",
+            "{`a`:`********`,`b`:`********`}");
+        row("a repeat in base64", "value.a=hide", "{`a`:`secret`,`b`:`eyJhIjoic2VjcmV0In0=`}",
+            "{`a`:`********`,`b`:`********`}");
+        row("a repeated number", "value.a=hide", "{`a`:14291,`b`:14291,`c`:142910,`d`:`A-14291`,`e`:`A-114291`}",
+            "{`a`:0,`b`:0,`c`:142910,`d`:`A-0`,`e`:`A-114291`}");
+        row("a repeat in a token", "value.a=hide", "{`a`:`secret`,`b`:`x.W3siYSI6InNlY3JldCJ9XQ.y`}",
+            "{`a`:`********`,`b`:`********`}");
+        row("a repeat as a name", "value.a=hide", "{`a`:`a@b.test`,`b`:{`a@b.test`:1}}", "withheld");
+        row("a word that is a name", "value.a=hide", "{`a`:`email`,`email`:1}", "{`a`:`********`,`email`:1}");
+        row("a part of a word", "value.a=hide", "{`a`:`Frank`,`b`:`Frankfurt`}", "{`a`:`********`,`b`:`Frankfurt`}");
+        row("another spelling", "value.a=hide", "{`a`:85000,`b`:85000.0}", "{`a`:0,`b`:0}");
+        row("a repeat that is shown", "value.a=hide value.b=show", "{`a`:`secret`,`b`:[`secret`]}",
+            "{`a`:`********`,`b`:[`secret`]}");
+        row("a repeat in Connect's JSON", "value.a=hide", "{`schema`:null,`payload`:{`a`:`secret`,`b`:`secret`}}",
+            "{`schema`:null,`payload`:{`a`:`********`,`b`:`********`}}");
         row("whole text", "value=hide", "a secret", "********");
         row("cut off", "value.a=hide", "{`a`:`secret`,`b`:", "withheld");
         row("two documents", "value.a=hide", "{`b`:1}{`a`:`secret`}", "withheld");
@@ -174,6 +195,44 @@ private slots:
         const auto topics = MaskingRig(u"value.mail=hide"_s).masker.mask(record).value().headers;
         QCOMPARE(*topics[0].value, "to.********");
         QCOMPARE(*topics[1].value, "ada@mail.test");
+    }
+
+    void keysValuesAndHeadersLoseWhatAnotherOneRepeats() {
+        auto record = tests::withValue(quotedJson("{`mail`:`ada@mail.test`}"));
+        record.key = "ada@mail.test";
+        const auto keyed = MaskingRig(u"value.mail=hide"_s).masker.mask(record).value();
+        QCOMPARE(keyed.key, MaskingRig(u"key=pseudonym"_s).masker.mask(record).value().key);
+        QCOMPARE(keyed.mask->fields, (QStringList{u"value.mail"_s, u"key"_s}));
+
+        record.value = "Write to ada@mail.test today.";
+        QCOMPARE(*MaskingRig(u"key=hide"_s).masker.mask(record).value().value, "Write to ******** today.");
+        auto other = record;
+        other.value = "<a>ada@mail.test</a>";
+        other.headers = {{"ada@mail.test", "1"}, {"token", "YWRhQG1haWwudGVzdA=="}};
+        const auto ofXml = MaskingRig(u"key=hide"_s).masker.mask(other).value();
+        QVERIFY(ofXml.value == "<a>********</a>" && ofXml.headers.isEmpty());
+        other = tests::withValue(quotedJson("{`type`:`order`}"));
+        other.key = "order-88213";
+        QCOMPARE(MaskingRig(u"value=hide"_s).masker.mask(other).value().key, other.key);
+
+        record.headers = {{"user", "ada@mail.test"}, {"error", "no ada@mail.test"}};
+        const auto headed = MaskingRig(u"headers.user=remove"_s).masker.mask(record).value();
+        QCOMPARE(*headed.value, "Write to ******** today.");
+        QCOMPARE(*headed.headers.at(0).value, "no ********");
+    }
+
+    void avroAndProtobufLoseWhatTheyRepeat() {
+        const auto avro =
+            models::serdes::parseAvro(quotedJson("{`type`:`record`,`name`:`R`,`fields`:[{`name`:`a`,`type`:`long`},{`"
+                                                 "name`:`b`,`type`:[`null`,`long`]},{`name`:`c`,`type`:`string`}]}"))
+                .value();
+        QCOMPARE(
+            MaskingRig(u"value.a=hide"_s, avro).bytes(framed(QByteArray::fromHex("a6df01 02a6df01 0e") + "A-14291")),
+            framed(QByteArray::fromHex("00 0200 06") + "A-0"));
+        const auto schema = proto("syntax=`proto3`; message R { string a=1; repeated string b=2; }");
+        QCOMPARE(MaskingRig(u"value.a=remove"_s, schema)
+                     .bytes(framed(QByteArray::fromHex("00 0a06") + "secret\x12\x01x\x12\x06secret")),
+                 framed(QByteArray::fromHex("00 1201") + "x\x12\x08********"));
     }
 
     void headersLoseTheDatesAndSymbolsThatTheyRepeat() {

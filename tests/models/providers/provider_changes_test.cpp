@@ -278,6 +278,20 @@ private slots:
                        m_cluster->admin->plan("acl add", {{"principal", "bob"}, {"topic", "a"}, {"grant", "read"}}));
     }
 
+    /// aiven.io/docs/tools/cli/service/kafka-acl allows * and ? in the names of users and resources.
+    void aivensNativeAclsHaveWildcards() {
+        tests::FakeAiven aiven;
+        const ManagedRig rig(m_cluster->attach(aiven));
+        const auto mayRead = [&rig](const char* user, const char* topic) {
+            return rig.query("acl check", {{"principal", user}, {"topic", topic}, {"operation", "Read"}}).value().ok;
+        };
+        VERIFY_SEEN(rig.run("acl add", {{"principal", "analyst*"}, {"topic", "log?"}, {"operation", "Read"}}));
+        QVERIFY(mayRead("analyst1", "logs") && !mayRead("bob", "logs") && !mayRead("analyst1", "logbook"));
+        VERIFY_SEEN(
+            rig.run("acl add", {{"principal", "*1"}, {"topic", "logs"}, {"operation", "Read"}, {"deny", "true"}}));
+        QVERIFY(!mayRead("analyst1", "logs") && mayRead("analyst2", "logs"));
+    }
+
     void aivenUsers() {
         tests::FakeAiven aiven;
         const ManagedRig rig(m_cluster->attach(aiven));

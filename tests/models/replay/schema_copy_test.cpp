@@ -49,6 +49,7 @@ struct SchemaCopyRig {
         warnings = planner.copy(planner.noted(), false).value().warnings.join(u' ');
         for (const auto& each : planner.noted())
             order.decided.schemaIds.append(each.storedText());
+        order.decided.schemaIds += planner.rejected();
         order.decided = models::replay::fromStored(toStored(order.options, order.decided)).value().decided;
         models::replay::SchemaCopier copier(order, nullptr);
         QByteArrayList result;
@@ -94,6 +95,14 @@ private slots:
                 keys.last().append(static_cast<char>(random.bounded(256)));
         }
         QVERIFY(SchemaCopyRig("visits-key").copied(keys) == keys);
+    }
+
+    void oneKeyThatFitsByChanceProvesNothing() {
+        QByteArrayList keys{kSourceId + "\x02"};
+        for (char last = 0; last < 100; ++last)
+            keys.append(kSourceId + "\x02\x02\x02\x02" + last);
+        SchemaCopyRig rig("visits-key");
+        QVERIFY(rig.copied(keys) == keys && rig.warnings.contains(u"(101)"));
     }
 
     void theTopicsOwnSubjectProvesAnId() {

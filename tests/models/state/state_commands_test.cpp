@@ -218,6 +218,14 @@ private slots:
         }
     }
 
+    void aSuitesClusterHasItsTopicsFromTheStart() {
+        const auto run = samsa(u"cluster run --brokers 1 --state - -- sh -c kcat${IFS}-L${IFS}-b$BOOTSTRAP_SERVERS"_s,
+                               "topics:\n  orders:\n    partitions: 5\n");
+        VERIFY_EXIT(run, 0);
+        QVERIFY2(run.out.contains("\"orders\" with 5 partitions"), run.out.constData());
+        VERIFY_EXIT(samsa(u"cluster serve --state -"_s), 2);
+    }
+
     void aLocalClusterGetsTheLayoutOfAnother() {
         VERIFY_EXIT(samsa(up(u"broken --state -"_s), "topics: [\n"), 2);
         VERIFY_EXIT(samsa(u"cluster status broken"_s), 3);

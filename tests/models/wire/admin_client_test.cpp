@@ -2,10 +2,13 @@
 #include "models/wire/admin_client.h"
 
 #include "embedded-broker/protocol/messages/consumer_group_describe_response.h"
+#include "embedded-broker/protocol/messages/describe_acls_request.h"
+#include "embedded-broker/protocol/messages/describe_acls_response.h"
 #include "embedded-broker/protocol/messages/find_coordinator_request.h"
 #include "embedded-broker/protocol/messages/find_coordinator_response.h"
 #include "embedded-broker/protocol/messages/offset_fetch_request.h"
 #include "embedded-broker/protocol/messages/offset_fetch_response.h"
+#include "models/wire/access_client.h"
 #include "tests/support/loopback.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wire_broker.h"
@@ -32,6 +35,38 @@ client::ClientConfig configOf(const WireBroker& broker) {
 class AdminClientTest : public QObject {
     Q_OBJECT
 private slots:
+    /// As in Confluent's "Access control lists for Confluent Cloud", a principal comes back as a number unless the
+    /// filter is UserV2:*.
+    void confluentCloudsAclsHaveTheAccountsFormOfTheFile() {
+        WireBroker broker;
+        broker.versions = {{3, {0, 9}}, {18, {0, 0}}, {29, {1, 2}}};
+        broker.onOther = [](const RequestHead& head, Reader& reader) {
+            const auto request = DescribeAclsRequest::decode(reader, head.apiVersion).value();
+            DescribeAclsResponse response;
+            auto& resource = response.resources.emplace_back();
+            resource.resourceType = 2;
+            resource.resourceName = "orders";
+            resource.patternType = 3;
+            auto& acl = resource.acls.emplace_back();
+            acl.principal = request.principalFilter == "UserV2:*" ? "User:sa-abc123" : "User:104233";
+            acl.host = "*";
+            acl.operation = acl.permissionType = 3;
+            return frameOf(response, head.apiVersion, head.correlationId);
+        };
+        broker.start();
+        auto config = configOf(broker);
+        config.set(u"provider.name"_s, u"confluent"_s);
+        AccessClient access(config);
+        constexpr std::chrono::seconds kTimeout(20);
+        const auto byId = access.acls(kTimeout).value();
+        QCOMPARE(byId.at(0).principal, u"User:sa-abc123"_s);
+        auto byNumber = byId;
+        byNumber[0].principal = u"User:104233"_s;
+        QCOMPARE(access.aclsLike(byId, kTimeout).value(), byId);
+        QCOMPARE(access.aclsLike(byNumber, kTimeout).value(), byNumber);
+        QVERIFY(!access.aclsLike(byId + byNumber, kTimeout));
+    }
+
     /// The first server is down, the coordinator moves, and then it still reads its log.
     void aCoordinatorIsFoundAndWaitedFor() {
         const auto free = tests::listenOnLoopback();

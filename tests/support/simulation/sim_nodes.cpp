@@ -49,20 +49,20 @@ std::string SimNodes::propertiesOf(int node) const {
     std::string voters;
     for (int voter = 1; voter <= m_options.voters; ++voter)
         voters += fmt::format("{}{}@127.0.0.1:{}", voter == 1 ? "" : ",", voter, controllerPort(voter));
-    std::string text = fmt::format("process.roles=broker{}\n"
-                                   "node.id={}\n"
-                                   "broker.rack=rack-{}\n"
-                                   "controller.quorum.voters={}\n"
-                                   "controller.listener.names=CONTROLLER\n"
-                                   "inter.broker.listener.name=PEERS\n"
- "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,PEERS:PLAINTEXT,CONTROLLER:PLAINTEXT\n"
- "listeners=PLAINTEXT://127.0.0.1:{},PEERS://127.0.0.1:{}{}\n"
-                                   "log.dirs={}\n"
-                                   "broker.session.timeout.ms=1500\n"
-                                   "broker.heartbeat.interval.ms=300\n",
-                                   isVoter(node) ? ",controller" : "", node, node, voters, clientPort(node), peerPort(node),
-                                   isVoter(node) ? fmt::format(",CONTROLLER://127.0.0.1:{}", controllerPort(node)) : "",
-                                   m_options.logDirs);
+    std::string text = fmt::format(
+        "process.roles=broker{}\n"
+        "node.id={}\n"
+        "broker.rack=rack-{}\n"
+        "controller.quorum.voters={}\n"
+        "controller.listener.names=CONTROLLER\n"
+        "inter.broker.listener.name=PEERS\n"
+        "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,PEERS:PLAINTEXT,CONTROLLER:PLAINTEXT\n"
+        "listeners=PLAINTEXT://127.0.0.1:{},PEERS://127.0.0.1:{}{}\n"
+        "log.dirs={}\n"
+        "broker.session.timeout.ms=1500\n"
+        "broker.heartbeat.interval.ms=300\n",
+        isVoter(node) ? ",controller" : "", node, node, voters, clientPort(node), peerPort(node),
+        isVoter(node) ? fmt::format(",CONTROLLER://127.0.0.1:{}", controllerPort(node)) : "", m_options.logDirs);
     if (!m_options.settings.contains("min.insync.replicas="))
         text += "min.insync.replicas=2\ndefault.replication.factor=3\n";
     if (m_options.snapshotBytes > 0)

@@ -1,9 +1,14 @@
 // The forms for a rule and for the webhook.
+#include "models/alerts/alert_changes.h"
+#include "models/secrets/secret_client.h"
 #include "models/session/cluster_session.h"
+#include "tests/support/fake_page_context.h"
+#include "tests/support/operation_rig.h"
 #include "tests/support/test_registry.h"
 #include "ui/alerts/rule_editor.h"
 #include "ui/alerts/webhook_dialog.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/plan_dialog.h"
 
 #include <QAction>
 #include <QPlainTextEdit>
@@ -14,6 +19,27 @@
 using namespace models;
 using namespace models::alerts;
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Its alerts can be changed all the same, and the monitor follows the audit log, as in the window.
+struct LockedCluster {
+    LockedCluster() {
+        rig.locked = rig.cluster.local = true;
+        rig.provide(std::make_shared<secrets::SecretClient>(&secrets));
+        QObject::connect(rig.audit.get(), &audit::AuditLog::changed, &monitor.alertStore(), &AlertStore::reload);
+    }
+    tests::OperationRig rig;
+    secrets::SecretService secrets{nullptr, rig.directory.filePath(u"vault"_s)};
+    session::ClusterSession session{{rig.cluster.key, rig.cluster.name, {}}};
+    Monitor monitor{&session, rig.database};
+    changes::ChangeService service{rig.target(), rig.audit.get()};
+    tests::FakePageContext context;
+    QWidget window;
+    ui::changes::ChangeFlow* flow = new ui::changes::ChangeFlow(&service, context, &window);
+};
+
+} // namespace
 
 class AlertDialogsTest : public QObject {
     Q_OBJECT
@@ -35,10 +61,9 @@ private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
 
     void addsARuleForAPattern() {
-        session::ClusterSession session({u"c-1"_s, u"payments"_s, {}});
-        Monitor monitor(&session, nullptr);
-        QWidget window;
-        auto* editor = new ui::alerts::RuleEditor(monitor, std::nullopt, &window);
+        LockedCluster cluster;
+        const Monitor& monitor = cluster.monitor;
+        auto* editor = new ui::alerts::RuleEditor(monitor, *cluster.flow, std::nullopt, &cluster.window);
         editor->open();
         field<QComboBox>(editor, u"Alert"_s)->setCurrentText(titleOf(Kind::Lag));
         field<QComboBox>(editor, u"Applies to"_s)->setCurrentText(u"groups that match a pattern"_s);
@@ -47,23 +72,23 @@ private slots:
         field<QLineEdit>(editor, u"Limit"_s)->setText(u"5 min"_s);
         keepPicture(editor, u"alert-rule"_s);
         choice(editor, u"Save rule"_s)->trigger();
-        QCOMPARE(monitor.rules().size(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(monitor.rules().size(), 1, 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(cluster.rig.lastEntry().kind, u"AlterAlertRules"_s, 60'000);
         QCOMPARE(monitor.rules().first().alert.rule(),
                  (Rule{{}, Rule::Measure::Seconds, 300, 60'000, Kind::Lag, u"etl-*"_s}));
     }
 
     void savedHeadersAreHiddenAndStayWithTheirServer() {
-        const QTemporaryDir dir;
-        secrets::SecretService secrets(nullptr, dir.filePath(u"vault"_s));
-        session::ClusterSession session({u"c-1"_s, u"payments"_s, {}});
-        Monitor monitor(&session, nullptr); // without rules it sends nothing
-        auto* saved = new SavedWebhook(monitor, secrets);
+        LockedCluster cluster;
+        const Monitor& monitor = cluster.monitor; // Without rules it sends nothing.
+        auto* saved = new SavedWebhook(cluster.monitor, cluster.secrets);
         Webhook webhook{PayloadFormat::Json, u"https://example.org/a"_s, {u"Authorization: s3cret"_s}};
-        saved->save(webhook, secrets::SecretStorage::Session, [](const Result<void>&) {});
-        QTRY_VERIFY_WITH_TIMEOUT(saved->entry().has_value(), 60'000);
+        saved->keepInMemory(webhook);
+        cluster.flow->start(SetWebhook{webhook, secrets::SecretStorage::Session}, false);
+        QTRY_COMPARE_WITH_TIMEOUT(monitor.webhookSender().webhook(), webhook, 60'000);
 
-        QWidget window;
-        auto* dialog = new ui::alerts::WebhookDialog({&monitor, saved, &secrets, {}}, &window);
+        auto* dialog = new ui::alerts::WebhookDialog({&monitor, &cluster.service, saved, &cluster.secrets, {}},
+                                                     *cluster.flow, &cluster.window);
         dialog->open();
         auto* headers = field<QPlainTextEdit>(dialog, u"Headers"_s);
         QVERIFY(headers->toPlainText().startsWith(u"Authorization: ") && !headers->toPlainText().contains(u"s3cret"));
@@ -74,6 +99,8 @@ private slots:
         field<QLineEdit>(dialog, u"Heartbeat every"_s)->setText(u"5 min"_s);
         keepPicture(dialog, u"alert-webhook"_s);
         choice(dialog, u"Save"_s)->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.window.findChild<ui::widgets::PlanDialog*>() != nullptr, 60'000);
+        emit cluster.window.findChild<ui::widgets::PlanDialog*>()->approved();
         webhook.headers.append(u"X-Team: payments"_s);
         webhook.heartbeatMs = 300'000;
         QTRY_COMPARE_WITH_TIMEOUT(monitor.webhookSender().webhook(), webhook, 60'000);

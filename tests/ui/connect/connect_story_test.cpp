@@ -11,6 +11,7 @@
 #include "tests/support/fake_connect.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/connect/connect_window.h"
+#include "ui/widgets/pill.h"
 
 using namespace Qt::StringLiterals;
 using tests::ConnectWindow;
@@ -125,8 +126,21 @@ private slots:
         QVERIFY(tests::samsa({u"connector"_s, u"list"_s, u"-c"_s, u"dev"_s}).out.contains("story-sink"));
         worker.setSinkOffset(u"story-sink"_s, topic, 0, 3);
         worker.failTask(u"story-sink"_s, 0, FakeConnect::jsonTrace());
+        window.main().go({window.key, u"overview"_s, {}, {}});
+        EVENTUALLY(window.main().page()->header().pills.value(1).text.startsWith(u"1 connector"));
+        window.go(u"story-sink"_s);
         STEP(diagnoseAndSkip(window, topic));
         QCOMPARE(worker.sinkOffset(u"story-sink"_s, topic, 0), 4);
+
+        // While Kafka is down, the states may be old, but a connector can still be restarted.
+        STEP(must({u"cluster"_s, u"kill"_s, u"dev"_s, u"1"_s}));
+        EVENTUALLY(window.shows(u"The states may be old"_s));
+        EVENTUALLY(std::ranges::none_of(window.main().findChildren<ui::widgets::PillLabel*>(), [](const auto* pill) {
+            return pill->isVisible() && pill->tone() == ui::theme::Tone::Good;
+        }));
+        const auto listed = tests::samsa({u"connector"_s, u"list"_s, u"-c"_s, u"dev"_s});
+        QVERIFY2((listed.out + listed.err).contains("Kafka does not answer"), (listed.out + listed.err).constData());
+        STEP(must({u"connector"_s, u"restart"_s, u"story-sink"_s, u"-c"_s, u"dev"_s, u"--yes"_s}));
 
         // The window follows what a command does to the addresses.
         STEP(must({u"connection"_s, u"set-services"_s, u"--clear"_s, u"-c"_s, u"dev"_s, u"--yes"_s}));

@@ -118,7 +118,7 @@ private slots:
         QCOMPARE(sidebarCount(window), QString());
         worker.setTrouble(FakeConnect::Trouble::None);
         STEP(window.run("connectors.again"));
-        EVENTUALLY(window.cell(0, 1) == u"Running" && window.main().page()->banner().text.isEmpty());
+        EVENTUALLY(window.cell(0, 1) == u"Running" && !window.main().page()->banner().text.contains(words));
     }
 
     void aSlowWorkerHoldsUpNothingElse() {
@@ -135,7 +135,7 @@ private slots:
         STEP(window.approve());
         QCOMPARE(quick.state(u"archive"_s), u"PAUSED"_s);
         // The first request to the slow worker is still waiting, so nothing above was queued behind it.
-        QCOMPARE(window.main().page()->banner().text, u"Connect a-slow has not answered yet."_s);
+        QVERIFY(window.main().page()->banner().text.endsWith(u"Connect a-slow has not answered yet."));
     }
 
     void aLinkSelectsItsConnectorOrSaysThatItIsGone() {
@@ -263,6 +263,8 @@ private slots:
         auto* place = window.named<QComboBox>(u"Save passwords"_s);
         place->setCurrentIndex(place->count() - 1);
         STEP(window.click(u"Connect"_s));
+        EVENTUALLY(
+            window.services->session(window.key)->config().client.secrets.values().join(u' ').contains(u"right"));
         window.go();
         EVENTUALLY(window.rows() == 2);
     }

@@ -127,7 +127,8 @@ private slots:
     void givingUpALockNeedsTheNameAndIsRecorded_data() {
         QTest::addColumn<QString>("kind");
         QTest::newRow("removed") << u"RemoveConnection"_qs;
-        QTest::newRow("unmarked") << u"SetConnectionAccess"_qs;
+        QTest::newRow("unmarked") << u"EditConnection"_qs;
+        QTest::newRow("moved") << u"EditConnection"_qs;
     }
     void givingUpALockNeedsTheNameAndIsRecorded() {
         QFETCH(QString, kind);
@@ -138,22 +139,28 @@ private slots:
         auto* form = qobject_cast<ui::connections::ConnectionDialog*>(desk.dialog());
         QVERIFY(form);
         const bool removes = kind == u"RemoveConnection";
+        const bool isMoved = QByteArrayView(QTest::currentDataTag()) == "moved";
         if (removes) {
             Desk::button(form, u"Remove…"_qs)->click();
         } else {
             auto unmarked = *desk.services->connections->find(key);
-            unmarked.production = false;
+            if (isMoved)
+                unmarked.config.bootstrapServers = u"127.0.0.1:2"_qs;
+            else
+                unmarked.production = false;
             emit form->saved(unmarked, false);
-            form->dismiss();
         }
         QTRY_VERIFY_WITH_TIMEOUT(qobject_cast<ui::widgets::PlanDialog*>(desk.dialog()), 30'000);
         QVERIFY(desk.services->connections->find(key)->production && desk.services->session(key)->isReadOnly());
-        auto* confirm = Desk::button(desk.dialog(), removes ? u"Remove"_qs : u"Change access"_qs);
+        auto* confirm = Desk::button(desk.dialog(), removes ? u"Remove"_qs : u"Save connection"_qs);
         QVERIFY(confirm && !confirm->isEnabled());
         QTest::keyClicks(desk.dialog()->findChild<QLineEdit*>(), u"payments"_qs);
         confirm->click();
         if (removes)
             QTRY_COMPARE_WITH_TIMEOUT(desk.main().place().kind, u"welcome"_qs, 30'000);
+        else if (isMoved)
+            QTRY_VERIFY_WITH_TIMEOUT(desk.services->session(key)->config().client.bootstrapServers.endsWith(u":2"),
+                                     30'000);
         else
             QTRY_VERIFY_WITH_TIMEOUT(!desk.services->session(key)->isProtected(), 30'000);
         QCOMPARE(desk.services->audit->newest({}, 1).result().value().value(0).kind, kind);
@@ -251,6 +258,7 @@ private slots:
         QTest::keySequence(authority, QKeySequence::Paste);
         QVERIFY2(authority->isReadOnly() && !authority->text().contains(u"BEGIN"_qs), qPrintable(authority->text()));
         QTest::mouseClick(Desk::button(dialog, u"Save"_qs), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(!desk.services->connections->profiles().isEmpty(), 30'000);
         const auto& profile = desk.services->connections->profiles().first();
         QCOMPARE(profile.config.properties.value(u"ssl.ca.pem"_qs).count(u"BEGIN CERTIFICATE"_qs), 2);
     }

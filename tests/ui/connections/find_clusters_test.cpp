@@ -285,6 +285,7 @@ private slots:
         TRY_SHOWS(form, u"Connected: 1 broker"_s);
         QCOMPARE(Desk::field(form, u"Context"_s)->text(), tests::FakeKubectl::kContext);
         QVERIFY(pressButton(form, u"Connect"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(m_desk->services->connections->profiles().size(), 1, kFinderWaitMs);
         const auto saved = m_desk->services->connections->profiles().value(0);
         QCOMPARE(saved.config.properties.value(u"kubernetes.cluster"_s), u"main"_s);
         QTRY_VERIFY_WITH_TIMEOUT(m_desk->services->session(saved.id)->state() == session::SessionState::Connected,

@@ -109,7 +109,7 @@ private slots:
         QVERIFY(window.waitFor([&] { return !window.page->status().isEmpty(); }));
         window.rig.server.failWith(503);
         QVERIFY(window.trigger(u"again"_s));
-        QVERIFY(window.waitFor([&] { return window.page->header().pills.value(0).text.contains(u"not updated"); }));
+        QVERIFY(window.waitFor([&] { return window.page->certainty().kind == models::Certainty::Kind::Stale; }));
     }
 
     void rowsOfAMaskedClusterTakeAClickThatIsAudited() {

@@ -173,7 +173,7 @@ private slots:
         fake->set(u"faults"_s, models::fail(models::ErrorCode::TimedOut, {}, u"late"_s));
         m_tools.lab->refresh(LabPage::Part::Faults);
         settle();
-        QVERIFY(m_page->header().pills.first().text.startsWith(u"not updated since"));
+        QVERIFY(m_page->certainty().kind == models::Certainty::Kind::Stale);
         QVERIFY(says(u"Cut broker 3 from 1 and 2"_s) && says(u"Out of date"_s));
     }
 
@@ -406,7 +406,7 @@ private slots:
         const auto [shown, exported] = shownAndExported(page->findChild<TableView*>());
         QCOMPARE(shown, u"0||Control-Record|Control-Record: Leader-Wechsel"_s);
         QCOMPARE(exported, u"0||Control|control: leader change"_s);
-        QCOMPARE(page->header().pills.value(0).toolTip, u"Der Batch an Offset 3 ist beschädigt."_s);
+        QCOMPARE(page->certainty().reason, u"Der Batch an Offset 3 ist beschädigt."_s);
     }
 
     void errorsAreShownInChinese() {

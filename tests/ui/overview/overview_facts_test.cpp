@@ -1,5 +1,6 @@
 // What the overview says, from made-up snapshots: facts, sentences, history, rows of cards.
 #include "tests/support/test_registry.h"
+#include "ui/charts/time_chart.h"
 #include "ui/overview/broker_facts.h"
 #include "ui/overview/card_rows.h"
 #include "ui/overview/chart_row.h"
@@ -289,6 +290,11 @@ private slots:
         QCOMPARE(withoutIdleGroups(ranked, groups, active), ranked.mid(1));
         groups.groups[1].members.clear(); // Its consumer has just died, which is when its line matters most.
         QCOMPARE(withoutIdleGroups(ranked, groups, active), ranked.mid(1));
+        groups.groups[0].lag = 233;
+        QVERIFY(uncharted(groups, {}).endsWith(u"up to 233 for abandoned"));
+        QCOMPARE(uncharted(groups,
+                           {{ranked[0], {models::metrics::Quantity::Lag, models::metrics::Scope::Group, ranked[0]}}}),
+                 QString());
     }
 };
 

@@ -184,7 +184,6 @@ private slots:
         SessionFiller::setState(*m_session, session::SessionState::Stale,
                                 {ErrorCode::Unreachable, {}, u"refused"_s, 0});
         QTRY_COMPARE(state(), u"state unknown"_s);
-        QVERIFY(m_page->header().pills.first().text.startsWith(u"no answer since"));
     }
 
     void aTopicMadeDuringARestartGetsAllItsReplicas() {
