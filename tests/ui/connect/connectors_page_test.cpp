@@ -25,6 +25,13 @@ class ConnectorsPageTest : public QObject {
         return ui::connect::pageSpecs(*window.services).first().count(window.key);
     }
 
+    /// Kafka refuses connections here, and the banner says so once the session has noticed.
+    static QString bannerAboutWorkers(ConnectWindow& window) {
+        const QString outage =
+            u"The states may be old, because Kafka does not answer. Kafka Connect keeps them there."_s;
+        return window.main().page()->banner().text.remove(outage).trimmed();
+    }
+
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
 
@@ -118,7 +125,7 @@ private slots:
         QCOMPARE(sidebarCount(window), QString());
         worker.setTrouble(FakeConnect::Trouble::None);
         STEP(window.run("connectors.again"));
-        EVENTUALLY(window.cell(0, 1) == u"Running" && !window.main().page()->banner().text.contains(words));
+        EVENTUALLY(window.cell(0, 1) == u"Running" && bannerAboutWorkers(window).isEmpty());
     }
 
     void aSlowWorkerHoldsUpNothingElse() {
@@ -135,7 +142,7 @@ private slots:
         STEP(window.approve());
         QCOMPARE(quick.state(u"archive"_s), u"PAUSED"_s);
         // The first request to the slow worker is still waiting, so nothing above was queued behind it.
-        QVERIFY(window.main().page()->banner().text.endsWith(u"Connect a-slow has not answered yet."));
+        QCOMPARE(bannerAboutWorkers(window), u"Connect a-slow has not answered yet."_s);
     }
 
     void aLinkSelectsItsConnectorOrSaysThatItIsGone() {

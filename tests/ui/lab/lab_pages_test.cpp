@@ -13,6 +13,7 @@
 #include "ui/lab/page_specs.h"
 #include "ui/lab/scripts_page.h"
 #include "ui/lab/traffic_page.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/code_editor.h"
 #include "ui/widgets/fields.h"
@@ -173,7 +174,9 @@ private slots:
         fake->set(u"faults"_s, models::fail(models::ErrorCode::TimedOut, {}, u"late"_s));
         m_tools.lab->refresh(LabPage::Part::Faults);
         settle();
-        QVERIFY(m_page->certainty().kind == models::Certainty::Kind::Stale);
+        QList<ui::shell::Pill> pills{{u"fine"_s, ui::theme::Tone::Good}};
+        ui::shell::qualify(pills, m_page->certainty(), false);
+        QVERIFY(pills.first().text.startsWith(u"not updated since") && pills.last().tone != ui::theme::Tone::Good);
         QVERIFY(says(u"Cut broker 3 from 1 and 2"_s) && says(u"Out of date"_s));
     }
 
