@@ -258,7 +258,7 @@ QList<QStringList> AlterScramUser::commands() const {
     if (!deletes() && credential.iterations > 0)
         words << u"--iterations"_s << QString::number(credential.iterations);
     if (credential.password)
-        words << u"--password-file"_s << u"password.txt"_s;
+        words << u"--password-file"_s << u"<password.txt>"_s;
     return {words};
 }
 

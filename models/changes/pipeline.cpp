@@ -110,14 +110,36 @@ audit::AuditEntry entryFor(const Pipeline::Setup& setup, const Plan& plan) {
     return entry;
 }
 
+/// A change to a server of locked connections also appears in their logs.
+void recordForOwners(const Pipeline::Setup& setup, const Plan& plan, const Protection& protection,
+                     audit::Outcome outcome, const QString& detail) {
+    const language::InEnglish english;
+    for (const auto& [key, name] : protection.owners.asKeyValueRange()) {
+        const auto own = entryFor(setup, plan);
+        auto entry = audit::newEntry(key, name, own.kind, own.target);
+        entry.before = own.before;
+        entry.after = own.after;
+        entry.samsaCommand = own.samsaCommand;
+        entry.via = own.via;
+        entry.endedMs = entry.startedMs;
+        entry.outcome = outcome;
+        entry.detail = Text::tr("through %1: %2").arg(setup.cluster.name, detail);
+        entry.undoText =
+            Text::tr("The change was made through %1, whose entry says how to undo it.").arg(setup.cluster.name);
+        setup.audit->record({entry}).waitForFinished();
+    }
+}
+
 /// Records that Samsa sent nothing. The refusal stands even if it cannot be recorded.
-std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, const Error& reason) {
+std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, const Error& reason,
+                              const Protection& protection = {}) {
     if (setup.audit != nullptr) {
         auto entry = entryFor(setup, plan);
         entry.endedMs = entry.startedMs;
         entry.outcome = audit::Outcome::Refused;
         entry.detail = Reason::inEnglish(reason.why);
         entry.undo.clear();
+        recordForOwners(setup, plan, protection, entry.outcome, entry.detail);
         setup.audit->record({entry}).waitForFinished();
     }
     return std::unexpected(Error{reason.code, plan.title, reason.why, reason.kafkaCode, true});
@@ -229,7 +251,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
 
     const Protection protection = protectionFor(m_setup, *again);
     if (protection.refusal)
-        return refuse(m_setup, recorded, *protection.refusal);
+        return refuse(m_setup, recorded, *protection.refusal, protection);
     client::ApprovedPlan approved(m_setup.cluster.key, 0, again->servers, protection.isUnlocked);
     if (const auto unlocked = approved.checkUnlocked(); !unlocked) // Planning again may have taken minutes.
         return refuse(m_setup, recorded, unlocked.error());
@@ -247,9 +269,9 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     if (!report) {
         const Error& error = report.error();
         // A request without an answer may have been carried out.
-        log.close(*row, hadNoAnswer(error) ? audit::Outcome::Unknown : audit::Outcome::Failed, {},
-                  Reason::inEnglish(error.why))
-            .waitForFinished();
+        const auto outcome = hadNoAnswer(error) ? audit::Outcome::Unknown : audit::Outcome::Failed;
+        log.close(*row, outcome, {}, Reason::inEnglish(error.why)).waitForFinished();
+        recordForOwners(m_setup, recorded, protection, outcome, Reason::inEnglish(error.why));
         return std::unexpected(Error{error.code, plan.title, error.why, error.kafkaCode, error.changedNothing});
     }
 
@@ -261,6 +283,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
         applied.verified = *report;
     const QString detail = auditDetail(m_setup, recorded, applied, !report->isEmpty() && !isSecret);
     log.close(*row, audit::Outcome::Done, {}, detail).waitForFinished();
+    recordForOwners(m_setup, recorded, protection, audit::Outcome::Done, detail);
     applied.verified = applied.verified.section(u'\n', 0, 0); // Further lines, such as links, are only for the log.
     if (isSecret)
         applied.verified = report->sliced(1);

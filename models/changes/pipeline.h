@@ -22,6 +22,7 @@ struct Protection {
     bool production = false;               ///< Whether one of them is production.
     std::optional<Error> refusal = {};     ///< Why one of the servers may not be changed now.
     std::function<bool()> isUnlocked = {}; ///< Whether the cluster and the servers still are. Thread-safe.
+    QMap<QString, QString> owners = {};    ///< The names of those connections, by their keys.
 };
 using Protect = std::function<Protection(const QList<client::Server>& servers)>;
 

@@ -301,10 +301,10 @@ QStringList sendOptions(const Draft& draft, const Destination* destination, bool
         words += draft.key.text.startsWith(u'-') ? QStringList{u"--key="_s + draft.key.text}
                                                  : QStringList{u"--key"_s, draft.key.text};
     else
-        words << u"--key-file"_s << u"key.txt"_s;
+        words << u"--key-file"_s << u"<key.txt>"_s;
     for (const auto& header : draft.headers)
         add(withContent, u"--header"_s, header.name + u'=' + header.text);
-    add(!withContent && !draft.headers.isEmpty(), u"--headers-file"_s, u"headers.txt"_s);
+    add(!withContent && !draft.headers.isEmpty(), u"--headers-file"_s, u"<headers.txt>"_s);
     add(draft.partition >= 0, u"--partition"_s, QString::number(draft.partition));
     if (draft.partitioner)
         words << u"--partitioner"_s << client::toId(*draft.partitioner);
@@ -313,7 +313,8 @@ QStringList sendOptions(const Draft& draft, const Destination* destination, bool
     if (draft.value.format == PartFormat::Null)
         words << u"--tombstone"_s;
     else if (!generatesValue)
-        words += withContent ? QStringList{u"--"_s, draft.value.text} : QStringList{u"--value-file"_s, u"value.txt"_s};
+        words +=
+            withContent ? QStringList{u"--"_s, draft.value.text} : QStringList{u"--value-file"_s, u"<value.txt>"_s};
     return words;
 }
 

@@ -156,7 +156,7 @@ QList<QStringList> SendMessages::commands() const {
         for (const auto& option : {u"--value-file"_s, u"--generate"_s})
             if (const qsizetype at = words.indexOf(option); at >= 0)
                 words.remove(at, 2);
-        words << u"--input"_s << u"values.txt"_s;
+        words << u"--input"_s << u"<values.txt>"_s;
         if (draft.skip > 0 && !words.contains(u"--skip"_s))
             words << u"--skip"_s << QString::number(draft.skip);
     }

@@ -132,7 +132,7 @@ QStringList settingOptions(const Config& config, const QSet<QString>& passwords)
         else
             hasSecrets = true;
     }
-    return hasSecrets ? options << u"--file"_s << u"secrets.properties"_s : options;
+    return hasSecrets ? options << u"--file"_s << u"<secrets.properties>"_s : options;
 }
 
 QStringList settingFacts(const Config& masked) {

@@ -115,7 +115,7 @@ Result<EditConnector> EditConnector::fromJson(const QJsonObject& json) {
 
 QList<QStringList> EditConnector::commands() const {
     if (removeOthers)
-        return {commandWords(u"edit"_s, cluster, name, {u"--file"_s, u"connector.json"_s})};
+        return {commandWords(u"edit"_s, cluster, name, {u"--file"_s, u"<connector.json>"_s})};
     QStringList options = settingOptions(set, passwords);
     if (options.contains(u"--file"))
         options.append(u"--merge"_s);

@@ -157,7 +157,7 @@ QList<QStringList> AddConnection::commands() const {
         words << u"--route"_s << route;
     words += takeServiceOptions(properties);
     if (!properties.isEmpty() || !profile.secretNames.isEmpty())
-        words << u"--file"_s << u"client.properties"_s;
+        words << u"--file"_s << u"<client.properties>"_s;
     if (profile.opensReadOnly())
         words << u"--"_s + accessName(profile.access());
     if (!profile.secretNames.isEmpty())

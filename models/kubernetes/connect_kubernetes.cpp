@@ -80,7 +80,7 @@ QStringList connectCommand(const operations::Arguments& arguments, const FoundCl
         for (const auto& value : arguments.texts(option))
             words << u"--"_s + option << value;
     if (arguments.has(u"file"_s))
-        words << u"--file"_s << u"client.properties"_s;
+        words << u"--file"_s << u"<client.properties>"_s;
     for (const auto& flag : {u"no-services"_s, u"production"_s, u"read-only"_s, u"allow-unencrypted-password"_s})
         if (arguments.flag(flag))
             words << u"--"_s + flag;

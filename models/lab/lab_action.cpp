@@ -199,7 +199,7 @@ QList<QStringList> LabAction::commands() const {
     if (kind == Kind::Advance)
         command << u"advance"_s;
     if (kind == Kind::Chaos && !script.isEmpty())
-        command << u"SCRIPT.faults"_s;
+        command << u"<script.faults>"_s;
     if (kind == Kind::Chaos && !words.isEmpty())
         command << u"--seed"_s;
     return {command + words};

@@ -46,6 +46,8 @@ LocalCluster clusterOf(const door::ClusterStatus& status) {
                               messageText(node.lastExit)});
         for (const auto& directory : node.logDirectories)
             cluster.nodes.last().logDirectories.append(text(directory));
+        if (node.lastNotice.contains(" are lost") || node.lastNotice.contains(" may be lost"))
+            cluster.nodes.last().loss = messageText(node.lastNotice);
     }
     for (std::size_t i = 1; i < status.listeners.size(); ++i)
         cluster.elsewhere.append(

@@ -22,6 +22,7 @@ struct LocalNode {
     QDateTime since; ///< when the state was entered
     QString lastExit;
     QStringList logDirectories = {}; ///< all of them; `logDirectory` is the first
+    QString loss = {};               ///< What the broker has reported about lost records since its start.
     bool operator==(const LocalNode&) const = default;
 };
 

@@ -101,9 +101,9 @@ Result<AddSchema> AddSchema::fromJson(const QJsonObject& json) {
 QList<QStringList> AddSchema::commands() const {
     QStringList words{u"schema"_s, u"add"_s, subject};
     if (schema.text.size() > kCommandMax)
-        words << (schema.type == u"AVRO"       ? u"schema.avsc"_s
-                  : schema.type == u"PROTOBUF" ? u"schema.proto"_s
-                                               : u"schema.json"_s);
+        words << (schema.type == u"AVRO"       ? u"<schema.avsc>"_s
+                  : schema.type == u"PROTOBUF" ? u"<schema.proto>"_s
+                                               : u"<schema.json>"_s);
     else
         words << u"--text"_s << QString::fromUtf8(schema.text);
     words << u"--type"_s << schema.type;

@@ -27,7 +27,7 @@ void noteSchemaUse(SchemaUse& use, const client::Record& record, bool ofKey) {
         return;
     }
     ++use.withId;
-    const bool mayBeNumber = bytes->size() == 8 && !framing.inHeaders;
+    const bool mayBeNumber = serdes::mayBeNumber(part.part(), framing);
     if (const auto known = use.examples.find(framing.id); known != use.examples.end())
         known->second.mayBeNumber = known->second.mayBeNumber && mayBeNumber;
     else if (use.examples.size() < SchemaUse::kIdsMax)

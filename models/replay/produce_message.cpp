@@ -152,10 +152,10 @@ QList<QStringList> ProduceMessage::commands() const {
     // The audit log keeps commands, so the content is named as files.
     QStringList words{u"topic"_s, u"send"_s, topic};
     if (key)
-        words << u"--key-file"_s << u"key.bin"_s;
-    words += value ? QStringList{u"--value-file"_s, u"value.bin"_s} : QStringList{u"--tombstone"_s};
+        words << u"--key-file"_s << u"<key.bin>"_s;
+    words += value ? QStringList{u"--value-file"_s, u"<value.bin>"_s} : QStringList{u"--tombstone"_s};
     if (!headers.isEmpty())
-        words << u"--headers-file"_s << u"headers.txt"_s;
+        words << u"--headers-file"_s << u"<headers.txt>"_s;
     if (partition >= 0)
         words << u"--partition"_s << QString::number(partition);
     if (timestampMs >= 0)

@@ -128,10 +128,10 @@ QString replayCommand(const Order& order, const operations::ClusterInfo& source,
                       Literals literals) {
     QStringList words = replayWords(order, literals);
     if (!order.file.isEmpty() || source.key == target.key || (order.edits && order.edits->toOriginal))
-        words += clusterOptions(target, u"client.properties"_s);
+        words += clusterOptions(target, u"<client.properties>"_s);
     else
-        words += clusterOptions(source, u"source.properties"_s) +
-                 asTargetOptions(clusterOptions(target, u"target.properties"_s));
+        words += clusterOptions(source, u"<source.properties>"_s) +
+                 asTargetOptions(clusterOptions(target, u"<target.properties>"_s));
     return u"samsa "_s + operations::shellLine(words);
 }
 

@@ -74,7 +74,8 @@ public:
         std::string json;
         const auto reading =
             serdes::Decoder({}, m_schemas, m_topic).write(part.part(), json, false, serdes::SchemaSource::Wait::Yes);
-        return reading.problem.isEmpty() && !reading.guessed ? std::optional(json) : std::nullopt;
+        const bool isNumber = reading.guessed && reading.detail.isEmpty(); // The detail names the schema.
+        return reading.problem.isEmpty() && !isNumber ? std::optional(json) : std::nullopt;
     }
 
 private:

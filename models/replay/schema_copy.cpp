@@ -6,6 +6,7 @@
 #include "models/registry/subject_client.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
+#include "models/serdes/value_sink.h"
 
 #include <QUuid>
 #include <QtEndian>
@@ -18,6 +19,7 @@ namespace {
 
 using registry::SchemaVersion;
 using serdes::SchemaId;
+using serdes::SubjectTie;
 
 constexpr int kReferenceDepthMax = 100;
 constexpr qsizetype kEarlierVersionsMax = 50;
@@ -68,14 +70,9 @@ public:
     /// What an ID means in the source's registry.
     struct Origin {
         std::optional<SchemaVersion> schema; ///< Empty if the registry has no such ID.
-        bool ofOwnSubject = false;           ///< It is registered for this part of the source topic.
-        bool ofOtherPart = false;            ///< It is registered for values, but was met in a key, or vice versa.
-        bool ofTopic = false;                ///< Its subject is named after the source topic and a record.
+        serdes::IdEvidence evidence;         ///< It counts the bytes that were met without proof.
         bool isProven = false;               ///< The bytes that start like this ID are known to carry it.
         bool isRejected = false;             ///< The plan's samples have shown that such bytes are something else.
-        bool hasLongFit = false;             ///< Bytes that cannot be a 64-bit number have fitted the schema.
-        qint64 misfits = 0;                  ///< How many bytes with this ID did not fit the schema.
-        qint64 unproven = 0;                 ///< How often it was met without proof.
         bool isOnTarget = false;             ///< The source does not know the ID, but the target does.
         qint64 messages = 0;
         QByteArray targetId; ///< Empty until the schema is copied.
@@ -103,18 +100,17 @@ public:
             return nullptr;
         }
         Origin* origin = TRY(lookUp({framing.id, ofKey}));
-        // A 64-bit number starts with the same bytes as a schema ID, and must not be changed.
-        const bool mayBeNumber = bytes->size() == 8 && !framing.inHeaders;
+        const bool mayBeNumber = serdes::mayBeNumber(part.part(), framing);
         if (origin->schema) {
-            if (origin->isProven || origin->ofOwnSubject || framing.inHeaders)
+            auto& evidence = origin->evidence;
+            if (origin->isProven || evidence.tie == SubjectTie::Own || framing.inHeaders)
                 return origin;
-            const bool fits = !origin->ofOtherPart && !origin->isRejected && TRY(fitsSchema(part.part(), framing.id));
-            origin->misfits += fits ? 0 : 1;
-            origin->hasLongFit = origin->hasLongFit || (fits && !mayBeNumber);
+            const bool fits = evidence.tie != SubjectTie::OtherPart && !origin->isRejected &&
+                              TRY(fitsSchema(part.part(), framing.id));
             // A plan decides after its last sample. A run changes only what fits, if it meets an ID that is new.
-            if (m_approved != nullptr && fits && origin->hasLongFit && origin->misfits == 0)
+            if (m_approved != nullptr && fits && !mayBeNumber && evidence.misfits == 0)
                 return origin;
-            ++origin->unproven;
+            evidence.add(fits, mayBeNumber);
             return nullptr;
         }
         if (origin->isOnTarget && !mayBeNumber)
@@ -143,7 +139,8 @@ public:
             if (withEarlierVersions)
                 TRY(copyEarlier(*origin->schema, subject));
             const auto copied = TRY(copyVersion(*origin->schema, subject, SchemaStep::Role::Used, 0));
-            m_steps[m_stepOf.value(keyOf(*origin->schema, subject))].messages += origin->messages + origin->unproven;
+            m_steps[m_stepOf.value(keyOf(*origin->schema, subject))].messages +=
+                origin->messages + origin->evidence.seen;
             origin->targetId = idBytes(each.id, copied);
             origin->isProven = true;
         }
@@ -153,9 +150,8 @@ public:
     [[nodiscard]] QList<UsedSchema> noted() const {
         QList<UsedSchema> used;
         for (const auto& [key, origin] : m_origins)
-            // Random bytes fit a schema now and then, and a topic of dead letters has some that are damaged.
-            if (origin.messages > 0 || (origin.hasLongFit && origin.misfits * 2 <= origin.unproven) ||
-                (origin.ofTopic && origin.unproven > 0 && origin.misfits == 0))
+            if (origin.messages > 0 ||
+                (origin.evidence.seen > 0 && origin.evidence.verdict() == serdes::IdEvidence::Verdict::Carried))
                 used.append({key.first, key.second});
         return used;
     }
@@ -163,7 +159,7 @@ public:
     [[nodiscard]] QStringList rejected() const {
         QStringList all;
         for (const auto& [key, origin] : m_origins)
-            if (origin.misfits > 0 && !origin.isProven)
+            if (origin.evidence.misfits > 0 && !origin.isProven)
                 all.append(u'!' + UsedSchema{key.first, key.second}.storedText());
         return all;
     }
@@ -178,8 +174,8 @@ public:
         const Origin* example = nullptr;
         for (const auto& [key, origin] : m_origins)
             // What a plan has proven in the end holds for the whole run.
-            if (origin.unproven > 0 && !(origin.isProven && m_approved == nullptr)) {
-                doubtful += origin.unproven;
+            if (origin.evidence.seen > 0 && !(origin.isProven && m_approved == nullptr)) {
+                doubtful += origin.evidence.seen;
                 example = example != nullptr ? example : &origin;
             }
         if (example != nullptr)
@@ -211,9 +207,9 @@ private:
                         found.problem);
         if (!found.schema)
             return true;
-        std::string json;
-        const auto reading = serdes::Decoder({}, m_schemas, m_order.sourceTopic).write(part, json, false, kWait);
-        return reading.problem.isEmpty() && !reading.guessed;
+        serdes::NullSink nothing;
+        return serdes::Decoder({}, m_schemas, m_order.sourceTopic).tell(part, nothing, kWait, nullptr).schema !=
+               nullptr;
     }
 
     Result<Origin*> lookUp(const UsedSchema& used) {
@@ -252,18 +248,14 @@ private:
         if (uses.isEmpty())
             if (const auto found = m_source.lookUp(own, schema.schema); found && *found)
                 uses = {**found};
-        const QString other = topicSubject({}, !ofKey);
         const auto rank = [&](const SchemaVersion& use) {
-            const QString name = withoutContext(use.subject);
-            return name == own ? 0 : name.endsWith(other) ? 3 : name.startsWith(m_order.sourceTopic + u'-') ? 1 : 2;
+            return serdes::tieOf(use.subject, m_order.sourceTopic, ofKey);
         };
         if (const auto best = std::ranges::min_element(uses, {}, rank); best != uses.end()) {
             schema.subject = best->subject;
             schema.version = best->version;
             schema.id = schema.id > 0 ? schema.id : best->id;
-            origin.ofOwnSubject = rank(*best) == 0;
-            origin.ofTopic = rank(*best) == 1 && !best->subject.endsWith(topicSubject({}, ofKey));
-            origin.ofOtherPart = rank(*best) == 3;
+            origin.evidence.tie = rank(*best);
         }
         return {};
     }

@@ -92,7 +92,7 @@ void profilePart(const client::ClientConfig& config, const PlacementTally& tally
     serdes::NullSink nothing;
     const serdes::Decoder decoder({}, std::make_shared<registry::Registry>(config), profile.topic);
     const auto read = decoder.tell(example.part(), nothing, serdes::SchemaSource::Wait::Yes, nullptr);
-    if (!read.schema && !serdes::framingOf(example.part()).inHeaders)
+    if ((!read.schema || read.guessed) && !serdes::framingOf(example.part()).inHeaders)
         return;
     part.placement = commonest->first;
     part.isPlacementSeen = true;

@@ -14,7 +14,7 @@ samsa_qt_library(models_serdes
           connect_json.cpp envelope.cpp internal_topic.cpp text_encoding.cpp xml_walker.cpp decoder_values.cpp
           avro_fingerprint.cpp ecma_pattern.cpp json_schema.cpp json_validator.cpp protobuf_editions.cpp
           encoder.cpp json_outline.cpp outline.cpp protobuf_scalar_writer.cpp
-    decoder_windows.cpp internal_layouts.cpp mirror_records.cpp window_key.cpp
+    decoder_windows.cpp id_evidence.cpp internal_layouts.cpp mirror_records.cpp window_key.cpp
   LINKS models_base Qt6::Core
   PRIVATE_LINKS broker_protocol EXPAT::EXPAT PkgConfig::PROTOBUF ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
 # The validator is all templates, and only checks edited messages.

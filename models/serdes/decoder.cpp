@@ -203,19 +203,27 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
         found = m_source->findForSubject(framing.id, part.isKey ? m_keySubject : m_valueSubject, wait);
     }
     if (memory != nullptr)
-        *memory = {framing.id, found};
+        *memory = {framing.id, found, memory->id == framing.id && memory->isOfOwnSubject};
     if (found.schema && found.schema->kind() == SchemaKind::Json) // it may be a single string or number, too
         json = json || checkJson(viewOf(part.bytes.substr(static_cast<std::size_t>(framing.payload.begin))));
-    if (found.schema && !(json && found.schema->kind() == SchemaKind::Json)) {
-        const Fault fault = found.schema->kind() == SchemaKind::Json
-                                ? Fault{Fault::Kind::Unknown, framing.payload.begin}
-                                : walkWith(*found.schema, framing.payload, sink, out);
-        if (!fault) {
+    if (found.schema) {
+        const Fault fault = found.schema->kind() != SchemaKind::Json
+                                ? walkWith(*found.schema, framing.payload, sink, out)
+                            : json ? Fault{}
+                                   : Fault{Fault::Kind::Unknown, framing.payload.begin};
+        const auto verdict = weigh(part, framing, !fault, wait, memory, out);
+        if (!fault && verdict != IdEvidence::Verdict::NotCarried) {
             out.schema = found.schema;
             out.format = formatOf(found.schema->kind());
+            out.begin = out.format == Format::Json ? framing.payload.begin : 0;
+            out.guessed = verdict == IdEvidence::Verdict::Uncertain;
             return true;
         }
         sink.restart();
+        if (verdict == IdEvidence::Verdict::NotCarried) {
+            out = {};
+            return false;
+        }
         out.problem =
             DecoderText::tr(
                 "The data does not match schema %1 (%2): %3. It was probably written with another schema registry.")
@@ -223,7 +231,6 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
         return false;
     }
     if (json) { // JSON speaks for itself, whether its schema can be had or not
-        out.schema = found.schema;
         out.format = Format::Json;
         out.begin = framing.payload.begin;
         return true;
@@ -232,6 +239,37 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
     out.named = found.exists;
     out.problem = found.pending ? DecoderText::tr("Loading schema %1…").arg(framing.id.text()) : found.problem;
     return false;
+}
+
+/// Only eight bytes can be something else. Longer ones that fit a schema speak for themselves, and count as evidence.
+IdEvidence::Verdict Decoder::weigh(const Part& part, const Framing& framing, bool fits, SchemaSource::Wait wait,
+                                   Memory* memory, Outcome& out) const {
+    using Verdict = IdEvidence::Verdict;
+    const bool isNumberSized = mayBeNumber(part, framing);
+    if (!(isNumberSized || m_hasDoubts) || (memory != nullptr && memory->isOfOwnSubject) || m_topic.isEmpty() ||
+        !m_choice.isAutomatic())
+        return Verdict::Carried;
+    const std::pair key(framing.id, part.isKey);
+    std::unique_lock lock(m_evidenceMutex);
+    auto known = m_evidence.find(key);
+    if (known == m_evidence.end()) {
+        if (!isNumberSized)
+            return Verdict::Carried;
+        lock.unlock();
+        const auto tie = m_source->tieToTopic(framing.id, m_topic, part.isKey, wait);
+        out.pending = !tie && fits;
+        if (!tie)
+            return Verdict::Uncertain;
+        lock.lock();
+        known = m_evidence.try_emplace(key, IdEvidence{*tie}).first;
+    }
+    IdEvidence& evidence = known->second;
+    if (evidence.tie != SubjectTie::Own)
+        m_hasDoubts = true;
+    else if (memory != nullptr)
+        memory->isOfOwnSubject = true;
+    evidence.add(fits, isNumberSized);
+    return isNumberSized ? evidence.verdict() : Verdict::Carried;
 }
 
 bool Decoder::as(Format format, std::string_view bytes, qsizetype begin, Sink& sink, Outcome& out) const {

@@ -6,10 +6,10 @@
 //     what is wrong
 //
 // In this order: what the headers say, what the first bytes say and a registry confirms, formats that describe
-// themselves, guesses. Immutable; any thread.
+// themselves, guesses. Any thread.
 
 #include "models/serdes/decode.h"
-#include "models/serdes/framing.h"
+#include "models/serdes/id_evidence.h"
 #include "models/serdes/mirror_records.h"
 
 #include <QJsonObject>
@@ -40,6 +40,11 @@ public:
     /// The same for a message whose schema is probably registered under `subject`, such as "orders-value". IDs are
     /// unique only within a schema context, and the subject tells the registry which context is meant.
     virtual Lookup findForSubject(const SchemaId& id, const QString& /*subject*/, Wait wait) { return find(id, wait); }
+    /// How the schema's closest subject belongs to the topic. It is empty while the answer is on its way.
+    virtual std::optional<SubjectTie> tieToTopic(const SchemaId& /*id*/, const QString& /*topic*/, bool /*ofKey*/,
+                                                 Wait) {
+        return SubjectTie::Own;
+    }
     /// A message of the topic was read with the record of this name.
     virtual void noteUse(const QString& /*record*/, const QString& /*topic*/) {}
 };
@@ -106,6 +111,7 @@ public:
     struct Memory {
         SchemaId id;
         Lookup found;
+        bool isOfOwnSubject = false;
     };
     struct Outcome {
         Format format =
@@ -137,6 +143,8 @@ private:
     bool byFile(const Framing& framing, Sink& sink, Outcome& out) const;
     bool byId(const Part& part, const Framing& framing, Sink& sink, SchemaSource::Wait wait, Memory* memory,
               Outcome& out) const;
+    IdEvidence::Verdict weigh(const Part& part, const Framing& framing, bool fits, SchemaSource::Wait wait,
+                              Memory* memory, Outcome& out) const;
     void bySelf(const Part& part, const Framing& framing, Sink& sink, Outcome& out) const;
     bool as(Format format, std::string_view bytes, qsizetype begin, Sink& sink, Outcome& out) const;
     Outcome asEmpty(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;
@@ -153,6 +161,9 @@ private:
     const bool m_isStreamsTopic;
     mutable std::once_flag m_fileRead;
     mutable Result<SchemaPointer> m_file;
+    mutable std::atomic<bool> m_hasDoubts{false}; ///< Eight bytes have begun like the ID of another topic's schema.
+    mutable std::mutex m_evidenceMutex;
+    mutable std::map<std::pair<SchemaId, bool>, IdEvidence> m_evidence; ///< By ID, and by whether it was in a key.
 };
 
 /// "they end too early", "12 bytes are left over": translated.

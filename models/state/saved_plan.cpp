@@ -97,7 +97,7 @@ Result<void> checkSavedPlan(operations::Context& context, const QJsonObject& sav
         if (!warned.contains(QString(warning).remove(figures)))
             return moved(Text::tr("it lacks the warning “%1”").arg(warning));
     auto before = changes::stateIn(saved[u"reliesOn"].toObject());
-    before.target = plan.target;
+    before.target = Text::tr("something that it would change");
     before.safety = saved[u"plan"][u"safety"] == u"destructive"_s ? operations::Safety::Destructive
                                                                   : operations::Safety::Disruptive;
     if (const QString difference = changes::changedSincePlan(before, plan); !difference.isEmpty())

@@ -323,7 +323,7 @@ QList<QStringList> AlterConfig::commands() const {
             set.append(setting.name + u'=' + setting.value);
     }
     if (hasSecret)
-        set << u"--secrets-file"_s << u"secrets.properties"_s;
+        set << u"--secrets-file"_s << u"<secrets.properties>"_s;
     const QString name = client::isAllBrokers(resource) ? u"all"_s : resource.name;
     QList<QStringList> all;
     if (!set.isEmpty())

@@ -109,6 +109,7 @@ changes::Protection protectionOf(const QList<ForeignLock>& locks, const Unlocks&
                               : Text::tr("The server %1 belongs to %2, which is marked read-only."))
                 .arg(lock.url, owner.name);
         protection.warnings.append(sentence);
+        protection.owners.insert(owner.id, owner.name);
         protection.production = protection.production || owner.production;
         if (!protection.refusal && !isLifted(lock))
             protection.refusal = Error{ErrorCode::ReadOnly, {}, sentence + u' ' + unlocks.advice(owner.name), 0, true};

@@ -4,6 +4,7 @@
 #include "tests/app/workspace_rig.h"
 #include "tests/support/test_registry.h"
 #include "ui/widgets/state_view.h"
+#include "ui/widgets/table_view.h"
 
 #include <QProgressBar>
 
@@ -53,6 +54,12 @@ class EveryPageTest : public QObject {
         for (const auto* pill : visibleIn<ui::widgets::PillLabel>(window))
             if (pill->tone() == Tone::Good && !mayBeGreen)
                 return u"is green: "_s + pill->text();
+        for (const auto* table : visibleIn<ui::widgets::TableView>(window))
+            if (table->shownCount() == 0 && table->emptyText().isEmpty())
+                return u"has an empty table without a reason: "_s + table->accessibleName();
+        for (const auto* action : window.findChildren<QAction*>())
+            if (action->shortcut() == QKeySequence(Qt::Key_Slash))
+                return u"takes the key of the search fields for "_s + action->text();
         // The others have sources of their own, such as the audit log, and must only not be green or stuck.
         if ((spec.needsConnection || spec.kind == u"overview") && !tests::CountingUser::has(rig.text(), trouble))
             return u"does not name the trouble"_s;
@@ -99,6 +106,39 @@ private slots:
             UNTIL(session->state() != models::session::SessionState::Connected);
             complaints += walk(rig, key, u"gone"_s, u"not responding|no answer since|not connected"_s);
             QCOMPARE(complaints.join(u'\n'), QString());
+        });
+    }
+
+    void afterALoss() {
+        Rig::attempt([](Rig& rig) {
+            const auto status = startCluster(u"--brokers 3"_s);
+            samsa(u"topic create solo --partitions 3 --replicas 1 -c shop --yes"_s);
+            samsa(u"cluster kill shop 2"_s);
+            REQUIRE(QDir(status[u"dataDirectory"_s].toString() + u"/node-2/data"_s).removeRecursively());
+            samsa(u"cluster replace-disk shop 2"_s);
+            rig.openWindow();
+            const QString key = models::workbench::Services::localKey(u"shop"_s);
+            rig.connectTo(key);
+            rig.main().go({key, u"overview"_s, {}, {}});
+            UNTIL(rig.services().session(key)->health().level == models::session::HealthLevel::Good);
+            UNTIL(rig.main().page()->header().pills.value(0).toolTip.contains(u"solo"));
+            UNTIL(std::ranges::count(rig.main().page()->header().pills, Tone::Good, &ui::shell::Pill::tone) == 0);
+        });
+    }
+
+    void aCopyIsNotAimedAtALockedCluster() {
+        Rig::attempt([](Rig& rig) {
+            const QString source = rig.startCluster(u"a"_s);
+            const QString locked = rig.startCluster(u"b"_s);
+            const QString free = rig.startCluster(u"c"_s);
+            samsa(u"connection add prod --production --yes --servers "_s + rig.servers(locked));
+            rig.openWindow();
+            for (const auto& cluster : {source, locked, free})
+                rig.connectTo(cluster);
+            UNTIL(rig.services().session(locked)->isProtected());
+            rig.main().go({source, u"copy"_s, u"orders"_s, {{u"target"_s, u"other"_s}}});
+            UNTIL(rig.main().place().cluster != source);
+            QCOMPARE(rig.main().place().cluster, free);
         });
     }
 

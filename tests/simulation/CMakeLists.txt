@@ -25,6 +25,7 @@ set(cases
   damaged_metadata_snapshot
   empty_leader_cut_off_from_the_records
   expired_id_with_a_waiting_request
+  expired_records_after_a_kill
   killed_after_a_creation
   killed_during_the_first_compaction
   killed_while_replacing_a_voter

@@ -90,9 +90,11 @@ void AccessPage::makeActions() {
                  .explanation = tr("Check what a principal may do"),
                  .run = [this] { m_question->focusQuestion(); }},
                 this);
-    actions.add({.id = QStringLiteral("access.filter"), .text = tr("Filter the list"), .key = QKeySequence(tr("/")), .context = here,
-                    .run = [this] { m_search->setFocus(Qt::ShortcutFocusReason); }},
-        this);
+    actions.add({.id = QStringLiteral("access.filter"),
+                 .text = tr("Filter the list"),
+                 .context = here,
+                 .run = [this] { m_search->setFocus(Qt::ShortcutFocusReason); }},
+                this);
     m_refreshAction = actions.add({.id = QStringLiteral("access.refresh"),
                                    .text = tr("Refresh"),
                                    .key = QKeySequence(tr("F5")),

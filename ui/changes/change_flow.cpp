@@ -158,7 +158,8 @@ void ChangeFlow::beginFrom(widgets::Dialog* form, const Request& request, const 
             return refused(plan.error());
         if (request.failed && plan->safety == models::operations::Safety::Safe && !isLocked(*plan))
             return apply(*plan, request, nullptr);
-        open->dismiss();
+        if (!request.failed)
+            open->dismiss();
         show(*plan, request);
     });
 }

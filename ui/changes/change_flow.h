@@ -40,7 +40,7 @@ public:
     /// The same from a form, which the plan replaces. If no plan can be made, the form stays and `refused` is called.
     void startFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused,
                    const std::function<void()>& done);
-    /// Like startFrom(), but a safe change skips the dialog, and its form stays until it has been applied.
+    /// Like startFrom(), but a safe change skips the dialog, and the form stays until the change has been applied.
     void saveFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused,
                   const std::function<void()>& done = {});
     /// The same for the change that an operation makes of these arguments.

@@ -126,8 +126,8 @@ QWidget* ConnectorsPage::makeList() {
     card->fill(m_table);
     m_panel = new DetailsPanel(context(), m_session, m_actions->flow()->service(), m_actions, split);
     split->setSizes({600, 400});
-    m_search = new widgets::SearchField(tr("Filter connectors"), this, {}); // The page's action has the key.
-    m_search->hide();                                                       // The header line shows it.
+    m_search = new widgets::SearchField(tr("Filter connectors"), this);
+    m_search->hide(); // The header line shows it.
     m_listState.attach(this, m_table, m_search);
 
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ConnectorsPage::followSelection);
@@ -183,7 +183,7 @@ void ConnectorsPage::makeActions() {
         m_feed->refresh();
         m_panel->refresh();
     });
-    add(u"filter"_s, tr("Filter connectors"), u"/"_s, Safety::Harmless, tr("Show only the connectors that match"),
+    add(u"filter"_s, tr("Filter connectors"), {}, Safety::Harmless, tr("Show only the connectors that match"),
         [this] { m_search->setFocus(Qt::ShortcutFocusReason); });
     m_cancel = add(u"cancel"_s, tr("Cancel"), {}, Safety::Harmless, tr("Leave the editor and discard the draft"),
                    [this] { leaveEditor(); });
@@ -452,7 +452,12 @@ QStringList ConnectorsPage::status() const {
 }
 
 models::Certainty ConnectorsPage::certainty() const {
-    return isEditing() || !m_stack->showsContent() ? models::Certainty() : shell::certaintyOfService(*m_session);
+    if (isEditing() || !m_stack->showsContent())
+        return {};
+    auto certainty = shell::certaintyOfService(*m_session);
+    for (const auto& source : m_feed->sources())
+        certainty = models::weakest(certainty, shell::certaintyAfter(source.error, source.answeredMs));
+    return certainty;
 }
 
 shell::Pill ConnectorsPage::banner() const {
@@ -461,8 +466,8 @@ shell::Pill ConnectorsPage::banner() const {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     QStringList sentences;
     Tone tone = Tone::Warn;
-    if (!certainty().isExact())
-        sentences.append(models::connect::outageNote(certainty()));
+    if (const auto ofKafka = shell::certaintyOfService(*m_session); !ofKafka.isExact())
+        sentences.append(models::connect::outageNote(ofKafka));
     for (const auto& source : m_feed->sources()) {
         const QString& name = source.cluster.name;
         const QString age = models::format::age(std::max<qint64>(now - source.answeredMs, 1000));

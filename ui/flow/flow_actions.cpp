@@ -43,13 +43,10 @@ shell::Action* FlowPage::addCommand(const char* id, const QString& text, const Q
 }
 
 void FlowPage::makeActions() {
-    addCommand(
-        "find", tr("Find in the flow"), {},
-        [this] {
-            m_search->setFocus(Qt::ShortcutFocusReason);
-            m_search->selectAll();
-        },
-        u"/"_s);
+    addCommand("find", tr("Find in the flow"), {}, [this] {
+        m_search->setFocus(Qt::ShortcutFocusReason);
+        m_search->selectAll();
+    });
     m_open = addCommand("open", tr("Open"), tr("Go to the page of the selection"),
                         [this] { openNode(viewValue("select"), false); });
     m_center = addCommand("center", tr("Show only what is connected"),

@@ -417,6 +417,10 @@ shell::PageHeader FlowPage::header() const {
     return header;
 }
 
+models::Certainty FlowPage::certainty() const {
+    return m_content ? m_content->whole.certainty : models::Certainty();
+}
+
 QStringList FlowPage::status() const {
     if (!m_content)
         return {};

@@ -48,6 +48,7 @@ public:
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] models::Certainty certainty() const override;
     [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override { return m_place; }
     [[nodiscard]] QWidget* firstFocus() override;

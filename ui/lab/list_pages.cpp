@@ -376,7 +376,7 @@ MetadataLogPage::MetadataLogPage(shell::PageContext& context, LabTools tools, QW
     auto* page = widgets::pageLayout(content());
     page->addLayout(bar);
     page->addWidget(m_card, 1);
-    addCommand({.id = u"find"_s, .text = tr("Filter records"), .key = QKeySequence(u"/"_s), .run = [this] {
+    addCommand({.id = u"find"_s, .text = tr("Filter records"), .run = [this] {
                     m_search->setFocus(Qt::ShortcutFocusReason);
                 }});
     connect(m_search, &widgets::SearchField::searched, m_table, &widgets::TableView::setFilterText);

@@ -203,7 +203,7 @@ void TrafficPage::makeActions() {
                                context().go(messagesAt(location().cluster, m_shown.place));
                            }});
     m_first = addCommand({.id = u"first"_s, .text = tr("Go to the first request"), .run = [this] { goToFirst(); }});
-    addCommand({.id = u"find"_s, .text = tr("Filter requests"), .key = QKeySequence(u"/"_s), .run = [this] {
+    addCommand({.id = u"find"_s, .text = tr("Filter requests"), .run = [this] {
                     m_search->setFocus(Qt::ShortcutFocusReason);
                 }});
 }

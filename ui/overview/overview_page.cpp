@@ -15,6 +15,7 @@
 #include "ui/overview/events_card.h"
 #include "ui/overview/log_dialog.h"
 #include "ui/overview/sentences.h"
+#include "ui/shell/cluster_notice.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/card.h"
@@ -474,6 +475,12 @@ shell::PageHeader OverviewPage::header() const {
         }
         }
     }
+    if (const auto cluster = m_local && !stopped ? m_local->cluster(m_localName) : std::nullopt)
+        for (const auto& node : cluster->nodes)
+            if (!node.loss.isEmpty()) {
+                shell::qualify(header.pills, {}, true);
+                header.pills.prepend({tr("broker %1 reports lost messages").arg(node.id), theme::Tone::Bad, node.loss});
+            }
     if (!m_connectorPill.text.isEmpty())
         header.pills.insert(std::min<qsizetype>(1, header.pills.size()), m_connectorPill);
     if (m_throttles != nullptr && !m_throttles->pendingText().isEmpty())

@@ -62,7 +62,6 @@ void SchemasPage::makeActions() {
                           this);
     actions.add({.id = u"schemas.filter"_s,
                  .text = tr("Filter the list"),
-                 .key = QKeySequence(tr("/")),
                  .context = u"schemas"_s,
                  .run = [this] { m_search->setFocus(Qt::ShortcutFocusReason); }},
                 this);

@@ -24,7 +24,7 @@ Band::Band(Look look, QWidget* parent)
     layout->addWidget(m_lead);
     layout->addWidget(m_text, 1);
     setMinimumHeight(solid ? 22 : 35);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
     widgets::setAccessibleRole(this, QAccessible::Grouping);
     hide();
 }
@@ -61,6 +61,8 @@ void Band::setContent(const BandContent& content) {
         }
     }
     m_lead->setText(content.lead);
+    m_lead->setWordWrap(m_look == Look::Tinted && content.text.isEmpty()); // It then has the whole message.
+    m_text->setVisible(!m_lead->wordWrap());
     m_text->setText(content.text);
     m_lead->setInk(ink());
     m_text->setInk(ink());

@@ -78,6 +78,7 @@ public:
     void setNarrow(const QHash<QString, int>& least, const QStringList& goFirst);
     /// Texts over an empty table: "No topics yet."
     void setEmptyText(const QString& text);
+    [[nodiscard]] const QString& emptyText() const { return m_emptyText; }
     /// More entries for the menu of a row.
     void setRowMenu(std::function<void(QMenu* menu, const QString& key)> fill);
 

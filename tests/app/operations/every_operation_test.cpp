@@ -321,6 +321,12 @@ class EveryOperationTest : public QObject {
                  tests::comparedPartsOf(pipeline, plan->change));
         if (plan->undo)
             QCOMPARE(missingParts(plan->undo, allOperations()), QStringList());
+        // A file that happens to have an invented name would make the command do something else.
+        static const QRegularExpression file(u"-(file|input) '?([\\w.]+\\.\\w+)"_s);
+        for (const auto& named : file.globalMatch(plan->samsaCommand))
+            QVERIFY2(operation.examples.first().contains(named.captured(2)) &&
+                         !kSecretInputs.contains(named.captured(2)),
+                     qPrintable(plan->samsaCommand));
         const auto isSecret = [](const auto& each) {
             return each.type == operations::Parameter::Type::Secret && each.required;
         };

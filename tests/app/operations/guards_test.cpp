@@ -101,7 +101,9 @@ private slots:
 
         VERIFY_SAYS(u"schema add other order.avsc -c staging --yes --unlock staging"_s, 3, "--unlock prod");
         VERIFY_SAYS(u"schema add other order.avsc -c staging --yes --unlock prod"_s, 0, "marked production");
-        VERIFY_SAYS(u"audit list -c prod --json"_s, 0, "for one command on staging");
+        for (const char* entry :
+             {"for one command on staging", "through staging: The server", "through staging: version"})
+            VERIFY_SAYS(u"audit list -c prod --json"_s, 0, entry);
 
         tests::WindowDoor window(idOf(u"staging"_s));
         QVERIFY(window.plan(u"schema delete"_s, deletion).error().why.contains(u"open prod and unlock it"));
@@ -159,6 +161,18 @@ private slots:
         const QString said = QString::fromUtf8(send.readAllStandardError());
         QVERIFY2(said.contains(u"locked meanwhile; %1 of"_s.arg(messagesIn(u"staging"_s, u"slow"_s))),
                  qPrintable(said));
+    }
+
+    void theCommandOfAContinuedReplayContinuesIt() {
+        VERIFY_SAYS(u"topic create first second --partitions 1 --yes -c staging"_s, 0, "second");
+        VERIFY_SAYS(u"send -c staging -t first --yes --generate 2000 {}"_s, 0, "first");
+        const QString line = u"replay -c staging -t first --to-topic second --yes"_s;
+        QProcess replay;
+        replay.start(QStringLiteral(SAMSA_TEST_PROGRAM), QString(line + u" --rate 20"_s).split(u' '));
+        QTRY_VERIFY_WITH_TIMEOUT(messagesIn(u"staging"_s, u"second"_s) > 0, kWaitMs);
+        replay.terminate();
+        QVERIFY(replay.waitForFinished(kWaitMs));
+        VERIFY_SAYS(line + u" --plan"_s, 0, " --id ");
     }
 
     void lockingAgainStopsASend() {

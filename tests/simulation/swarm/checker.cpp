@@ -60,6 +60,9 @@ public:
             if (write.place.topic != "log" || since == m_history.queueSince.end() || write.begin < since->second ||
                 !isVisible(write, m_history.queueCommittedOnly) || known < starts[write.place])
                 continue;
+            // As in Kafka, a crash can bring back expired records, which the group has rightly passed by then.
+            if (write.begin < m_history.healed && mayHaveExpired(m_history, write, known, m_history.healed))
+                continue;
             const auto unanswered = m_history.unansweredShareFetches.find(write.place.partition);
             const int hidden = unanswered == m_history.unansweredShareFetches.end() ? 0 : unanswered->second;
             if (attempts[id] + hidden < kDeliveryLimit)

@@ -139,6 +139,7 @@ struct History {
     /// Share fetches without an answer. Each may have used up one delivery of every record in the partition.
     std::map<int, int> unansweredShareFetches;
 
+    Instant healed = {}; ///< When the last fault ended.
     std::vector<Jump> jumps;
     std::map<Place, Offset> deletedBefore; ///< The highest offset that a DeleteRecords request named.
     std::set<Place> destroyed;             ///< Its only in-sync replica was on a disk that was lost.

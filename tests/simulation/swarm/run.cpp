@@ -250,6 +250,7 @@ private:
         m_nodes.run(
             milliseconds(m_report.counts.contains("stop") || m_report.counts.contains("stop-all") ? 2000 : 100));
         m_stage.finishing = true;
+        m_stage.history.healed = m_stage.now();
         // Recreations that overlap may leave a topic deleted, and the first round waits for them to end.
         if (!awaitNodes() || !awaitAdmin(m_steps.admin->createTopics()) || !awaitAdmin(m_steps.admin->createTopics()) ||
             !awaitClients())

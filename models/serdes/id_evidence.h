@@ -1,0 +1,36 @@
+#pragma once
+// Decides whether bytes that begin like a schema ID carry one. A 64-bit number begins with the same bytes, and its
+// other three fit a small schema by chance. The decoder and the copying of schemas both decide here.
+
+#include "models/serdes/framing.h"
+
+namespace models::serdes {
+
+/// How a subject belongs to the keys, or the values, of a topic. The closest comes first.
+enum class SubjectTie {
+    Own,       ///< TOPIC-key or TOPIC-value
+    ByRecord,  ///< TOPIC-RECORD
+    Elsewhere, ///< Any other subject, or the registry does not say.
+    OtherPart, ///< It is for values but was met in a key, or vice versa.
+};
+/// The subject may have a context.
+SubjectTie tieOf(const QString& subject, const QString& topic, bool ofKey);
+
+inline bool mayBeNumber(const Part& part, const Framing& framing) {
+    return part.bytes.size() == 8 && !framing.inHeaders;
+}
+
+/// What is known about one ID in the keys, or the values, of one topic.
+struct IdEvidence {
+    enum class Verdict { Carried, Uncertain, NotCarried };
+
+    SubjectTie tie = SubjectTie::Elsewhere; ///< Of the schema's closest subject.
+    qint64 seen = 0;
+    qint64 misfits = 0;
+    bool hasLongFit = false; ///< Bytes that cannot be a number have fitted the schema.
+
+    void add(bool fitsSchema, bool isNumberSized);
+    [[nodiscard]] Verdict verdict() const;
+};
+
+} // namespace models::serdes
