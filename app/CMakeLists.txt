@@ -40,7 +40,7 @@ samsa_cold(app_cli app_rdkafka samsa-cli samsa-demo)
 if(SAMSA_BUILD_DESKTOP)
   find_package(OpenSSL 3.0 REQUIRED)
   samsa_qt_library(app_common
-    SOURCES common/apply_plan.cpp common/interrupts.cpp common/open_cluster.cpp common/quit_signals.cpp common/terminal.cpp
+    SOURCES common/apply_plan.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
     LINKS models_serdes models_workbench Qt6::Core)
 
   pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
@@ -53,8 +53,9 @@ if(SAMSA_BUILD_DESKTOP)
 
   # samsa-commands: every command that needs Qt Core but no window.
   samsa_qt_library(app_search
-    SOURCES search/search_command.cpp
-    LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_wire)
+    SOURCES search/search_command.cpp search/trace_command.cpp
+    LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_wire)
+  samsa_qt_library(app_sql SOURCES sql/row_printer.cpp sql/sql_command.cpp LINKS app_common models_sql)
   samsa_qt_library(app_replay SOURCES replay/replay_command.cpp replay/standard_input.cpp LINKS app_common models_replay)
   samsa_qt_library(app_watch SOURCES watch/options.cpp watch/watch_command.cpp
     watch/exposition.cpp watch/metrics_server.cpp LINKS app_common models_alerts
@@ -64,7 +65,7 @@ if(SAMSA_BUILD_DESKTOP)
     SOURCES commands/change_command.cpp commands/completion.cpp commands/dispatch.cpp commands/help.cpp commands/inputs.cpp
             commands/operation_command.cpp commands/plan_text.cpp commands/printing.cpp commands/streaming_commands.cpp
             commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp
-    LINKS app_common app_mcp app_replay app_search app_watch models_workbench
+    LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench
     PRIVATE_LINKS CLI11::CLI11)
   set_source_files_properties(commands/streaming_commands.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   add_executable(samsa-commands commands/main.cpp)

@@ -1205,6 +1205,8 @@
     <translation>Zeit</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
+  <message><source>Undo entry %1 of %2 instead.</source>
+    <translation>Machen Sie stattdessen Eintrag %1 von %2 rückgängig.</translation></message>
   <message><source>Undo takes back all steps, but not all of each.</source>
     <translation>Rückgängig nimmt alle Schritte zurück, aber nicht jeden vollständig.</translation></message>
   <message><source>Undo “%1”: %2</source>
@@ -1289,6 +1291,8 @@
     <translation><numerusform>diese Anmeldung kann %Ln Topic nicht sehen</numerusform><numerusform>diese Anmeldung kann %Ln Topics nicht sehen</numerusform></translation></message>
   <message><source>this login may not describe the cluster, so topics may be hidden from it</source>
     <translation>diese Anmeldung darf den Cluster nicht beschreiben, daher können ihr Topics verborgen sein</translation></message>
+  <message><source>through %1: %2</source>
+    <translation>über %1: %2</translation></message>
   <message><source>undo</source>
     <translation>rückgängig machen</translation></message>
   <message><source>undo change %1 (%2)</source>
@@ -3602,6 +3606,8 @@
 </context>
 <context>
   <name>Decoder</name>
+  <message><source>%1 in %2</source>
+    <translation>%1 in %2</translation></message>
   <message><source>%1, guessed</source>
     <translation>%1, vermutet</translation></message>
   <message numerus="yes"><source>%n byte(s) are left over</source>
@@ -3634,8 +3640,16 @@
     <translation>Die Daten passen nicht zu %1: %2. Wählen Sie eine andere Schemadatei.</translation></message>
   <message><source>The data does not match schema %1 (%2): %3. It was probably written with another schema registry.</source>
     <translation>Die Daten passen nicht zu Schema %1 (%2): %3. Sie wurden wahrscheinlich mit einer anderen Schema Registry geschrieben.</translation></message>
+  <message><source>The format inside %1 is unknown. Use a schema file.</source>
+    <translation>Das Format in %1 ist unbekannt. Verwenden Sie eine Schemadatei.</translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
     <translation>Das Format ist unbekannt. Verwenden Sie eine Schemadatei.</translation></message>
+  <message><source>The value is %1, but it is damaged or cut off.</source>
+    <translation>Der Wert ist %1, aber beschädigt oder abgeschnitten.</translation></message>
+  <message><source>The value is wrapped more than %1 times.</source>
+    <translation>Der Wert ist mehr als %1-mal verpackt.</translation></message>
+  <message><source>These eight bytes fit schema %1, but may be a number. Choose a decoder or a schema file to settle it.</source>
+    <translation>Diese acht Bytes passen zu Schema %1, können aber eine Zahl sein. Wählen Sie einen Decoder oder eine Schemadatei, um das festzulegen.</translation></message>
   <message><source>This is too short for a key with a window. Choose another decoder.</source>
     <translation>Das ist zu kurz für einen Key mit Fenster. Wählen Sie einen anderen Decoder.</translation></message>
   <message><source>This looks like Avro's single-object encoding. Use a schema file.</source>
@@ -3646,6 +3660,8 @@
     <translation>Dafür ist das Schema %1 aus einer Schema Registry nötig. Fügen Sie die Registry der Verbindung hinzu oder verwenden Sie eine Schemadatei.</translation></message>
   <message><source>This needs schema %1 from the AWS Glue registry, which Samsa cannot query. Use a schema file.</source>
     <translation>Dafür ist das Schema %1 aus der AWS Glue Registry nötig, die Samsa nicht abfragen kann. Verwenden Sie eine Schemadatei.</translation></message>
+  <message><source>a JSON string</source>
+    <translation>einem JSON-String</translation></message>
   <message><source>byte %1 is not valid for this schema</source>
     <translation>Byte %1 ist für dieses Schema ungültig</translation></message>
   <message><source>it carries the fingerprint of another schema</source>
@@ -10973,8 +10989,12 @@
     <translation>Die Nachrichten scheinen Schema-IDs zu tragen, die unverändert gesendet werden. Samsa kennt keine Schema Registry für das Ziel und konnte daher nicht prüfen, was sie dort bedeuten.</translation></message>
   <message><source>The messages carry schema IDs, but Samsa knows no schema registry for the source. Add it to the connection, or name it with --registry.</source>
     <translation>Die Nachrichten tragen Schema-IDs, aber Samsa kennt keine Schema Registry für die Quelle. Fügen Sie diese der Verbindung hinzu, oder nennen Sie sie mit --registry.</translation></message>
+  <message><source>The newest keys in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the key.</source>
+    <translation>Die neuesten Schlüssel in %1 sind binär: Zahlen oder kurze Schlüssel mit Schema. Text passt nicht dazu; wählen Sie für den Schlüssel ein Subject oder Base64.</translation></message>
   <message><source>The newest messages in %1 were written with a schema.</source>
     <translation>Die neuesten Nachrichten in %1 wurden mit einem Schema geschrieben.</translation></message>
+  <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
+    <translation>Die neuesten Werte in %1 sind binär: Zahlen oder kurze Werte mit Schema. Text passt nicht dazu; wählen Sie für den Wert ein Subject oder Base64.</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>Die Partitionszahl von %1 ist %2, die der Quelle %3. Die Reihenfolge bleibt daher nur unter Nachrichten mit demselben Key erhalten.</translation></message>
   <message><source>The partition. Without it, the key decides, as in Java's producer.</source>
@@ -11511,22 +11531,22 @@
   <name>SavedSearches</name>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
-  <message><source>Delete a saved search</source>
-    <translation>Gespeicherte Suche löschen</translation></message>
-  <message><source>Deleted the saved search “%1”</source>
-    <translation>Gespeicherte Suche „%1“ gelöscht</translation></message>
-  <message><source>Name of the search</source>
-    <translation>Name der Suche</translation></message>
+  <message><source>Delete</source>
+    <translation>Löschen</translation></message>
+  <message><source>Deleted “%1”</source>
+    <translation>„%1“ gelöscht</translation></message>
+  <message><source>Filters and parameters are saved, too. A time like “2 h ago” counts from when you run it.</source>
+    <translation>Filter und Parameter werden mitgespeichert. Eine Zeit wie „vor 2 Std.“ zählt ab dem Ausführen.</translation></message>
+  <message><source>Name</source>
+    <translation>Name</translation></message>
   <message><source>Replace</source>
     <translation>Ersetzen</translation></message>
   <message><source>Save</source>
     <translation>Speichern</translation></message>
-  <message><source>Save search</source>
-    <translation>Suche speichern</translation></message>
-  <message><source>Saved the search as “%1”</source>
-    <translation>Suche als „%1“ gespeichert</translation></message>
-  <message><source>Saves the filters, too. A time like “2 h ago” counts from when you run it.</source>
-    <translation>Speichert auch die Filter. Eine Zeit wie „vor 2 Std.“ zählt ab der Ausführung.</translation></message>
+  <message><source>Save with a name</source>
+    <translation>Unter einem Namen speichern</translation></message>
+  <message><source>Saved as “%1”</source>
+    <translation>Als „%1“ gespeichert</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
 </context>
@@ -12768,6 +12788,95 @@
     <translation>einige Partitionen sind nicht beschreibbar</translation></message>
 </context>
 <context>
+  <name>Sql</name>
+  <message><source>%1 has masking rules, so the query sees its masked values.</source>
+    <translation>%1 hat Maskierungsregeln, daher sieht die Abfrage die maskierten Werte.</translation></message>
+  <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
+    <translation>%1 ist kein Pfad. Schreiben Sie ihn wie $.lines[0].sku</translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
+    <translation><numerusform>%Ln Nachricht von %1 konnte nicht dekodiert werden (%2)</numerusform><numerusform>%Ln Nachrichten von %1 konnten nicht dekodiert werden (%2)</numerusform></translation></message>
+  <message><source>A name with a hyphen needs double quotes</source>
+    <translation>Ein Name mit Bindestrich braucht doppelte Anführungszeichen</translation></message>
+  <message><source>A text needs single quotes. A field that was not in the sample is written value-&gt;&gt;'$.name'</source>
+    <translation>Ein Text braucht einfache Anführungszeichen. Ein Feld, das nicht in der Stichprobe war, schreiben Sie value-&gt;&gt;'$.name'</translation></message>
+  <message><source>Answer an SQL query over topics with a few rows</source>
+    <translation>Eine SQL-Abfrage über Topics mit einigen Zeilen beantworten</translation></message>
+  <message><source>Messages read: %1.</source>
+    <translation>Gelesene Nachrichten: %1.</translation></message>
+  <message><source>Numbers with more digits than SQLite keeps are exact texts. To compare or sort them, write CAST(… AS REAL).</source>
+    <translation>Zahlen mit mehr Stellen, als SQLite behält, sind exakte Texte. Zum Vergleichen oder Sortieren schreiben Sie CAST(… AS REAL).</translation></message>
+  <message><source>Rows</source>
+    <translation>Zeilen</translation></message>
+  <message><source>SQL ignores case, so it cannot tell the topics %1 apart. Name only one of them</source>
+    <translation>SQL ignoriert Groß- und Kleinschreibung und kann die Topics %1 daher nicht unterscheiden. Nennen Sie nur eines davon</translation></message>
+  <message><source>Stop after so many rows.</source>
+    <translation>Nach so vielen Zeilen anhalten.</translation></message>
+  <message><source>Stop after so many seconds.</source>
+    <translation>Nach so vielen Sekunden stoppen.</translation></message>
+  <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
+    <translation>Der Dialekt ist der von SQLite. Ein Topic ist eine Tabelle seiner committeten Nachrichten mit den Spalten partition, offset, timestamp (in Millisekunden; vergleichen Sie mit moment('2 h ago')), key, value und headers sowie einer Spalte für jedes Feld der obersten Ebene. value-&gt;&gt;'$.customer.id' liest ein Feld in jedem Format. latest('topic') enthält den neuesten Wert jedes Schlüssels. Die Tabellen topics, partitions, groups und acls beschreiben den Cluster. Masken gelten zuerst. `samsa sql` gibt alle Zeilen aus.</translation></message>
+  <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
+    <translation><numerusform>Die Felder sind NULL für %Ln Nachricht von %1, deren Wert kein Objekt ist.</numerusform><numerusform>Die Felder sind NULL für %Ln Nachrichten von %1, deren Wert kein Objekt ist.</numerusform></translation></message>
+  <message><source>The latest values of %1 leave out %2 messages without a key.</source>
+    <translation>Die neuesten Werte von %1 lassen %2 Nachrichten ohne Schlüssel aus.</translation></message>
+  <message><source>The query goes through all of %1 again and again. It is faster to join on one of its columns, or to make the expression a column with WITH … AS MATERIALIZED.</source>
+    <translation>Die Abfrage geht immer wieder ganz %1 durch. Schneller ist ein Join über eine seiner Spalten, oder Sie machen den Ausdruck mit WITH … AS MATERIALIZED zu einer Spalte.</translation></message>
+  <message><source>The query has no rows.</source>
+    <translation>Die Abfrage hat keine Zeilen.</translation></message>
+  <message><source>The query.</source>
+    <translation>Die Abfrage.</translation></message>
+  <message><source>The sample has the fields %1</source>
+    <translation>Die Stichprobe hat die Felder %1</translation></message>
+  <message><source>The value of a :parameter, as NAME=VALUE.</source>
+    <translation>Der Wert eines :Parameters als NAME=VALUE.</translation></message>
+  <message><source>With tiered storage, also read what is only in remote storage.</source>
+    <translation>Bei Tiered Storage auch lesen, was nur im Remote-Speicher liegt.</translation></message>
+  <message><source>a function got a value that is not JSON. Use -&gt; or -&gt;&gt;, or add WHERE json_valid(value)</source>
+    <translation>eine Funktion hat einen Wert erhalten, der kein JSON ist. Verwenden Sie -&gt; oder -&gt;&gt;, oder ergänzen Sie WHERE json_valid(value)</translation></message>
+  <message><source>a long text is cut</source>
+    <translation>ein langer Text ist gekürzt</translation></message>
+  <message><source>a query can only read. Begin it with SELECT or WITH</source>
+    <translation>eine Abfrage kann nur lesen. Beginnen Sie sie mit SELECT oder WITH</translation></message>
+  <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
+    <translation><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partition zurück</numerusform><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partitionen zurück</numerusform></translation></message>
+  <message><source>give each parameter a name, such as :id</source>
+    <translation>geben Sie jedem Parameter einen Namen, etwa :id</translation></message>
+  <message><source>give one query at a time</source>
+    <translation>geben Sie nur eine Abfrage auf einmal an</translation></message>
+  <message><source>latest needs a topic, as in latest('prices')</source>
+    <translation>latest braucht ein Topic, wie in latest('prices')</translation></message>
+  <message><source>partition %1 of %2 could not be read completely (%3)</source>
+    <translation>Partition %1 von %2 konnte nicht vollständig gelesen werden (%3)</translation></message>
+  <message><source>reading stopped at the limit of %1</source>
+    <translation>das Lesen endete an der Grenze von %1</translation></message>
+  <message><source>some messages of %1 were deleted while the query ran</source>
+    <translation>einige Nachrichten von %1 wurden während der Abfrage gelöscht</translation></message>
+  <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
+    <translation><numerusform>die Masken von %1 halten %Ln Nachricht zurück (%2)</numerusform><numerusform>die Masken von %1 halten %Ln Nachrichten zurück (%2)</numerusform></translation></message>
+  <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
+    <translation>die ältesten %1 Offsets von %2 liegen im Remote-Speicher (--remote liest sie, was langsam ist und Kosten verursachen kann)</translation></message>
+  <message><source>the parameter :%1 needs a value</source>
+    <translation>der Parameter :%1 braucht einen Wert</translation></message>
+  <message><source>the query cannot write its temporary files (%1). Narrow it, or set SQLITE_TMPDIR to a folder with more room</source>
+    <translation>die Abfrage kann ihre temporären Dateien nicht schreiben (%1). Grenzen Sie sie ein, oder setzen Sie SQLITE_TMPDIR auf einen Ordner mit mehr Platz</translation></message>
+  <message><source>the query has more rows than these %1</source>
+    <translation>die Abfrage hat mehr Zeilen als diese %1</translation></message>
+  <message><source>the query has no parameter :%1</source>
+    <translation>die Abfrage hat keinen Parameter :%1</translation></message>
+  <message><source>the query was stopped</source>
+    <translation>die Abfrage wurde angehalten</translation></message>
+  <message><source>the table %1 is incomplete (%2)</source>
+    <translation>die Tabelle %1 ist unvollständig (%2)</translation></message>
+  <message><source>there is no topic %1, or this login may not see it. Besides topics, there are the tables %2</source>
+    <translation>es gibt kein Topic %1, oder diese Anmeldung darf es nicht sehen. Außer Topics gibt es die Tabellen %2</translation></message>
+  <message><source>timestamp counts milliseconds, so it cannot be compared with a text. Write moment('2026-11-26 14:00') or moment('2 h ago')</source>
+    <translation>timestamp zählt Millisekunden und lässt sich nicht mit einem Text vergleichen. Schreiben Sie moment('2026-11-26 14:00') oder moment('2 h ago')</translation></message>
+  <message><source>write it as NAME=VALUE</source>
+    <translation>schreiben Sie es als NAME=VALUE</translation></message>
+  <message><source>write the name of the topic in double quotes: %1</source>
+    <translation>schreiben Sie den Namen des Topics in doppelten Anführungszeichen: %1</translation></message>
+</context>
+<context>
   <name>State</name>
   <message numerus="yes"><source>%1 and %n more</source>
     <translation><numerusform>%1 und %n weitere</numerusform><numerusform>%1 und %n weitere</numerusform></translation></message>
@@ -13095,6 +13204,8 @@
     <translation>nicht verwaltet</translation></message>
   <message><source>read the state</source>
     <translation>Zustand lesen</translation></message>
+  <message><source>something that it would change</source>
+    <translation>etwas, das er ändern würde,</translation></message>
   <message><source>the broker did not answer</source>
     <translation>der Broker hat nicht geantwortet</translation></message>
   <message><source>the broker is down</source>
@@ -13618,6 +13729,8 @@
     <translation>Der Connector hat keinen Offset committet.</translation></message>
   <message><source>The context of kubectl. The default is the current one.</source>
     <translation>Der Kontext von kubectl. Standard ist der aktuelle.</translation></message>
+  <message><source>The format is unknown. Use a schema file.</source>
+    <translation>Das Format ist unbekannt. Verwenden Sie eine Schemadatei.</translation></message>
   <message><source>The group has no active members.</source>
     <translation>Die Gruppe hat keine aktiven Mitglieder.</translation></message>
   <message><source>The members could not be read.</source>
@@ -13638,6 +13751,8 @@
     <translation>Der Server %1 gehört zu %2, das als schreibgeschützt markiert ist.</translation></message>
   <message><source>The subject, such as orders-value.</source>
     <translation>Das Subject, etwa orders-value.</translation></message>
+  <message><source>The value begins like JSON, but is not valid.</source>
+    <translation>Der Wert beginnt wie JSON, ist aber ungültig.</translation></message>
   <message><source>The version</source>
     <translation>Die Version</translation></message>
   <message><source>The worker finds no error.</source>
@@ -14238,6 +14353,27 @@
     <translation>schreiben Sie jede Einstellung als NAME=VALUE, zum Beispiel retention.ms=2h</translation></message>
 </context>
 <context>
+  <name>Trace</name>
+  <message><source>%1 was not read completely (%2)</source>
+    <translation>%1 wurde nicht vollständig gelesen (%2)</translation></message>
+  <message><source>it is empty</source>
+    <translation>der Inhalt ist leer</translation></message>
+  <message><source>no topic that this login can see has such a name</source>
+    <translation>kein Topic, das diese Anmeldung sehen kann, hat einen solchen Namen</translation></message>
+  <message><source>reading stopped at the limit of %1</source>
+    <translation>das Lesen endete an der Grenze von %1</translation></message>
+  <message><source>some values of %1 could not be opened: %2</source>
+    <translation>einige Werte von %1 konnten nicht geöffnet werden: %2</translation></message>
+  <message><source>the masks of %1 withhold a message that has the ID</source>
+    <translation>die Masken von %1 halten eine Nachricht mit der ID zurück</translation></message>
+  <message><source>the oldest %1 offsets of %2 are in remote storage</source>
+    <translation>die ältesten %1 Offsets von %2 liegen im Remote-Speicher</translation></message>
+  <message><source>the trace stopped after %1 messages with the ID</source>
+    <translation>die Verfolgung endete nach %1 Nachrichten mit der ID</translation></message>
+  <message><source>the trace was stopped</source>
+    <translation>die Verfolgung wurde angehalten</translation></message>
+</context>
+<context>
   <name>TurnedText</name>
   <message><source>The hidden character U+%1 at position %2 reverses the text that follows it. The stored order differs from what you see.</source>
     <translation>Das unsichtbare Zeichen U+%1 an Position %2 kehrt den folgenden Text um. Die gespeicherte Reihenfolge weicht von der angezeigten ab.</translation></message>
@@ -14327,6 +14463,8 @@
     <translation>Das Schema erlaubt diesen Wert nicht.</translation></message>
   <message><source>The text has characters that %1 cannot represent.</source>
     <translation>Der Text enthält Zeichen, die %1 nicht darstellen kann.</translation></message>
+  <message><source>The text inside %1 has no fields to edit.</source>
+    <translation>Der Text in %1 hat keine Felder zum Bearbeiten.</translation></message>
   <message><source>There is no field %1. %2 has %3.</source>
     <translation>Ein Feld %1 gibt es nicht. %2 hat %3.</translation></message>
   <message><source>a 32-bit integer</source>
@@ -22115,6 +22253,8 @@
     <translation>Auf diesem Rechner gibt es keinen Cluster dieses Namens mehr.</translation></message>
   <message><source>and %1 more</source>
     <translation>und %1 weitere</translation></message>
+  <message><source>broker %1 reports lost messages</source>
+    <translation>Broker %1 meldet verlorene Nachrichten</translation></message>
   <message><source>cluster id %1</source>
     <translation>Cluster-ID %1</translation></message>
   <message><source>connecting</source>
@@ -23605,6 +23745,95 @@
   <name>ui::shell::TaskList</name>
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
+  <message><source>running</source>
+    <translation>läuft</translation></message>
+</context>
+<context>
+  <name>ui::sql::QueryCard</name>
+  <message><source>Query</source>
+    <translation>Abfrage</translation></message>
+</context>
+<context>
+  <name>ui::sql::RowsCard</name>
+  <message numerus="yes"><source>%Ln row(s) selected</source>
+    <translation><numerusform>%Ln Zeile ausgewählt</numerusform><numerusform>%Ln Zeilen ausgewählt</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s).</source>
+    <translation><numerusform>%Ln Zeile.</numerusform><numerusform>%Ln Zeilen.</numerusform></translation></message>
+  <message><source>No row was found in what was read.</source>
+    <translation>Im Gelesenen wurde keine Zeile gefunden.</translation></message>
+  <message><source>Result</source>
+    <translation>Ergebnis</translation></message>
+  <message><source>The query has no rows.</source>
+    <translation>Die Abfrage hat keine Zeilen.</translation></message>
+  <message><source>The result is incomplete: %1.</source>
+    <translation>Das Ergebnis ist unvollständig: %1.</translation></message>
+  <message><source>sum of %1: %2</source>
+    <translation>Summe von %1: %2</translation></message>
+</context>
+<context>
+  <name>ui::sql::SqlPage</name>
+  <message><source>%1 messages read, at most %2 left</source>
+    <translation>%1 Nachrichten gelesen, höchstens %2 übrig</translation></message>
+  <message><source>Ask your topics with SQL</source>
+    <translation>Topics mit SQL abfragen</translation></message>
+  <message><source>Each topic is a table with partition, offset, timestamp, key, value, headers and its top-level fields. latest('topic') has the newest value of each key. Press Ctrl+Enter to run.</source>
+    <translation>Jedes Topic ist eine Tabelle mit partition, offset, timestamp, key, value, headers und seinen Feldern der obersten Ebene. latest('topic') enthält den neuesten Wert jedes Schlüssels. Strg+Eingabe führt die Abfrage aus.</translation></message>
+  <message><source>End the running query</source>
+    <translation>Die laufende Abfrage beenden</translation></message>
+  <message><source>Export…</source>
+    <translation>Exportieren…</translation></message>
+  <message><source>Go back to a query that has run</source>
+    <translation>Zu einer ausgeführten Abfrage zurückkehren</translation></message>
+  <message><source>History</source>
+    <translation>Verlauf</translation></message>
+  <message><source>No query is running</source>
+    <translation>Es läuft keine Abfrage</translation></message>
+  <message><source>Only committed messages</source>
+    <translation>Nur committete Nachrichten</translation></message>
+  <message><source>Open a saved query, or save this one</source>
+    <translation>Eine gespeicherte Abfrage öffnen oder diese speichern</translation></message>
+  <message><source>Open the message</source>
+    <translation>Nachricht öffnen</translation></message>
+  <message><source>Ran at %1 in %2</source>
+    <translation>Um %1 in %2 ausgeführt</translation></message>
+  <message><source>Run</source>
+    <translation>Ausführen</translation></message>
+  <message><source>Run a query first</source>
+    <translation>Führen Sie zuerst eine Abfrage aus</translation></message>
+  <message><source>Run a query on one of the cluster's topics</source>
+    <translation>Eine Abfrage auf einem Topic des Clusters ausführen</translation></message>
+  <message><source>Run the selected text, or all of it</source>
+    <translation>Den markierten oder den ganzen Text ausführen</translation></message>
+  <message><source>Running the query</source>
+    <translation>Abfrage läuft</translation></message>
+  <message><source>SQL</source>
+    <translation>SQL</translation></message>
+  <message><source>Save the rows that are shown</source>
+    <translation>Die angezeigten Zeilen speichern</translation></message>
+  <message><source>Save this query and its parameters with a name</source>
+    <translation>Diese Abfrage und ihre Parameter unter einem Namen speichern</translation></message>
+  <message><source>Save this query…</source>
+    <translation>Diese Abfrage speichern…</translation></message>
+  <message><source>Saved queries</source>
+    <translation>Gespeicherte Abfragen</translation></message>
+  <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
+    <translation>Wählen Sie eine Zeile mit den Spalten partition und offset, und mit topic, falls die Abfrage mehrere liest</translation></message>
+  <message><source>Show the message of the selected row</source>
+    <translation>Die Nachricht der gewählten Zeile anzeigen</translation></message>
+  <message><source>Stop</source>
+    <translation>Stoppen</translation></message>
+  <message><source>The cluster's masking rules have changed.</source>
+    <translation>Die Maskierungsregeln des Clusters haben sich geändert.</translation></message>
+  <message><source>The query did not run</source>
+    <translation>Die Abfrage wurde nicht ausgeführt</translation></message>
+  <message><source>The query failed</source>
+    <translation>Die Abfrage ist fehlgeschlagen</translation></message>
+  <message><source>The rows were removed</source>
+    <translation>Die Zeilen wurden entfernt</translation></message>
+  <message><source>Try an example</source>
+    <translation>Beispiel ausprobieren</translation></message>
+  <message><source>Write a query first</source>
+    <translation>Schreiben Sie zuerst eine Abfrage</translation></message>
   <message><source>running</source>
     <translation>läuft</translation></message>
 </context>

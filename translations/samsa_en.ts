@@ -466,6 +466,17 @@
     <translation><numerusform>%n broker down</numerusform><numerusform>%n brokers down</numerusform></translation></message>
 </context>
 <context>
+  <name>Sql</name>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
+    <translation><numerusform>%Ln message of %1 could not be decoded (%2)</numerusform><numerusform>%Ln messages of %1 could not be decoded (%2)</numerusform></translation></message>
+  <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
+    <translation><numerusform>The fields are NULL for %Ln message of %1 without an object as the value.</numerusform><numerusform>The fields are NULL for %Ln messages of %1 without an object as the value.</numerusform></translation></message>
+  <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
+    <translation><numerusform>an open transaction holds back the newest messages of %1 in %n partition</numerusform><numerusform>an open transaction holds back the newest messages of %1 in %n partitions</numerusform></translation></message>
+  <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
+    <translation><numerusform>the masks of %1 withhold %Ln message (%2)</numerusform><numerusform>the masks of %1 withhold %Ln messages (%2)</numerusform></translation></message>
+</context>
+<context>
   <name>State</name>
   <message numerus="yes"><source>%1 and %n more</source>
     <translation><numerusform>%1 and %n more</numerusform><numerusform>%1 and %n more</numerusform></translation></message>
@@ -896,6 +907,13 @@
   <name>ui::shell::TabStrip</name>
   <message numerus="yes"><source>%n tab(s)</source>
     <translation><numerusform>%n tab</numerusform><numerusform>%n tabs</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::sql::RowsCard</name>
+  <message numerus="yes"><source>%Ln row(s) selected</source>
+    <translation><numerusform>%Ln row selected</numerusform><numerusform>%Ln rows selected</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s).</source>
+    <translation><numerusform>%Ln row.</numerusform><numerusform>%Ln rows.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::state::CompareView</name>

@@ -1205,6 +1205,8 @@
     <translation>时间</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
+  <message><source>Undo entry %1 of %2 instead.</source>
+    <translation>请改为撤销 %2 的条目 %1。</translation></message>
   <message><source>Undo takes back all steps, but not all of each.</source>
     <translation>撤销会回退所有步骤，但部分步骤无法完全回退。</translation></message>
   <message><source>Undo “%1”: %2</source>
@@ -1289,6 +1291,8 @@
     <translation><numerusform>此登录身份看不到 %Ln 个主题</numerusform></translation></message>
   <message><source>this login may not describe the cluster, so topics may be hidden from it</source>
     <translation>此登录身份无权描述集群，因此可能有主题对其隐藏</translation></message>
+  <message><source>through %1: %2</source>
+    <translation>通过 %1：%2</translation></message>
   <message><source>undo</source>
     <translation>撤销</translation></message>
   <message><source>undo change %1 (%2)</source>
@@ -3602,6 +3606,8 @@
 </context>
 <context>
   <name>Decoder</name>
+  <message><source>%1 in %2</source>
+    <translation>%2 中的 %1</translation></message>
   <message><source>%1, guessed</source>
     <translation>%1（推测）</translation></message>
   <message numerus="yes"><source>%n byte(s) are left over</source>
@@ -3634,8 +3640,16 @@
     <translation>数据与 %1 不匹配：%2。请选择其他 Schema 文件。</translation></message>
   <message><source>The data does not match schema %1 (%2): %3. It was probably written with another schema registry.</source>
     <translation>数据与 Schema %1（%2）不匹配：%3。很可能是用其他 Schema Registry 写入的。</translation></message>
+  <message><source>The format inside %1 is unknown. Use a schema file.</source>
+    <translation>%1 中的格式未知。请使用 Schema 文件。</translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
     <translation>格式未知。请使用 Schema 文件。</translation></message>
+  <message><source>The value is %1, but it is damaged or cut off.</source>
+    <translation>该值是 %1，但已损坏或被截断。</translation></message>
+  <message><source>The value is wrapped more than %1 times.</source>
+    <translation>该值被包装了 %1 层以上。</translation></message>
+  <message><source>These eight bytes fit schema %1, but may be a number. Choose a decoder or a schema file to settle it.</source>
+    <translation>这八个字节符合 Schema %1，但也可能是一个数字。请选择解码器或 Schema 文件来确定。</translation></message>
   <message><source>This is too short for a key with a window. Choose another decoder.</source>
     <translation>对于带窗口的键而言过短。请选择其他解码器。</translation></message>
   <message><source>This looks like Avro's single-object encoding. Use a schema file.</source>
@@ -3646,6 +3660,8 @@
     <translation>需要 Schema Registry 中的 Schema %1。请将 Registry 添加到连接，或使用 Schema 文件。</translation></message>
   <message><source>This needs schema %1 from the AWS Glue registry, which Samsa cannot query. Use a schema file.</source>
     <translation>需要 AWS Glue 注册表中的 Schema %1，而 Samsa 无法查询它。请使用 Schema 文件。</translation></message>
+  <message><source>a JSON string</source>
+    <translation>JSON 字符串</translation></message>
   <message><source>byte %1 is not valid for this schema</source>
     <translation>第 %1 字节对此 Schema 无效</translation></message>
   <message><source>it carries the fingerprint of another schema</source>
@@ -10973,8 +10989,12 @@
     <translation>这些消息似乎带有 Schema ID，ID 将按原样发送。目标没有已知的 Schema Registry，因此 Samsa 无法检查它们在目标上的含义。</translation></message>
   <message><source>The messages carry schema IDs, but Samsa knows no schema registry for the source. Add it to the connection, or name it with --registry.</source>
     <translation>消息带有 Schema ID，但 Samsa 不知道源的 Schema Registry。请将其添加到连接中，或用 --registry 指定。</translation></message>
+  <message><source>The newest keys in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the key.</source>
+    <translation>%1 中最新的键是二进制的：数字，或带 Schema 的短键。文本与它们不匹配，请为键选择 Subject 或 base64。</translation></message>
   <message><source>The newest messages in %1 were written with a schema.</source>
     <translation>%1 中最新的消息是使用 Schema 写入的。</translation></message>
+  <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
+    <translation>%1 中最新的值是二进制的：数字，或带 Schema 的短值。文本与它们不匹配，请为值选择 Subject 或 base64。</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>%1 的分区数为 %2，而源为 %3，因此只有键相同的消息之间能保持顺序。</translation></message>
   <message><source>The partition. Without it, the key decides, as in Java's producer.</source>
@@ -11511,22 +11531,22 @@
   <name>SavedSearches</name>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
-  <message><source>Delete a saved search</source>
-    <translation>删除已保存的搜索</translation></message>
-  <message><source>Deleted the saved search “%1”</source>
-    <translation>已删除保存的搜索“%1”</translation></message>
-  <message><source>Name of the search</source>
-    <translation>搜索名称</translation></message>
+  <message><source>Delete</source>
+    <translation>删除</translation></message>
+  <message><source>Deleted “%1”</source>
+    <translation>已删除“%1”</translation></message>
+  <message><source>Filters and parameters are saved, too. A time like “2 h ago” counts from when you run it.</source>
+    <translation>筛选条件和参数也会保存。“2小时前”这样的时间从运行时算起。</translation></message>
+  <message><source>Name</source>
+    <translation>名称</translation></message>
   <message><source>Replace</source>
     <translation>替换</translation></message>
   <message><source>Save</source>
     <translation>保存</translation></message>
-  <message><source>Save search</source>
-    <translation>保存搜索</translation></message>
-  <message><source>Saved the search as “%1”</source>
-    <translation>已将搜索保存为“%1”</translation></message>
-  <message><source>Saves the filters, too. A time like “2 h ago” counts from when you run it.</source>
-    <translation>筛选条件也会保存。“2 小时前”之类的时间从运行时算起。</translation></message>
+  <message><source>Save with a name</source>
+    <translation>命名并保存</translation></message>
+  <message><source>Saved as “%1”</source>
+    <translation>已保存为“%1”</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
 </context>
@@ -12768,6 +12788,95 @@
     <translation>部分分区无法写入</translation></message>
 </context>
 <context>
+  <name>Sql</name>
+  <message><source>%1 has masking rules, so the query sees its masked values.</source>
+    <translation>%1 有脱敏规则，因此查询看到的是脱敏后的值。</translation></message>
+  <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
+    <translation>%1 不是路径。请写成 $.lines[0].sku 的形式</translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
+    <translation><numerusform>%1 的 %Ln 条消息无法解码（%2）</numerusform></translation></message>
+  <message><source>A name with a hyphen needs double quotes</source>
+    <translation>带连字符的名称需要加双引号</translation></message>
+  <message><source>A text needs single quotes. A field that was not in the sample is written value-&gt;&gt;'$.name'</source>
+    <translation>文本需要加单引号。样本中没有的字段请写成 value-&gt;&gt;'$.name'</translation></message>
+  <message><source>Answer an SQL query over topics with a few rows</source>
+    <translation>对主题执行 SQL 查询并返回少量行</translation></message>
+  <message><source>Messages read: %1.</source>
+    <translation>已读取的消息：%1。</translation></message>
+  <message><source>Numbers with more digits than SQLite keeps are exact texts. To compare or sort them, write CAST(… AS REAL).</source>
+    <translation>位数超出 SQLite 精度的数字以精确文本给出。如需比较或排序，请写 CAST(… AS REAL)。</translation></message>
+  <message><source>Rows</source>
+    <translation>行</translation></message>
+  <message><source>SQL ignores case, so it cannot tell the topics %1 apart. Name only one of them</source>
+    <translation>SQL 不区分大小写，无法区分主题 %1。请只使用其中一个</translation></message>
+  <message><source>Stop after so many rows.</source>
+    <translation>达到此行数后停止。</translation></message>
+  <message><source>Stop after so many seconds.</source>
+    <translation>达到此秒数后停止。</translation></message>
+  <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
+    <translation>使用 SQLite 方言。每个主题是一张由已提交消息组成的表，包含 partition、offset、timestamp（毫秒；可与 moment('2 h ago') 比较）、key、value 和 headers 列，每个顶层字段也是一列。value-&gt;&gt;'$.customer.id' 可读取任意格式的字段。latest('topic') 包含每个键的最新值。topics、partitions、groups 和 acls 表描述集群。脱敏先于查询生效。`samsa sql` 会输出所有行。</translation></message>
+  <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
+    <translation><numerusform>%1 中有 %Ln 条消息的值不是对象，其字段为 NULL。</numerusform></translation></message>
+  <message><source>The latest values of %1 leave out %2 messages without a key.</source>
+    <translation>%1 的最新值不包含 %2 条没有键的消息。</translation></message>
+  <message><source>The query goes through all of %1 again and again. It is faster to join on one of its columns, or to make the expression a column with WITH … AS MATERIALIZED.</source>
+    <translation>查询在反复遍历整个 %1。按它的某一列连接，或用 WITH … AS MATERIALIZED 把表达式变成列，会更快。</translation></message>
+  <message><source>The query has no rows.</source>
+    <translation>查询没有结果行。</translation></message>
+  <message><source>The query.</source>
+    <translation>查询语句。</translation></message>
+  <message><source>The sample has the fields %1</source>
+    <translation>样本包含字段 %1</translation></message>
+  <message><source>The value of a :parameter, as NAME=VALUE.</source>
+    <translation>:参数 的值，格式为 NAME=VALUE。</translation></message>
+  <message><source>With tiered storage, also read what is only in remote storage.</source>
+    <translation>使用分层存储时，也读取仅位于远程存储中的内容。</translation></message>
+  <message><source>a function got a value that is not JSON. Use -&gt; or -&gt;&gt;, or add WHERE json_valid(value)</source>
+    <translation>某个函数收到了不是 JSON 的值。请使用 -&gt; 或 -&gt;&gt;，或添加 WHERE json_valid(value)</translation></message>
+  <message><source>a long text is cut</source>
+    <translation>有长文本被截断</translation></message>
+  <message><source>a query can only read. Begin it with SELECT or WITH</source>
+    <translation>查询只能读取。请以 SELECT 或 WITH 开头</translation></message>
+  <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
+    <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
+  <message><source>give each parameter a name, such as :id</source>
+    <translation>请为每个参数命名，例如 :id</translation></message>
+  <message><source>give one query at a time</source>
+    <translation>一次只能执行一条查询</translation></message>
+  <message><source>latest needs a topic, as in latest('prices')</source>
+    <translation>latest 需要一个主题，例如 latest('prices')</translation></message>
+  <message><source>partition %1 of %2 could not be read completely (%3)</source>
+    <translation>%2 的分区 %1 未能完整读取（%3）</translation></message>
+  <message><source>reading stopped at the limit of %1</source>
+    <translation>读取在达到 %1 的上限时停止</translation></message>
+  <message><source>some messages of %1 were deleted while the query ran</source>
+    <translation>%1 的部分消息在查询期间被删除</translation></message>
+  <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
+    <translation><numerusform>%1 的脱敏规则隐藏了 %Ln 条消息（%2）</numerusform></translation></message>
+  <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
+    <translation>%2 最早的 %1 个偏移量位于远程存储（--remote 可读取它们，但速度慢且可能产生费用）</translation></message>
+  <message><source>the parameter :%1 needs a value</source>
+    <translation>参数 :%1 需要一个值</translation></message>
+  <message><source>the query cannot write its temporary files (%1). Narrow it, or set SQLITE_TMPDIR to a folder with more room</source>
+    <translation>查询无法写入临时文件（%1）。请缩小查询范围，或把 SQLITE_TMPDIR 设为空间更大的文件夹</translation></message>
+  <message><source>the query has more rows than these %1</source>
+    <translation>查询的结果多于这 %1 行</translation></message>
+  <message><source>the query has no parameter :%1</source>
+    <translation>查询没有参数 :%1</translation></message>
+  <message><source>the query was stopped</source>
+    <translation>查询已停止</translation></message>
+  <message><source>the table %1 is incomplete (%2)</source>
+    <translation>表 %1 不完整（%2）</translation></message>
+  <message><source>there is no topic %1, or this login may not see it. Besides topics, there are the tables %2</source>
+    <translation>没有主题 %1，或此登录无权查看它。除主题外，还有这些表：%2</translation></message>
+  <message><source>timestamp counts milliseconds, so it cannot be compared with a text. Write moment('2026-11-26 14:00') or moment('2 h ago')</source>
+    <translation>timestamp 以毫秒计，不能与文本比较。请写 moment('2026-11-26 14:00') 或 moment('2 h ago')</translation></message>
+  <message><source>write it as NAME=VALUE</source>
+    <translation>请写成 NAME=VALUE</translation></message>
+  <message><source>write the name of the topic in double quotes: %1</source>
+    <translation>请给主题名称加上双引号：%1</translation></message>
+</context>
+<context>
   <name>State</name>
   <message numerus="yes"><source>%1 and %n more</source>
     <translation><numerusform>%1 及另外 %n 个</numerusform></translation></message>
@@ -13095,6 +13204,8 @@
     <translation>未管理</translation></message>
   <message><source>read the state</source>
     <translation>读取状态</translation></message>
+  <message><source>something that it would change</source>
+    <translation>它要更改的某个对象</translation></message>
   <message><source>the broker did not answer</source>
     <translation>Broker 未响应</translation></message>
   <message><source>the broker is down</source>
@@ -13618,6 +13729,8 @@
     <translation>连接器尚未提交任何偏移量。</translation></message>
   <message><source>The context of kubectl. The default is the current one.</source>
     <translation>kubectl 的上下文。默认为当前上下文。</translation></message>
+  <message><source>The format is unknown. Use a schema file.</source>
+    <translation>格式未知。请使用 Schema 文件。</translation></message>
   <message><source>The group has no active members.</source>
     <translation>该组没有活动成员。</translation></message>
   <message><source>The members could not be read.</source>
@@ -13638,6 +13751,8 @@
     <translation>服务器 %1 属于 %2，后者已标记为只读。</translation></message>
   <message><source>The subject, such as orders-value.</source>
     <translation>Subject，例如 orders-value。</translation></message>
+  <message><source>The value begins like JSON, but is not valid.</source>
+    <translation>该值的开头像 JSON，但不是有效的 JSON。</translation></message>
   <message><source>The version</source>
     <translation>该版本</translation></message>
   <message><source>The worker finds no error.</source>
@@ -14238,6 +14353,27 @@
     <translation>请将每项配置写成 NAME=VALUE，例如 retention.ms=2h</translation></message>
 </context>
 <context>
+  <name>Trace</name>
+  <message><source>%1 was not read completely (%2)</source>
+    <translation>%1 未被完整读取（%2）</translation></message>
+  <message><source>it is empty</source>
+    <translation>内容为空</translation></message>
+  <message><source>no topic that this login can see has such a name</source>
+    <translation>此登录可见的主题中没有这样的名称</translation></message>
+  <message><source>reading stopped at the limit of %1</source>
+    <translation>读取在达到 %1 的上限时停止</translation></message>
+  <message><source>some values of %1 could not be opened: %2</source>
+    <translation>%1 的部分值无法打开：%2</translation></message>
+  <message><source>the masks of %1 withhold a message that has the ID</source>
+    <translation>%1 的脱敏规则隐藏了一条含有该 ID 的消息</translation></message>
+  <message><source>the oldest %1 offsets of %2 are in remote storage</source>
+    <translation>%2 最早的 %1 个偏移量位于远程存储</translation></message>
+  <message><source>the trace stopped after %1 messages with the ID</source>
+    <translation>追踪在找到 %1 条含有该 ID 的消息后停止</translation></message>
+  <message><source>the trace was stopped</source>
+    <translation>追踪已停止</translation></message>
+</context>
+<context>
   <name>TurnedText</name>
   <message><source>The hidden character U+%1 at position %2 reverses the text that follows it. The stored order differs from what you see.</source>
     <translation>位置 %2 处的隐藏字符 U+%1 会反转其后的文本。存储的顺序与看到的不同。</translation></message>
@@ -14327,6 +14463,8 @@
     <translation>Schema 不允许此值。</translation></message>
   <message><source>The text has characters that %1 cannot represent.</source>
     <translation>文本含有 %1 无法表示的字符。</translation></message>
+  <message><source>The text inside %1 has no fields to edit.</source>
+    <translation>%1 中的文本没有可编辑的字段。</translation></message>
   <message><source>There is no field %1. %2 has %3.</source>
     <translation>没有字段 %1。%2 包含 %3。</translation></message>
   <message><source>a 32-bit integer</source>
@@ -22115,6 +22253,8 @@
     <translation>本机已没有该名称的集群。</translation></message>
   <message><source>and %1 more</source>
     <translation>另有 %1 个</translation></message>
+  <message><source>broker %1 reports lost messages</source>
+    <translation>Broker %1 报告消息丢失</translation></message>
   <message><source>cluster id %1</source>
     <translation>集群 ID %1</translation></message>
   <message><source>connecting</source>
@@ -23605,6 +23745,95 @@
   <name>ui::shell::TaskList</name>
   <message><source>Stop</source>
     <translation>停止</translation></message>
+  <message><source>running</source>
+    <translation>运行中</translation></message>
+</context>
+<context>
+  <name>ui::sql::QueryCard</name>
+  <message><source>Query</source>
+    <translation>查询</translation></message>
+</context>
+<context>
+  <name>ui::sql::RowsCard</name>
+  <message numerus="yes"><source>%Ln row(s) selected</source>
+    <translation><numerusform>已选择 %Ln 行</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s).</source>
+    <translation><numerusform>%Ln 行。</numerusform></translation></message>
+  <message><source>No row was found in what was read.</source>
+    <translation>在已读取的部分中没有找到任何行。</translation></message>
+  <message><source>Result</source>
+    <translation>结果</translation></message>
+  <message><source>The query has no rows.</source>
+    <translation>查询没有结果行。</translation></message>
+  <message><source>The result is incomplete: %1.</source>
+    <translation>结果不完整：%1。</translation></message>
+  <message><source>sum of %1: %2</source>
+    <translation>%1 的总和：%2</translation></message>
+</context>
+<context>
+  <name>ui::sql::SqlPage</name>
+  <message><source>%1 messages read, at most %2 left</source>
+    <translation>已读取 %1 条消息，最多还剩 %2 条</translation></message>
+  <message><source>Ask your topics with SQL</source>
+    <translation>用 SQL 查询主题</translation></message>
+  <message><source>Each topic is a table with partition, offset, timestamp, key, value, headers and its top-level fields. latest('topic') has the newest value of each key. Press Ctrl+Enter to run.</source>
+    <translation>每个主题是一张表，包含 partition、offset、timestamp、key、value、headers 及其顶层字段。latest('topic') 包含每个键的最新值。按 Ctrl+Enter 运行。</translation></message>
+  <message><source>End the running query</source>
+    <translation>结束正在运行的查询</translation></message>
+  <message><source>Export…</source>
+    <translation>导出…</translation></message>
+  <message><source>Go back to a query that has run</source>
+    <translation>回到运行过的查询</translation></message>
+  <message><source>History</source>
+    <translation>历史</translation></message>
+  <message><source>No query is running</source>
+    <translation>没有正在运行的查询</translation></message>
+  <message><source>Only committed messages</source>
+    <translation>仅已提交的消息</translation></message>
+  <message><source>Open a saved query, or save this one</source>
+    <translation>打开已保存的查询，或保存当前查询</translation></message>
+  <message><source>Open the message</source>
+    <translation>打开消息</translation></message>
+  <message><source>Ran at %1 in %2</source>
+    <translation>于 %1 运行，用时 %2</translation></message>
+  <message><source>Run</source>
+    <translation>运行</translation></message>
+  <message><source>Run a query first</source>
+    <translation>请先运行查询</translation></message>
+  <message><source>Run a query on one of the cluster's topics</source>
+    <translation>对集群的某个主题运行查询</translation></message>
+  <message><source>Run the selected text, or all of it</source>
+    <translation>运行选中的文本或全部文本</translation></message>
+  <message><source>Running the query</source>
+    <translation>正在运行查询</translation></message>
+  <message><source>SQL</source>
+    <translation>SQL</translation></message>
+  <message><source>Save the rows that are shown</source>
+    <translation>保存显示的行</translation></message>
+  <message><source>Save this query and its parameters with a name</source>
+    <translation>命名并保存此查询及其参数</translation></message>
+  <message><source>Save this query…</source>
+    <translation>保存此查询…</translation></message>
+  <message><source>Saved queries</source>
+    <translation>已保存的查询</translation></message>
+  <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
+    <translation>请选择含有 partition 和 offset 列的行；若查询读取多个主题，还需要 topic 列</translation></message>
+  <message><source>Show the message of the selected row</source>
+    <translation>显示所选行的消息</translation></message>
+  <message><source>Stop</source>
+    <translation>停止</translation></message>
+  <message><source>The cluster's masking rules have changed.</source>
+    <translation>集群的脱敏规则已更改。</translation></message>
+  <message><source>The query did not run</source>
+    <translation>查询未运行</translation></message>
+  <message><source>The query failed</source>
+    <translation>查询失败</translation></message>
+  <message><source>The rows were removed</source>
+    <translation>这些行已被移除</translation></message>
+  <message><source>Try an example</source>
+    <translation>试试示例</translation></message>
+  <message><source>Write a query first</source>
+    <translation>请先编写查询</translation></message>
   <message><source>running</source>
     <translation>运行中</translation></message>
 </context>

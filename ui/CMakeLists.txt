@@ -32,6 +32,7 @@ add_subdirectory(alerts)
 add_subdirectory(settings)
 add_subdirectory(audit)
 add_subdirectory(ksql)
+add_subdirectory(sql)
 add_subdirectory(flow)
 add_subdirectory(applications)
 add_subdirectory(connect)
@@ -43,7 +44,7 @@ add_subdirectory(lab)
 
 # The PageSpecs are a library of their own, so that a feature and its tests do not link all of models/workbench.
 set(features access alerts applications audit compose connect deadletters flow groups ksql lab maintenance messages
-  metrics mirrors overview provider replay schemas settings state topics)
+  metrics mirrors overview provider replay schemas settings sql state topics)
 list(TRANSFORM features APPEND /page_specs.cpp OUTPUT_VARIABLE specs)
 list(TRANSFORM features PREPEND ui_ OUTPUT_VARIABLE libraries)
 samsa_ui_library(ui_page_specs SOURCES ${specs} LINKS models_workbench ${libraries})

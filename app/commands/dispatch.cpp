@@ -81,6 +81,10 @@ int dispatch(int argc, char** argv) {
     // These commands do not need the registry, so they do not wait for it to be built.
     if (command == "search")
         return runSearch(argc - 1, argv + 1);
+    if (command == "sql")
+        return runSql(argc - 1, argv + 1);
+    if (command == "trace")
+        return runTrace(argc - 1, argv + 1);
     if (command == "replay")
         return runReplay(argc - 1, argv + 1);
     if (command == "import")

@@ -62,6 +62,12 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     if (const QString out = parsed.builtIn.text(QStringLiteral("out"));
         parsed.builtIn.has(QStringLiteral("out")) && (out.isEmpty() || out == u"-"))
         return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--out needs the name of a file"));
+    for (const auto& name : arguments.names()) // A name with @ holds the path of an input.
+        for (const auto& written : {output, parsed.builtIn.text(QStringLiteral("out"))})
+            if (name.startsWith(u'@') && QFileInfo::exists(written) &&
+                QFileInfo(written) == QFileInfo(arguments.text(name)))
+                return models::fail(models::ErrorCode::Invalid, written,
+                                    Text::tr("the command reads this file, so it cannot write it"));
     models::workbench::Workbench workbench(common::commandLineOptions());
     auto address = parsed.address();
     address.onlyIdentity = !operation.needs.cluster() || operation.needs.onlySavedSettings();

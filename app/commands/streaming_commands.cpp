@@ -4,6 +4,8 @@
 #include "app/common/exit_code.h"
 #include "app/replay/replay_command.h"
 #include "app/search/search_command.h"
+#include "app/search/trace_command.h"
+#include "app/sql/sql_command.h"
 #include "app/watch/watch_command.h"
 #include "models/base/moment.h"
 
@@ -23,6 +25,40 @@ void addClusterOptions(CLI::App& cli, models::workbench::ClusterAddress& address
     addText(cli, "-F,--config,--command-config,--settings", address.settingsFile,
             "a client.properties file, for Java or librdkafka")
         ->check(CLI::ExistingFile);
+}
+
+void addTimeOptions(CLI::App& cli, models::TimeRange& times) {
+    const auto timeOf = [](const std::string& text) { return models::parseMoment(QString::fromStdString(text)); };
+    const CLI::Validator time(
+        [timeOf](const std::string& text) {
+            const auto moment = timeOf(text);
+            return moment ? std::string() : "'" + text + "' is not a valid time. " + moment.error().why.toStdString();
+        },
+        "TIME");
+    cli.add_option_function<std::string>(
+           "--from", [&times, timeOf](const std::string& text) { times.fromMs = *timeOf(text); },
+           "only messages from this time on: 2026-11-26T14:00, 'yesterday 14:00', '2 h ago', or seconds or "
+           "milliseconds since 1970")
+        ->check(time);
+    cli.add_option_function<std::string>(
+           "--until", [&times, timeOf](const std::string& text) { times.untilMs = *timeOf(text); },
+           "only messages before this time")
+        ->check(time);
+}
+
+void addReadingLimits(CLI::App& cli, std::uint64_t& bytesMax, std::uint64_t& bytesPerSecond) {
+    cli.add_option("--bytes-max", bytesMax, "stop after reading this much, for example 2GB")
+        ->transform(CLI::AsSizeValue(true));
+    cli.add_option("--rate", bytesPerSecond, "read at most this much per second, for example 20MB")
+        ->transform(CLI::AsSizeValue(true));
+}
+
+CLI::Option* addTexts(CLI::App& cli, const char* names, QStringList& target, const char* help) {
+    const auto take = [&target](const std::vector<std::string>& texts) {
+        for (const auto& text : texts)
+            target.append(QString::fromStdString(text));
+    };
+    return cli.add_option_function<std::vector<std::string>>(names, take, help)->allow_extra_args(false);
 }
 
 /// The options that say how keys and values are decoded.
@@ -169,26 +205,13 @@ int runSearch(int argc, char** argv) {
         ->delimiter(',')
         ->allow_extra_args(false)
         ->required();
-    auto* what = cli.add_option_group("what", "exactly one of");
+    auto* what = cli.add_option_group("what", "one of");
     what->add_option("--text", request.text, "text to find in the key, value or headers");
     what->add_option("--regex", request.regex, "a regular expression (RE2) for the key, value or headers");
     what->add_option("--where", request.where, "a condition: value.amount > 990 && headers.source == \"web\"");
-    what->require_option(1);
+    what->require_option(0, 1);
     cli.add_option("-p,--partition", request.partitions, "only these partitions");
-    std::string from;
-    std::string until;
-    const auto timeOf = [](const std::string& text) { return models::parseMoment(QString::fromStdString(text)); };
-    const CLI::Validator time(
-        [&](const std::string& text) {
-            const auto moment = timeOf(text);
-            return moment ? std::string() : "'" + text + "' is not a valid time. " + moment.error().why.toStdString();
-        },
-        "TIME");
-    cli.add_option("--from", from,
-                   "only messages from this time on: 2026-11-26T14:00, 'yesterday 14:00', '2 h ago', or seconds or "
-                   "milliseconds since 1970")
-        ->check(time);
-    cli.add_option("--until", until, "only messages before this time")->check(time);
+    addTimeOptions(cli, request.times);
     addDecodingOptions(cli, request.cluster, request.schema, request.keySchema, request.message);
     cli.add_flag("--decode", request.decode,
                  "also print decodedKey and decodedValue: Avro, Protobuf and others as JSON");
@@ -198,20 +221,86 @@ int runSearch(int argc, char** argv) {
                  "with tiered storage, skip the messages that are only in remote storage");
     cli.add_flag("--count", request.count, "print only the number of matches");
     cli.add_option("--limit", request.limit, "stop after this many matches")->check(CLI::PositiveNumber);
-    cli.add_option("--bytes-max", request.bytesMax, "stop after reading this much, for example 2GB")
-        ->transform(CLI::AsSizeValue(true));
-    cli.add_option("--rate", request.bytesPerSecond, "read at most this much per second, for example 20MB")
-        ->transform(CLI::AsSizeValue(true));
+    addReadingLimits(cli, request.bytesMax, request.bytesPerSecond);
+    cli.add_flag("--latest", request.latest,
+                 "search only the newest committed message of each key, and no deleted keys; alone, print them all");
     cli.add_flag("--committed", request.committed, "skip aborted and uncommitted messages");
     cli.add_flag("--check-crc", request.checkCrc, "verify the checksum of every batch, not only of those with a match");
     cli.add_flag("-q,--quiet", request.quiet, "no progress on standard error");
     if (const auto code = parseOrExit(cli, argc, argv))
         return *code;
-    if (!from.empty())
-        request.fromMs = *timeOf(from);
-    if (!until.empty())
-        request.untilMs = *timeOf(until);
+    if (what->count_all() == 0 && !request.latest) {
+        cli.exit(CLI::RequiredError("One of --text, --regex and --where"));
+        return kUsage;
+    }
     return search::run(request);
+}
+
+int runSql(int argc, char** argv) {
+    sql::Request request;
+    CLI::App cli{
+        "Query topics with SQLite's SQL. A topic is a table with the columns partition, offset, timestamp, key, "
+        "value and headers, and one for each top-level field. latest('topic') has the newest value of each "
+        "key. The tables topics, partitions, groups and acls describe the cluster.",
+        "samsa sql"};
+    auto* query = addText(cli, "QUERY", request.query, "the query, or - for standard input");
+    auto* file = addText(cli, "-f,--file", request.file, "a file that holds the query")
+                     ->check(CLI::ExistingFile)
+                     ->excludes(query);
+    addClusterOptions(cli, request.cluster);
+    cli.add_option("--format", request.format, "table (default), json with one object per line, or csv")
+        ->check(CLI::IsMember({"table", "json", "csv"}));
+    addTexts(cli, "--param", request.parameters, "the value of a :parameter")->type_name("NAME=VALUE");
+    addText(cli, "--registry", request.cluster.registryUrl,
+            "the schema registry of the messages, https://HOST:PORT; its login is read from --config");
+    addTexts(cli, "--schema", request.schemas, "an .avsc or .proto file for the values of a topic")
+        ->type_name("TOPIC=FILE");
+    cli.add_flag("--show-originals", request.options.showsOriginals,
+                 "query masked fields as they are stored; this is recorded in the audit log");
+    cli.add_flag("--remote", request.options.readsRemote,
+                 "with tiered storage, also read what is only in remote storage");
+    std::uint64_t bytesMax = 0;
+    std::uint64_t bytesPerSecond = 0;
+    addReadingLimits(cli, bytesMax, bytesPerSecond);
+    cli.add_flag("-q,--quiet", request.quiet, "no progress on standard error");
+    if (const auto code = parseOrExit(cli, argc, argv))
+        return *code;
+    if (query->count() + file->count() == 0) {
+        cli.exit(CLI::RequiredError("QUERY or --file"));
+        return kUsage;
+    }
+    request.options.bytesMax = static_cast<qint64>(bytesMax);
+    request.options.bytesPerSecond = static_cast<qint64>(bytesPerSecond);
+    return sql::run(request);
+}
+
+int runTrace(int argc, char** argv) {
+    search::TraceRequest request;
+    auto& order = request.order;
+    CLI::App cli{"Find an ID as a whole word in the keys, headers and decoded values of many topics, and print the "
+                 "committed messages in time order, as samsa search does. \"matched\" lists where each one has the ID.",
+                 "samsa trace"};
+    addText(cli, "ID", order.id, "an order number, a trace ID, or any other text")->required();
+    addClusterOptions(cli, request.cluster);
+    addTexts(cli, "-t,--topic", order.topics,
+             "topics or patterns, such as 'shop.*' (default: all but the internal ones)")
+        ->delimiter(',')
+        ->type_name("PATTERN");
+    addTimeOptions(cli, order.times);
+    addText(cli, "--registry", request.cluster.registryUrl,
+            "the schema registry of the messages, https://HOST:PORT; its login is read from --config");
+    cli.add_flag("--decode", request.decode,
+                 "also print decodedKey and decodedValue: Avro, Protobuf and others as JSON");
+    cli.add_flag("--show-originals", order.showsOriginals,
+                 "print masked fields as they are stored; this is recorded in the audit log");
+    cli.add_flag("--remote", order.readsRemote, "with tiered storage, also read what is only in remote storage");
+    cli.add_option("--limit", order.hitsMax, "stop after this many messages (default: 10000)")
+        ->check(CLI::PositiveNumber);
+    addReadingLimits(cli, order.bytesMax, order.bytesPerSecond);
+    cli.add_flag("-q,--quiet", request.quiet, "no progress on standard error");
+    if (const auto code = parseOrExit(cli, argc, argv))
+        return *code;
+    return search::runTrace(request);
 }
 
 int runReplay(int argc, char** argv) {

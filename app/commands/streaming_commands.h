@@ -5,6 +5,8 @@
 namespace app::commands {
 
 int runSearch(int argc, char** argv);
+int runSql(int argc, char** argv);
+int runTrace(int argc, char** argv);
 int runReplay(int argc, char** argv);
 int runImport(int argc, char** argv);
 int runWatch(int argc, char** argv);

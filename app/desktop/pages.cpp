@@ -26,6 +26,7 @@
 #include "ui/schemas/page_specs.h"
 #include "ui/settings/page_specs.h"
 #include "ui/shell/gallery_page.h"
+#include "ui/sql/page_specs.h"
 #include "ui/state/page_specs.h"
 #include "ui/topics/page_specs.h"
 
@@ -78,6 +79,7 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::overview::pageSpecs(services, std::bind_front(ui::connect::watchConnectors, std::ref(services))));
     pages.addAll(ui::topics::pageSpecs(services));
     pages.addAll(ui::messages::pageSpecs(services));
+    pages.addAll(ui::sql::pageSpecs(services));
     for (auto spec : ui::compose::pageSpecs(services)) {
         spec.savesWork = true;
         pages.add(std::move(spec));

@@ -3,6 +3,7 @@
 #include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
 #include "app/common/open_cluster.h"
+#include "app/common/progress_line.h"
 #include "app/common/terminal.h"
 #include "models/base/format.h"
 #include "models/client/cluster_handle.h"
@@ -12,14 +13,13 @@
 #include "models/registry/registry.h"
 #include "models/search/search_run.h"
 #include "models/serdes/decode.h"
+#include "models/sql/topic_source.h"
 
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
-#include <future>
 #include <mutex>
 #include <poll.h>
-#include <thread>
 #include <unistd.h>
 
 namespace app::search {
@@ -243,6 +243,26 @@ int outputRefused(const Printer& printer) {
     return kFailure;
 }
 
+/// Reads all keys of the topic, and limits the search to their newest messages. Returns an exit code.
+int keepLatest(workbench::Cluster& cluster, const QString& topic, models::search::SearchOptions& options) {
+    auto context = cluster.context();
+    models::sql::Reads reads(context, {.bytesMax = options.scan.bytesMax,
+                                       .bytesPerSecond = options.scan.bytesPerSecond,
+                                       .readsRemote = options.remote == models::search::RemoteData::Read});
+    const auto source = models::sql::TopicSource::open(reads, topic);
+    const auto latest = source ? (*source)->latest() : std::unexpected(source.error());
+    if (!latest)
+        return failed(latest.error());
+    options.accepts = [all = std::make_shared<const models::sql::OffsetLists>(**latest)](int partition, qint64 offset) {
+        return all->contains(partition) && std::ranges::binary_search(all->at(partition), offset);
+    };
+    for (const auto& note : reads.account.notes)
+        printToStderr(note);
+    for (const auto& gap : reads.account.gaps)
+        printToStderr(QStringLiteral("a key may have a newer message: ") + gap);
+    return reads.account.gaps.isEmpty() ? kOk : kIncomplete;
+}
+
 int searchTopic(workbench::Workbench& workbench, const Request& request, const QString& topic, Totals& totals) {
     totals.over = true;
     using models::search::Pattern;
@@ -275,17 +295,21 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
         printToStderr(QStringLiteral("reading through librdkafka, which is slower: %1").arg((*scan)->routeReason()));
 
     models::search::SearchOptions options;
-    options.times.fromMs = request.fromMs;
-    options.times.untilMs = request.untilMs;
+    options.times = request.times;
     options.partitions = QSet<int>(request.partitions.begin(), request.partitions.end());
-    options.scan.readCommitted = request.committed || config.properties.value(QStringLiteral("isolation.level")) ==
-                                                          QLatin1String("read_committed");
+    options.scan.readCommitted =
+        request.committed || request.latest ||
+        config.properties.value(QStringLiteral("isolation.level")) == QLatin1String("read_committed");
     options.remote = request.localOnly ? models::search::RemoteData::Skip : models::search::RemoteData::Read;
     options.scan.checkCrc = request.checkCrc;
     options.scan.bytesMax =
         request.bytesMax == 0 ? 0 : std::max<qint64>(1, static_cast<qint64>(request.bytesMax) - totals.bytes);
     options.scan.bytesPerSecond = static_cast<qint64>(request.bytesPerSecond);
     options.matchesMax = request.limit == 0 ? 0 : request.limit - totals.matched;
+
+    const auto latest = request.latest ? keepLatest(*totals.cluster, topic, options) : kOk;
+    if (latest != kOk && latest != kIncomplete)
+        return latest;
 
     const auto route = (*scan)->route();
     Printer printer(topic.toStdString(), request.count, request.decode ? *decoders : models::search::Decoders());
@@ -295,31 +319,15 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
     SearchRun search(std::move(*scan), std::move(*pattern), printer);
     printer.onClosed = [&] { search.stop(); };
     std::atomic<bool> interrupted{false};
-    std::promise<void> over;
     const common::InterruptScope interrupts([&] {
         interrupted = true;
         search.stop();
     });
-    std::thread reporter([&, ended = over.get_future()] {
-        // This thread writes the matches that were kept back, and reports the progress.
-        const bool terminal = ::isatty(STDERR_FILENO) != 0;
-        auto nextLine = Clock::now() + (terminal ? 300ms : 2000ms);
-        bool lineOpen = false;
-        while (ended.wait_for(25ms) == std::future_status::timeout) {
-            printer.tick();
-            if (request.quiet || Clock::now() < nextLine)
-                continue;
-            nextLine = Clock::now() + (terminal ? 200ms : 2000ms);
-            const QByteArray line = progressLine(search.progress()).toUtf8();
-            std::fprintf(stderr, terminal ? "\r\033[K%s" : "samsa: %s\n", line.constData());
-            lineOpen = terminal;
-        }
-        if (lineOpen)
-            std::fputs("\r\033[K", stderr);
-    });
-    const auto end = search.run(topic, options);
-    over.set_value();
-    reporter.join();
+    const auto end = [&] {
+        const std::function<QString()> line = [&search] { return progressLine(search.progress()); };
+        const common::ProgressLine progress(request.quiet ? nullptr : line, [&printer] { printer.tick(); });
+        return search.run(topic, options);
+    }();
     printer.tick();
     if (route == wire::TopicScan::Route::Librdkafka)
         (void)client::waitForDestroyed(2s);
@@ -339,7 +347,7 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
     if (printer.failure() != 0)
         return outputRefused(printer);
     QString why;
-    int code = kOk;
+    int code = latest;
     switch (*end) {
     case SearchEnd::Finished: why = QStringLiteral("done"); break;
     case SearchEnd::Enough:

@@ -1,6 +1,7 @@
 #pragma once
 // `samsa search`: matches on standard output, progress on standard error.
 
+#include "models/base/time_range.h"
 #include "models/workbench/workbench.h"
 
 #include <optional>
@@ -15,7 +16,7 @@ struct Request {
     std::vector<std::string> topics;
     std::optional<std::string> text, regex, where; ///< one of them
     std::vector<int> partitions;
-    std::optional<long long> fromMs, untilMs;
+    models::TimeRange times;
     std::string schema, keySchema; ///< files
     std::string message;           ///< Protobuf's type in `schema`
     bool decode = false;           ///< print what keys and values say, beside their bytes
@@ -24,6 +25,7 @@ struct Request {
     std::uint64_t bytesMax = 0;
     std::uint64_t bytesPerSecond = 0;
     bool committed = false;
+    bool latest = false;    ///< Only the newest message of each key can match.
     bool localOnly = false; ///< Messages that are only in remote storage are skipped.
     bool checkCrc = false;
     bool quiet = false;

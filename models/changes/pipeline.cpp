@@ -11,9 +11,9 @@
 #include "models/changes/text.h"
 #include "models/changes/undo_entry.h"
 #include "models/changes/undo_record.h"
-#include "models/client/service_settings.h"
 #include "models/operations/shell_text.h"
 
+#include <QJsonDocument>
 #include <array>
 #include <chrono>
 #include <thread>
@@ -63,9 +63,7 @@ Result<Plan> makePlan(const Pipeline::Setup& setup, const Change& change) {
         plan.change = change;
     if (plan.samsaCommand.isEmpty())
         plan.samsaCommand = samsaLines(plan.change->commands(), plan.change, setup.cluster);
-    if (plan.change->type().needs.registry)
-        plan.servers.append(client::Server::named(setup.cluster.config, client::kSchemaRegistry.prefix));
-    assumeServers(plan);
+    assumeServers(plan, setup.cluster.config);
     return plan;
 }
 
@@ -112,7 +110,7 @@ audit::AuditEntry entryFor(const Pipeline::Setup& setup, const Plan& plan) {
 
 /// A change to a server of locked connections also appears in their logs.
 void recordForOwners(const Pipeline::Setup& setup, const Plan& plan, const Protection& protection,
-                     audit::Outcome outcome, const QString& detail) {
+                     audit::Outcome outcome, const QString& detail, qint64 row = 0) {
     const language::InEnglish english;
     for (const auto& [key, name] : protection.owners.asKeyValueRange()) {
         const auto own = entryFor(setup, plan);
@@ -124,8 +122,9 @@ void recordForOwners(const Pipeline::Setup& setup, const Plan& plan, const Prote
         entry.endedMs = entry.startedMs;
         entry.outcome = outcome;
         entry.detail = Text::tr("through %1: %2").arg(setup.cluster.name, detail);
-        entry.undoText =
-            Text::tr("The change was made through %1, whose entry says how to undo it.").arg(setup.cluster.name);
+        entry.undoText = row > 0
+                             ? Text::tr("Undo entry %1 of %2 instead.").arg(QString::number(row), setup.cluster.name)
+                             : own.undoText;
         setup.audit->record({entry}).waitForFinished();
     }
 }
@@ -215,6 +214,15 @@ Result<Plan> Pipeline::planUndo(const audit::AuditEntry& entry) const {
     const Change change = TRY(changeFromText(entry.undo, *m_setup.registry));
     if (change->type().needs.cluster())
         TRY(checkCluster(entry, m_setup.cluster.key));
+    if (!change->type().needs.service) { // Another registry would only say that it lacks the subject.
+        Plan here;
+        here.change = change;
+        assumeServers(here, m_setup.cluster.config);
+        Plan then;
+        then.assumptions = stateIn(QJsonDocument::fromJson(entry.leftBehind.toUtf8()).object()).assumptions;
+        if (const QString moved = changedSincePlan(then, here); !moved.isEmpty())
+            return fail(ErrorCode::ChangedMeanwhile, {}, moved);
+    }
     Plan undo = TRY(plan(change));
     const QString undone = m_setup.registry->titleOfKind(entry.kind);
     undo.title = undo.title.startsWith(undone) ? Text::tr("Undo: %1").arg(undo.title)
@@ -283,7 +291,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
         applied.verified = *report;
     const QString detail = auditDetail(m_setup, recorded, applied, !report->isEmpty() && !isSecret);
     log.close(*row, audit::Outcome::Done, {}, detail).waitForFinished();
-    recordForOwners(m_setup, recorded, protection, audit::Outcome::Done, detail);
+    recordForOwners(m_setup, recorded, protection, audit::Outcome::Done, detail, *row);
     applied.verified = applied.verified.section(u'\n', 0, 0); // Further lines, such as links, are only for the log.
     if (isSecret)
         applied.verified = report->sliced(1);

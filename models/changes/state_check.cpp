@@ -1,6 +1,7 @@
 #include "models/changes/state_check.h"
 
 #include "models/changes/text.h"
+#include "models/client/service_settings.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -78,7 +79,11 @@ QString changedSincePlan(const Plan& shown, const Plan& now) {
     return {};
 }
 
-void assumeServers(Plan& plan) {
+void assumeServers(Plan& plan, const client::ClientConfig& config) {
+    if (const auto registry = client::Server::named(config, client::kSchemaRegistry.prefix);
+        plan.change->type().needs.registry &&
+        std::ranges::count(plan.servers, registry.urls, &client::Server::urls) == 0)
+        plan.servers.append(registry);
     const QString key = u"servers"_s;
     QStringList urls;
     for (const auto& server : std::as_const(plan.servers))

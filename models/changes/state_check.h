@@ -9,7 +9,7 @@ namespace models::changes {
 QString changedSincePlan(const operations::Plan& shown, const operations::Plan& now);
 
 /// Makes the plan depend on the addresses of its servers, which an edit of the connection can change.
-void assumeServers(operations::Plan& plan);
+void assumeServers(operations::Plan& plan, const client::ClientConfig& config);
 
 /// The state that the plan of an undo finds right after the change, as text for the audit log.
 QString foundBy(const operations::Plan& undo);

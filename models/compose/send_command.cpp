@@ -291,6 +291,10 @@ QStringList sendOptions(const Draft& draft, const Destination* destination, bool
     add(draft.count != 1 && draft.rate > 0, u"--rate"_s, QString::number(draft.rate));
     add(usesPlaceholders(draft), u"--seed"_s, QString::number(draft.seed));
     add(usesPlaceholders(draft) && draft.skip > 0, u"--skip"_s, QString::number(draft.skip));
+    const auto hasBraces = [](const auto& part) { return part.text.contains(u"{{"); };
+    if (!withContent && !usesPlaceholders(draft) &&
+        (hasBraces(draft.value) || hasBraces(draft.key) || std::ranges::any_of(draft.headers, hasBraces)))
+        words << u"--literal"_s;
     words += formatOptions(draft, destination, false);
     words += formatOptions(draft, destination, true);
     if (draft.key.format == PartFormat::Null)

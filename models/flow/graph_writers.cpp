@@ -1,9 +1,9 @@
 // Who writes to a topic. Kafka keeps no record of that, so it takes a local cluster's brokers, a transactional ID or
 // the headers of a dead letter to name a producer.
+#include "models/base/failure_names.h"
 #include "models/base/format.h"
 #include "models/flow/graph_builder.h"
 #include "models/flow/text.h"
-#include "models/masking/failure_names.h"
 
 #include <QRegularExpression>
 
@@ -123,7 +123,7 @@ void GraphBuilder::addDeadLetters() {
         if (from < 0)
             from = original;
         const Edge* edge = addWrite(from, origin.topic, {Evidence::Kind::Headers, origin.originalTopic});
-        if (edge != nullptr && masking::isNamedForDeadLetters(origin.topic))
+        if (edge != nullptr && isNamedForDeadLetters(origin.topic))
             markDeadLetters(edge->to);
     }
 }

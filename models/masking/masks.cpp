@@ -1,8 +1,8 @@
 #include "models/masking/masks.h"
 
+#include "models/base/failure_names.h"
 #include "models/base/names.h"
 #include "models/masking/connect_secrets.h"
-#include "models/masking/failure_names.h"
 #include "models/masking/rule_path.h"
 #include "models/masking/text.h"
 

@@ -90,9 +90,10 @@ QString obstacleText(Obstacle obstacle, bool isKey) {
 }
 
 QString unreadableText(const serdes::Decoder::Outcome& outcome, bool isKey) {
-    if (outcome.id && !outcome.problem.isEmpty()) // It is about the schema, not about the content.
+    // These are about the schema, not about the content.
+    if (const QString why = outcome.problem + outcome.doubt; outcome.id && !why.isEmpty())
         return (isKey ? Text::tr("The key cannot be decoded. %1") : Text::tr("The value cannot be decoded. %1"))
-            .arg(outcome.problem);
+            .arg(why);
     if (outcome.id && outcome.format == Format::Json)
         return Text::tr("The JSON Schema with the ID %1 is not available from the schema registry.")
             .arg(outcome.id.text());
@@ -113,6 +114,12 @@ std::expected<QByteArray, QString> PartMasker::mask(const serdes::Part& part) {
     m_result.clear();
     if (part.bytes.empty())
         return QByteArray("");
+    if (const auto inner = m_decoder->unwrapped(part); !inner.layers.empty()) {
+        if (!inner.problem.isEmpty())
+            return std::unexpected(inner.problem);
+        const auto masked = mask({inner.bytes, false, part.headers, part.key});
+        return masked ? QByteArray::fromStdString(serdes::wrap(masked->toStdString(), inner.layers)) : masked;
+    }
     // The decoder would check plain JSON twice before the rewriter checks it.
     if (part.bytes[0] == '{' && m_decoder->choice().isAutomatic() && !mayBeEnvelope(part.bytes) &&
         !serdes::framingOf(part).id && maskJson(part.bytes, 0, m_rewrite) == Obstacle::None)
@@ -161,7 +168,7 @@ std::optional<Obstacle> PartMasker::maskFields(const serdes::Part& part, const O
             return Obstacle::Damaged;
         return maskWithSchema(part, outcome, begin);
     case Format::Json:
-        if (outcome.id && !outcome.schema) // Without its schema, the result might not be valid.
+        if ((outcome.id && !outcome.schema) || outcome.guessed) // Without its schema, the result might not be valid.
             return std::nullopt;
         return maskJsonPart(part, outcome);
     case Format::Connect:

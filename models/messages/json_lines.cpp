@@ -142,6 +142,8 @@ QString appendPart(std::string& to, std::string_view name, const serdes::Part& p
     to += "\":";
     const auto reading = decoder.write(part, to, false, serdes::SchemaSource::Wait::Yes);
     const auto rest = part.bytes.substr(static_cast<std::size_t>(reading.begin));
+    if (reading.hasTree && !reading.doubt.isEmpty())
+        appendJsonText(to += name == "Key" ? ",\"keyDoubt\":" : ",\"valueDoubt\":", reading.doubt.toStdString());
     if (reading.hasTree)
         return {};
     if (reading.format == serdes::Format::Json &&

@@ -105,7 +105,8 @@ bool TopicDecoding::isPlain(const client::Record& record, bool ofKey) const {
         return true;
     const auto head = bytes->first(std::min(bytes->size(), kHead));
     return choice(ofKey).isAutomatic() && serdes::looksLikeText(head, head.size() < bytes->size()) &&
-           !hasSchemaHeader(record) && !serdes::isConnectEnvelope({head.cbegin(), head.cend()});
+           !hasSchemaHeader(record) && (ofKey || !serdes::mayBeWrapped({head.cbegin(), head.cend()})) &&
+           !serdes::isConnectEnvelope({head.cbegin(), head.cend()});
 }
 
 QString TopicDecoding::line(const client::Record& record, bool ofKey, int charactersMax) {

@@ -1,6 +1,7 @@
 #include "models/registry/registry.h"
 
 #include "models/client/registry_settings.h"
+#include "models/registry/id_survey.h"
 #include "models/registry/registry_connection.h"
 #include "models/registry/text.h"
 #include "models/serdes/json_schema.h"
@@ -35,15 +36,11 @@ constexpr int kServerErrorsMax = 3; ///< schemas in a row that may fail with HTT
 struct SchemaKey {
     SchemaId id;
     QString subject;
-    bool asksForSubjects = false; ///< The question is which subjects have the schema.
-    bool operator<(const SchemaKey& other) const {
-        return std::tie(id, subject, asksForSubjects) < std::tie(other.id, other.subject, other.asksForSubjects);
-    }
+    bool operator<(const SchemaKey& other) const { return id != other.id ? id < other.id : subject < other.subject; }
 };
 
 struct Entry {
     Lookup lookup;
-    std::optional<QStringList> subjects;
     Clock::time_point again = Clock::time_point::max(); ///< after a failure: when it is worth another question
     bool asked = false;                                 ///< on its way now
 };
@@ -93,6 +90,7 @@ struct Registry::Private {
 
     const client::ClientConfig connection;
     const Timeouts patience;
+    const std::shared_ptr<IdSurveys> surveys = std::make_shared<IdSurveys>(connection);
     const int cancelFd = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
 
     std::mutex mutex; ///< guards all that follows, up to the line
@@ -123,49 +121,6 @@ struct Registry::Private {
         http = std::make_unique<RegistryConnection>(connection, patience.answer, patience.firstRetry, cancelFd);
     }
 
-    /// Any thread. It returns nothing while the first answer is on its way.
-    std::optional<Entry> answerTo(const SchemaKey& key, Wait wait) {
-        std::unique_lock lock(mutex);
-        auto& entry = entries[key];
-        const bool known = entry.lookup.schema || !entry.lookup.problem.isEmpty() || entry.subjects;
-        if (!entry.asked && (!known || Clock::now() >= entry.again)) {
-            entry.asked = true;
-            queue.push_back(key);
-            if (!thread.joinable())
-                thread = std::thread([this] { run(); });
-            changed.notify_all();
-        }
-        // The old answer holds while a question is repeated, so nothing flickers.
-        if (known || (wait == Wait::Yes &&
-                      changed.wait_for(lock, patience.schema + patience.answer, [&entry] { return !entry.asked; })))
-            return entry;
-        return std::nullopt;
-    }
-
-    QStringList subjectsOf(const SchemaId& id, const QString& subject) {
-        const auto deadline = Clock::now() + patience.schema;
-        const auto ask = [&](const QString& path) {
-            const auto answer = get(path, Text::tr("schema %1").arg(id.text()), deadline);
-            return answer ? QJsonDocument::fromJson(answer->body).array() : QJsonArray();
-        };
-        QString number = id.kind == SchemaId::Kind::Number ? id.text() : QString();
-        QString within = subject;
-        if (id.kind == SchemaId::Kind::Guid) {
-            const auto first = ask(QStringLiteral("/schemas/guids/%1/ids").arg(id.text())).at(0).toObject();
-            number = first.isEmpty() ? QString() : QString::number(first.value(QLatin1String("id")).toInteger());
-            within = contextPrefix(u':' + first.value(QLatin1String("context")).toString() + u':') + subject;
-        }
-        QStringList subjects;
-        if (number.isEmpty())
-            return subjects;
-        for (const auto& each :
-             ask(QStringLiteral("/schemas/ids/%1/versions?subject=%2").arg(number, percentEncoded(within))))
-            subjects.append(each.toObject().value(QLatin1String("subject")).toString());
-        subjects.removeAll(QString());
-        subjects.removeDuplicates();
-        return subjects;
-    }
-
     void run() {
         ::pthread_setname_np(::pthread_self(), "schemas");
         openConnection();
@@ -177,14 +132,7 @@ struct Registry::Private {
             const SchemaKey key = queue.front();
             queue.pop_front();
             Entry made;
-            if (key.asksForSubjects) {
-                const bool isDown = Clock::now() < downUntil;
-                lock.unlock();
-                made.subjects = isDown ? QStringList() : subjectsOf(key.id, key.subject);
-                lock.lock();
-                if (made.subjects->isEmpty())
-                    made.again = Clock::now() + patience.afterFailure;
-            } else if (Clock::now() < downUntil) {
+            if (Clock::now() < downUntil) {
                 made.lookup.problem = down;
                 made.again = downUntil;
             } else {
@@ -448,13 +396,40 @@ QStringList fetchSubjectsOf(const client::ClientConfig& connection, const Schema
     const Registry registry(connection);
     auto& fetcher = *registry.m_private;
     fetcher.openConnection();
-    return fetcher.subjectsOf(id, subject);
+    const auto deadline = Clock::now() + fetcher.patience.schema;
+    const auto ask = [&](const QString& path) {
+        const auto answer = fetcher.get(path, Text::tr("schema %1").arg(id.text()), deadline);
+        return answer ? QJsonDocument::fromJson(answer->body).array() : QJsonArray();
+    };
+    QString number = id.kind == SchemaId::Kind::Number ? id.text() : QString();
+    QString within = subject;
+    if (id.kind == SchemaId::Kind::Guid) {
+        const auto first = ask(QStringLiteral("/schemas/guids/%1/ids").arg(id.text())).at(0).toObject();
+        number = first.isEmpty() ? QString() : QString::number(first.value(QLatin1String("id")).toInteger());
+        within = contextPrefix(u':' + first.value(QLatin1String("context")).toString() + u':') + subject;
+    }
+    QStringList subjects;
+    if (number.isEmpty())
+        return subjects;
+    for (const auto& each :
+         ask(QStringLiteral("/schemas/ids/%1/versions?subject=%2").arg(number, percentEncoded(within))))
+        subjects.append(each.toObject().value(QLatin1String("subject")).toString());
+    subjects.removeAll(QString());
+    subjects.removeDuplicates();
+    return subjects;
 }
 
 Registry::Registry(const client::ClientConfig& connection, const Timeouts& patience)
-    : m_private(std::make_unique<Private>(connection, patience)) {}
+    : m_private(std::make_unique<Private>(connection, patience)) {
+    m_private->surveys->setListener([this] {
+        const std::lock_guard lock(m_private->mutex);
+        for (const auto& [number, told] : m_private->listeners)
+            told();
+    });
+}
 
 Registry::~Registry() {
+    m_private->surveys->setListener({});
     {
         const std::lock_guard lock(m_private->mutex);
         m_private->stopping = true;
@@ -489,22 +464,30 @@ Lookup Registry::find(const SchemaId& id, Wait wait) {
 }
 
 Lookup Registry::findForSubject(const SchemaId& id, const QString& subject, Wait wait) {
-    // The other kinds of IDs are global.
-    if (const auto entry = m_private->answerTo({id, id.kind == SchemaId::Kind::Number ? subject : QString()}, wait))
-        return entry->lookup;
+    const SchemaKey key{id, id.kind == SchemaId::Kind::Number ? subject : QString()}; // the other kinds are global
+    std::unique_lock lock(m_private->mutex);
+    auto& entry = m_private->entries[key];
+    const bool known = entry.lookup.schema || !entry.lookup.problem.isEmpty();
+    if (!entry.asked && (!known || Clock::now() >= entry.again)) {
+        entry.asked = true;
+        m_private->queue.push_back(key);
+        if (!m_private->thread.joinable())
+            m_private->thread = std::thread([this] { m_private->run(); });
+        m_private->changed.notify_all();
+    }
+    if (known) // what is being asked for again is said as it was: no flicker
+        return entry.lookup;
+    if (wait == Wait::Yes && m_private->changed.wait_for(lock, m_private->patience.schema + m_private->patience.answer,
+                                                         [&] { return !m_private->entries[key].asked; }))
+        return m_private->entries[key].lookup;
     return {.pending = true,
             .problem = wait == Wait::Yes ? Text::tr("The schema registry did not answer in time.") : QString()};
 }
 
-std::optional<serdes::SubjectTie> Registry::tieToTopic(const SchemaId& id, const QString& topic, bool ofKey,
+std::optional<serdes::IdEvidence> Registry::evidenceOf(const SchemaId& id, const QString& topic, bool ofKey,
                                                        Wait wait) {
-    const auto entry = m_private->answerTo({id, topic + QLatin1String(ofKey ? "-key" : "-value"), true}, wait);
-    if (!entry)
-        return std::nullopt;
-    auto closest = entry->subjects->isEmpty() ? serdes::SubjectTie::Elsewhere : serdes::SubjectTie::OtherPart;
-    for (const auto& subject : *entry->subjects)
-        closest = std::min(closest, serdes::tieOf(subject, topic, ofKey));
-    return closest;
+    const auto schema = findForSubject(id, topic + QLatin1String(ofKey ? "-key" : "-value"), wait).schema;
+    return schema ? m_private->surveys->evidenceOf(id, schema, topic, ofKey, wait) : std::nullopt;
 }
 
 void Registry::noteUse(const QString& record, const QString& topic) {

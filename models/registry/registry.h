@@ -51,7 +51,7 @@ public:
 
     serdes::Lookup find(const serdes::SchemaId& id, Wait wait) override;
     serdes::Lookup findForSubject(const serdes::SchemaId& id, const QString& subject, Wait wait) override;
-    std::optional<serdes::SubjectTie> tieToTopic(const serdes::SchemaId& id, const QString& topic, bool ofKey,
+    std::optional<serdes::IdEvidence> evidenceOf(const serdes::SchemaId& id, const QString& topic, bool ofKey,
                                                  Wait wait) override;
     void noteUse(const QString& record, const QString& topic) override;
     /// As far as messages were read.

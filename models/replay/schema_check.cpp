@@ -74,7 +74,7 @@ public:
         std::string json;
         const auto reading =
             serdes::Decoder({}, m_schemas, m_topic).write(part.part(), json, false, serdes::SchemaSource::Wait::Yes);
-        const bool isNumber = reading.guessed && reading.detail.isEmpty(); // The detail names the schema.
+        const bool isNumber = reading.guessed && reading.doubt.isEmpty();
         return reading.problem.isEmpty() && !isNumber ? std::optional(json) : std::nullopt;
     }
 
@@ -174,6 +174,15 @@ private:
                  u' ' + effect);
         } else if (present != nullptr && present->mostlyNamesSchemas()) {
             warn(Text::tr("The newest messages in %1 were written with a schema.").arg(topic) + u' ' + effect);
+        } else if (present != nullptr && present->withId > present->withoutId &&
+                   m_transfer.origin == Transfer::Origin::Form) {
+            warn(
+                (ofKey
+                     ? Text::tr("The newest keys in %1 are binary: numbers, or short ones with a schema. Text does not "
+                                "match them, so choose a subject or base64 for the key.")
+                     : Text::tr("The newest values in %1 are binary: numbers, or short ones with a schema. Text does "
+                                "not match them, so choose a subject or base64 for the value."))
+                    .arg(topic));
         } else if (!latest) {
             note(Text::tr("Samsa could not check whether %1 has a schema: %2").arg(topic, latest.error().why));
         } else if (!m_target.isNamed() && (!m_newest || m_newest->count == 0)) {

@@ -2,11 +2,11 @@
 
 #include "models/base/format.h"
 #include "models/messages/topic_decoding.h"
+#include "models/registry/id_survey.h"
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
-#include "models/serdes/value_sink.h"
 
 #include <QUuid>
 #include <QtEndian>
@@ -105,8 +105,7 @@ public:
             auto& evidence = origin->evidence;
             if (origin->isProven || evidence.tie == SubjectTie::Own || framing.inHeaders)
                 return origin;
-            const bool fits = evidence.tie != SubjectTie::OtherPart && !origin->isRejected &&
-                              TRY(fitsSchema(part.part(), framing.id));
+            const bool fits = !origin->isRejected && TRY(fitsSchema(part.part(), framing.id));
             // A plan decides after its last sample. A run changes only what fits, if it meets an ID that is new.
             if (m_approved != nullptr && fits && !mayBeNumber && evidence.misfits == 0)
                 return origin;
@@ -182,7 +181,8 @@ public:
             all << Text::tr("Some keys or values (%1) start like a schema ID, such as %2 of the subject %3, but may be "
                             "numbers or other bytes. They are copied unchanged. If they do have that schema, the "
                             "target's consumers cannot decode them.")
-                       .arg(format::count(doubtful), QString::number(example->schema->id), example->schema->subject);
+                       .arg(format::count(doubtful), QString::number(example->schema->id),
+                            example->schema->subject.isEmpty() ? u"?"_s : example->schema->subject);
         if (m_unsupported > 0)
             all << Text::tr("Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own "
                             "interface. Samsa cannot copy those schemas, so the IDs stay unchanged.")
@@ -205,11 +205,7 @@ private:
         if (!found.schema && !found.exists)
             return fail(ErrorCode::Unreachable, Text::tr("read schema %1 from the source").arg(id.text()),
                         found.problem);
-        if (!found.schema)
-            return true;
-        serdes::NullSink nothing;
-        return serdes::Decoder({}, m_schemas, m_order.sourceTopic).tell(part, nothing, kWait, nullptr).schema !=
-               nullptr;
+        return !found.schema || serdes::fitsSchema(part, found.schema);
     }
 
     Result<Origin*> lookUp(const UsedSchema& used) {
@@ -224,7 +220,7 @@ private:
         origin.isRejected = m_order.decided.schemaIds.contains(u'!' + used.storedText());
         auto schema = m_source.schemaWithId(used.id.text(), byGuid, own);
         if (schema) {
-            TRY(findSubject(*schema, used.ofKey, origin));
+            origin.evidence.tie = TRY(registry::findClosestSubject(m_source, *schema, m_order.sourceTopic, used.ofKey));
             origin.schema = *schema;
         } else if (schema.error().code == ErrorCode::NotFound) {
             origin.isOnTarget = !byGuid && m_target.isNamed() && m_target.schemaWithId(used.id.text(), false, {});
@@ -233,31 +229,6 @@ private:
                         schema.error().why);
         }
         return &m_origins.emplace(std::pair(used.id, used.ofKey), origin).first->second;
-    }
-
-    /// One schema can have several subjects. The source topic's own is preferred.
-    Result<void> findSubject(SchemaVersion& schema, bool ofKey, Origin& origin) {
-        const QString own = topicSubject(m_order.sourceTopic, ofKey);
-        QList<SchemaVersion> uses;
-        if (schema.id > 0) {
-            const auto found = m_source.versionsWithId(schema.id, own);
-            if (!found && (found.error().code == ErrorCode::Unreachable || found.error().code == ErrorCode::TimedOut))
-                return std::unexpected(found.error());
-            uses = found.value_or(uses); // Not every registry or login can list them.
-        }
-        if (uses.isEmpty())
-            if (const auto found = m_source.lookUp(own, schema.schema); found && *found)
-                uses = {**found};
-        const auto rank = [&](const SchemaVersion& use) {
-            return serdes::tieOf(use.subject, m_order.sourceTopic, ofKey);
-        };
-        if (const auto best = std::ranges::min_element(uses, {}, rank); best != uses.end()) {
-            schema.subject = best->subject;
-            schema.version = best->version;
-            schema.id = schema.id > 0 ? schema.id : best->id;
-            origin.evidence.tie = rank(*best);
-        }
-        return {};
     }
 
     /// Follows the naming strategy of the source's subject: by topic, by topic and record, or by record.

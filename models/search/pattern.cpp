@@ -90,6 +90,17 @@ bool Matcher::matchesAsShown(const wire::RawRecord& record) {
     // A detected encoding is a guess, so the bytes count too. With a chosen one they would only bring false hits.
     if (!m_converter.isChosen() && matchesBytes(record))
         return true;
+    if (m_decoded && serdes::mayBeWrapped(record.value)) {
+        const auto inner = m_pattern.decoders().value->unwrapped({record.value});
+        if (!inner.problem.isEmpty()) {
+            m_pattern.decoders().unread->add(inner.problem);
+            return false;
+        }
+        auto opened = record;
+        opened.value = inner.bytes;
+        if (!inner.layers.empty())
+            return matchesAsShown(opened);
+    }
     const auto key = m_converter.toUtf8(record, true), value = m_converter.toUtf8(record, false);
     auto converted = record;
     converted.key = key ? std::string_view(*key) : record.key;
@@ -108,10 +119,13 @@ bool Matcher::needsDecoding(const wire::ScanBatch& batch) const {
     if (m_converter.isChosen() ||
         std::ranges::any_of(m_otherEncodings, [&](const TextFinder& finder) { return finder.isIn(batch.records); }))
         return true;
-    // A batch has one producer, so its first value speaks for the others.
+    // A batch has one producer, so its first value speaks for the others. But a producer may compress only large
+    // values.
     wire::RecordCursor cursor(batch);
-    for (wire::RawRecord record; m_decoded && record.value.empty() && cursor.next(record);)
-        if (m_decoded->isBinary(record, false) || m_decoded->isBinary(record, true))
+    bool hasSeenValue = false;
+    for (wire::RawRecord record; m_decoded && cursor.next(record); hasSeenValue = hasSeenValue || !record.value.empty())
+        if (serdes::mayBeWrapped(record.value) ||
+            (!hasSeenValue && (m_decoded->isBinary(record, false) || m_decoded->isBinary(record, true))))
             return true;
     return false;
 }

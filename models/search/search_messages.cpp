@@ -1,9 +1,10 @@
 // `topic search`: a search with a bounded answer. `samsa search` streams all matches instead.
 #include "models/base/moment.h"
+#include "models/base/stop_after.h"
 #include "models/masking/masker.h"
 #include "models/masking/saved_masks.h"
 #include "models/messages/topic_decoding.h"
-#include "models/operations/operation.h"
+#include "models/operations/count_argument.h"
 #include "models/registry/registry.h"
 #include "models/search/masked_matcher.h"
 #include "models/search/search_run.h"
@@ -12,8 +13,6 @@
 
 #include <QCoreApplication>
 #include <QJsonArray>
-#include <condition_variable>
-#include <thread>
 
 namespace models::search {
 namespace {
@@ -132,6 +131,8 @@ private:
     static PlainCell cellOf(const serdes::Part& part, const serdes::Decoder& decoder, QStringList& problems) {
         std::string json;
         const auto reading = decoder.write(part, json, false, serdes::SchemaSource::Wait::Yes);
+        if (!reading.doubt.isEmpty())
+            problems.append(reading.doubt);
         if (reading.hasTree)
             return {textOf(json, problems)};
         if (!reading.problem.isEmpty())
@@ -162,16 +163,9 @@ Result<Pattern> samplePattern(const Arguments& arguments) {
     return *pattern;
 }
 
-Result<int> sampleNumber(const Arguments& arguments, const QString& name, int most) {
-    const int value = arguments.integer(name);
-    if (value < 1 || value > most)
-        return fail(ErrorCode::Invalid, name, SampleText::tr("it must be between 1 and %1").arg(most));
-    return value;
-}
-
 Result<SearchOptions> sampleOptions(const Arguments& arguments, wire::TopicScan& scan) {
     SearchOptions options;
-    options.matchesMax = TRY(sampleNumber(arguments, u"limit"_s, kSampleRowsMax));
+    options.matchesMax = TRY(operations::countUpTo(arguments, u"limit"_s, kSampleRowsMax));
     options.scan.readCommitted = arguments.flag(u"committed"_s);
     options.remote = arguments.flag(u"remote"_s) ? RemoteData::Unchecked : RemoteData::Skip;
     if (arguments.has(u"from"_s))
@@ -181,7 +175,7 @@ Result<SearchOptions> sampleOptions(const Arguments& arguments, wire::TopicScan&
     for (const int partition : arguments.integers(u"partition"_s))
         options.partitions.insert(partition);
     if (arguments.has(u"tail"_s)) {
-        const int tail = TRY(sampleNumber(arguments, u"tail"_s, std::numeric_limits<int>::max()));
+        const int tail = TRY(operations::countUpTo(arguments, u"tail"_s, std::numeric_limits<int>::max()));
         const auto spans = TRY(scan.spans(arguments.text(u"topic"_s), {{}, options.partitions, false}));
         for (auto span = spans.cbegin(); span != spans.cend(); ++span)
             if (!span->error)
@@ -191,19 +185,13 @@ Result<SearchOptions> sampleOptions(const Arguments& arguments, wire::TopicScan&
 }
 
 Result<SearchEnd> runForAtMost(SearchRun& search, const QString& topic, const SearchOptions& options, int seconds) {
-    const std::jthread timer([&search, seconds](const std::stop_token& finished) {
-        std::mutex mutex;
-        std::unique_lock lock(mutex);
-        std::condition_variable_any().wait_for(lock, finished, std::chrono::seconds(seconds), [] { return false; });
-        if (!finished.stop_requested())
-            search.stop();
-    });
+    const auto timer = stopAfter(std::chrono::seconds(seconds), [&search] { search.stop(); });
     return search.run(topic, options);
 }
 
 Result<operations::Answer> sampleMessages(const Arguments& arguments, operations::Context& context) {
     const QString topic = arguments.text(u"topic"_s);
-    const int seconds = TRY(sampleNumber(arguments, u"seconds"_s, kSampleSecondsMax));
+    const int seconds = TRY(operations::countUpTo(arguments, u"seconds"_s, kSampleSecondsMax));
     auto pattern = TRY(samplePattern(arguments));
     const auto schemas = registry::Registry::of(context.cluster().config);
     const Decoders decoders{std::make_shared<serdes::Decoder>(serdes::Choice(), schemas, topic),

@@ -43,7 +43,10 @@ struct alignas(64) SearchRun::Tally {
     }
 };
 
-SearchRun::SearchRun(std::unique_ptr<wire::TopicScan> scan, Pattern pattern, MatchSink& sink) : m_scan(std::move(scan)), m_pattern(std::move(pattern)), m_sink(sink) {
+SearchRun::SearchRun(std::shared_ptr<wire::TopicScan> scan, Pattern pattern, MatchSink& sink)
+    : m_scan(std::move(scan))
+    , m_pattern(std::move(pattern))
+    , m_sink(sink) {
     for (int i = 0; i < wire::TopicScan::kWorkersMax; ++i)
         m_tallies.push_back(std::make_unique<Tally>(m_pattern));
 }
@@ -64,7 +67,7 @@ Result<void> SearchRun::take(int worker, const wire::ScanBatch& batch) {
     bool any = false;
     std::unique_lock<std::mutex> lock;
     const auto seen = tally.matcher.search(batch, [&](const wire::RawRecord& record) {
-        if (m_enough.load(std::memory_order_relaxed))
+        if (m_enough.load(std::memory_order_relaxed) || (m_accepts && !m_accepts(batch.partition, record.offset)))
             return;
         const qint64 number = m_matched.fetch_add(1, std::memory_order_relaxed) + 1;
         const qint64 max = m_matchesMax.load(std::memory_order_relaxed);
@@ -125,6 +128,7 @@ void SearchRun::reportHeldBack(const QList<wire::ScanRange>& searched,
 Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& options) {
     m_matchesMax = options.matchesMax;
     m_times = options.times;
+    m_accepts = options.accepts;
     for (const auto& tally : m_tallies)
         tally->matcher.limitTo(m_times);
     {

@@ -31,6 +31,8 @@ struct SearchOptions {
     QMap<int, qint64> from; ///< next offset of each partition: the search continues there
     qint64 matchesMax = 0;  ///< 0 = no end
     RemoteData remote = RemoteData::Unchecked;
+    /// If it is set, only the messages that it accepts can match. The scan's threads call it.
+    std::function<bool(int partition, qint64 offset)> accepts;
 };
 
 enum class SearchEnd {
@@ -71,7 +73,7 @@ public:
 
 class SearchRun : private wire::ScanSink {
 public:
-    SearchRun(std::unique_ptr<wire::TopicScan> scan, Pattern pattern, MatchSink& sink);
+    SearchRun(std::shared_ptr<wire::TopicScan> scan, Pattern pattern, MatchSink& sink);
     ~SearchRun() override;
 
     /// Once. Partitions that cannot be read are problems; an error is what keeps all of it from starting.
@@ -90,10 +92,11 @@ private:
     void problem(const wire::ScanProblem& problem) override;
     void reportHeldBack(const QList<wire::ScanRange>& searched, const QMap<int, wire::TopicScan::Span>& written);
 
-    const std::unique_ptr<wire::TopicScan> m_scan;
+    const std::shared_ptr<wire::TopicScan> m_scan;
     const Pattern m_pattern;
     MatchSink& m_sink;
     TimeRange m_times;
+    std::function<bool(int, qint64)> m_accepts;
     std::vector<std::unique_ptr<Tally>> m_tallies; ///< by worker
     std::atomic<qint64> m_matchesMax{0};
     std::atomic<qint64> m_matched{0};

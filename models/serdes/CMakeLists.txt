@@ -6,6 +6,7 @@ if(NOT jsoncons_version MATCHES "MAJOR 1;.*MINOR 3$")
   message(WARNING "json_validator.cpp adapts the internals of jsoncons 1.3. Run json-schema-suite to check this release.")
 endif()
 pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
+pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(PROTOBUF REQUIRED IMPORTED_TARGET protobuf>=3.21)
 samsa_qt_library(models_serdes
   SOURCES avro_container.cpp avro_parser.cpp avro_walker.cpp avro_writer.cpp decode.cpp decoder.cpp editable.cpp framing.cpp inflate.cpp json_reader.cpp
@@ -14,9 +15,9 @@ samsa_qt_library(models_serdes
           connect_json.cpp envelope.cpp internal_topic.cpp text_encoding.cpp xml_walker.cpp decoder_values.cpp
           avro_fingerprint.cpp ecma_pattern.cpp json_schema.cpp json_validator.cpp protobuf_editions.cpp
           encoder.cpp json_outline.cpp outline.cpp protobuf_scalar_writer.cpp
-    decoder_windows.cpp id_evidence.cpp internal_layouts.cpp mirror_records.cpp window_key.cpp
+    decoder_windows.cpp id_evidence.cpp internal_layouts.cpp mirror_records.cpp window_key.cpp wrapping.cpp
   LINKS models_base Qt6::Core
-  PRIVATE_LINKS broker_protocol EXPAT::EXPAT PkgConfig::PROTOBUF ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
+  PRIVATE_LINKS broker_protocol EXPAT::EXPAT PkgConfig::PROTOBUF PkgConfig::ZSTD ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
 # The validator is all templates, and only checks edited messages.
 set_source_files_properties(json_validator.cpp PROPERTIES COMPILE_OPTIONS "${SAMSA_COLD}" SKIP_UNITY_BUILD_INCLUSION ON)
 if(NOT JSONCONS_INCLUDE IN_LIST CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES)

@@ -130,6 +130,8 @@ QString formatName(Format format) {
         return QStringLiteral("Streams window");
     case Format::SessionKey:
         return QStringLiteral("Streams session");
+    case Format::Wrapped:
+        return QStringLiteral("wrapped");
     }
     return {};
 }

@@ -25,6 +25,7 @@ enum class Format {
     Internal,   ///< a record of a coordinator, of tiered storage or of MirrorMaker
     WindowKey,  ///< Kafka Streams: a key and the start of its time window
     SessionKey, ///< Kafka Streams: a key, and the end and start of its session
+    Wrapped,    ///< another format inside gzip, base64 or the like
 };
 /// In the order in which people are asked.
 inline constexpr Format kFormats[] = {Format::Automatic,   Format::Avro,      Format::Protobuf,   Format::Json,

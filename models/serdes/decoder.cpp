@@ -118,7 +118,8 @@ Fault walkWith(const Schema& schema, const Payload& payload, Sink& sink, Decoder
 
 /// "shop.Order"; needs a schema.
 QString recordName(const Decoder::Outcome& out) {
-    return out.format == Format::Protobuf && !out.variant.empty() ? QString::fromUtf8(out.variant) : out.schema->name();
+    return out.schema->kind() == SchemaKind::Protobuf && !out.variant.empty() ? QString::fromUtf8(out.variant)
+                                                                              : out.schema->name();
 }
 
 } // namespace
@@ -202,8 +203,8 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
     } else {
         found = m_source->findForSubject(framing.id, part.isKey ? m_keySubject : m_valueSubject, wait);
     }
-    if (memory != nullptr)
-        *memory = {framing.id, found, memory->id == framing.id && memory->isOfOwnSubject};
+    if (memory != nullptr && (memory->id != framing.id || memory->found.pending))
+        *memory = {framing.id, found};
     if (found.schema && found.schema->kind() == SchemaKind::Json) // it may be a single string or number, too
         json = json || checkJson(viewOf(part.bytes.substr(static_cast<std::size_t>(framing.payload.begin))));
     if (found.schema) {
@@ -211,7 +212,7 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
                                 ? walkWith(*found.schema, framing.payload, sink, out)
                             : json ? Fault{}
                                    : Fault{Fault::Kind::Unknown, framing.payload.begin};
-        const auto verdict = weigh(part, framing, !fault, wait, memory, out);
+        const auto verdict = weigh(part, framing, wait, memory, out);
         if (!fault && verdict != IdEvidence::Verdict::NotCarried) {
             out.schema = found.schema;
             out.format = formatOf(found.schema->kind());
@@ -220,7 +221,7 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
             return true;
         }
         sink.restart();
-        if (verdict == IdEvidence::Verdict::NotCarried) {
+        if (verdict != IdEvidence::Verdict::Carried) {
             out = {};
             return false;
         }
@@ -241,35 +242,25 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
     return false;
 }
 
-/// Only eight bytes can be something else. Longer ones that fit a schema speak for themselves, and count as evidence.
-IdEvidence::Verdict Decoder::weigh(const Part& part, const Framing& framing, bool fits, SchemaSource::Wait wait,
-                                   Memory* memory, Outcome& out) const {
+/// Only eight bytes can be something else. Longer ones that fit a schema speak for themselves.
+IdEvidence::Verdict Decoder::weigh(const Part& part, const Framing& framing, SchemaSource::Wait wait, Memory* memory,
+                                   Outcome& out) const {
     using Verdict = IdEvidence::Verdict;
-    const bool isNumberSized = mayBeNumber(part, framing);
-    if (!(isNumberSized || m_hasDoubts) || (memory != nullptr && memory->isOfOwnSubject) || m_topic.isEmpty() ||
-        !m_choice.isAutomatic())
+    if (!mayBeNumber(part, framing) || m_topic.isEmpty() || !m_choice.isAutomatic())
         return Verdict::Carried;
-    const std::pair key(framing.id, part.isKey);
-    std::unique_lock lock(m_evidenceMutex);
-    auto known = m_evidence.find(key);
-    if (known == m_evidence.end()) {
-        if (!isNumberSized)
-            return Verdict::Carried;
-        lock.unlock();
-        const auto tie = m_source->tieToTopic(framing.id, m_topic, part.isKey, wait);
-        out.pending = !tie && fits;
-        if (!tie)
-            return Verdict::Uncertain;
-        lock.lock();
-        known = m_evidence.try_emplace(key, IdEvidence{*tie}).first;
-    }
-    IdEvidence& evidence = known->second;
-    if (evidence.tie != SubjectTie::Own)
-        m_hasDoubts = true;
-    else if (memory != nullptr)
-        memory->isOfOwnSubject = true;
-    evidence.add(fits, isNumberSized);
-    return isNumberSized ? evidence.verdict() : Verdict::Carried;
+    std::optional<IdEvidence> unremembered;
+    auto& evidence = memory != nullptr ? memory->evidence : unremembered;
+    if (!evidence)
+        evidence = m_source->evidenceOf(framing.id, m_topic, part.isKey, wait);
+    out.pending = !evidence;
+    const Verdict verdict = evidence ? evidence->verdict() : Verdict::Uncertain;
+    if (verdict == Verdict::Uncertain)
+        out.doubt = QString(DecoderText::tr("These eight bytes fit schema %1, but may be a number. Choose a decoder or "
+                                            "a schema file to settle it.")
+                                .arg(framing.id.text()) +
+                            u' ' + (evidence ? evidence->problem : QString()))
+                        .trimmed();
+    return verdict;
 }
 
 bool Decoder::as(Format format, std::string_view bytes, qsizetype begin, Sink& sink, Outcome& out) const {
@@ -439,7 +430,45 @@ Decoder::Outcome Decoder::tell(const Part& part, Sink& sink, SchemaSource::Wait 
             return out;
         }
     }
+    if (const auto inner = unwrapped(part); !inner.layers.empty())
+        return asWrapped(part, inner, sink, wait, memory);
     return byContent(part, m_choice.format, sink, wait, memory);
+}
+
+Unwrapped Decoder::unwrapped(const Part& part) const {
+    const Format wish = m_choice.format;
+    if (part.isKey || !mayBeWrapped(part.bytes) || framingOf(part).inHeaders ||
+        (wish != Format::Automatic && wish != Format::Avro && wish != Format::Protobuf))
+        return {};
+    return unwrap(part.bytes);
+}
+
+Decoder::Outcome Decoder::asWrapped(const Part& part, const Unwrapped& inner, Sink& sink, SchemaSource::Wait wait,
+                                    Memory* memory) const {
+    Outcome out;
+    out.problem = inner.problem;
+    if (!out.problem.isEmpty())
+        return out;
+    PlacedSink placed(sink, 0, std::ssize(part.bytes));
+    out = byContent({inner.bytes, false, part.headers, part.key}, m_choice.format, placed, wait, memory);
+    const QString name = DecoderText::tr("%1 in %2").arg(formatName(out.format), inner.title());
+    if (out.format == Format::Hex || (out.format == Format::Protobuf && !out.schema)) {
+        sink.restart();
+        Outcome unread;
+        unread.pending = out.pending;
+        unread.problem =
+            !out.problem.isEmpty()
+                ? out.problem
+                : DecoderText::tr("The format inside %1 is unknown. Use a schema file.").arg(inner.title());
+        return unread;
+    }
+    const auto text = std::string_view(inner.bytes).substr(static_cast<std::size_t>(out.begin));
+    if (!out.isTold() && !(out.format == Format::Json && walkJson(text, placed)))
+        placed.leaf({.kind = Leaf::Kind::Text, .text = text}, {.type = "text"});
+    out.format = Format::Wrapped;
+    out.begin = 0;
+    out.wrappedName = name;
+    return out;
 }
 
 Decoder::Outcome Decoder::byContent(const Part& part, Format wish, Sink& sink, SchemaSource::Wait wait,
@@ -507,10 +536,13 @@ void describe(const Decoder::Outcome& out, const Choice& choice, Reading& readin
     reading.begin = out.begin;
     reading.problem = out.problem;
     reading.guessed = out.guessed;
+    reading.doubt = out.doubt;
     reading.pending = out.pending;
     QStringList parts;
     if (out.format == Format::Encoded)
         reading.encoding = QString::fromLatin1(out.variant);
+    else if (out.format == Format::Wrapped)
+        reading.encoding = out.wrappedName;
     else if (out.format == Format::Internal)
         parts << QString::fromLatin1(out.variant);
     if (!choice.schemaFile.isEmpty() && out.schema) {
@@ -562,7 +594,7 @@ Reading Decoder::write(const Part& part, std::string& json, bool pretty, SchemaS
     describe(out, m_choice, reading);
     reading.hasTree = out.isTold();
     reading.isCut = writer.isCut();
-    if (m_source && out.id && out.schema && !m_topic.isEmpty())
+    if (m_source && out.id && out.schema && !out.guessed && !m_topic.isEmpty())
         m_source->noteUse(recordName(out), m_topic);
     return reading;
 }

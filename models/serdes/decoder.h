@@ -6,11 +6,12 @@
 //     what is wrong
 //
 // In this order: what the headers say, what the first bytes say and a registry confirms, formats that describe
-// themselves, guesses. Any thread.
+// themselves, guesses. Immutable; any thread.
 
 #include "models/serdes/decode.h"
 #include "models/serdes/id_evidence.h"
 #include "models/serdes/mirror_records.h"
+#include "models/serdes/wrapping.h"
 
 #include <QJsonObject>
 #include <atomic>
@@ -40,10 +41,10 @@ public:
     /// The same for a message whose schema is probably registered under `subject`, such as "orders-value". IDs are
     /// unique only within a schema context, and the subject tells the registry which context is meant.
     virtual Lookup findForSubject(const SchemaId& id, const QString& /*subject*/, Wait wait) { return find(id, wait); }
-    /// How the schema's closest subject belongs to the topic. It is empty while the answer is on its way.
-    virtual std::optional<SubjectTie> tieToTopic(const SchemaId& /*id*/, const QString& /*topic*/, bool /*ofKey*/,
+    /// Whether the topic's keys, or values, carry this ID. It is empty while the answer is on its way.
+    virtual std::optional<IdEvidence> evidenceOf(const SchemaId& /*id*/, const QString& /*topic*/, bool /*ofKey*/,
                                                  Wait) {
-        return SubjectTie::Own;
+        return IdEvidence{SubjectTie::Own};
     }
     /// A message of the topic was read with the record of this name.
     virtual void noteUse(const QString& /*record*/, const QString& /*topic*/) {}
@@ -66,13 +67,14 @@ struct Reading {
     qsizetype begin = 0;         ///< JSON and text: behind a schema's number
     QString detail;              ///< "schema 7, shop.Order"; translated
     QString problem;             ///< translated; why it is not read better, and what to do about it
+    QString doubt;               ///< as in Decoder::Outcome
     QStringList types;           ///< of an assigned file: the messages that may be meant
     bool guessed = false;        ///< nothing says so, the bytes look like it
     bool pending = false;        ///< a schema is being fetched: worth another look later
     bool hasTree = false;
     bool isCut = false; ///< `root` has not all values
     JsonNode root;
-    QString encoding; ///< of Format::Encoded
+    QString encoding; ///< of Format::Encoded; for Format::Wrapped, a name such as "JSON in gzip"
     [[nodiscard]] QString name() const { return encoding.isEmpty() ? formatName(format) : encoding; }
     /// "Avro · schema 7, shop.Order"
     [[nodiscard]] QString title() const;
@@ -111,7 +113,7 @@ public:
     struct Memory {
         SchemaId id;
         Lookup found;
-        bool isOfOwnSubject = false;
+        std::optional<IdEvidence> evidence = {};
     };
     struct Outcome {
         Format format =
@@ -126,6 +128,8 @@ public:
         bool pending = false;
         bool named = false; ///< its schema exists: the bytes are nothing else
         QString problem;
+        QString doubt;       ///< A sentence, if the bytes fit a schema but may be a number.
+        QString wrappedName; ///< of Format::Wrapped: "JSON in gzip"
         [[nodiscard]] bool isTold() const {
             return format != Format::Json && format != Format::Text && format != Format::Hex;
         }
@@ -134,8 +138,12 @@ public:
     Outcome tell(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;
     /// Whether the part is read as a key of Kafka Streams with its window. Such bytes may begin like JSON.
     [[nodiscard]] bool isWindowKey(const Part& part) const;
+    /// What is inside a wrapped value. Keys, and values whose format was chosen as it is, are never wrapped.
+    [[nodiscard]] Unwrapped unwrapped(const Part& part) const;
 
 private:
+    Outcome asWrapped(const Part& part, const Unwrapped& inner, Sink& sink, SchemaSource::Wait wait,
+                      Memory* memory) const;
     Outcome byContent(const Part& part, Format wish, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;
     [[nodiscard]] std::optional<WindowLayout> windowLayout(const Part& part) const;
     Outcome asWindowKey(const Part& part, WindowLayout layout, Sink& sink, SchemaSource::Wait wait,
@@ -143,8 +151,8 @@ private:
     bool byFile(const Framing& framing, Sink& sink, Outcome& out) const;
     bool byId(const Part& part, const Framing& framing, Sink& sink, SchemaSource::Wait wait, Memory* memory,
               Outcome& out) const;
-    IdEvidence::Verdict weigh(const Part& part, const Framing& framing, bool fits, SchemaSource::Wait wait,
-                              Memory* memory, Outcome& out) const;
+    IdEvidence::Verdict weigh(const Part& part, const Framing& framing, SchemaSource::Wait wait, Memory* memory,
+                              Outcome& out) const;
     void bySelf(const Part& part, const Framing& framing, Sink& sink, Outcome& out) const;
     bool as(Format format, std::string_view bytes, qsizetype begin, Sink& sink, Outcome& out) const;
     Outcome asEmpty(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;
@@ -161,9 +169,6 @@ private:
     const bool m_isStreamsTopic;
     mutable std::once_flag m_fileRead;
     mutable Result<SchemaPointer> m_file;
-    mutable std::atomic<bool> m_hasDoubts{false}; ///< Eight bytes have begun like the ID of another topic's schema.
-    mutable std::mutex m_evidenceMutex;
-    mutable std::map<std::pair<SchemaId, bool>, IdEvidence> m_evidence; ///< By ID, and by whether it was in a key.
 };
 
 /// "they end too early", "12 bytes are left over": translated.

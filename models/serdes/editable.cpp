@@ -81,6 +81,10 @@ void Editable::readEncoded(std::string_view encoding) {
 Editable Editable::open(const Decoder& decoder, const Part& part, SchemaSource::Wait wait, Decoder::Memory* memory) {
     Editable made;
     made.m_bytes = QByteArray(part.bytes.data(), static_cast<qsizetype>(part.bytes.size()));
+    if (auto inner = decoder.unwrapped(part); !inner.layers.empty()) {
+        made.openWrapped(decoder, part, std::move(inner), wait, memory);
+        return made;
+    }
     ValueSink sink(&made.m_value);
     const auto out = decoder.tell(part, sink, wait, memory);
     made.m_format = out.format;
@@ -91,6 +95,8 @@ Editable Editable::open(const Decoder& decoder, const Part& part, SchemaSource::
             made.m_why = why;
         return made;
     };
+    if (!out.doubt.isEmpty())
+        return refuse(out.doubt);
     switch (out.format) {
     case Format::Avro:
     case Format::Protobuf: {
@@ -138,7 +144,22 @@ Editable Editable::open(const Decoder& decoder, const Part& part, SchemaSource::
     return made;
 }
 
+void Editable::openWrapped(const Decoder& decoder, const Part& part, Unwrapped inner, SchemaSource::Wait wait,
+                           Decoder::Memory* memory) {
+    const std::string bytes = std::exchange(inner.bytes, {});
+    m_format = Format::Wrapped;
+    m_wrapping = std::move(inner);
+    m_inner = std::make_shared<const Editable>(open(decoder, {bytes, false, part.headers, part.key}, wait, memory));
+    m_value = m_inner->m_value;
+    m_hasFields = m_inner->m_hasFields;
+    m_why = m_wrapping.problem.isEmpty() ? m_inner->m_why : m_wrapping.problem;
+    if (!m_hasFields && m_why.isEmpty())
+        m_why = ValueWriterText::tr("The text inside %1 has no fields to edit.").arg(m_wrapping.title());
+}
+
 QString Editable::title() const {
+    if (m_inner)
+        return DecoderText::tr("%1 in %2").arg(m_inner->title(), m_wrapping.title());
     if (m_format == Format::Encoded)
         return QString::fromStdString(m_encoding);
     QString name = m_schema ? m_schema->name() : QString();
@@ -170,6 +191,10 @@ std::expected<QByteArray, QString> Editable::write(const JsonValue& now, QString
         return std::unexpected(m_why);
     if (same(m_value, now))
         return m_bytes;
+    if (m_inner) {
+        const auto inner = m_inner->write(now, unchecked);
+        return inner ? QByteArray::fromStdString(wrap(inner->toStdString(), m_wrapping.layers)) : inner;
+    }
     SchemaCheck check;
     if (m_format == Format::Json && m_schema && m_schema->kind() == SchemaKind::Json)
         check = static_cast<const JsonSchema&>(*m_schema).check(now, &m_value);

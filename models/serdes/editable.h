@@ -40,9 +40,13 @@ public:
 private:
     bool readAs(const Payload& payload);
     void readEncoded(std::string_view encoding);
+    void openWrapped(const Decoder& decoder, const Part& part, Unwrapped inner, SchemaSource::Wait wait,
+                     Decoder::Memory* memory);
     QByteArray m_bytes;
-    std::string m_encoding; ///< of Format::Encoded
-    std::string m_unpacked; ///< of a payload that is compressed, or text as UTF-8
+    std::shared_ptr<const Editable> m_inner; ///< of Format::Wrapped
+    Unwrapped m_wrapping;                    ///< without its bytes
+    std::string m_encoding;                  ///< of Format::Encoded
+    std::string m_unpacked;                  ///< of a payload that is compressed, or text as UTF-8
     qsizetype m_packedAt = -1;
     SchemaPointer m_schema;
     int m_type = -1; ///< the message of a Protobuf schema

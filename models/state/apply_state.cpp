@@ -155,7 +155,7 @@ Result<operations::Plan> planSteps(const ApplyState& change, operations::Context
 Result<operations::Plan> ApplyState::plan(operations::Context& context) const {
     auto plan = planSteps(*this, context);
     if (plan)
-        changes::assumeServers(*plan);
+        changes::assumeServers(*plan, context.cluster().config);
     if (!saved.isEmpty())
         TRY(checkSavedPlan(context, saved, plan));
     return plan;

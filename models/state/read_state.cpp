@@ -19,6 +19,12 @@
 namespace models::state {
 namespace {
 
+/// Lists show the others like any topic, because people read them. But no state file owns them.
+bool belongsToATool(const QString& topic) {
+    return isInternalTopic(topic) || topic == u"heartbeats" || topic.endsWith(u".heartbeats") ||
+           topic.endsWith(u"ksql_processing_log") || topic.startsWith(u"strimzi.cruisecontrol.");
+}
+
 using namespace Qt::StringLiterals;
 
 /// After such an error, asking about the next topic or subject would only wait again.
@@ -175,7 +181,7 @@ private:
             return false;
         QStringList listed = ids->topics.keys();
         listed.removeIf([this](const QString& name) {
-            return !m_scope.includes(name) || (isInternalTopic(name) && !isDeclaredTopic(name));
+            return !m_scope.includes(name) || (belongsToATool(name) && !isDeclaredTopic(name));
         });
         return QSet<QString>(listed.cbegin(), listed.cend()) == QSet<QString>(seen.cbegin(), seen.cend());
     }
@@ -187,7 +193,7 @@ private:
         for (const auto& topic : std::as_const(m_read.metadata.topics)) {
             if (!m_scope.includes(topic.name))
                 continue;
-            if ((topic.internal || isInternalTopic(topic.name)) && !isDeclaredTopic(topic.name)) {
+            if ((topic.internal || belongsToATool(topic.name)) && !isDeclaredTopic(topic.name)) {
                 if (!topic.name.startsWith(u'_'))
                     internal.append(topic.name);
             } else if (topic.partitions.isEmpty()) {

@@ -22,6 +22,9 @@ void registerOperations(operations::Registry& registry);
 namespace models::search {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::sql {
+void registerOperations(operations::Registry& registry);
+}
 namespace models::compaction {
 void registerOperations(operations::Registry& registry);
 }
@@ -90,6 +93,7 @@ const operations::Registry& allOperations() {
         compose::registerOperations(made);
         masking::registerOperations(made);
         search::registerOperations(made);
+        sql::registerOperations(made);
         compaction::registerOperations(made);
         groups::registerOperations(made);
         access::registerOperations(made);

@@ -194,8 +194,7 @@ void PreviewCard::refreshTable() {
         m_table->setNarrow(widths, lastFirst);
     }
     const auto rows = static_cast<int>(std::clamp<qint64>(m_composer->draft().count, 1, m_rowsShown));
-    m_table->setEmptyText(
-        m_composer->isChecked() && rows > 1 ? tr("The messages appear here once the draft can be read.") : QString());
+    m_table->setEmptyText(tr("The messages appear here once the draft can be read."));
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + rows * theme.rowHeight());
     m_table->viewport()->update();
 }

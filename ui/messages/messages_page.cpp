@@ -7,9 +7,9 @@
 #include "ui/messages/inspector.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/result_line.h"
-#include "ui/messages/saved_searches.h"
 #include "ui/messages/search_histogram.h"
 #include "ui/query/query_bar.h"
+#include "ui/query/saved_searches.h"
 #include "ui/query/topic_picker.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
@@ -428,8 +428,8 @@ QString MessagesPage::tabTitle() const {
         return m_place.name;
     if (m_sort.column == u"written")
         return tr("Key history in %1").arg(m_place.name);
-    const QString saved =
-        SavedSearches(context(), m_place).nameOf({m_place.cluster, m_place.kind, m_place.name, m_query.toView()});
+    const QString saved = ui::query::SavedSearches(context(), m_place)
+                              .nameOf({m_place.cluster, m_place.kind, m_place.name, m_query.toView()});
     return saved.isEmpty() ? tr("Search in %1").arg(m_place.name) : saved;
 }
 

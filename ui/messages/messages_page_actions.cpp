@@ -6,9 +6,9 @@
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
 #include "ui/messages/result_line.h"
-#include "ui/messages/saved_searches.h"
 #include "ui/messages/search_report.h"
 #include "ui/query/query_bar.h"
+#include "ui/query/saved_searches.h"
 
 #include <QMenu>
 
@@ -85,7 +85,7 @@ void MessagesPage::makeSearchActions() {
                [this] { searchFor(PatternKind::Condition, m_query.text); });
     addCommand("searchSave"_L1, tr("Save this search…"), {}, tr("Save this search with a name"), [this] {
         const auto query = m_bar->query();
-        SavedSearches(context(), m_place)
+        ui::query::SavedSearches(context(), m_place)
             .save({m_place.cluster, m_place.kind, m_place.name, query.toView()},
                   query.text.isEmpty() ? query.sentence() : query.text, this);
     });
@@ -96,7 +96,7 @@ void MessagesPage::makeSearchActions() {
 void MessagesPage::showSavedSearches() {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    SavedSearches(context(), m_place).fill(menu, [this](const shell::Location& place) {
+    ui::query::SavedSearches(context(), m_place).fill(menu, [this](const shell::Location& place) {
         if (place == location()) // Opening the place that is shown would not run it.
             apply(m_query, true);
         else

@@ -26,7 +26,7 @@ struct Location {
     /// For what is written to disk unasked.
     [[nodiscard]] Location withoutSearch() const {
         Location plain = *this;
-        for (const char* key : {"text", "regex", "where"})
+        for (const char* key : {"text", "regex", "where", "sql", "parameters"})
             plain.view.remove(QLatin1String(key));
         return plain;
     }

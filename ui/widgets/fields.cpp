@@ -75,6 +75,8 @@ void SearchField::keyPressEvent(QKeyEvent* event) {
         emit leftDown();
         return;
     }
+    if (text().isEmpty() && !m_key.isEmpty() && event->text() == m_key) // The field had the focus already.
+        return;
     QLineEdit::keyPressEvent(event);
 }
 

@@ -14,6 +14,7 @@
 #include <QRegularExpression>
 #include <QTest>
 #include <QTimer>
+#include <QtEndian>
 
 using namespace models;
 using namespace Qt::StringLiterals;
@@ -102,7 +103,7 @@ private slots:
         VERIFY_SAYS(u"schema add other order.avsc -c staging --yes --unlock staging"_s, 3, "--unlock prod");
         VERIFY_SAYS(u"schema add other order.avsc -c staging --yes --unlock prod"_s, 0, "marked production");
         for (const char* entry :
-             {"for one command on staging", "through staging: The server", "through staging: version"})
+             {"for one command on staging", "through staging: The server", "through staging: other"})
             VERIFY_SAYS(u"audit list -c prod --json"_s, 0, entry);
 
         tests::WindowDoor window(idOf(u"staging"_s));
@@ -148,6 +149,63 @@ private slots:
         VERIFY_SAYS(edit + m_registry, 0, "staging");
     }
 
+    /// The keys are Java's longs 0x00 ID 80 80 01 and so on, which also read as a record of one long.
+    void viewingEditingAndCopyingAgreeOnEightBytes() {
+        write(u"visit.avsc"_s, R"({"type":"record","name":"Visit","fields":[{"name":"at","type":"long"}]})");
+        VERIFY_SAYS(u"schema add visits-key visit.avsc -c prod --unlock prod --yes"_s, 0, "visits-key");
+        const QByteArray id =
+            QByteArray(4, '\0') +
+            static_cast<char>(
+                samsa(u"schema describe visits-key -c prod --json"_s).json().value(u"subject")[u"id"].toInt());
+        const QByteArray fits = id + "\x80\x80\x01";
+        const QByteArray asRecord = R"("decodedKey":{"at":8192})";
+        const QList<std::tuple<QString, QByteArray, QByteArray, bool>> cases{
+            {u"visits"_s, id + "\x02\x02\x02", asRecord + R"(,"decodedValue")", true},
+            {u"visits.DLT"_s, id + "\x81\x80\x01", asRecord + R"(,"decodedValue")", true},
+            {u"longer"_s, id + "\x80\x80\x80\x01", asRecord + R"(,"decodedValue")", true},
+            {u"unsure"_s, id + "\x81\x80\x01", asRecord + R"(,"keyDoubt")", false},
+            {u"numbers"_s, id + "\x02\x02\x02",
+             R"("decodedKey":)" + QByteArray::number(qFromBigEndian<qint64>(fits.constData())), false}};
+        for (const auto& [topic, later, view, isCertain] : cases) {
+            VERIFY_SAYS(u"topic create --partitions 1 --yes -c staging "_s + topic, 0, "Created");
+            for (const auto& key : {fits, later})
+                VERIFY_SAYS(u"send -c staging --yes -t %1 --key-format base64 --key %2 {}"_s.arg(
+                                topic, QLatin1String(key.toBase64())),
+                            0, "");
+            VERIFY_SAYS(u"search -c staging --decode --where offset==0 -t "_s + topic, 0, view);
+            const QString replay = u"replay -c staging --offsets 0:0 --to-topic orders --plan -t "_s + topic;
+            const auto edit = samsa(replay + u" --set key.at=1"_s);
+            QVERIFY2(QByteArray(edit.out + edit.err).contains("8192 -> 1") == isCertain, edit.err.constData());
+            const auto copy =
+                samsa(u"replay -c staging --to-cluster one --create-topics --copy-schemas --plan -t "_s + topic);
+            QVERIFY2(copy.code == 0 && QByteArray(copy.out + copy.err).contains("may be numbers") != isCertain,
+                     (copy.out + copy.err).constData());
+        }
+        VERIFY_SAYS(u"send -c staging --plan -t unsure --key 7 {}"_s, 0, "are binary");
+    }
+
+    void aSavedPlanAndAnUndoStayWithTheirRegistry() {
+        write(u"subject.yaml"_s,
+              "schemas:\n  subjects:\n    saved-value:\n      versions:\n        - schema: '\"string\"'\n");
+        const QString other = u" --registry "_s + QString(m_registry).replace(u"localhost"_s, u"127.0.0.1"_s);
+        VERIFY_SAYS(u"state plan subject.yaml -c staging --out subject.yaml"_s, 2, "cannot write it");
+        VERIFY_SAYS(u"state plan subject.yaml -c staging --out subject.json"_s, 3, "saved-value");
+        const QString edit = u"connection edit staging --yes --registry-url "_s;
+        VERIFY_SAYS(edit + other.section(u' ', -1), 0, "staging");
+        VERIFY_SAYS(u"state apply --saved subject.json -c staging --yes --unlock prod"_s, 3, "no longer leads to");
+        VERIFY_SAYS(edit + m_registry, 0, "staging");
+    }
+
+    void aLiteralSendStaysLiteralInItsCommand() {
+        VERIFY_SAYS(u"send -c staging -t orders --format text --literal --plan --json a{{uuid}}"_s, 0, "--literal");
+    }
+
+    void pruningLeavesTheTopicsOfTools() {
+        VERIFY_SAYS(u"topic create heartbeats --partitions 1 --yes -c staging"_s, 0, "Created");
+        write(u"none.yaml"_s, "topics: {}\n");
+        VERIFY_SAYS(u"state plan none.yaml --prune --prefix heart -c staging"_s, 0, "matches the file");
+    }
+
     void markingAClusterStopsASend() {
         VERIFY_SAYS(u"topic create slow --partitions 1 --yes -c staging"_s, 0, "slow");
         QProcess send;
@@ -164,7 +222,8 @@ private slots:
     }
 
     void theCommandOfAContinuedReplayContinuesIt() {
-        VERIFY_SAYS(u"topic create first second --partitions 1 --yes -c staging"_s, 0, "second");
+        for (const auto& topic : {u"first"_s, u"second"_s})
+            VERIFY_SAYS(u"topic create --partitions 1 --yes -c staging "_s + topic, 0, "Created");
         VERIFY_SAYS(u"send -c staging -t first --yes --generate 2000 {}"_s, 0, "first");
         const QString line = u"replay -c staging -t first --to-topic second --yes"_s;
         QProcess replay;
@@ -172,7 +231,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(messagesIn(u"staging"_s, u"second"_s) > 0, kWaitMs);
         replay.terminate();
         QVERIFY(replay.waitForFinished(kWaitMs));
-        VERIFY_SAYS(line + u" --plan"_s, 0, " --id ");
+        VERIFY_SAYS(line, 0, "arrived");
+        VERIFY_SAYS(describeNewestEntry(), 0, " --id ");
     }
 
     void lockingAgainStopsASend() {

@@ -101,23 +101,35 @@ private slots:
     void eachAccessPointOfConfluentCloudIsOffered() {
         FakeProvider fake(Provider::Confluent);
         fake.route("GET", "/cmk/v2/clusters/{id}", [](const tests::FakeRequest&) {
-            return tests::FakeReply{200, QJsonDocument::fromJson(R"({"spec": {"endpoints": {
-                "ap1": {"kafka_bootstrap_endpoint": "localhost:1", "connection_type": "PRIVATE_LINK"},
+            return tests::FakeReply{
+                200, QJsonDocument::fromJson(R"({"spec": {"kafka_bootstrap_endpoint": "localhost:2", "endpoints": {
+                "ap1": {"kafka_bootstrap_endpoint": "localhost:1", "connection_type": "PRIVATELINK"},
                 "ap2": {"kafka_bootstrap_endpoint": "localhost:2", "connection_type": "PUBLIC"}}}})")
-                                             .object()};
+                         .object()};
         });
         const auto finder = finderOf(fake);
         const auto cluster = finder->clusters().value().clusters.first();
+        fake.route("GET", "/srcm/v3/clusters", [region = cluster.region](const tests::FakeRequest&) {
+            const QJsonObject spec{
+                {u"http_endpoint"_s, u"https://localhost:3"_s},
+                {u"private_networking_config"_s,
+                 QJsonObject{{u"regional_endpoints"_s, QJsonObject{{region, u"https://localhost:4"_s}}}}}};
+            return tests::FakeReply{200, QJsonObject{{u"data"_s, QJsonArray{QJsonObject{{u"spec"_s, spec}}}}}};
+        });
         QStringList offered;
         for (const auto logins = finder->logins(cluster).value(); const auto& login : logins) {
             if (login.createsKey)
                 continue;
-            const auto found = finder->connection(cluster, login.id, userAndPassword()).value();
+            auto values = userAndPassword();
+            for (const auto& field : login.fields) // Without its key, the registry is left out.
+                values.insert(field.setting, u"given"_s);
+            const auto found = finder->connection(cluster, login.id, values).value();
             offered.append(found.profile.config.bootstrapServers +
+                           found.profile.config.properties.value(u"schema.registry.url"_s).right(2) +
                            (found.warnings.join(u' ').contains(u"private") ? u" private"_s : QString()));
         }
         offered.removeDuplicates();
-        QCOMPARE(offered, (QStringList{u"localhost:1 private"_s, u"localhost:2"_s}));
+        QCOMPARE(offered, (QStringList{u"localhost:2:3"_s, u"localhost:1:4 private"_s}));
     }
 
     void theConnectionReachesItsBroker() {

@@ -1,7 +1,6 @@
 // Which bytes a copy between registries takes for schema IDs.
 #include "models/replay/schema_copy.h"
 
-#include "models/registry/registry.h"
 #include "tests/support/http_server.h"
 #include "tests/support/test_registry.h"
 
@@ -30,6 +29,8 @@ struct SchemaCopyRig {
 
     static std::string answer(const std::string& request, int id, const std::string& subject) {
         const QString path = QString::fromStdString(request).section(u' ', 1, 1).section(u'?', 0, 0);
+        if (path.endsWith(u"/versions") && subject == "busy")
+            return tests::HttpServer::reply(429, "{}");
         if (path == u"/schemas/ids/%1/versions"_s.arg(id))
             return tests::HttpServer::reply(200, R"([{"version":1,"subject":")" + subject + "\"}]");
         if (path != u"/schemas/ids/%1"_s.arg(id) && !request.starts_with("POST /subjects/"))
@@ -61,17 +62,6 @@ struct SchemaCopyRig {
         return result;
     }
 
-    /// How one decoder reads the last of the keys, after the others.
-    [[nodiscard]] QString viewed(const QByteArrayList& keys) const {
-        const models::serdes::Decoder decoder({}, models::registry::Registry::of(order.source), order.sourceTopic);
-        models::serdes::Reading reading;
-        for (std::string json; const auto& key : keys)
-            reading = decoder.write({{key.data(), key.data() + key.size()}, true}, json, false,
-                                    models::serdes::SchemaSource::Wait::Yes);
-        return (reading.format == models::serdes::Format::Avro ? u"Avro"_s : u"number"_s) +
-               (reading.guessed ? u"?"_s : QString()) + reading.problem;
-    }
-
     tests::HttpServer source, target;
     models::replay::Order order;
     QString warnings;
@@ -98,28 +88,17 @@ private slots:
         QVERIFY(rig.copied(keys) == keys);
     }
 
-    void viewingAndCopyingAgree_data() {
-        QTest::addColumn<QByteArray>("subject");
-        QTest::addColumn<QByteArray>("other");
-        QTest::addColumn<QString>("view");
-        const QByteArray fits = kSourceId + "\x81\x80\x01";
-        const QByteArray misfit = kSourceId + "\x02\x02\x02";
-        QTest::newRow("its own subject") << QByteArray("balances-key") << misfit << u"Avro"_s;
-        QTest::newRow("in a context") << QByteArray(":.eu:balances-key") << misfit << u"Avro"_s;
-        QTest::newRow("a record of the topic") << QByteArray("balances-Visit") << fits << u"Avro"_s;
-        QTest::newRow("a schema of values") << QByteArray("visits-value") << fits << u"number?"_s;
-        QTest::newRow("another topic") << QByteArray("visits-key") << fits << u"Avro?"_s;
-        QTest::newRow("another topic, and a misfit") << QByteArray("visits-key") << misfit << u"number?"_s;
-        QTest::newRow("a longer key") << QByteArray("Visit") << QByteArray(kSourceId + "\x80\x80\x80\x01") << u"Avro"_s;
+    void longKeysThatFitCountWhateverTheirSubject() {
+        QCOMPARE(SchemaCopyRig("visits-value").copied({kSourceId + "\x80\x80\x80\x01"}).first(),
+                 kTargetId + "\x80\x80\x80\x01");
     }
-    void viewingAndCopyingAgree() {
-        QFETCH(QByteArray, subject);
-        QFETCH(QByteArray, other);
-        QFETCH(QString, view);
-        const QByteArray key = kSourceId + "\x80\x80\x01";
-        SchemaCopyRig rig(subject.toStdString());
-        QCOMPARE(rig.viewed({key, other, key}), view);
-        QCOMPARE(rig.copied({key, other, key}).last() != key, view == u"Avro");
+
+    void aBusyRegistryIsNoEvidence() {
+        SchemaCopyRig rig("busy");
+        models::client::Record record;
+        record.key = kSourceId + "\x80\x80\x01";
+        const auto noted = models::replay::SchemaCopier(rig.order, nullptr).note(record);
+        QVERIFY(!noted && noted.error().code == models::ErrorCode::Busy);
     }
 
     void randomBytesStay() {

@@ -178,6 +178,8 @@ private slots:
         window.setFocus();
         QTest::keyClick(&window, Qt::Key_Slash);
         QCOMPARE(QApplication::focusWidget(), search);
+        QTest::keyClicks(search, QStringLiteral("/a/"));
+        QCOMPARE(search->text(), QStringLiteral("a/"));
         other->setFocus();
         QTest::keyClick(other, Qt::Key_Slash);
         QCOMPARE(other->text(), QStringLiteral("/")); // a letter where one writes

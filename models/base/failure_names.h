@@ -4,7 +4,7 @@
 
 #include <QStringList>
 
-namespace models::masking {
+namespace models {
 
 /// True if a word such as "dlq" is part of the name.
 bool isNamedForDeadLetters(const QString& name);
@@ -16,4 +16,4 @@ bool isRetryTopicOf(const QString& name, const QString& topic);
 /// The topics whose failed messages `name` may hold, the nearest first: orders-retry and orders for orders-retry.DLT.
 QStringList topicsFailingInto(const QString& name);
 
-} // namespace models::masking
+} // namespace models

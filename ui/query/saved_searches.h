@@ -8,7 +8,7 @@
 
 class QMenu;
 
-namespace ui::messages {
+namespace ui::query {
 
 /// A view of the state: cheap to copy.
 class SavedSearches {
@@ -32,4 +32,4 @@ private:
     shell::Location m_page;
 };
 
-} // namespace ui::messages
+} // namespace ui::query

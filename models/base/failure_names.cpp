@@ -1,8 +1,8 @@
-#include "models/masking/failure_names.h"
+#include "models/base/failure_names.h"
 
 #include <QRegularExpression>
 
-namespace models::masking {
+namespace models {
 
 using namespace Qt::StringLiterals;
 
@@ -76,4 +76,4 @@ QStringList topicsFailingInto(const QString& name) {
     return found.sliced(1);
 }
 
-} // namespace models::masking
+} // namespace models

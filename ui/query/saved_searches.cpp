@@ -1,4 +1,4 @@
-#include "ui/messages/saved_searches.h"
+#include "ui/query/saved_searches.h"
 
 #include "ui/widgets/dialog.h"
 
@@ -6,7 +6,7 @@
 #include <QLineEdit>
 #include <QMenu>
 
-namespace ui::messages {
+namespace ui::query {
 
 namespace {
 constexpr QLatin1String kSavedKey("search.saved");
@@ -40,15 +40,16 @@ void SavedSearches::set(const QString& name, const QVariantMap& search) const {
 
 void SavedSearches::save(const shell::Location& search, const QString& suggestion, QWidget* near) const {
     auto* dialog = new widgets::Dialog(
-        tr("Save search"), tr("Saves the filters, too. A time like “2 h ago” counts from when you run it."), near);
+        tr("Save with a name"),
+        tr("Filters and parameters are saved, too. A time like “2 h ago” counts from when you run it."), near);
     auto* name = new QLineEdit(dialog);
-    name->setAccessibleName(tr("Name of the search"));
+    name->setAccessibleName(tr("Name"));
     name->setMaxLength(kSavedNameMax);
     dialog->body()->addWidget(name);
     dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     auto* save = dialog->addChoice(tr("Save"), theme::ButtonKind::Primary, [*this, dialog, name, search] {
         set(name->text().simplified(), storedForm(search));
-        m_context->notify({tr("Saved the search as “%1”").arg(name->text().simplified()), theme::Tone::Good});
+        m_context->notify({tr("Saved as “%1”").arg(name->text().simplified()), theme::Tone::Good});
         dialog->dismiss();
     });
     QObject::connect(name, &QLineEdit::textChanged, dialog, [*this, save](const QString& text) {
@@ -65,7 +66,7 @@ void SavedSearches::fill(QMenu* menu, const std::function<void(const shell::Loca
     const auto saved = all();
     if (saved.isEmpty())
         return;
-    auto* deleting = new QMenu(tr("Delete a saved search"), menu);
+    auto* deleting = new QMenu(tr("Delete"), menu);
     for (auto it = saved.begin(); it != saved.end(); ++it) {
         const QString label = QString(it.key()).replace(u'&', QStringLiteral("&&"));
         const auto search = it->toMap();
@@ -76,7 +77,7 @@ void SavedSearches::fill(QMenu* menu, const std::function<void(const shell::Loca
         menu->addAction(label, menu, [run, place] { run(place); });
         deleting->addAction(label, menu, [*this, name = it.key(), search] {
             set(name, {});
-            m_context->notify({tr("Deleted the saved search “%1”").arg(name), theme::Tone::Neutral, tr("Undo"),
+            m_context->notify({tr("Deleted “%1”").arg(name), theme::Tone::Neutral, tr("Undo"),
                                [*this, name, search] { set(name, search); }});
         });
     }
@@ -84,4 +85,4 @@ void SavedSearches::fill(QMenu* menu, const std::function<void(const shell::Loca
     menu->addMenu(deleting);
 }
 
-} // namespace ui::messages
+} // namespace ui::query

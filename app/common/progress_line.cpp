@@ -1,0 +1,33 @@
+#include "app/common/progress_line.h"
+
+#include <cstdio>
+#include <unistd.h>
+
+namespace app::common {
+
+ProgressLine::ProgressLine(std::function<QString()> line, std::function<void()> tick)
+    : m_reporter([line = std::move(line), tick = std::move(tick), ended = m_over.get_future()] {
+        using namespace std::chrono_literals;
+        using Clock = std::chrono::steady_clock;
+        const bool terminal = ::isatty(STDERR_FILENO) != 0;
+        auto nextLine = Clock::now() + (terminal ? 300ms : 2000ms);
+        bool lineOpen = false;
+        while (ended.wait_for(25ms) == std::future_status::timeout) {
+            if (tick)
+                tick();
+            if (!line || Clock::now() < nextLine)
+                continue;
+            nextLine = Clock::now() + (terminal ? 200ms : 2000ms);
+            std::fprintf(stderr, terminal ? "\r\033[K%s" : "samsa: %s\n", line().toUtf8().constData());
+            lineOpen = terminal;
+        }
+        if (lineOpen)
+            std::fputs("\r\033[K", stderr);
+    }) {}
+
+ProgressLine::~ProgressLine() {
+    m_over.set_value();
+    m_reporter.join();
+}
+
+} // namespace app::common

@@ -1,0 +1,85 @@
+#include "app/search/trace_command.h"
+
+#include "app/common/exit_code.h"
+#include "app/common/interrupts.h"
+#include "app/common/open_cluster.h"
+#include "app/common/progress_line.h"
+#include "app/common/terminal.h"
+#include "models/messages/json_lines.h"
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+
+namespace app::search {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+QString traceProgressText(const models::search::TraceProgress& progress) {
+    return u"%1 found in %2 messages of %3 of %4 topics"_s.arg(progress.hits)
+        .arg(progress.messages)
+        .arg(progress.topicsDone)
+        .arg(progress.topics);
+}
+
+/// `problems` gets the reasons why hits could not be decoded.
+std::string lineOfHit(const models::search::TraceHit& hit, bool decode, QStringList& problems) {
+    std::string line;
+    models::messages::appendJsonLine(line, hit.topic.toStdString(), hit.record);
+    if (decode)
+        if (const QString why =
+                models::messages::appendDecoded(line, hit.record, *hit.decoders.key, *hit.decoders.value);
+            !why.isEmpty() && !problems.contains(why))
+            problems.append(why);
+    line.replace(line.rfind('}'), std::string::npos, R"(,"matched":[)");
+    for (const auto& place : hit.places)
+        models::messages::appendJsonText(line.append(line.ends_with('[') ? "" : ","), place.toStdString());
+    return line + "]}\n";
+}
+
+models::Result<int> printTrace(const TraceRequest& request) {
+    models::workbench::Workbench workbench(common::commandLineOptions());
+    const auto cluster = TRY(common::openCluster(workbench, request.cluster));
+    auto context = cluster->context();
+    models::search::Trace trace(request.order);
+    std::atomic<bool> isInterrupted{false};
+    const common::InterruptScope interrupts([&] {
+        isInterrupted = true;
+        trace.stop();
+        cluster->cancel();
+    });
+    std::optional<common::ProgressLine> progress;
+    if (!request.quiet)
+        progress.emplace([&trace] { return traceProgressText(trace.progress()); });
+    auto result = TRY(trace.run(context));
+    progress.reset();
+    for (const auto& hit : std::as_const(result.hits))
+        if (const std::string line = lineOfHit(hit, request.decode, result.gaps);
+            std::fwrite(line.data(), 1, line.size(), stdout) != line.size())
+            break;
+    if ((std::fflush(stdout) != 0 || std::ferror(stdout) != 0) && errno != EPIPE)
+        return models::fail(models::ErrorCode::Storage, u"cannot write to standard output"_s,
+                            QString::fromLocal8Bit(std::strerror(errno)));
+    for (const auto& gap : std::as_const(result.gaps))
+        common::printToStderr(u"the trace is incomplete: "_s + gap);
+    if (!request.quiet)
+        common::printToStderr(traceProgressText(trace.progress()));
+    if (result.insideWords > 0 && (!request.quiet || result.hits.isEmpty()))
+        common::printToStderr(
+            u"%1 more have it only inside a longer word; samsa search --text finds those"_s.arg(result.insideWords));
+    return isInterrupted ? kInterrupted : result.gaps.isEmpty() ? kOk : kIncomplete;
+}
+
+} // namespace
+
+int runTrace(const TraceRequest& request) {
+    const auto code = printTrace(request);
+    if (code)
+        return *code;
+    common::printToStderr(code.error().toString());
+    const auto why = code.error().code;
+    return why == models::ErrorCode::Cancelled ? kInterrupted : why == models::ErrorCode::Invalid ? kUsage : kFailure;
+}
+
+} // namespace app::search

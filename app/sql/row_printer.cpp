@@ -1,0 +1,93 @@
+#include "app/sql/row_printer.h"
+
+#include "models/base/csv.h"
+#include "models/serdes/decode.h"
+#include "models/serdes/json_text.h"
+#include "models/sql/table_query.h"
+
+#include <cerrno>
+#include <cstdio>
+
+namespace app::sql {
+namespace {
+
+using models::sql::Value;
+
+constexpr std::size_t kPendingBytesMax = 64 << 10;
+constexpr qsizetype kHeldCharactersMax = 1 << 20;
+constexpr qsizetype kPaddedWidthMax = 60; ///< A longer cell is printed whole, and pushes the rest of its row aside.
+
+} // namespace
+
+RowPrinter::RowPrinter(std::string_view format, const QStringList& columns)
+    : m_isJson(format == "json")
+    , m_isCsv(format == "csv")
+    , m_isNumeric(columns.size(), true) {
+    QStringList titles;
+    for (const auto& name : columns) {
+        models::serdes::appendJsonText(m_names.emplace_back(), name.toStdString());
+        titles.append(m_isCsv ? models::csvCell(name) : models::serdes::safeText(name));
+    }
+    if (m_isCsv)
+        m_pending = titles.join(u',').toStdString() + '\n';
+    else if (!m_isJson)
+        m_held.append(titles);
+}
+
+int RowPrinter::add(const models::sql::Query& query) {
+    QStringList cells;
+    for (qsizetype i = 0; i < m_isNumeric.size(); ++i) {
+        const Value value = query.value(i);
+        const bool isNumber = value.kind < Value::Kind::Text;
+        if (m_isJson) {
+            m_pending.append(i == 0 ? "{" : ",").append(m_names[static_cast<std::size_t>(i)]).append(":");
+            appendJson(m_pending, value);
+        } else if (m_isCsv) {
+            cells.append(value.kind == Value::Kind::Null ? QString() : models::csvCell(cellOf(value).text, !isNumber));
+        } else {
+            cells.append(models::serdes::safeText(cellOf(value).text));
+            m_isNumeric[i] = m_isNumeric[i] && (isNumber || !m_widths.isEmpty());
+            m_heldCharacters += cells.last().size() + 1;
+        }
+    }
+    if (m_isJson || m_isCsv)
+        m_pending += m_isJson ? "}\n" : cells.join(u',').toStdString() + '\n';
+    else if (m_widths.isEmpty())
+        m_held.append(cells);
+    else
+        addTableRow(cells);
+    if (m_heldCharacters > kHeldCharactersMax)
+        releaseTable();
+    return m_pending.size() > kPendingBytesMax ? write() : 0;
+}
+
+int RowPrinter::finish() {
+    releaseTable();
+    return write();
+}
+
+void RowPrinter::addTableRow(const QStringList& cells) {
+    QStringList padded;
+    for (qsizetype i = 0; i < cells.size(); ++i)
+        padded.append(m_isNumeric[i] ? cells[i].rightJustified(m_widths[i])
+                                     : cells[i].leftJustified(i + 1 < cells.size() ? m_widths[i] : 0));
+    m_pending += padded.join(u"  ").toStdString() + '\n';
+}
+
+void RowPrinter::releaseTable() {
+    m_widths.resize(m_isNumeric.size());
+    for (const auto& row : std::as_const(m_held))
+        for (qsizetype i = 0; i < row.size(); ++i)
+            m_widths[i] = std::max(m_widths[i], std::min(row[i].size(), kPaddedWidthMax));
+    for (const auto& row : std::exchange(m_held, {}))
+        addTableRow(row);
+}
+
+int RowPrinter::write() {
+    const bool isWritten =
+        std::fwrite(m_pending.data(), 1, m_pending.size(), stdout) == m_pending.size() && std::fflush(stdout) == 0;
+    m_pending.clear();
+    return isWritten ? 0 : errno;
+}
+
+} // namespace app::sql

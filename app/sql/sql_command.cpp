@@ -1,0 +1,128 @@
+#include "app/sql/sql_command.h"
+
+#include "app/common/exit_code.h"
+#include "app/common/interrupts.h"
+#include "app/common/open_cluster.h"
+#include "app/common/progress_line.h"
+#include "app/common/terminal.h"
+#include "app/sql/row_printer.h"
+#include "models/operations/operation.h"
+
+#include <cstring>
+#include <unistd.h>
+
+namespace app::sql {
+namespace {
+
+using namespace Qt::StringLiterals;
+using common::printToStderr;
+using models::ErrorCode;
+using models::Result;
+
+constexpr qint64 kQueryBytesMax = 1 << 20;
+
+Result<QString> queryOf(const Request& request) {
+    if (request.file.isEmpty() && request.query != u"-")
+        return request.query;
+    models::operations::Arguments file;
+    file.addBytes({},
+                  TRY(common::readInput(u"--file"_s, request.file.isEmpty() ? u"-"_s : request.file, kQueryBytesMax)));
+    return file.fileText({});
+}
+
+Result<models::sql::Options> optionsOf(const Request& request) {
+    auto options = request.options;
+    options.parameters = TRY(models::sql::parametersOf(request.parameters));
+    const auto schemas = TRY(models::sql::parametersOf(request.schemas));
+    for (const auto& [topic, file] : schemas.asKeyValueRange()) {
+        if (const auto read = models::serdes::readSchemaFile(file, {}); !read)
+            return models::fail(ErrorCode::Invalid, file, read.error().why);
+        options.valueChoices[topic].schemaFile = file;
+    }
+    return options;
+}
+
+void printPlace(const QString& sql, qsizetype position) {
+    constexpr qsizetype kContext = 60;
+    const qsizetype begin = std::max(sql.first(position).lastIndexOf(u'\n') + 1, position - kContext);
+    printToStderr(u"  "_s + sql.mid(begin, 2 * kContext).section(u'\n', 0, 0).replace(u'\t', u' ').remove(u'\r'));
+    printToStderr(QString(position - begin + 2, u' ') + u'^');
+}
+
+QString progressText(const models::sql::Progress& progress) {
+    return u"%1 messages read, %2 left, %3"_s.arg(QString::number(progress.messages),
+                                                  QString::number(progress.offsets - progress.offsetsDone),
+                                                  models::format::bytes(progress.bytes));
+}
+
+/// Returns the number of rows, or nothing if the reader of the output has seen enough.
+Result<std::optional<qint64>> printRows(models::sql::Query& query, const QStringList& columns, const Request& request) {
+    std::optional<common::ProgressLine> progress;
+    if (!request.quiet)
+        progress.emplace([&query] { return progressText(query.progress()); });
+    auto hasRow = query.step();
+    if (!hasRow)
+        return std::unexpected(hasRow.error());
+    if (::isatty(STDOUT_FILENO) != 0)
+        progress.reset();
+    RowPrinter printer(request.format, columns);
+    qint64 rows = 0;
+    int refusal = 0;
+    for (; hasRow == true && (refusal = printer.add(query)) == 0; hasRow = query.step())
+        ++rows;
+    refusal = refusal != 0 ? refusal : printer.finish();
+    if (refusal == EPIPE)
+        return std::nullopt;
+    if (refusal != 0)
+        return models::fail(ErrorCode::Storage, u"cannot write to standard output"_s,
+                            QString::fromLocal8Bit(std::strerror(refusal)));
+    if (!hasRow)
+        return models::fail(hasRow.error().code, u"the result is incomplete"_s, hasRow.error().toString());
+    return rows;
+}
+
+Result<int> answer(const Request& request, qsizetype& errorPosition, QString& sql) {
+    sql = TRY(queryOf(request));
+    const auto options = TRY(optionsOf(request));
+    models::workbench::Workbench workbench(common::commandLineOptions());
+    const auto cluster = TRY(common::openCluster(workbench, request.cluster));
+    auto context = cluster->context();
+    models::sql::Query query(context, options);
+    const common::InterruptScope interrupts([&] {
+        query.stop();
+        cluster->cancel();
+    });
+    const auto columns = query.prepare(sql);
+    errorPosition = query.errorPosition();
+    const auto rows = columns ? printRows(query, *columns, request) : std::unexpected(columns.error());
+    const auto report = query.report();
+    for (const auto& note : report.notes)
+        printToStderr(note);
+    for (const auto& gap : report.gaps)
+        printToStderr(u"the result is incomplete: "_s + gap);
+    if (!rows)
+        return std::unexpected(rows.error());
+    if (*rows && !request.quiet)
+        printToStderr(
+            (u"%1 %2. "_s.arg(QString::number(**rows), **rows == 1 ? u"row"_s : u"rows"_s) + report.readText())
+                .trimmed());
+    return report.gaps.isEmpty() ? kOk : kIncomplete;
+}
+
+} // namespace
+
+int run(const Request& request) {
+    qsizetype errorPosition = -1;
+    QString sql;
+    const auto code = answer(request, errorPosition, sql);
+    if (code)
+        return *code;
+    printToStderr(code.error().toString());
+    if (errorPosition >= 0)
+        printPlace(sql, errorPosition);
+    return code.error().code == ErrorCode::Cancelled ? kInterrupted
+           : code.error().code == ErrorCode::Invalid ? kUsage
+                                                     : kFailure;
+}
+
+} // namespace app::sql

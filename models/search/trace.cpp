@@ -1,0 +1,296 @@
+#include "models/search/trace.h"
+
+#include "models/base/format.h"
+#include "models/base/names.h"
+#include "models/changes/cluster_reads.h"
+#include "models/masking/masker.h"
+#include "models/masking/saved_masks.h"
+#include "models/messages/topic_decoding.h"
+#include "models/registry/registry.h"
+#include "models/search/search_run.h"
+#include "models/serdes/connect_json.h"
+
+#include <QCoreApplication>
+#include <thread>
+
+namespace models::search {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+struct TraceText {
+    Q_DECLARE_TR_FUNCTIONS(Trace)
+};
+
+constexpr qsizetype kTopicsAtOnce = 4;
+constexpr qint64 kHitBytesMax = 256 << 20;
+
+bool hasWord(std::string_view text, std::string_view word) {
+    const auto isLetter = [](char c) { return (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z'); };
+    for (auto at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1))
+        if (const auto end = at + word.size(); (at == 0 || !isLetter(text[at - 1]) || !isLetter(word.front())) &&
+                                               (end == text.size() || !isLetter(text[end]) || !isLetter(word.back())))
+            return true;
+    return false;
+}
+
+/// Collects the paths of the values, and of the members' names, that have the ID.
+class PlaceFinder final : public serdes::Sink {
+public:
+    PlaceFinder(std::string_view id, std::string root)
+        : m_id(id)
+        , m_steps{std::move(root)} {}
+    QStringList places;
+
+    bool field(std::string_view name) override {
+        if (hasWord(name, m_id)) // The path ends before the name, which may be masked.
+            note(m_steps.size() - 1);
+        m_steps.back() = '.' + std::string(name);
+        return true;
+    }
+    bool element(std::size_t index) override {
+        m_steps.back() = '[' + std::to_string(index) + ']';
+        return true;
+    }
+    void open(bool, const serdes::ValueSpan&) override { m_steps.emplace_back(); }
+    void close(qsizetype) override { m_steps.pop_back(); }
+    void restart() override {
+        m_steps.resize(1);
+        places.clear();
+    }
+    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan&) override {
+        using Kind = serdes::Leaf::Kind;
+        const std::string digits = leaf.kind == Kind::Integer ? std::to_string(leaf.integer)
+                                   : leaf.kind == Kind::Unsigned
+                                       ? std::to_string(static_cast<std::uint64_t>(leaf.integer))
+                                       : std::string();
+        // The cents of 12.47 are no ID.
+        if (leaf.kind == Kind::Decimal ? leaf.text == m_id : hasWord(digits.empty() ? leaf.text : digits, m_id))
+            note(m_steps.size());
+    }
+
+private:
+    void note(std::size_t steps) {
+        QString path;
+        for (std::size_t i = 0; i < steps; ++i)
+            path += QString::fromStdString(m_steps[i]);
+        if (!places.endsWith(path))
+            places.append(path);
+    }
+    std::string_view m_id;
+    std::vector<std::string> m_steps;
+};
+
+QStringList placesOfId(const client::Record& record, std::string_view id, const Decoders& decoders) {
+    QStringList places;
+    for (const bool ofKey : {true, false}) {
+        const messages::PartOf whole(record, ofKey);
+        const auto part = whole.part();
+        PlaceFinder finder(id, ofKey ? "key" : "value");
+        const auto out =
+            (ofKey ? decoders.key : decoders.value)->tell(part, finder, serdes::SchemaSource::Wait::Yes, nullptr);
+        const auto text = part.bytes.substr(static_cast<std::size_t>(out.begin));
+        if (!out.isTold() && !(out.format == serdes::Format::Json && serdes::walkJson(text, finder)))
+            finder.leaf({.kind = serdes::Leaf::Kind::Text, .text = text}, {});
+        else if (out.guessed && finder.places.isEmpty())
+            finder.leaf({.kind = serdes::Leaf::Kind::Text, .text = part.bytes}, {});
+        places += finder.places;
+    }
+    for (const auto& header : record.headers)
+        if (header.value && hasWord({header.value->begin(), header.value->end()}, id))
+            places.append(u"headers."_s + QString::fromUtf8(header.name));
+    return places;
+}
+
+Result<QStringList> topicsToTrace(const QStringList& patterns, operations::Context& context, QStringList& gaps) {
+    const auto metadata = TRY(changes::metadataOf(context));
+    QStringList topics;
+    const QStringList wanted = patterns.isEmpty() ? QStringList{u"*"_s} : patterns;
+    for (const auto& pattern : wanted) {
+        const qsizetype before = topics.size();
+        for (const auto& topic : metadata.topics)
+            if (topic.name == pattern || (matchesGlob(pattern, topic.name) && !isInternalTopic(topic.name)))
+                topics.append(topic.name);
+        if (topics.size() == before)
+            return fail(ErrorCode::NotFound, pattern,
+                        TraceText::tr("no topic that this login can see has such a name"));
+    }
+    if (std::ranges::any_of(wanted, hasWildcards))
+        if (const auto visibility = changes::topicVisibility(context); !visibility.isExact())
+            gaps.append(visibility.reason);
+    topics.removeDuplicates();
+    return topics;
+}
+
+} // namespace
+
+struct Trace::Private {
+    struct Topic {
+        QString name;
+        masking::Masks masks;
+    };
+
+    /// Takes the matches of one topic.
+    struct Sink final : MatchSink {
+        Sink(Private& of, const Topic& from, Decoders with)
+            : trace(of)
+            , topic(from)
+            , decoders(std::move(with)) {}
+
+        void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& raw) override {
+            const auto original = wire::recordOf(batch, raw);
+            TraceHit hit{topic.name, {}, placesOfId(original, trace.order.id.toStdString(), decoders), decoders};
+            auto& masker = maskers.at(static_cast<std::size_t>(worker));
+            if (!masker)
+                masker.emplace(topic.masks, topic.name, decoders.key, decoders.value);
+            if (!hit.places.isEmpty())
+                hit.record = masker->maskOrWithhold(original);
+            // The names on the way to the ID may be data, such as the keys of a map.
+            if (hit.record.mask)
+                for (auto& place : hit.places)
+                    place = place.left(place.indexOf(u'.', place.indexOf(u'.') + 1)).section(u'[', 0, 0);
+            if (hit.record.mask && !hit.record.mask->withheld.isEmpty()) {
+                hit.places.clear();
+                trace.addGap(TraceText::tr("the masks of %1 withhold a message that has the ID").arg(topic.name));
+            }
+            hit.places.removeDuplicates();
+            trace.add(std::move(hit), std::ssize(raw.body));
+        }
+        void flush(int /*worker*/) override {}
+        void problem(const wire::ScanProblem& problem) override {
+            trace.addGap(TraceText::tr("%1 was not read completely (%2)").arg(topic.name, problem.error.why));
+        }
+        void remoteData(qint64 offsets) override {
+            trace.addGap(TraceText::tr("the oldest %1 offsets of %2 are in remote storage")
+                             .arg(format::count(offsets), topic.name));
+        }
+
+        Private& trace;
+        const Topic& topic;
+        const Decoders decoders;
+        std::array<std::optional<masking::Masker>, wire::TopicScan::kWorkersMax> maskers;
+    };
+
+    explicit Private(TraceOrder given)
+        : order(std::move(given)) {}
+
+    void addGap(const QString& gap) {
+        const std::lock_guard lock(mutex);
+        if (!result.gaps.contains(gap))
+            result.gaps.append(gap);
+    }
+
+    void add(TraceHit hit, qint64 bytes) {
+        std::unique_lock lock(mutex);
+        if (hit.places.isEmpty() && !hit.record.mask) {
+            ++result.insideWords;
+        } else if (result.hits.size() < order.hitsMax && hitBytes < kHitBytesMax) {
+            result.hits.append(std::move(hit));
+            hitBytes += bytes;
+        } else {
+            const QString gap =
+                TraceText::tr("the trace stopped after %1 messages with the ID").arg(format::count(result.hits.size()));
+            lock.unlock();
+            stop(gap);
+        }
+    }
+
+    void stop(const QString& why) {
+        const std::lock_guard lock(mutex);
+        if (!std::exchange(isStopped, true))
+            result.gaps.append(why);
+        for (const auto& scan : scans)
+            scan->cancel();
+    }
+
+    /// One scan reads topic after topic, so that it connects only once.
+    void work(const std::shared_ptr<wire::TopicScan>& scan, const client::ClientConfig& config, qint64 share) {
+        const auto schemas = registry::Registry::of(config);
+        for (qsizetype index = next++; index < topics.size(); index = next++) {
+            const Topic& topic = topics.at(index);
+            Sink sink(*this, topic,
+                      {std::make_shared<serdes::Decoder>(serdes::Choice(), schemas, topic.name),
+                       std::make_shared<serdes::Decoder>(serdes::Choice(), schemas, topic.name),
+                       std::make_shared<serdes::Unread>()});
+            Pattern own = *pattern;
+            own.setDecoders(sink.decoders);
+            SearchOptions options;
+            options.times = order.times;
+            options.remote = order.readsRemote ? RemoteData::Unchecked : RemoteData::Skip;
+            options.scan.readCommitted = true;
+            options.scan.bytesPerSecond = (static_cast<qint64>(order.bytesPerSecond) + share - 1) / share;
+            options.scan.bytesMax = static_cast<qint64>(order.bytesMax); // A scan counts the bytes of all its runs.
+            SearchRun search(scan, own, sink);
+            const auto end = search.run(topic.name, options);
+            if (end ? *end == SearchEnd::Stopped : end.error().code == ErrorCode::Cancelled)
+                return;
+            if (end == SearchEnd::Budget)
+                return stop(TraceText::tr("reading stopped at the limit of %1")
+                                .arg(format::bytes(static_cast<qint64>(order.bytesMax))));
+            if (!end)
+                sink.problem({.error = end.error()});
+            if (const auto reasons = sink.decoders.unread->reasons(); !reasons.isEmpty())
+                addGap(
+                    TraceText::tr("some values of %1 could not be opened: %2").arg(topic.name, reasons.first().first));
+            messages += search.progress().scanned;
+            ++done;
+        }
+    }
+
+    const TraceOrder order;
+    std::optional<Pattern> pattern;
+    QList<Topic> topics;
+    std::atomic<qsizetype> next{0}, done{0}, topicCount{0};
+    std::atomic<qint64> messages{0};
+    std::mutex mutex; ///< Guards the members below.
+    TraceResult result;
+    qint64 hitBytes = 0;
+    bool isStopped = false;
+    std::vector<std::shared_ptr<wire::TopicScan>> scans;
+};
+
+Trace::Trace(TraceOrder order)
+    : m_private(std::make_unique<Private>(std::move(order))) {}
+
+Trace::~Trace() = default;
+
+Result<TraceResult> Trace::run(operations::Context& context) {
+    auto& d = *m_private;
+    const auto pattern = Pattern::make(PatternKind::Text, d.order.id);
+    if (!pattern || d.order.id.trimmed().isEmpty())
+        return fail(ErrorCode::Invalid, u"ID"_s, pattern ? TraceText::tr("it is empty") : toText(pattern.error()));
+    d.pattern = *pattern;
+    QStringList gaps;
+    for (const auto& topic : TRY(topicsToTrace(d.order.topics, context, gaps)))
+        d.topics.append({topic, TRY(masking::masksForReading(context, topic, d.order.showsOriginals))});
+    d.topicCount = d.topics.size();
+    // A single scan can keep to a limit on bytes exactly, however they are spread over the topics.
+    const qsizetype share = d.order.bytesMax > 0 ? 1 : std::min(kTopicsAtOnce, d.topics.size());
+    {
+        std::vector<std::jthread> workers;
+        for (qsizetype i = 0; i < share; ++i) {
+            const std::shared_ptr scan = TRY(wire::TopicScan::open(context.cluster().config));
+            const std::lock_guard lock(d.mutex);
+            d.scans.push_back(scan);
+            if (!d.isStopped)
+                workers.emplace_back([&d, scan, &context, share] { d.work(scan, context.cluster().config, share); });
+        }
+    }
+    const std::lock_guard lock(d.mutex);
+    std::ranges::sort(d.result.hits, {}, [](const TraceHit& hit) {
+        return std::tie(hit.record.timestampMs, hit.topic, hit.record.partition, hit.record.offset);
+    });
+    d.result.gaps += gaps;
+    return d.result;
+}
+
+void Trace::stop() {
+    m_private->stop(TraceText::tr("the trace was stopped"));
+}
+
+TraceProgress Trace::progress() const {
+    const std::lock_guard lock(m_private->mutex);
+    return {m_private->done, m_private->topicCount, m_private->result.hits.size(), m_private->messages};
+}
+
+} // namespace models::search

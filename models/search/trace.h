@@ -1,0 +1,57 @@
+#pragma once
+// Follows one ID through many topics, a few of them at a time. One worker calls run(), which blocks. Any thread may
+// call stop() and progress().
+
+#include "models/base/time_range.h"
+#include "models/client/kafka_types.h"
+#include "models/operations/context.h"
+#include "models/search/decoded_fields.h"
+
+namespace models::search {
+
+struct TraceOrder {
+    QString id;
+    QStringList topics = {}; ///< Names or patterns. None means all topics that are not internal.
+    TimeRange times = {};
+    qsizetype hitsMax = 10'000;
+    std::uint64_t bytesMax = 0; ///< 0 sets no limit, here and for the rate.
+    std::uint64_t bytesPerSecond = 0;
+    bool readsRemote = false;
+    bool showsOriginals = false;
+};
+
+struct TraceHit {
+    QString topic;
+    client::Record record; ///< It is masked.
+    QStringList places;    ///< Where the original has the ID: "key", "headers.orderId", "value.lines[2].order".
+    Decoders decoders;
+};
+
+struct TraceResult {
+    QList<TraceHit> hits = {}; ///< In time order.
+    QStringList gaps = {};     ///< Clauses that say what was not searched or cannot be shown.
+    qint64 insideWords = 0;    ///< Messages that have the ID only as a part of a longer word.
+};
+
+struct TraceProgress {
+    qsizetype topicsDone = 0, topics = 0, hits = 0;
+    qint64 messages = 0;
+};
+
+class Trace {
+public:
+    explicit Trace(TraceOrder order);
+    ~Trace();
+    Trace(const Trace&) = delete;
+    Trace& operator=(const Trace&) = delete;
+
+    Result<TraceResult> run(operations::Context& context);
+    void stop();
+    [[nodiscard]] TraceProgress progress() const;
+
+private:
+    struct Private;
+    std::unique_ptr<Private> m_private;
+};
+
+} // namespace models::search

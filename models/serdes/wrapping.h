@@ -1,0 +1,55 @@
+#pragma once
+// What applications put around a whole value before they send it. It is recognized by its bytes, not by a header.
+
+#include <QString>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace models::serdes {
+
+enum class Wrapping {
+    Gzip,
+    Zlib,
+    Zstd,
+    Base64,     ///< It counts only around JSON, gzip or zstd, because many ordinary words are valid base64.
+    JsonString, ///< JSON that was serialized twice.
+};
+
+struct Unwrapped {
+    std::vector<Wrapping> layers = {}; ///< The outermost comes first. It is empty if the value is not wrapped.
+    std::string bytes = {};            ///< They are never wrapped themselves.
+    QString problem = {};              ///< Why a wrapped value cannot be opened, as a translated sentence.
+
+    /// "gzip in base64"
+    [[nodiscard]] QString title() const;
+};
+
+/// It looks at the first bytes only, and is fast enough for every message of a search.
+inline bool mayBeWrapped(std::string_view bytes) {
+    constexpr std::size_t kShortest = 8;
+    if (bytes.size() < kShortest)
+        return false;
+    switch (bytes[0]) {
+    case '\x1f':
+        return bytes[1] == '\x8b' && bytes[2] == '\x08';
+    case 'x':
+        return bytes[1] == '\x01' || bytes[1] == '\x5e' || bytes[1] == '\x9c' || bytes[1] == '\xda';
+    case '(':
+        return bytes.starts_with("(\xb5/\xfd");
+    case '"':
+        return bytes[1] == '{' || bytes[1] == '[';
+    case 'e': // These are "{", "[", gzip and zstd in base64.
+        return bytes[1] == 'y' || bytes[1] == 'w';
+    case 'W':
+        return bytes[1] == 'w' || bytes[1] == 'y' || bytes[1] == 'z' || bytes[1] == '3';
+    default:
+        return bytes.starts_with("H4sI") || bytes.starts_with("KLUv/");
+    }
+}
+
+/// It gives up beyond kUnpackedMax bytes, or four layers.
+Unwrapped unwrap(std::string_view bytes);
+std::string wrap(std::string bytes, const std::vector<Wrapping>& layers);
+
+} // namespace models::serdes

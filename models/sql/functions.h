@@ -1,0 +1,14 @@
+#pragma once
+// The functions that queries get besides SQLite's, or in their place:
+// - `->` and `->>` give NULL for a value that is not JSON, so that one odd message does not end a query.
+// - `sum` adds decimals exactly.
+// - `moment` reads a time as people type it.
+
+#include "models/sql/connection.h"
+
+namespace models::sql {
+
+/// `hasLongNumbers` is set when a function returns a number as text. It must outlive the connection.
+void addFunctions(const Connection& connection, bool& hasLongNumbers);
+
+} // namespace models::sql

@@ -1,0 +1,166 @@
+#include "models/sql/json_fields.h"
+
+#include "models/search/json_document.h"
+
+#include <charconv>
+
+namespace models::sql {
+
+namespace ondemand = simdjson::ondemand;
+using simdjson::SUCCESS;
+
+std::optional<std::vector<JsonStep>> parseJsonPath(std::string_view path) {
+    if (!path.starts_with('$'))
+        return std::nullopt;
+    std::vector<JsonStep> steps;
+    for (path.remove_prefix(1); !path.empty();) {
+        const bool isQuoted = path.starts_with(".\"");
+        const bool isIndex = path.starts_with('[');
+        const auto end = isQuoted ? path.find('"', 2) : isIndex ? path.find(']') : path.find_first_of(".[", 1);
+        if (isQuoted || isIndex ? end == std::string_view::npos : !path.starts_with('.'))
+            return std::nullopt;
+        const auto inner = path.substr(0, end).substr(isQuoted || path.starts_with("[#-") ? 2 : 1);
+        auto& step = steps.emplace_back();
+        if (!isIndex)
+            step.name = inner;
+        else if (inner.empty() || std::from_chars(inner.begin(), inner.end(), step.index).ptr != inner.end())
+            return std::nullopt;
+        path.remove_prefix(isQuoted || isIndex ? end + 1 : std::min(end, path.size()));
+    }
+    return steps;
+}
+
+struct JsonFields::Private {
+    search::Document document;
+    std::string padded;
+    std::string compact;
+    std::vector<char> isTaken;
+
+    bool open(std::string_view json, bool isInBatch, ondemand::value& root) {
+        if (!isInBatch) {
+            padded.reserve(json.size() + search::kPaddingBytes);
+            json = padded.assign(json);
+        }
+        document.reset(json);
+        return document.root(root);
+    }
+
+    std::optional<Reached> asJson(ondemand::value value) {
+        std::string_view raw;
+        std::size_t size = 0;
+        if (simdjson::to_json_string(value).get(raw) != SUCCESS)
+            return std::nullopt;
+        compact.resize(raw.size() + search::kPaddingBytes);
+        if (simdjson::minify(raw.data(), raw.size(), compact.data(), size) != SUCCESS)
+            return std::nullopt;
+        return Reached{Value::ofText({compact.data(), size}), true};
+    }
+
+    /// It is empty if the text is not valid.
+    std::optional<Reached> read(ondemand::value value) {
+        ondemand::json_type type{};
+        if (value.type().get(type) != SUCCESS)
+            return std::nullopt;
+        if (type == ondemand::json_type::object || type == ondemand::json_type::array)
+            return asJson(value);
+        std::string_view text;
+        if (type == ondemand::json_type::string)
+            return value.get_string().get(text) == SUCCESS ? std::optional(Reached{Value::ofText(text)}) : std::nullopt;
+        text = value.raw_json_token();
+        text = text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
+        if (const Value number = exactNumber(text); number.kind != Value::Kind::Null || text == "null")
+            return Reached{number};
+        if (text == "true" || text == "false")
+            return Reached{Value::of(text == "true" ? 1 : 0)};
+        return std::nullopt;
+    }
+
+    static bool descend(ondemand::value& value, const JsonStep& step) {
+        if (step.name) {
+            ondemand::object object;
+            if (value.get_object().get(object) != SUCCESS)
+                return false;
+            for (auto member : object) {
+                ondemand::field field;
+                if (std::move(member).get(field) != SUCCESS)
+                    return false;
+                if (search::isNamed(field, *step.name)) {
+                    value = field.value();
+                    return true;
+                }
+            }
+            return false;
+        }
+        ondemand::array array;
+        std::size_t count = 0;
+        if (value.get_array().get(array) != SUCCESS || (step.index < 0 && array.count_elements().get(count) != SUCCESS))
+            return false;
+        const std::int64_t index = static_cast<std::int64_t>(count) + step.index;
+        return index >= 0 && array.at(static_cast<std::size_t>(index)).get(value) == SUCCESS;
+    }
+};
+
+JsonFields::JsonFields()
+    : m_private(std::make_unique<Private>()) {}
+
+JsonFields::~JsonFields() = default;
+
+JsonFields::Found JsonFields::pick(std::string_view json, bool isInBatch, const std::vector<std::string>& names,
+                                   Rows& rows, std::size_t firstColumn) {
+    ondemand::value root;
+    ondemand::object object;
+    if (!m_private->open(json, isInBatch, root))
+        return Found::Invalid;
+    // The parser looks only at what it is asked for, and would accept a text that is cut off.
+    const char last = json[json.find_last_not_of(" \t\r\n")];
+    if (root.get_object().get(object) != SUCCESS)
+        return last == ']' ? Found::Array : Found::Invalid;
+    if (last != '}')
+        return Found::Invalid;
+    auto& isTaken = m_private->isTaken;
+    isTaken.assign(names.size(), 0);
+    for (auto member : object) {
+        ondemand::field field;
+        if (std::move(member).get(field) != SUCCESS)
+            return Found::Invalid;
+        const char* written = field.key().raw();
+        std::string_view name(written, std::strcspn(written, "\"\\"));
+        if (written[name.size()] == '\\' && field.unescaped_key().get(name) != SUCCESS)
+            return Found::Invalid;
+        const auto index = static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
+        if (index == names.size() || std::exchange(isTaken[index], 1) != 0)
+            continue;
+        const auto reached = m_private->read(field.value());
+        if (!reached)
+            return Found::Invalid;
+        rows.set(firstColumn + index, reached->value);
+    }
+    return Found::Object;
+}
+
+std::vector<std::string> JsonFields::names(std::string_view json) {
+    ondemand::value root;
+    ondemand::object object;
+    std::vector<std::string> all;
+    if (m_private->open(json, false, root) && root.get_object().get(object) == SUCCESS)
+        for (auto member : object) {
+            std::string_view name;
+            if (member.unescaped_key().get(name) != SUCCESS)
+                break;
+            all.emplace_back(name);
+        }
+    return all;
+}
+
+std::optional<JsonFields::Reached> JsonFields::at(std::string_view json, const std::vector<JsonStep>& path,
+                                                  bool wantsJson) {
+    ondemand::value value;
+    if (!search::mayHaveFields(json) || !m_private->open(json, false, value))
+        return std::nullopt;
+    for (const auto& step : path)
+        if (!Private::descend(value, step))
+            return std::nullopt;
+    return wantsJson ? m_private->asJson(value) : m_private->read(value);
+}
+
+} // namespace models::sql

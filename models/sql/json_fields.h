@@ -1,0 +1,47 @@
+#pragma once
+// Takes values out of a JSON object or array. An object belongs to one thread, and what it returns is valid until its
+// next call.
+
+#include "models/sql/value.h"
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+namespace models::sql {
+
+struct JsonStep {
+    std::optional<std::string> name = {}; ///< Without a name, the step is an index.
+    std::int64_t index = 0;               ///< A negative one counts from the end.
+};
+/// Reads a path of SQLite, such as $.lines[0]."unit price" or $[#-1].
+std::optional<std::vector<JsonStep>> parseJsonPath(std::string_view path);
+
+class JsonFields {
+public:
+    JsonFields();
+    ~JsonFields();
+    JsonFields(const JsonFields&) = delete;
+    JsonFields& operator=(const JsonFields&) = delete;
+
+    enum class Found { Object, Array, Invalid };
+    /// Sets the columns from `firstColumn` on in the last row. `isInBatch` says that the bytes behind `json` may be
+    /// read.
+    Found pick(std::string_view json, bool isInBatch, const std::vector<std::string>& names, Rows& rows,
+               std::size_t firstColumn);
+    /// The names of an object's members.
+    std::vector<std::string> names(std::string_view json);
+
+    struct Reached {
+        Value value;
+        bool isJson = false;
+    };
+    /// What is at the path, as an SQL value, or as JSON text if `wantsJson`. It is empty if nothing is there.
+    std::optional<Reached> at(std::string_view json, const std::vector<JsonStep>& path, bool wantsJson);
+
+private:
+    struct Private;
+    std::unique_ptr<Private> m_private;
+};
+
+} // namespace models::sql

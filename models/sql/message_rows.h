@@ -1,0 +1,53 @@
+#pragma once
+// Turns messages into rows. It masks them first, and decodes only what the query uses. One thread uses an object.
+
+#include "models/masking/masker.h"
+#include "models/sql/json_fields.h"
+#include "models/wire/record_cursor.h"
+
+namespace models::sql {
+
+/// The columns that every row has. The fields that the query uses follow them.
+enum RowColumn : std::size_t { kPartition, kOffset, kTimestamp, kKey, kValue, kHeaders, kFirstField };
+
+struct RowShape {
+    bool hasKey = false;
+    bool hasValue = false;
+    bool hasHeaders = false;
+    std::vector<std::string> fields = {};
+    /// The key's column gets bytes that are equal for equal keys, and the value's column is 1 for a tombstone.
+    bool identifiesKeys = false;
+    [[nodiscard]] std::size_t width() const { return kFirstField + fields.size(); }
+};
+
+/// How the messages of one topic are read.
+struct TopicFormat {
+    QString topic;
+    std::shared_ptr<const serdes::Decoder> key, value;
+    masking::Masks masks;
+};
+
+class MessageRows {
+public:
+    /// The arguments must outlive it.
+    MessageRows(const TopicFormat& format, const RowShape& shape);
+    void add(const wire::ScanBatch& batch, const wire::RawRecord& record, Rows& rows);
+
+private:
+    void addContent(std::string_view key, std::string_view value, bool isInBatch, Rows& rows);
+    /// Both return why the part cannot be decoded, or nothing.
+    QString setPart(const serdes::Part& part, bool isInBatch, Rows& rows);
+    QString setDecoded(const serdes::Part& part, Rows& rows);
+    bool setJson(std::string_view json, bool isKey, bool isInBatch, Rows& rows);
+    void setHeaders(Rows& rows);
+
+    const TopicFormat& m_format;
+    const RowShape& m_shape;
+    std::optional<masking::Masker> m_masker;
+    JsonFields m_json;
+    std::vector<serdes::HeaderView> m_headers;
+    serdes::Decoder::Memory m_keyMemory, m_valueMemory;
+    std::string m_text;
+};
+
+} // namespace models::sql

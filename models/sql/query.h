@@ -1,0 +1,75 @@
+#pragma once
+// One SQL query over the topics of a cluster. Its calls block. One worker makes them, and any thread may call stop()
+// and progress().
+//
+//     Query query(context, {});
+//     const QStringList columns = TRY(query.prepare(sql));
+//     while (TRY(query.step())) use(query.value(0));
+//     if (!query.report().gaps.isEmpty()) sayThatItIsPartial();
+
+#include "models/operations/context.h"
+#include "models/serdes/decoder.h"
+#include "models/sql/value.h"
+
+namespace models::sql {
+
+struct Options {
+    /// By name, without the colon. A value in JSON's syntax is that number or text, and any other is a text.
+    QMap<QString, QString> parameters = {};
+    qint64 bytesMax = 0; ///< 0 sets no limit, here and for the rate.
+    qint64 bytesPerSecond = 0;
+    bool readsRemote = false; ///< Whether it reads what only tiered storage has.
+    bool showsOriginals = false;
+    QMap<QString, serdes::Choice> keyChoices = {}, valueChoices = {}; ///< By topic.
+};
+/// Reads NAME=VALUE.
+Result<QMap<QString, QString>> parametersOf(const QStringList& assignments);
+
+/// The tables that describe the cluster. Each also has its name with "kafka_" in front, in case a topic has the name.
+QStringList clusterTableNames();
+/// Whether a query can write the name without quotes.
+bool isPlainName(const QString& name);
+
+struct Progress {
+    qint64 messages = 0;
+    qint64 bytes = 0;
+    qint64 offsetsDone = 0;
+    qint64 offsets = 0; ///< Of the reads that have begun.
+};
+
+struct Report {
+    QMap<QString, qint64> messages = {}; ///< How many the query has taken from each topic.
+    /// Clauses that say what the query could not see. With any of them, the answer is partial.
+    QStringList gaps = {};
+    QStringList notes = {}; ///< Sentences.
+    /// "Read 3,000 messages of orders and 60 of orders.DLT."
+    [[nodiscard]] QString readText() const;
+};
+
+class Query {
+public:
+    /// The context must outlive the query.
+    Query(operations::Context& context, Options options);
+    ~Query();
+    Query(const Query&) = delete;
+    Query& operator=(const Query&) = delete;
+
+    /// Call it once. It fixes the end offsets of the query's topics, and returns the names of the result's columns.
+    Result<QStringList> prepare(const QString& sql);
+    /// The index of the character at which prepare() has failed, or -1.
+    [[nodiscard]] qsizetype errorPosition() const;
+    /// False after the last row.
+    Result<bool> step();
+    /// It is valid until the next step.
+    [[nodiscard]] Value value(qsizetype column) const;
+    [[nodiscard]] Report report() const;
+
+    void stop();
+    [[nodiscard]] Progress progress() const;
+
+private:
+    struct Private;
+    std::unique_ptr<Private> m_private;
+};
+
+} // namespace models::sql

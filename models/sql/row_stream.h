@@ -1,0 +1,73 @@
+#pragma once
+// The rows of one read. A scan decodes them on its own threads, and waits while the query is a few megabytes behind.
+
+#include "models/base/time_range.h"
+#include "models/sql/message_rows.h"
+#include "models/sql/reads.h"
+
+#include <condition_variable>
+#include <deque>
+#include <thread>
+
+namespace models::sql {
+
+/// Sorted offsets, by partition.
+using OffsetLists = std::map<int, std::vector<qint64>>;
+
+struct StreamOrder {
+    RowShape shape;
+    QList<wire::ScanRange> ranges = {};
+    TimeRange times = {};
+    const OffsetLists* only = nullptr;
+    QStringList gaps = {}; ///< They count only if the query reads to the end.
+    /// A sample is in no report, and the limit on bytes does not apply to it.
+    bool isSample = false;
+};
+
+class RowStream final : private wire::ScanSink {
+public:
+    RowStream(Reads& reads, const TopicFormat& format, std::shared_ptr<wire::TopicScan> scan, StreamOrder order);
+    ~RowStream() override;
+    RowStream(const RowStream&) = delete;
+    RowStream& operator=(const RowStream&) = delete;
+
+    /// Moves to the next row, which is the first one at the beginning. False at the end.
+    Result<bool> next();
+    [[nodiscard]] Value at(std::size_t column) const { return m_rows.at(m_row, column); }
+
+private:
+    Result<void> take(int worker, const wire::ScanBatch& batch) override;
+    void problem(const wire::ScanProblem& problem) override;
+    void run();
+    Result<bool> nextRows();
+    Result<void> finish();
+
+    Reads& m_reads;
+    const TopicFormat& m_format;
+    const std::shared_ptr<wire::TopicScan> m_scan;
+    const StreamOrder m_order;
+    std::vector<std::unique_ptr<MessageRows>> m_makers; ///< By worker.
+
+    // Only the query's thread uses these.
+    std::deque<Rows> m_taken;
+    Rows m_rows;
+    std::size_t m_row = 0, m_remark = 0;
+    qint64 m_given = 0;
+    qint64& m_counted;
+
+    std::mutex m_mutex; ///< Guards the members below.
+    std::condition_variable m_changed;
+    std::deque<Rows> m_queue;
+    std::size_t m_queuedBytes = 0;
+    qint64 m_bytesCounted = 0;
+    QMap<int, qint64> m_positions;
+    QStringList m_gaps;
+    bool m_isClosed = false;
+    std::optional<Result<wire::ScanEnd>> m_end;
+    std::thread m_thread;
+};
+
+/// "partition 3 of orders could not be read (…)"
+QString unreadPartition(const QString& topic, int partition, const Error& error);
+
+} // namespace models::sql

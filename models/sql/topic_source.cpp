@@ -1,0 +1,177 @@
+#include "models/sql/topic_source.h"
+
+#include "models/base/format.h"
+#include "models/masking/saved_masks.h"
+#include "models/registry/registry.h"
+#include "models/sql/connection.h"
+#include "models/sql/text.h"
+
+namespace models::sql {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+constexpr qint64 kSampledOffsets = 200; ///< At each end of a partition.
+constexpr qsizetype kSampledPartitionsMax = 16;
+constexpr qsizetype kFieldsMax = 1000;
+
+/// Sorts the keys on disk, because a topic may have more of them than memory holds.
+Result<OffsetLists> latestOf(RowStream& stream, const Connection& keys, qint64& withoutKey) {
+    TRY(keys.execute(u"CREATE TABLE keys(partition, offset, timestamp, key, deleted)"_s));
+    const auto insert = TRY(keys.prepare(u"INSERT INTO keys VALUES(?, ?, ?, ?, ?)"_s));
+    while (TRY(stream.next())) {
+        if (stream.at(kKey).kind == Value::Kind::Null) {
+            ++withoutKey;
+            continue;
+        }
+        for (std::size_t column = kPartition; column <= kValue; ++column)
+            bindValue(insert, static_cast<int>(column) + 1, stream.at(column));
+        TRY(keys.step(insert));
+    }
+    // Beside max(), SQLite takes the other columns from the row that has the maximum.
+    const auto select = TRY(keys.prepare(u"SELECT partition, max(offset), timestamp, key, deleted FROM keys "
+                                         "GROUP BY key, partition ORDER BY key, partition"_s));
+    OffsetLists latest;
+    std::optional<std::string> key;
+    std::array<qint64, kValue + 1> newest{};
+    const auto finishKey = [&] {
+        if (key && newest[kValue] == 0)
+            latest[static_cast<int>(newest[kPartition])].push_back(newest[kOffset]);
+    };
+    while (TRY(keys.step(select))) {
+        if (const auto bytes = columnOf(select, kKey).bytes; key != bytes) {
+            finishKey();
+            key = bytes;
+        } else if (columnOf(select, kTimestamp).integer < newest[kTimestamp]) {
+            continue;
+        }
+        for (std::size_t column = kPartition; column <= kValue; ++column)
+            newest[column] = columnOf(select, column).integer;
+    }
+    finishKey();
+    for (auto& [partition, offsets] : latest)
+        std::ranges::sort(offsets);
+    return latest;
+}
+
+} // namespace
+
+bool Narrowing::covers(const Narrowing& other) const {
+    return std::ranges::equal(bounds, other.bounds, &Bounds::covers) &&
+           (!partitions || (other.partitions && partitions->contains(*other.partitions)));
+}
+
+Result<std::unique_ptr<TopicSource>> TopicSource::open(Reads& reads, const QString& topic) {
+    const auto schemas = registry::Registry::of(reads.context.cluster().config);
+    auto source = std::make_unique<TopicSource>(
+        reads,
+        TopicFormat{topic, std::make_shared<serdes::Decoder>(reads.options.keyChoices.value(topic), schemas, topic),
+                    std::make_shared<serdes::Decoder>(reads.options.valueChoices.value(topic), schemas, topic),
+                    TRY(masking::masksForReading(reads.context, topic, reads.options.showsOriginals))});
+    const auto scan = TRY(reads.openScan());
+    // In this order, a message that arrives between the two requests does not look like one that is held back.
+    source->m_written = TRY(scan->spans(topic, {}));
+    source->m_committed = TRY(scan->spans(
+        topic, {.fromMs = {}, .partitions = {}, .readCommitted = true, .findsLocalBegin = !reads.options.readsRemote}));
+    reads.keep(scan);
+    const auto& spans = source->m_committed;
+    if (!spans.isEmpty() && std::ranges::all_of(spans, [](const auto& span) { return span.error.has_value(); }))
+        return std::unexpected(*spans.first().error);
+    return source;
+}
+
+Result<QStringList> TopicSource::fields() {
+    if (m_fields)
+        return *m_fields;
+    QList<wire::ScanRange> newest, oldest;
+    for (const auto& [partition, span] : m_committed.asKeyValueRange()) {
+        const qint64 begin = std::max(span.begin, span.localBegin);
+        if (span.error || begin >= span.end || newest.size() == kSampledPartitionsMax)
+            continue;
+        newest.append({partition, std::max(begin, span.end - kSampledOffsets), span.end});
+        if (begin < newest.last().from)
+            oldest.append({partition, begin, std::min(begin + kSampledOffsets, newest.last().from)});
+    }
+    QStringList names;
+    TRY(addNames(newest, names));
+    TRY(addNames(oldest, names));
+    return *(m_fields = names);
+}
+
+Result<void> TopicSource::addNames(const QList<wire::ScanRange>& ranges, QStringList& names) {
+    RowStream stream(m_reads, m_format, TRY(m_reads.openScan()),
+                     {.shape = {.hasValue = true}, .ranges = ranges, .isSample = true});
+    JsonFields json;
+    std::map<qint64, QStringList>
+        byPartition; // The order of the columns must not depend on which broker answers first.
+    while (TRY(stream.next()))
+        if (const Value value = stream.at(kValue); value.kind == Value::Kind::Text)
+            for (auto& found = byPartition[stream.at(kPartition).integer]; const auto& each : json.names(value.bytes))
+                if (const QString name = QString::fromStdString(each);
+                    found.size() < kFieldsMax && !found.contains(name))
+                    found.append(name);
+    for (const auto& [partition, found] : byPartition)
+        names += found;
+    names.removeDuplicates();
+    names.resize(std::min(names.size(), kFieldsMax));
+    return {};
+}
+
+Result<std::unique_ptr<RowStream>> TopicSource::read(const RowShape& shape, const Narrowing& narrowing,
+                                                     bool onlyLatest) {
+    StreamOrder order{.shape = shape, .only = onlyLatest ? TRY(latest()) : nullptr};
+    const auto& [partitions, offsets, times] = narrowing.bounds;
+    if (times.least > 0)
+        order.times.fromMs = times.least;
+    if (times.most != Bounds().most)
+        order.times.untilMs = times.most + 1;
+    const auto scan = TRY(m_reads.openScan());
+    const Spans byTime = order.times.fromMs ? TRY(scan->spans(topic(), {order.times.fromMs, {}, false})) : Spans();
+    qint64 remote = 0;
+    int heldBack = 0;
+    for (const auto& [partition, span] : m_committed.asKeyValueRange()) {
+        if (!partitions.covers({partition, partition}) ||
+            (narrowing.partitions && !narrowing.partitions->contains(partition)))
+            continue;
+        if (span.error) {
+            order.gaps.append(unreadPartition(topic(), partition, *span.error));
+            continue;
+        }
+        const auto timed = byTime.value(partition);
+        const qint64 wanted = std::max({span.begin, offsets.least, timed.error ? 0 : timed.begin});
+        const qint64 from = std::max(wanted, span.localBegin);
+        const qint64 to = std::min(span.end - 1, offsets.most) + 1;
+        remote += std::max<qint64>(0, std::min(from, std::max(to, wanted)) - wanted);
+        heldBack += offsets.most >= span.end && std::max(wanted, span.end) < m_written.value(partition).end ? 1 : 0;
+        if (from < to && (order.only == nullptr || order.only->contains(partition)))
+            order.ranges.append({partition, from, to});
+    }
+    if (remote > 0)
+        order.gaps.append(
+            Text::tr("the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow "
+                     "and may be billed)")
+                .arg(format::count(remote), topic()));
+    if (heldBack > 0)
+        order.gaps.append(
+            Text::tr("an open transaction holds back the newest messages of %1 in %n partition(s)", nullptr, heldBack)
+                .arg(topic()));
+    if (m_format.masks.appliesTo(topic()) &&
+        (shape.hasKey || shape.hasValue || shape.hasHeaders || !shape.fields.empty()))
+        m_reads.account.notes.append(
+            Text::tr("%1 has masking rules, so the query sees its masked values.").arg(topic()));
+    return std::make_unique<RowStream>(m_reads, m_format, scan, std::move(order));
+}
+
+Result<const OffsetLists*> TopicSource::latest() {
+    if (m_latest)
+        return &*m_latest;
+    qint64 withoutKey = 0;
+    const auto stream = TRY(read({.identifiesKeys = true}, {}, false));
+    m_latest = TRY(latestOf(*stream, TRY(Connection::open(m_reads.isStopped)), withoutKey));
+    if (withoutKey > 0)
+        m_reads.account.notes.append(Text::tr("The latest values of %1 leave out %2 messages without a key.")
+                                         .arg(topic(), format::count(withoutKey)));
+    return &*m_latest;
+}
+
+} // namespace models::sql

@@ -1,0 +1,331 @@
+#include "models/sql/topic_tables.h"
+
+#include "models/sql/spool.h"
+#include "models/sql/text.h"
+
+#include <cmath>
+
+namespace models::sql {
+
+using namespace Qt::StringLiterals;
+
+/// What SQLite passes to xFilter for one way of reading a table.
+struct TablePlan {
+    enum class Use { Topic, Bound, List, Probe };
+    struct Argument {
+        Use use;
+        int column;
+        int comparison;
+    };
+    std::vector<Argument> arguments;
+    std::optional<Narrowing> streamed; ///< Set once the plan has read from the cluster.
+};
+
+namespace {
+
+/// A table has the columns of a row, with the hidden column `topic` between the headers and the fields.
+constexpr int kTopicColumn = kFirstField;
+constexpr int kLastColumnBit = 63; ///< In SQLite's mask of used columns, this bit covers all that follow.
+constexpr qint64 kRowsRepeatedMax = 50'000'000;
+
+bool isComparison(int op) {
+    return op == SQLITE_INDEX_CONSTRAINT_EQ || op == SQLITE_INDEX_CONSTRAINT_GT || op == SQLITE_INDEX_CONSTRAINT_GE ||
+           op == SQLITE_INDEX_CONSTRAINT_LT || op == SQLITE_INDEX_CONSTRAINT_LE;
+}
+
+Result<void> narrowBy(Narrowing& narrowing, const TablePlan::Argument& argument, sqlite3_value* given) {
+    const std::unique_ptr<sqlite3_value, decltype(&sqlite3_value_free)> value(sqlite3_value_dup(given),
+                                                                              sqlite3_value_free);
+    const int type = value ? sqlite3_value_numeric_type(value.get()) : SQLITE_NULL;
+    if (type == SQLITE_TEXT && argument.column == kTimestamp)
+        return fail(ErrorCode::Invalid, {},
+                    Text::tr("timestamp counts milliseconds, so it cannot be compared with a text. Write "
+                             "moment('2026-11-26 14:00') or moment('2 h ago')"));
+    if (type != SQLITE_INTEGER) // SQLite compares the others itself.
+        return {};
+    const qint64 number = sqlite3_value_int64(value.get());
+    Bounds& bounds = narrowing.bounds.at(static_cast<std::size_t>(argument.column));
+    const int op = argument.comparison;
+    if (op != SQLITE_INDEX_CONSTRAINT_LT && op != SQLITE_INDEX_CONSTRAINT_LE)
+        bounds.least =
+            std::max(bounds.least, number + (op == SQLITE_INDEX_CONSTRAINT_GT && number < Bounds().most ? 1 : 0));
+    if (op != SQLITE_INDEX_CONSTRAINT_GT && op != SQLITE_INDEX_CONSTRAINT_GE)
+        bounds.most =
+            std::min(bounds.most, number - (op == SQLITE_INDEX_CONSTRAINT_LT && number > Bounds().least ? 1 : 0));
+    return {};
+}
+
+void narrowByList(Narrowing& narrowing, int column, sqlite3_value* list) {
+    Bounds all{Bounds().most, Bounds().least};
+    QSet<int> partitions;
+    sqlite3_value* value = nullptr;
+    int code = sqlite3_vtab_in_first(list, &value);
+    for (; code == SQLITE_OK && sqlite3_value_type(value) == SQLITE_INTEGER;
+         code = sqlite3_vtab_in_next(list, &value)) {
+        const qint64 number = sqlite3_value_int64(value);
+        all = {std::min(all.least, number), std::max(all.most, number)};
+        if (column == kPartition)
+            partitions.insert(static_cast<int>(std::clamp<qint64>(number, -1, INT_MAX)));
+    }
+    if (code != SQLITE_DONE)
+        return;
+    Bounds& bounds = narrowing.bounds.at(static_cast<std::size_t>(column));
+    bounds = {std::max(bounds.least, all.least), std::min(bounds.most, all.most)};
+    if (column == kPartition)
+        narrowing.partitions = partitions;
+}
+
+} // namespace
+
+struct TopicTables::Table : sqlite3_vtab {
+    struct Cursor : sqlite3_vtab_cursor {
+        std::string topic;
+        std::unique_ptr<RowStream> stream;
+        const Spool* spool = nullptr;
+        std::shared_ptr<Statement> selection;
+        bool hasRow = false;
+
+        [[nodiscard]] Value at(std::size_t column) const {
+            return stream ? stream->at(column) : columnOf(*selection, column);
+        }
+        Result<void> advance() {
+            hasRow = TRY(stream ? stream->next() : spool->connection().step(*selection));
+            return {};
+        }
+    };
+    struct Spooled {
+        TopicSource* source;
+        Narrowing narrowing;
+        std::unique_ptr<Spool> spool;
+    };
+
+    TopicTables& owner;
+    TopicSource* source; ///< It is null for latest(), whose argument names the topic.
+    QStringList fields = {}, fieldColumns = {};
+    sqlite3_uint64 usedColumns = 0;
+    std::optional<RowShape> shape = {};
+    std::vector<std::size_t> places = {}; ///< Of each column in a row.
+    std::vector<TablePlan> plans = {};
+    std::vector<Spooled> spools = {};
+
+    static Table& of(sqlite3_vtab* table) { return *static_cast<Table*>(table); }
+    static Cursor& of(sqlite3_vtab_cursor* cursor) { return *static_cast<Cursor*>(cursor); }
+    static const sqlite3_module& module();
+
+    int codeOf(const Result<void>& result) {
+        if (!result)
+            owner.m_failure = result.error();
+        return result ? SQLITE_OK : SQLITE_ERROR;
+    }
+
+    [[nodiscard]] QString declaration() const {
+        // With TEXT, a comparison of the key with 4711 also finds '4711'.
+        QString sql = u"CREATE TABLE x(partition INTEGER, offset INTEGER, timestamp INTEGER, key TEXT, value, headers, "
+                      "topic HIDDEN"_s;
+        for (const auto& column : fieldColumns)
+            sql += u", "_s + quotedName(column);
+        return sql + u')';
+    }
+
+    int plan(sqlite3_index_info& info) {
+        using Use = TablePlan::Use;
+        usedColumns |= info.colUsed;
+        TablePlan made;
+        bool hasTopic = source != nullptr;
+        double rows = 1e6;
+        for (int i = 0; i < info.nConstraint; ++i) {
+            const auto& [column, op, usable, offset] = info.aConstraint[i];
+            const bool isEqual = op == SQLITE_INDEX_CONSTRAINT_EQ;
+            const bool namesTopic = column == kTopicColumn && isEqual && !hasTopic;
+            if (usable == 0 || column < 0 || !isComparison(op))
+                continue;
+            sqlite3_value* constant = nullptr;
+            const bool isList = sqlite3_vtab_in(&info, i, -1) != 0;
+            const bool isProbe = isEqual && !isList && column != kPartition && column != kTopicColumn &&
+                                 sqlite3_vtab_rhs_value(&info, i, &constant) != SQLITE_OK &&
+                                 sqlite3_stricmp(sqlite3_vtab_collation(&info, i), "BINARY") == 0;
+            rows /= isProbe ? 1000 : 2;
+            if (!namesTopic && !isProbe && column > int{kTimestamp})
+                continue;
+            if (isList && !namesTopic)
+                sqlite3_vtab_in(&info, i, 1);
+            hasTopic = hasTopic || namesTopic;
+            made.arguments.push_back({namesTopic ? Use::Topic
+                                      : isList   ? Use::List
+                                      : isProbe  ? Use::Probe
+                                                 : Use::Bound,
+                                      column, op});
+            info.aConstraintUsage[i].argvIndex = static_cast<int>(made.arguments.size());
+        }
+        if (!hasTopic)
+            return SQLITE_CONSTRAINT;
+        // Tables are rated alike whatever their size, so a join streams the first one and looks up the others. A bound
+        // gains so little that OR never reads a topic once for each of its terms.
+        const bool probes = std::ranges::count(made.arguments, Use::Probe, &TablePlan::Argument::use) > 0;
+        info.estimatedRows = std::llround(std::max(rows, 1.0));
+        info.estimatedCost = probes ? 1000 : 1e6 * std::max(0.7, 1 - 0.1 * static_cast<double>(made.arguments.size()));
+        info.idxNum = static_cast<int>(plans.size());
+        plans.push_back(std::move(made));
+        return SQLITE_OK;
+    }
+
+    void settleShape() {
+        const auto isUsed = [this](std::size_t column) {
+            return (usedColumns >> std::min<std::size_t>(column, kLastColumnBit) & 1) != 0;
+        };
+        shape = {isUsed(kKey), isUsed(kValue), isUsed(kHeaders)};
+        places = {kPartition, kOffset, kTimestamp, kKey, kValue, kHeaders, 0};
+        for (const auto& field : std::as_const(fields)) {
+            places.push_back(shape->width());
+            if (isUsed(places.size() - 1))
+                shape->fields.push_back(field.toStdString());
+        }
+    }
+
+    /// The second spool of a topic has all of it, so there is never a third.
+    Result<Spool*> spoolFor(TopicSource* from, Narrowing narrowing, bool variesByRow) {
+        for (const auto& each : spools) {
+            if (each.source == from && each.narrowing.covers(narrowing))
+                return each.spool.get();
+            variesByRow = variesByRow || each.source == from;
+        }
+        if (variesByRow)
+            narrowing = {};
+        const auto stream = TRY(from->read(*shape, narrowing, source == nullptr));
+        spools.push_back({from, narrowing, TRY(Spool::fill(*stream, shape->width(), owner.m_reads.isStopped))});
+        return spools.back().spool.get();
+    }
+
+    Result<void> start(Cursor& cursor, TablePlan& chosen, sqlite3_value** values) {
+        using Use = TablePlan::Use;
+        cursor.stream.reset();
+        cursor.selection.reset();
+        if (!shape)
+            settleShape();
+        TopicSource* from = source;
+        Narrowing narrowing;
+        std::optional<Probe> probe;
+        for (const auto& argument : chosen.arguments) {
+            sqlite3_value* value = *values++;
+            if (argument.use == Use::Topic)
+                from = TRY(owner.sourceOf(QString::fromUtf8(valueOf(value).bytes)));
+            else if (argument.use == Use::List)
+                narrowByList(narrowing, argument.column, value);
+            else if (argument.column <= int{kTimestamp})
+                TRY(narrowBy(narrowing, argument, value));
+            if (argument.use == Use::Probe && !probe)
+                probe = {places[static_cast<std::size_t>(argument.column)], valueOf(value)};
+        }
+        if (source == nullptr || cursor.topic.empty())
+            cursor.topic = from->topic().toStdString();
+        // A probe is nearly always a join. But it may be a parameter, or ask for one message, and come only once.
+        const bool mayComeOnce = !probe || probe->column <= kTimestamp || !owner.m_reads.options.parameters.isEmpty();
+        if (!chosen.streamed && mayComeOnce && spools.empty()) {
+            chosen.streamed = narrowing;
+            cursor.stream = TRY(from->read(*shape, narrowing, source == nullptr));
+            return cursor.advance();
+        }
+        Spool* spool = TRY(spoolFor(from, narrowing, chosen.streamed && chosen.streamed != narrowing));
+        const bool wasModest = spool->rowsRepeated() <= kRowsRepeatedMax;
+        cursor.spool = spool;
+        cursor.selection = TRY(spool->select(narrowing, probe));
+        if (wasModest && spool->rowsRepeated() > kRowsRepeatedMax)
+            owner.m_reads.account.notes.append(
+                Text::tr(
+                    "The query goes through all of %1 again and again. It is faster to join on one of its columns, or "
+                    "to make the expression a column with WITH … AS MATERIALIZED.")
+                    .arg(from->topic()));
+        return cursor.advance();
+    }
+};
+
+const sqlite3_module& TopicTables::Table::module() {
+    static const sqlite3_module kModule = [] {
+        sqlite3_module made{};
+        made.xConnect = [](sqlite3* database, void* table, int, const char* const*, sqlite3_vtab** result, char**) {
+            *result = static_cast<Table*>(table);
+            return sqlite3_declare_vtab(database, of(*result).declaration().toUtf8().constData());
+        };
+        made.xDisconnect = [](sqlite3_vtab*) { return SQLITE_OK; };
+        made.xBestIndex = [](sqlite3_vtab* table, sqlite3_index_info* info) { return of(table).plan(*info); };
+        made.xOpen = [](sqlite3_vtab*, sqlite3_vtab_cursor** cursor) {
+            *cursor = new Cursor();
+            return SQLITE_OK;
+        };
+        made.xClose = [](sqlite3_vtab_cursor* cursor) {
+            delete &of(cursor);
+            return SQLITE_OK;
+        };
+        made.xFilter = [](sqlite3_vtab_cursor* cursor, int number, const char*, int, sqlite3_value** values) {
+            Table& table = of(cursor->pVtab);
+            return table.codeOf(table.start(of(cursor), table.plans.at(static_cast<std::size_t>(number)), values));
+        };
+        made.xNext = [](sqlite3_vtab_cursor* cursor) { return of(cursor->pVtab).codeOf(of(cursor).advance()); };
+        made.xEof = [](sqlite3_vtab_cursor* cursor) { return of(cursor).hasRow ? 0 : 1; };
+        made.xColumn = [](sqlite3_vtab_cursor* cursor, sqlite3_context* context, int column) {
+            setResult(context, column == kTopicColumn
+                                   ? Value::ofText(of(cursor).topic)
+                                   : of(cursor).at(of(cursor->pVtab).places[static_cast<std::size_t>(column)]));
+            return SQLITE_OK;
+        };
+        // OR and RIGHT JOIN recognize a row by this number. It leaves room for 2^46 offsets.
+        made.xRowid = [](sqlite3_vtab_cursor* cursor, sqlite3_int64* id) {
+            *id = (of(cursor).at(kPartition).integer << 46) ^ of(cursor).at(kOffset).integer;
+            return SQLITE_OK;
+        };
+        return made;
+    }();
+    return kModule;
+}
+
+TopicTables::TopicTables(Reads& reads)
+    : m_reads(reads) {}
+
+TopicTables::~TopicTables() = default;
+
+Result<void> TopicTables::addTopic(const Connection& connection, const QString& topic) {
+    return add(connection, topic, {topic}, false);
+}
+
+Result<void> TopicTables::addLatest(const Connection& connection, const QStringList& topics) {
+    return add(connection, u"latest"_s, topics, true);
+}
+
+QStringList TopicTables::fieldColumns() const {
+    QStringList all;
+    for (const auto& table : m_tables)
+        all += table->fieldColumns;
+    all.removeDuplicates();
+    return all;
+}
+
+/// A module without xCreate is a table of its own name.
+Result<void> TopicTables::add(const Connection& connection, const QString& name, const QStringList& topics,
+                              bool isLatest) {
+    auto table = std::make_unique<Table>(Table{{}, *this, isLatest ? nullptr : TRY(sourceOf(name))});
+    const QStringList reserved{u"partition"_s, u"offset"_s,  u"timestamp"_s, u"key"_s,
+                               u"value"_s,     u"headers"_s, u"topic"_s};
+    for (const auto& topic : topics)
+        for (const auto& field : TRY(TRY(sourceOf(topic))->fields())) {
+            const QString column = reserved.contains(field, Qt::CaseInsensitive) ? u"value."_s + field : field;
+            if (column.isEmpty() || column.contains(QChar(0)) ||
+                table->fieldColumns.contains(column, Qt::CaseInsensitive))
+                continue;
+            table->fields.append(field);
+            table->fieldColumns.append(column);
+        }
+    if (sqlite3_create_module(connection.handle(), name.toUtf8().constData(), &Table::module(), table.get()) !=
+        SQLITE_OK)
+        return std::unexpected(connection.lastError());
+    m_tables.push_back(std::move(table));
+    return {};
+}
+
+Result<TopicSource*> TopicTables::sourceOf(const QString& topic) {
+    auto& source = m_sources[topic];
+    if (!source)
+        source = TRY(TopicSource::open(m_reads, topic));
+    return source.get();
+}
+
+} // namespace models::sql

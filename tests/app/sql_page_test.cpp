@@ -1,0 +1,98 @@
+// The SQL page in the real window. tests/compatibility/clients/python/sql_check.py checks the answers themselves.
+#include "tests/app/workspace_rig.h"
+#include "tests/support/test_registry.h"
+#include "ui/sql/sql_words.h"
+#include "ui/widgets/table_view.h"
+
+using namespace Qt::StringLiterals;
+
+class SqlPageTest : public QObject {
+    Q_OBJECT
+    using Rig = tests::WorkspaceRig;
+
+    static QString openPage(Rig& rig) {
+        const QString key = rig.startCluster(u"shop"_s);
+        rig.openWindow();
+        rig.createTopic(key, u"orders"_s, 1,
+                        "a\t{\"total\":10,\"email\":\"one@example.org\"}\nb\t{\"total\":-2.5}\nc\t{\"total\":9}\n");
+        UNTIL(rig.services().masks(key)->isLoaded());
+        rig.main().go({key, u"sql"_s, {}, {}});
+        return key;
+    }
+    static ui::widgets::CodeEditor* editor(Rig& rig) { return rig.find<ui::widgets::CodeEditor>(u"Query"_s); }
+    static void run(Rig& rig, const QString& sql) {
+        editor(rig)->setText(sql);
+        rig.trigger(u"sql.run"_s);
+    }
+    static ui::widgets::TableView* table(Rig& rig) { return rig.find<ui::widgets::TableView>(u"Result"_s); }
+    static QString offered(const QString& sql) {
+        const auto offers = ui::sql::completions(sql, static_cast<int>(sql.size()), {u"order"_s, u"shop.orders"_s},
+                                                 {u"total"_s, u"unit price"_s});
+        return offers.isEmpty() ? QString()
+                                : QString(sql).replace(offers[0].edit.from, offers[0].edit.length, offers[0].edit.text);
+    }
+
+private slots:
+    void namesAreCompletedAsTheQueryNeedsThem() {
+        QCOMPARE(offered(u"SELECT * FROM sh"_s), u"SELECT * FROM \"shop.orders\""_s);
+        QCOMPARE(offered(u"FROM a JOIN or"_s), u"FROM a JOIN \"order\""_s);
+        QCOMPARE(offered(u"FROM latest('sh"_s), u"FROM latest('shop.orders'"_s);
+        QCOMPARE(offered(u"SELECT o.un"_s), u"SELECT o.\"unit price\""_s);
+        QCOMPARE(offered(u"WHERE a = 'to"_s), QString());
+        QCOMPARE(ui::sql::parametersIn(u"SELECT :a, '14:00', \":b\" -- :c\n, :a, :d"_s), (QStringList{u"a"_s, u"d"_s}));
+    }
+
+    void aResultIsSortedSummedAndLeadsToItsMessage() {
+        Rig::attempt([](Rig& rig) {
+            openPage(rig);
+            editor(rig)->setText(u"SELECT partition, offset, total FROM orders WHERE total < :most"_s);
+            rig.type(u":most"_s, u"100"_s);
+            rig.trigger(u"sql.run"_s);
+            table(rig)->sortByColumn(2, Qt::AscendingOrder);
+            QCOMPARE(table(rig)->textOf(ui::widgets::TableView::Format::Csv, false).simplified(),
+                     u"partition,offset,total 0,1,-2.5 0,2,9 0,0,10"_s);
+            table(rig)->selectAll();
+            QCOMPARE(rig.main().page()->status().last(), u"sum of total: 16.5"_s);
+            table(rig)->selectRow(0);
+            rig.trigger(u"sql.open"_s);
+            UNTIL(rig.main().place().kind == u"messages" && rig.text().contains(u"Partition 0, offset 1,"));
+        });
+    }
+
+    void mistakesLimitsAndStopsAreShown() {
+        Rig::attempt([](Rig& rig) {
+            openPage(rig);
+            run(rig, u"SELECT 'ä', totl FROM orders"_s);
+            UNTIL(editor(rig)->problems().size() == 1);
+            QCOMPARE(editor(rig)->text().mid(editor(rig)->problems()[0].from, editor(rig)->problems()[0].length),
+                     u"totl"_s);
+            const QString endless =
+                u"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT %1 FROM n"_s;
+            run(rig, endless.arg(u"i"));
+            UNTIL(rig.text().contains(u"more rows than"));
+            REQUIRE(!rig.main().page()->certainty().isExact());
+            run(rig, endless.arg(u"max(i)"));
+            rig.trigger(u"sql.stop"_s);
+            UNTIL(rig.text().contains(u"was stopped"));
+        });
+    }
+
+    void aNewMaskRemovesTheRowsAndKeepsTheQueryOffTheDisk() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = openPage(rig);
+            const QString sql = u"SELECT email FROM orders WHERE email = 'one@example.org'"_s;
+            run(rig, sql);
+            UNTIL(table(rig)->shownCount() == 1);
+            REQUIRE(tests::samsa(u"mask add orders value.email -c shop --yes"_s.split(u' ')).code == 0);
+            UNTIL(rig.text().contains(u"The rows were removed"));
+            run(rig, sql);
+            UNTIL(table(rig)->shownCount() == 0);
+            rig.restart();
+            QFile saved(rig.path(u"window.json"_s));
+            REQUIRE(saved.open(QIODevice::ReadOnly) && !saved.readAll().contains("one@example"));
+        });
+    }
+};
+
+SAMSA_TEST(SqlPageTest)
+#include "sql_page_test.moc"

@@ -1,0 +1,69 @@
+#include "ui/sql/query_card.h"
+
+#include "ui/sql/sql_words.h"
+#include "ui/widgets/flow_layout.h"
+#include "ui/widgets/label.h"
+
+#include <QLineEdit>
+
+namespace ui::sql {
+
+QueryCard::QueryCard(QWidget* parent)
+    : Card(tr("Query"), {}, parent)
+    , m_editor(new widgets::CodeEditor(widgets::Syntax::Sql, this)) {
+    m_editor->setAccessibleName(tr("Query"));
+    m_editor->setPlaceholderText(QStringLiteral("SELECT status, count(*) FROM orders GROUP BY status"));
+    fill(m_editor);
+    connect(m_editor, &QPlainTextEdit::textChanged, this, [this] {
+        if (parametersIn(m_editor->text()) != m_names)
+            showParameters();
+        emit edited();
+    });
+}
+
+QMap<QString, QString> QueryCard::parameters(const QString& sql) const {
+    QMap<QString, QString> values;
+    for (const auto& name : parametersIn(sql))
+        if (!m_values.value(name).isEmpty())
+            values.insert(name, m_values.value(name));
+    return values;
+}
+
+void QueryCard::setQuery(const QString& sql, const QMap<QString, QString>& parameters) {
+    m_values = parameters;
+    m_editor->replaceText(sql);
+    showParameters();
+}
+
+void QueryCard::showParameters() {
+    constexpr int kGap = 10;
+    constexpr qsizetype kFieldsMax = 30;
+    m_names = parametersIn(m_editor->text());
+    delete std::exchange(m_fields, nullptr);
+    if (m_names.isEmpty())
+        return;
+    m_fields = new QWidget(this);
+    auto* flow = new widgets::FlowLayout(kGap);
+    m_fields->setLayout(flow);
+    flow->setContentsMargins(theme::kPad, kGap, theme::kPad, kGap);
+    QWidget* previous = m_editor;
+    for (const auto& name : m_names.mid(0, kFieldsMax)) {
+        auto* pair = new QWidget(m_fields);
+        auto* line = new QHBoxLayout(pair);
+        auto* field = new QLineEdit(m_values.value(name), pair);
+        line->setContentsMargins({});
+        line->addWidget(new widgets::PlainLabel(u':' + name, pair, theme::Face::Mono));
+        line->addWidget(field);
+        field->setAccessibleName(u':' + name);
+        setTabOrder(std::exchange(previous, field), field);
+        connect(field, &QLineEdit::returnPressed, this, &QueryCard::runWanted);
+        connect(field, &QLineEdit::textChanged, this, [this, name](const QString& text) {
+            m_values.insert(name, text);
+            emit edited();
+        });
+        flow->addWidget(pair);
+    }
+    body()->addWidget(m_fields);
+}
+
+} // namespace ui::sql

@@ -1,0 +1,37 @@
+#pragma once
+// The editor of a query, with a field for each of its parameters.
+
+#include "ui/widgets/card.h"
+
+#include <QMap>
+
+namespace ui::widgets {
+class CodeEditor;
+}
+
+namespace ui::sql {
+
+class QueryCard : public widgets::Card {
+    Q_OBJECT
+public:
+    explicit QueryCard(QWidget* parent);
+
+    [[nodiscard]] widgets::CodeEditor* editor() const { return m_editor; }
+    /// The values of the parameters that `sql` has.
+    [[nodiscard]] QMap<QString, QString> parameters(const QString& sql) const;
+    void setQuery(const QString& sql, const QMap<QString, QString>& parameters);
+
+signals:
+    void edited();
+    void runWanted();
+
+private:
+    void showParameters();
+
+    widgets::CodeEditor* m_editor;
+    QWidget* m_fields = nullptr;
+    QStringList m_names;
+    QMap<QString, QString> m_values; ///< It remembers parameters that the text has lost, for when they come back.
+};
+
+} // namespace ui::sql

@@ -1,0 +1,320 @@
+#include "ui/sql/sql_page.h"
+
+#include "models/base/task.h"
+#include "models/changes/change_service.h"
+#include "models/masking/cluster_masks.h"
+#include "models/session/cluster_session.h"
+#include "ui/query/saved_searches.h"
+#include "ui/shell/error_text.h"
+#include "ui/sql/query_card.h"
+#include "ui/sql/rows_card.h"
+#include "ui/sql/sql_words.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/state_view.h"
+#include "ui/widgets/table_view.h"
+
+#include <QDateTime>
+#include <QJsonDocument>
+#include <QMenu>
+#include <QSplitter>
+#include <QTimer>
+
+namespace ui::sql {
+
+using namespace Qt::StringLiterals;
+using models::sql::TableQuery;
+using models::sql::TableResult;
+
+namespace {
+
+constexpr models::sql::TableLimits kShownLimits{.rows = 50'000, .cellCharacters = 1 << 20};
+constexpr int kTypingPauseMs = 400;
+constexpr qsizetype kHistoryMax = 30;
+constexpr qsizetype kMenuCharactersMax = 90;
+constexpr QLatin1String kHistoryKey("history");
+
+QMenu* menuBelow(widgets::Card* card) {
+    auto* menu = new QMenu(card);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QTimer::singleShot(0, menu, [menu, card] { // The caller fills it first.
+        menu->popup(
+            card->mapToGlobal(QPoint(card->width() - menu->sizeHint().width(), card->head()->geometry().bottom())));
+    });
+    return menu;
+}
+
+} // namespace
+
+SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSession* session,
+                 models::changes::ChangeService* changes, models::masking::ClusterMasks* masks, QWidget* parent)
+    : Page(context, parent)
+    , m_session(session)
+    , m_changes(changes)
+    , m_masks(masks)
+    , m_pause(new QTimer(this))
+    , m_place{session->key(), u"sql"_s, {}, {}}
+    , m_history(context.state(m_place, kHistoryKey).toStringList()) {
+    auto* splitter = new QSplitter(Qt::Vertical, this);
+    m_query = new QueryCard(splitter);
+    m_rows = new RowsCard(splitter);
+    splitter->setChildrenCollapsible(false);
+    splitter->setSizes({600, 1400});
+    widgets::pageLayout(this)->addWidget(splitter);
+    addCommands();
+    for (const auto& id : {u"history"_s, u"saved"_s})
+        m_query->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_query))->small());
+
+    m_query->editor()->setCompleter([this](const QString& text, int position) {
+        QStringList columns;
+        for (const auto& topic : topicsIn(text, m_columns.keys()))
+            columns += m_columns.value(topic);
+        columns.removeDuplicates();
+        return completions(text, position, topics(), columns);
+    });
+    m_pause->setSingleShot(true);
+    m_pause->callOnTimeout(this, [this] {
+        sampleColumns();
+        emit locationChanged();
+    });
+    connect(m_query, &QueryCard::edited, this, [this] {
+        m_query->editor()->setProblems({});
+        m_pause->start(kTypingPauseMs);
+        updateActions();
+    });
+    connect(m_query, &QueryCard::runWanted, m_actions[u"run"_s], &QAction::trigger);
+    connect(m_rows, &RowsCard::activated, m_actions[u"open"_s], &QAction::trigger);
+    connect(m_rows, &RowsCard::selectionChanged, this, &SqlPage::updateActions);
+    if (masks != nullptr) // Rows must not stay on screen once they may hold something that is masked.
+        connect(masks, &models::masking::ClusterMasks::changed, this, [this] {
+            m_columns.clear();
+            if (!m_running && m_rows->table() == nullptr)
+                return;
+            dropResult();
+            m_rows->clear()->showEmpty(tr("The rows were removed"), tr("The cluster's masking rules have changed."),
+                                       m_actions[u"run"_s], u"masked"_s);
+        });
+    context.onTick(this, [this] {
+        if (const auto progress = m_running ? m_running->progress() : models::sql::Progress(); progress.offsets > 0)
+            m_rows->setNote(tr("%1 messages read, at most %2 left")
+                                .arg(models::format::count(progress.messages),
+                                     models::format::count(progress.offsets - progress.offsetsDone)));
+    });
+    m_rows->clear()->showEmpty(
+        tr("Ask your topics with SQL"),
+        tr("Each topic is a table with partition, offset, timestamp, key, value, headers and its "
+           "top-level fields. latest('topic') has the newest value of each key. Press Ctrl+Enter to run."),
+        m_actions[u"example"_s], u"columns"_s);
+    updateActions();
+}
+
+SqlPage::~SqlPage() {
+    if (m_running)
+        m_running->stop();
+}
+
+void SqlPage::addCommands() {
+    const auto add = [this](const QString& id, const QString& text, const QString& explanation,
+                            std::function<void()> run, const QString& key = {}) {
+        m_actions[id] = context().actions().add({.id = u"sql."_s + id,
+                                                 .text = text,
+                                                 .key = QKeySequence(key),
+                                                 .context = u"sql"_s,
+                                                 .explanation = explanation,
+                                                 .run = std::move(run)},
+                                                this);
+    };
+    add(u"run"_s, tr("Run"), tr("Run the selected text, or all of it"), [this] { run(); }, u"Ctrl+Return"_s);
+    add(u"stop"_s, tr("Stop"), tr("End the running query"), [this] { m_running->stop(); }, u"Ctrl+."_s);
+    add(u"export"_s, tr("Export…"), tr("Save the rows that are shown"), [this] { m_rows->table()->exportRows(); });
+    add(u"history"_s, tr("History"), tr("Go back to a query that has run"), [this] { showHistory(); });
+    add(u"saved"_s, tr("Saved queries"), tr("Open a saved query, or save this one"), [this] { showSaved(); });
+    add(u"save"_s, tr("Save this query…"), tr("Save this query and its parameters with a name"), [this] {
+        query::SavedSearches(context(), m_place).save(location(), m_query->editor()->text().simplified(), this);
+    });
+    add(u"open"_s, tr("Open the message"), tr("Show the message of the selected row"), [this] {
+        auto place = m_rows->currentMessage();
+        place.cluster = m_place.cluster;
+        context().goInNewTab(place);
+    });
+    add(u"example"_s, tr("Try an example"), tr("Run a query on one of the cluster's topics"), [this] {
+        m_query->setQuery(topics().isEmpty() ? u"SELECT * FROM topics"_s
+                                             : u"SELECT * FROM %1 LIMIT 100"_s.arg(nameInQuery(topics().first())),
+                          {});
+        run();
+    });
+}
+
+void SqlPage::updateActions() {
+    const auto allow = [this](const char* id, bool possible, const QString& otherwise) {
+        m_actions[QLatin1String(id)]->setRefusal(possible ? QString() : otherwise);
+    };
+    for (const char* id : {"run", "save"})
+        allow(id, !m_query->editor()->document()->isEmpty(), tr("Write a query first"));
+    allow("stop", m_running != nullptr, tr("No query is running"));
+    allow("export", m_rows->table() != nullptr, tr("Run a query first"));
+    allow("history", !m_history.isEmpty(), tr("Run a query first"));
+    allow("open", !m_rows->currentMessage().isEmpty(),
+          tr("Select a row that has the columns partition and offset, and topic if the query reads several"));
+    emit headerChanged();
+}
+
+QStringList SqlPage::topics() const {
+    QStringList own;
+    QStringList internal;
+    if (const auto all = m_session->topics())
+        for (const auto& topic : all->topics)
+            (topic.internal ? internal : own).append(topic.name);
+    return own + internal;
+}
+
+void SqlPage::open(const shell::Location& place) {
+    if (place.view.contains(u"sql"_s) && place != location())
+        m_query->setQuery(place.view.value(u"sql"_s),
+                          models::sql::parametersOf(place.view.value(u"parameters"_s).split(u'\n', Qt::SkipEmptyParts))
+                              .value_or(QMap<QString, QString>()));
+}
+
+shell::Location SqlPage::location() const {
+    shell::Location place = m_place;
+    const QString sql = m_query->editor()->text();
+    if (!sql.isEmpty())
+        place.view.insert(u"sql"_s, sql);
+    const auto parameters = m_query->parameters(sql);
+    for (const auto& [name, value] : parameters.asKeyValueRange())
+        place.view[u"parameters"_s] += name + u'=' + value + u'\n';
+    return place;
+}
+
+shell::PageHeader SqlPage::header() const {
+    return {.title = tr("SQL"),
+            .actions = {m_actions[u"open"_s], m_actions[u"export"_s], m_actions[u"stop"_s], m_actions[u"run"_s]},
+            .primary = m_actions[u"run"_s],
+            .quiet = {m_actions[u"open"_s], m_actions[u"export"_s]}};
+}
+
+QStringList SqlPage::status() const {
+    const QStringList selection = m_rows->selectionText();
+    return !selection.isEmpty() || m_took.isEmpty() ? selection : QStringList{m_took, tr("Only committed messages")};
+}
+
+QWidget* SqlPage::firstFocus() {
+    return m_query->editor();
+}
+
+/// Topics are read with the decoders and the registry that were chosen under Messages.
+std::shared_ptr<TableQuery> SqlPage::makeQuery(const QString& sql) const {
+    const shell::Location messages{m_place.cluster, u"messages"_s, {}, {}};
+    models::sql::Options options{.parameters = m_query->parameters(sql)};
+    for (const auto& topic : topicsIn(sql + u' ' + options.parameters.values().join(u' '), topics())) {
+        const auto kept = QJsonDocument::fromJson(context().state(messages, u"decoding/"_s + topic).toByteArray());
+        options.keyChoices.insert(topic, models::serdes::Choice::fromJson(kept[u"key"].toObject()));
+        options.valueChoices.insert(topic, models::serdes::Choice::fromJson(kept[u"value"].toObject()));
+    }
+    auto cluster = m_changes->target().info();
+    if (const QString registry = context().state(messages, u"registry"_s).toString();
+        cluster.local && !registry.isEmpty())
+        cluster.config.set(u"schema.registry.url"_s, registry);
+    return std::make_shared<TableQuery>(models::operations::Context(cluster, m_changes->target().backends()), options);
+}
+
+void SqlPage::sampleColumns() {
+    constexpr qsizetype kTopicsMax = 8;
+    for (const auto& topic : topicsIn(m_query->editor()->text(), topics()).mid(0, kTopicsMax)) {
+        if (m_columns.contains(topic))
+            continue;
+        m_columns.insert(topic, {});
+        const QString sql = u"SELECT * FROM %1 LIMIT 0"_s.arg(nameInQuery(topic));
+        models::task::run(
+            this, [sql, query = makeQuery(sql)] { return query->run(sql, kShownLimits); },
+            [this, topic](const TableResult& result) {
+                if (result.error)
+                    m_columns.remove(topic);
+                for (const auto& column : result.table.columns)
+                    m_columns[topic].append(column.id);
+            },
+            models::task::Lane::Blocking);
+    }
+}
+
+void SqlPage::dropResult() {
+    if (const auto running = std::exchange(m_running, nullptr))
+        running->stop();
+    m_certainty = {};
+    m_took.clear();
+    m_rows->clear();
+    updateActions();
+}
+
+void SqlPage::run() {
+    dropResult();
+    if (const auto refusal = m_changes->refusal())
+        return m_rows->clear()->showFailed(tr("The query did not run"), shell::whatFailed(*refusal), {});
+    const QString written = m_query->editor()->text();
+    const QTextCursor cursor = m_query->editor()->textCursor();
+    const int first = cursor.hasSelection() ? cursor.selectionStart() : 0;
+    const QString sql = written.mid(first, cursor.hasSelection() ? cursor.selectionEnd() - first : -1);
+    remember(sql);
+    m_running = makeQuery(sql);
+    m_rows->clear()->showLoading(tr("Running the query"), m_actions[u"stop"_s]);
+    models::task::run(
+        this, [sql, query = m_running] { return query->run(sql, kShownLimits); },
+        [this, query = std::weak_ptr(m_running), first, written,
+         beganMs = QDateTime::currentMSecsSinceEpoch()](const TableResult& result) {
+            if (!m_running || query.lock() != m_running)
+                return;
+            // Ending the query closes its connections and its temporary files.
+            models::task::start([ended = std::exchange(m_running, nullptr)] {}, models::task::Lane::Blocking);
+            m_took = tr("Ran at %1 in %2")
+                         .arg(models::format::clock(beganMs, false),
+                              models::format::duration(QDateTime::currentMSecsSinceEpoch() - beganMs));
+            showResult(result, first, written == m_query->editor()->text());
+            updateActions();
+        },
+        models::task::Lane::Blocking);
+    updateActions();
+}
+
+void SqlPage::showResult(const TableResult& result, int firstCharacter, bool isAsWritten) {
+    if (!result.error) {
+        m_certainty =
+            result.report.gaps.isEmpty() ? models::Certainty() : models::Certainty::atLeast(result.report.gaps.first());
+        return m_rows->showRows(result);
+    }
+    m_took.clear();
+    m_rows->clear()->showFailed(tr("The query failed"), shell::whatFailed(*result.error), {});
+    if (result.errorPosition < 0 || !isAsWritten)
+        return;
+    const QString text = m_query->editor()->text();
+    const int from = firstCharacter + static_cast<int>(result.errorPosition);
+    int end = from + 1;
+    while (end < text.size() && (text[end].isLetterOrNumber() || text[end] == u'_'))
+        ++end;
+    m_query->editor()->setProblems({{from, end - from, result.error->why.section(u". "_s, 0, 0)}});
+}
+
+/// A query may quote personal data, so those of a production or masked cluster are kept only in memory.
+void SqlPage::remember(const QString& sql) {
+    m_history.removeAll(sql);
+    m_history = (QStringList{sql} + m_history).mid(0, kHistoryMax);
+    const bool mayBeSaved = !m_session->config().production && m_masks != nullptr && m_masks->isLoaded() &&
+                            m_masks->current().rules.isEmpty();
+    context().setState(m_place, kHistoryKey, mayBeSaved ? m_history : QStringList());
+}
+
+void SqlPage::showHistory() {
+    auto* menu = menuBelow(m_query);
+    for (const auto& sql : std::as_const(m_history))
+        menu->addAction(sql.simplified().left(kMenuCharactersMax).replace(u'&', u"&&"_s), this,
+                        [this, sql] { m_query->editor()->replaceText(sql); });
+}
+
+void SqlPage::showSaved() {
+    auto* menu = menuBelow(m_query);
+    query::SavedSearches(context(), m_place).fill(menu, [this](const shell::Location& place) {
+        open(place);
+        run();
+    });
+    menu->addAction(m_actions[u"save"_s]);
+}
+
+} // namespace ui::sql
