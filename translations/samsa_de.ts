@@ -1123,6 +1123,8 @@
     <translation>%1: %2</translation></message>
   <message><source>%1: accepted, but the cluster does not show it yet</source>
     <translation>%1: angenommen, aber der Cluster zeigt es noch nicht</translation></message>
+  <message><source>%1; on the command line, name it with --registry</source>
+    <translation>%1; geben Sie sie auf der Kommandozeile mit --registry an</translation></message>
   <message numerus="yes"><source>%n more</source>
     <translation><numerusform>%n weitere</numerusform><numerusform>%n weitere</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s)</source>
@@ -12801,6 +12803,8 @@
     <translation>Ein Text braucht einfache Anführungszeichen. Ein Feld, das nicht in der Stichprobe war, schreiben Sie value-&gt;&gt;'$.name'</translation></message>
   <message><source>Answer an SQL query over topics with a few rows</source>
     <translation>Eine SQL-Abfrage über Topics mit einigen Zeilen beantworten</translation></message>
+  <message><source>For more rows, raise the limit.</source>
+    <translation>Für mehr Zeilen erhöhen Sie das Limit.</translation></message>
   <message><source>Messages read: %1.</source>
     <translation>Gelesene Nachrichten: %1.</translation></message>
   <message><source>Numbers with more digits than SQLite keeps are exact texts. To compare or sort them, write CAST(… AS REAL).</source>
@@ -12809,10 +12813,14 @@
     <translation>Zeilen</translation></message>
   <message><source>SQL ignores case, so it cannot tell the topics %1 apart. Name only one of them</source>
     <translation>SQL ignoriert Groß- und Kleinschreibung und kann die Topics %1 daher nicht unterscheiden. Nennen Sie nur eines davon</translation></message>
+  <message><source>SQL ignores case, so the column %1 has only the field %1. Read %2 with value-&gt;&gt;'%2'.</source>
+    <translation>SQL ignoriert Groß- und Kleinschreibung, daher enthält die Spalte %1 nur das Feld %1. Lesen Sie %2 mit value-&gt;&gt;'%2'.</translation></message>
   <message><source>Stop after so many rows.</source>
     <translation>Nach so vielen Zeilen anhalten.</translation></message>
   <message><source>Stop after so many seconds.</source>
     <translation>Nach so vielen Sekunden stoppen.</translation></message>
+  <message><source>The condition on %1 compares a text with a number in some messages of %2. They are never equal, and a text is always greater. Write CAST(… AS REAL), or moment(…) for a time.</source>
+    <translation>Die Bedingung für %1 vergleicht in einigen Nachrichten von %2 einen Text mit einer Zahl. Sie sind nie gleich, und ein Text ist immer größer. Schreiben Sie CAST(… AS REAL) oder für eine Zeit moment(…).</translation></message>
   <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
     <translation>Der Dialekt ist der von SQLite. Ein Topic ist eine Tabelle seiner committeten Nachrichten mit den Spalten partition, offset, timestamp (in Millisekunden; vergleichen Sie mit moment('2 h ago')), key, value und headers sowie einer Spalte für jedes Feld der obersten Ebene. value-&gt;&gt;'$.customer.id' liest ein Feld in jedem Format. latest('topic') enthält den neuesten Wert jedes Schlüssels. Die Tabellen topics, partitions, groups und acls beschreiben den Cluster. Masken gelten zuerst. `samsa sql` gibt alle Zeilen aus.</translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
@@ -12863,6 +12871,8 @@
     <translation>die Abfrage hat mehr Zeilen als diese %1</translation></message>
   <message><source>the query has no parameter :%1</source>
     <translation>die Abfrage hat keinen Parameter :%1</translation></message>
+  <message><source>the query ran out of its %1 seconds</source>
+    <translation>die Abfrage hat ihre %1 Sekunden überschritten</translation></message>
   <message><source>the query was stopped</source>
     <translation>die Abfrage wurde angehalten</translation></message>
   <message><source>the table %1 is incomplete (%2)</source>
@@ -14362,8 +14372,8 @@
     <translation>kein Topic, das diese Anmeldung sehen kann, hat einen solchen Namen</translation></message>
   <message><source>reading stopped at the limit of %1</source>
     <translation>das Lesen endete an der Grenze von %1</translation></message>
-  <message><source>some values of %1 could not be opened: %2</source>
-    <translation>einige Werte von %1 konnten nicht geöffnet werden: %2</translation></message>
+  <message><source>some values of %1 could not be decoded: %2</source>
+    <translation>einige Werte von %1 konnten nicht dekodiert werden: %2</translation></message>
   <message><source>the masks of %1 withhold a message that has the ID</source>
     <translation>die Masken von %1 halten eine Nachricht mit der ID zurück</translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage</source>
@@ -16033,6 +16043,8 @@
     <translation>das Token hat keine Ablaufzeit</translation></message>
   <message><source>the topic has no partition %1</source>
     <translation>das Topic hat keine Partition %1</translation></message>
+  <message><source>the topic was deleted and created again while it was read</source>
+    <translation>das Topic wurde während des Lesens gelöscht und neu erstellt</translation></message>
   <message><source>the value is not accepted</source>
     <translation>der Wert wird nicht akzeptiert</translation></message>
   <message><source>the value is too large to be shown as JSON</source>

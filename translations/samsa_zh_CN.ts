@@ -1123,6 +1123,8 @@
     <translation>%1：%2</translation></message>
   <message><source>%1: accepted, but the cluster does not show it yet</source>
     <translation>%1：已接受，但集群尚未显示</translation></message>
+  <message><source>%1; on the command line, name it with --registry</source>
+    <translation>%1；在命令行中请用 --registry 指定</translation></message>
   <message numerus="yes"><source>%n more</source>
     <translation><numerusform>另外 %n 项</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s)</source>
@@ -12801,6 +12803,8 @@
     <translation>文本需要加单引号。样本中没有的字段请写成 value-&gt;&gt;'$.name'</translation></message>
   <message><source>Answer an SQL query over topics with a few rows</source>
     <translation>对主题执行 SQL 查询并返回少量行</translation></message>
+  <message><source>For more rows, raise the limit.</source>
+    <translation>如需更多行，请提高上限。</translation></message>
   <message><source>Messages read: %1.</source>
     <translation>已读取的消息：%1。</translation></message>
   <message><source>Numbers with more digits than SQLite keeps are exact texts. To compare or sort them, write CAST(… AS REAL).</source>
@@ -12809,10 +12813,14 @@
     <translation>行</translation></message>
   <message><source>SQL ignores case, so it cannot tell the topics %1 apart. Name only one of them</source>
     <translation>SQL 不区分大小写，无法区分主题 %1。请只使用其中一个</translation></message>
+  <message><source>SQL ignores case, so the column %1 has only the field %1. Read %2 with value-&gt;&gt;'%2'.</source>
+    <translation>SQL 不区分大小写，因此列 %1 只包含字段 %1。请用 value-&gt;&gt;'%2' 读取 %2。</translation></message>
   <message><source>Stop after so many rows.</source>
     <translation>达到此行数后停止。</translation></message>
   <message><source>Stop after so many seconds.</source>
     <translation>达到此秒数后停止。</translation></message>
+  <message><source>The condition on %1 compares a text with a number in some messages of %2. They are never equal, and a text is always greater. Write CAST(… AS REAL), or moment(…) for a time.</source>
+    <translation>在 %2 的部分消息中，%1 上的条件把文本与数字作比较。两者永不相等，且文本总是更大。请写 CAST(… AS REAL)，时间则用 moment(…)。</translation></message>
   <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
     <translation>使用 SQLite 方言。每个主题是一张由已提交消息组成的表，包含 partition、offset、timestamp（毫秒；可与 moment('2 h ago') 比较）、key、value 和 headers 列，每个顶层字段也是一列。value-&gt;&gt;'$.customer.id' 可读取任意格式的字段。latest('topic') 包含每个键的最新值。topics、partitions、groups 和 acls 表描述集群。脱敏先于查询生效。`samsa sql` 会输出所有行。</translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
@@ -12863,6 +12871,8 @@
     <translation>查询的结果多于这 %1 行</translation></message>
   <message><source>the query has no parameter :%1</source>
     <translation>查询没有参数 :%1</translation></message>
+  <message><source>the query ran out of its %1 seconds</source>
+    <translation>查询超过了 %1 秒的时限</translation></message>
   <message><source>the query was stopped</source>
     <translation>查询已停止</translation></message>
   <message><source>the table %1 is incomplete (%2)</source>
@@ -14362,8 +14372,8 @@
     <translation>此登录可见的主题中没有这样的名称</translation></message>
   <message><source>reading stopped at the limit of %1</source>
     <translation>读取在达到 %1 的上限时停止</translation></message>
-  <message><source>some values of %1 could not be opened: %2</source>
-    <translation>%1 的部分值无法打开：%2</translation></message>
+  <message><source>some values of %1 could not be decoded: %2</source>
+    <translation>%1 的部分值无法解码：%2</translation></message>
   <message><source>the masks of %1 withhold a message that has the ID</source>
     <translation>%1 的脱敏规则隐藏了一条含有该 ID 的消息</translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage</source>
@@ -16033,6 +16043,8 @@
     <translation>令牌没有过期时间</translation></message>
   <message><source>the topic has no partition %1</source>
     <translation>该主题没有分区 %1</translation></message>
+  <message><source>the topic was deleted and created again while it was read</source>
+    <translation>主题在读取期间被删除并重新创建</translation></message>
   <message><source>the value is not accepted</source>
     <translation>该值不被接受</translation></message>
   <message><source>the value is too large to be shown as JSON</source>

@@ -221,7 +221,8 @@ Result<Plan> Pipeline::planUndo(const audit::AuditEntry& entry) const {
         Plan then;
         then.assumptions = stateIn(QJsonDocument::fromJson(entry.leftBehind.toUtf8()).object()).assumptions;
         if (const QString moved = changedSincePlan(then, here); !moved.isEmpty())
-            return fail(ErrorCode::ChangedMeanwhile, {}, moved);
+            return fail(ErrorCode::ChangedMeanwhile, {},
+                        Text::tr("%1; on the command line, name it with --registry").arg(moved));
     }
     Plan undo = TRY(plan(change));
     const QString undone = m_setup.registry->titleOfKind(entry.kind);

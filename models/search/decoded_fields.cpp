@@ -279,11 +279,22 @@ std::optional<Scalar> DecodedFields::whole(const wire::RawRecord& record, bool o
     return values().front();
 }
 
-bool DecodedFields::anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test) {
-    for (const bool ofKey : {false, true})
-        if (ValueTester tester(test);
-            isBinary(record, ofKey) && decode(record, ofKey, tester).isTold() && tester.passed())
+bool DecodedFields::anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test,
+                             bool seeksNumber) {
+    QString unread;
+    for (const bool ofKey : {false, true}) {
+        if (!isBinary(record, ofKey))
+            continue;
+        ValueTester tester(test);
+        const auto out = decode(record, ofKey, tester);
+        if (out.isTold() && tester.passed())
             return true;
+        // A number that begins like an unknown ID has been read for what it is.
+        if (out.id && out.format != serdes::Format::Number && !(out.problem + out.doubt).isEmpty())
+            unread = out.problem + out.doubt;
+    }
+    if (seeksNumber && !unread.isEmpty())
+        m_decoders.unread->add(unread);
     return false;
 }
 

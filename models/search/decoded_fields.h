@@ -68,7 +68,8 @@ public:
     /// A binary key or value as a whole, such as an Avro string. None: there is nothing better than its bytes.
     std::optional<Scalar> whole(const wire::RawRecord& record, bool ofKey, bool number, bool raw);
     /// Whether any value in a binary key or value passes the test, as the window writes it.
-    bool anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test);
+    /// Binary formats hold texts as they are, but not numbers. So with `seeksNumber`, what cannot be decoded is unread.
+    bool anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test, bool seeksNumber);
 
 private:
     serdes::Decoder::Outcome decode(const wire::RawRecord& record, bool ofKey, serdes::Sink& sink);

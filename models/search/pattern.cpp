@@ -107,12 +107,14 @@ bool Matcher::matchesAsShown(const wire::RawRecord& record) {
     converted.value = value ? std::string_view(*value) : record.value;
     if ((key || value || m_converter.isChosen()) && matchesBytes(converted))
         return true;
-    return m_decoded && m_decoded->anyValue(record, [this](std::string_view text) {
-        if (const auto* finder = std::get_if<EscapedTextFinder>(&m_pattern.m_what))
-            return text.contains(finder->text());
-        return re2::RE2::PartialMatch(re2::StringPiece(text.data(), text.size()),
-                                      *std::get<std::shared_ptr<const re2::RE2>>(m_pattern.m_what));
-    });
+    const auto* finder = std::get_if<EscapedTextFinder>(&m_pattern.m_what);
+    const auto test = [this, finder](std::string_view text) {
+        return finder != nullptr ? text.contains(finder->text())
+                                 : re2::RE2::PartialMatch(re2::StringPiece(text.data(), text.size()),
+                                                          *std::get<std::shared_ptr<const re2::RE2>>(m_pattern.m_what));
+    };
+    const bool seeksNumber = finder != nullptr && finder->text().find_first_not_of("-.0123456789") == std::string::npos;
+    return m_decoded && m_decoded->anyValue(record, test, seeksNumber);
 }
 
 bool Matcher::needsDecoding(const wire::ScanBatch& batch) const {

@@ -231,7 +231,7 @@ struct Trace::Private {
                 sink.problem({.error = end.error()});
             if (const auto reasons = sink.decoders.unread->reasons(); !reasons.isEmpty())
                 addGap(
-                    TraceText::tr("some values of %1 could not be opened: %2").arg(topic.name, reasons.first().first));
+                    TraceText::tr("some values of %1 could not be decoded: %2").arg(topic.name, reasons.first().first));
             messages += search.progress().scanned;
             ++done;
         }

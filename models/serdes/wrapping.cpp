@@ -90,8 +90,8 @@ bool openLayer(Wrapping layer, std::string_view bytes, std::string& to) {
             to = text.text;
         return isJsonGroup(to);
     }
-    const auto decoded =
-        QByteArray::fromBase64Encoding(borrowedBytes(bytes).trimmed(), QByteArray::AbortOnBase64DecodingErrors);
+    const auto decoded = QByteArray::fromBase64Encoding(borrowedBytes(bytes).replace('\n', "").replace('\r', ""),
+                                                        QByteArray::AbortOnBase64DecodingErrors);
     to = decoded ? decoded.decoded.toStdString() : std::string();
     return isJsonGroup(to) || (mayBeWrapped(to) && (to[0] == '\x1f' || to[0] == '('));
 }

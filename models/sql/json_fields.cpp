@@ -119,6 +119,7 @@ JsonFields::Found JsonFields::pick(std::string_view json, bool isInBatch, const 
         return Found::Invalid;
     auto& isTaken = m_private->isTaken;
     isTaken.assign(names.size(), 0);
+    std::size_t taken = 0;
     for (auto member : object) {
         ondemand::field field;
         if (std::move(member).get(field) != SUCCESS)
@@ -134,6 +135,8 @@ JsonFields::Found JsonFields::pick(std::string_view json, bool isInBatch, const 
         if (!reached)
             return Found::Invalid;
         rows.set(firstColumn + index, reached->value);
+        if (++taken == names.size())
+            break;
     }
     return Found::Object;
 }

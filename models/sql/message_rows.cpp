@@ -1,6 +1,7 @@
 #include "models/sql/message_rows.h"
 
 #include "models/search/decoded_fields.h"
+#include "models/serdes/connect_json.h"
 #include "models/sql/text.h"
 #include "models/wire/record_copy.h"
 
@@ -16,19 +17,27 @@ std::string_view viewOfPart(const std::optional<QByteArray>& bytes) {
     return bytes ? std::string_view(bytes->constData(), static_cast<std::size_t>(bytes->size())) : std::string_view();
 }
 
-/// Writes JSON inside an array, so that a single number or text can be read back like any other value.
+/// Writes a decoded value as JSON. If only some fields are wanted, the simple ones go straight into the row.
 class PickingWriter final : public serdes::JsonWriter {
 public:
     /// Without `names`, it writes all members.
-    PickingWriter(std::string& to, const std::vector<std::string>* names)
+    PickingWriter(std::string& to, const std::vector<std::string>* names, Rows& rows)
         : JsonWriter(to)
-        , m_names(names) {}
+        , m_names(names)
+        , m_rows(rows) {}
 
-    bool field(std::string_view name) override { return mayWant(m_depth - 1, name) && JsonWriter::field(name); }
+    bool field(std::string_view name) override {
+        if (m_names == nullptr || m_depth > 1)
+            return JsonWriter::field(name);
+        const auto found = std::ranges::find(*m_names, name);
+        m_waiting = found != m_names->end() ? &*found : nullptr;
+        return m_waiting != nullptr;
+    }
     [[nodiscard]] bool mayWant(std::size_t depth, std::string_view name) const override {
         return depth > 0 || m_names == nullptr || std::ranges::find(*m_names, name) != m_names->end();
     }
     void open(bool object, const serdes::ValueSpan& spot) override {
+        writeName();
         ++m_depth;
         JsonWriter::open(object, spot);
     }
@@ -36,26 +45,92 @@ public:
         --m_depth;
         JsonWriter::close(end);
     }
+    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) override {
+        using Kind = serdes::Leaf::Kind;
+        const bool isText = (leaf.kind == Kind::Text || leaf.kind == Kind::Name) && serdes::isUtf8(leaf.text);
+        if (m_waiting != nullptr && (isText || leaf.kind == Kind::Integer))
+            return m_rows.set(kFirstField +
+                                  static_cast<std::size_t>(std::exchange(m_waiting, nullptr) - m_names->data()),
+                              isText ? Value::ofText(leaf.text) : Value::of(leaf.integer));
+        writeName();
+        JsonWriter::leaf(leaf, spot);
+    }
     void restart() override {
         m_depth = 0;
+        m_waiting = nullptr;
+        for (std::size_t i = 0; m_names != nullptr && i < m_names->size(); ++i)
+            m_rows.set(kFirstField + i, {});
         JsonWriter::restart();
     }
 
 private:
+    void writeName() {
+        if (m_waiting != nullptr)
+            JsonWriter::field(*std::exchange(m_waiting, nullptr));
+    }
     const std::vector<std::string>* m_names;
+    Rows& m_rows;
+    const std::string* m_waiting = nullptr; ///< The name of the field whose value comes next.
     std::size_t m_depth = 0;
 };
 
 } // namespace
 
-MessageRows::MessageRows(const TopicFormat& format, const RowShape& shape)
+/// SQLite may convert a text to compare it with a number, and does the reverse for the key. So only the same kinds
+/// count.
+bool RowTest::rejects(const Value& value) const {
+    using Kind = Value::Kind;
+    const auto isNumber = [](Kind of) { return of == Kind::Integer || of == Kind::Real; };
+    std::partial_ordering order = std::partial_ordering::unordered;
+    if (value.kind == Kind::Text && kind == Kind::Text)
+        order = value.bytes <=> text;
+    else if (column != kKey && isNumber(value.kind) && isNumber(kind))
+        order = (value.kind == Kind::Real ? value.real : static_cast<long double>(value.integer)) <=> number;
+    return value.kind == Kind::Null || (std::is_lt(order) && !acceptsLess) || (std::is_eq(order) && !acceptsEqual) ||
+           (std::is_gt(order) && !acceptsGreater);
+}
+
+bool RowTest::mixesKinds(const Value& value) const {
+    const bool isEquality = !acceptsLess && !acceptsGreater;
+    return value.kind != Value::Kind::Null && kind != Value::Kind::Null && !(column == kKey && isEquality) &&
+           (value.kind >= Value::Kind::Text) != (kind >= Value::Kind::Text);
+}
+
+MessageRows::MessageRows(const TopicFormat& format, RowShape shape)
     : m_format(format)
-    , m_shape(shape) {
+    , m_shape(std::move(shape))
+    , m_tests(m_shape.tests) {
     if (format.masks.appliesTo(format.topic))
         m_masker.emplace(format.masks, format.topic, format.key, format.value);
+    if (m_masker || m_tests.empty()) // Masking a message twice would cost more than the tests save.
+        return;
+    RowShape needed;
+    for (auto& test : m_tests) {
+        needed.hasKey = needed.hasKey || test.column == kKey;
+        if (test.column == kKey)
+            continue;
+        const std::string& field = m_shape.fields.at(test.column - kFirstField);
+        test.column =
+            kFirstField + static_cast<std::size_t>(std::ranges::find(needed.fields, field) - needed.fields.begin());
+        if (test.column == needed.width())
+            needed.fields.push_back(field);
+    }
+    m_tested = Rows(needed.width());
+    m_tester = std::make_unique<MessageRows>(format, needed);
 }
 
 void MessageRows::add(const wire::ScanBatch& batch, const wire::RawRecord& record, Rows& rows) {
+    if (m_tester) {
+        m_tested.clear();
+        m_tester->add(batch, record, m_tested);
+        // A row with a remark goes to the query, which has to count it.
+        if (m_tested.remarks().empty() && std::ranges::any_of(m_tests, [this](const RowTest& test) {
+                return test.rejects(m_tested.at(0, test.column));
+            })) {
+            ++rows.rejected;
+            return;
+        }
+    }
     rows.addRow();
     rows.set(kPartition, Value::of(batch.partition));
     rows.set(kOffset, Value::of(record.offset));
@@ -94,13 +169,16 @@ void MessageRows::addContent(std::string_view key, std::string_view value, bool 
             problem = std::move(ofValue);
     if (!problem.isEmpty())
         rows.remark(RemarkKind::Undecoded, problem);
+    for (const auto& test : m_shape.tests)
+        if (test.mixesKinds(rows.at(rows.size() - 1, test.column)))
+            rows.remark(RemarkKind::MixedKinds, test.name);
     if (m_shape.hasHeaders)
         setHeaders(rows);
 }
 
 QString MessageRows::setPart(const serdes::Part& part, bool isInBatch, Rows& rows) {
     const auto& decoder = part.isKey ? *m_format.key : *m_format.value;
-    if (decoder.choice().isAutomatic() && search::isPlainJson(part.bytes) &&
+    if (decoder.choice().isAutomatic() && search::isPlainJson(part.bytes) && !serdes::isConnectEnvelope(part.bytes) &&
         setJson(part.bytes, part.isKey, isInBatch, rows))
         return {};
     return setDecoded(part, rows);
@@ -126,8 +204,8 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
     using serdes::Format;
     const std::size_t column = part.isKey ? kKey : kValue;
     const bool wantsAll = part.isKey || m_shape.hasValue;
-    m_text.assign(1, '[');
-    PickingWriter writer(m_text, wantsAll ? nullptr : &m_shape.fields);
+    m_text.assign(1, '['); // Inside an array, a single number or text can be read back like any other value.
+    PickingWriter writer(m_text, wantsAll || serdes::isConnectEnvelope(part.bytes) ? nullptr : &m_shape.fields, rows);
     const auto out =
         (part.isKey ? m_format.key : m_format.value)
             ->tell(part, writer, serdes::SchemaSource::Wait::Yes, part.isKey ? &m_keyMemory : &m_valueMemory);
@@ -135,6 +213,7 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
     const bool isNameless = out.format == Format::Protobuf && !out.schema;
     if (out.format == Format::Hex || isNameless || (!out.problem.isEmpty() && (!out.isTold() || out.guessed)) ||
         (!out.isTold() && !serdes::isUtf8(part.bytes.substr(static_cast<std::size_t>(out.begin))))) {
+        writer.restart();
         if (wantsAll)
             rows.set(column, out.format == Format::Text ? Value::ofText(part.bytes) : Value::ofBlob(part.bytes));
         // The bytes of a key identify it well enough, unless its schema is missing.
@@ -142,12 +221,15 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
                                                     : Text::tr("The format is unknown. Use a schema file.");
     }
     if (!out.doubt.isEmpty())
-        rows.remark(RemarkKind::Doubtful, out.doubt);
+        rows.remark(RemarkKind::Undecoded, out.doubt);
+    if (out.format == Format::Connect)
+        if (const auto payload = m_json.at(std::string_view(m_text).substr(1), {JsonStep{"payload"}}, true))
+            m_text.replace(1, std::string::npos, payload->value.bytes);
     const auto text =
         out.isTold() ? std::string_view(m_text).substr(1) : part.bytes.substr(static_cast<std::size_t>(out.begin));
     const bool isGroup =
         out.format != Format::Text && (text.starts_with('{') || text.starts_with('[') || !out.isTold());
-    if (isGroup && setJson(text, part.isKey, false, rows))
+    if (isGroup && ((!wantsAll && text == "{}") || setJson(text, part.isKey, false, rows)))
         return {};
     const auto first = text.find_first_not_of(" \t\r\n");
     const bool isBroken = first != std::string_view::npos && text[first] == '{';

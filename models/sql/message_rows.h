@@ -10,6 +10,19 @@ namespace models::sql {
 /// The columns that every row has. The fields that the query uses follow them.
 enum RowColumn : std::size_t { kPartition, kOffset, kTimestamp, kKey, kValue, kHeaders, kFirstField };
 
+/// A comparison of the key or a field with a constant. It spares the query the rows that certainly fail it.
+struct RowTest {
+    std::size_t column = 0;
+    QString name = {};
+    bool acceptsLess = false, acceptsEqual = false, acceptsGreater = false;
+    Value::Kind kind = Value::Kind::Null;
+    long double number = 0;
+    std::string text = {};
+    [[nodiscard]] bool rejects(const Value& value) const;
+    /// Whether it compares a text with a number, which is rarely what the user means.
+    [[nodiscard]] bool mixesKinds(const Value& value) const;
+};
+
 struct RowShape {
     bool hasKey = false;
     bool hasValue = false;
@@ -17,6 +30,7 @@ struct RowShape {
     std::vector<std::string> fields = {};
     /// The key's column gets bytes that are equal for equal keys, and the value's column is 1 for a tombstone.
     bool identifiesKeys = false;
+    std::vector<RowTest> tests = {};
     [[nodiscard]] std::size_t width() const { return kFirstField + fields.size(); }
 };
 
@@ -29,8 +43,9 @@ struct TopicFormat {
 
 class MessageRows {
 public:
-    /// The arguments must outlive it.
-    MessageRows(const TopicFormat& format, const RowShape& shape);
+    /// The format must outlive it.
+    MessageRows(const TopicFormat& format, RowShape shape);
+    /// It adds no row for a message that a test rejects.
     void add(const wire::ScanBatch& batch, const wire::RawRecord& record, Rows& rows);
 
 private:
@@ -42,7 +57,10 @@ private:
     void setHeaders(Rows& rows);
 
     const TopicFormat& m_format;
-    const RowShape& m_shape;
+    const RowShape m_shape;
+    std::vector<RowTest> m_tests;          ///< They refer to the columns of m_tested.
+    std::unique_ptr<MessageRows> m_tester; ///< It decodes only what the tests need.
+    Rows m_tested;
     std::optional<masking::Masker> m_masker;
     JsonFields m_json;
     std::vector<serdes::HeaderView> m_headers;

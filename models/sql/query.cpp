@@ -211,6 +211,10 @@ qsizetype Query::errorPosition() const {
     return m_private->errorPosition;
 }
 
+QString Query::tableOf(qsizetype column) const {
+    return QString::fromUtf8(sqlite3_column_table_name(m_private->statement.get(), static_cast<int>(column)));
+}
+
 Result<bool> Query::step() {
     const auto stepped = m_private->connection.step(m_private->statement);
     return stepped ? stepped : std::unexpected(m_private->explained(stepped.error()));

@@ -58,6 +58,8 @@ public:
     Result<QStringList> prepare(const QString& sql);
     /// The index of the character at which prepare() has failed, or -1.
     [[nodiscard]] qsizetype errorPosition() const;
+    /// The table from which a column of the result comes unchanged, or nothing.
+    [[nodiscard]] QString tableOf(qsizetype column) const;
     /// False after the last row.
     Result<bool> step();
     /// It is valid until the next step.

@@ -19,16 +19,21 @@ Result<operations::Answer> answerQuery(const operations::Arguments& arguments, o
     TableQuery query(context, {.parameters = TRY(parametersOf(arguments.texts(u"param"_s))),
                                .readsRemote = arguments.flag(u"remote"_s)});
     const auto timer = stopAfter(std::chrono::seconds(seconds), [&query] { query.stop(); });
-    const auto [table, report, error, position] = query.run(arguments.text(u"sql"_s), {limit, kAnswerCharactersMax});
+    const auto [table, report, error, position, namesMessages] =
+        query.run(arguments.text(u"sql"_s), {limit, kAnswerCharactersMax});
     if (error)
         return std::unexpected(*error);
-    const QStringList& gaps = report.gaps;
+    const QStringList gaps = QStringList(report.gaps)
+                                 .replaceInStrings(Text::tr("the query was stopped"),
+                                                   Text::tr("the query ran out of its %1 seconds").arg(seconds));
     operations::Section section{u"rows"_s, Text::tr("Rows"), table};
     section.emptyText = Text::tr("The query has no rows.");
     if (!gaps.isEmpty())
         section.certainty = Certainty::atLeast(gaps.join(u"; "));
     QStringList notes = QStringList{report.readText()} + report.notes;
     notes.removeAll(QString());
+    if (table.rows.size() == limit && !gaps.isEmpty())
+        notes.append(Text::tr("For more rows, raise the limit."));
     return operations::Answer{{section}, notes, gaps.isEmpty()};
 }
 

@@ -41,8 +41,8 @@ void Reads::count(const QString& topic, const Rows::Remark& remark) {
     auto& oddities = m_oddities[topic];
     if (remark.kind == Kind::LongNumber)
         hasLongNumbers = true;
-    else if (remark.kind == Kind::Doubtful)
-        oddities.doubt = remark.why;
+    else if (remark.kind == Kind::MixedKinds)
+        oddities.mixedColumn = remark.why;
     else if (remark.kind == Kind::WithoutFields)
         ++oddities.withoutFields;
     else
@@ -61,8 +61,11 @@ Report Reads::report() const {
             report.gaps.append(
                 Text::tr("the masks of %1 withhold %Ln message(s) (%2)", nullptr, number(odd.withheld.count()))
                     .arg(topic, commonestReason(odd.withheld)));
-        if (!odd.doubt.isEmpty())
-            report.notes.append(topic + QLatin1String(": ") + odd.doubt);
+        if (!odd.mixedColumn.isEmpty())
+            report.notes.append(
+                Text::tr("The condition on %1 compares a text with a number in some messages of %2. They are never "
+                         "equal, and a text is always greater. Write CAST(… AS REAL), or moment(…) for a time.")
+                    .arg(odd.mixedColumn, topic));
         if (odd.withoutFields > 0)
             report.notes.append(Text::tr("The fields are NULL for %Ln message(s) of %1 without an object as the value.",
                                          nullptr, number(odd.withoutFields))

@@ -33,7 +33,7 @@ private:
     struct Oddities {
         serdes::Unread undecoded, withheld;
         qint64 withoutFields = 0;
-        QString doubt;
+        QString mixedColumn;
     };
     std::map<QString, Oddities> m_oddities;
     std::mutex m_mutex; ///< Guards m_scans.

@@ -83,7 +83,8 @@ Result<void> RowStream::take(int worker, const wire::ScanBatch& batch) {
         const qint64 position = std::min(batch.next, batch.lastOffset + 1);
         m_reads.bytes += bytes - std::exchange(m_bytesCounted, bytes);
         m_reads.offsetsDone += position - std::exchange(m_positions[batch.partition], position);
-        m_reads.messages += static_cast<qint64>(rows.size());
+        m_reads.messages += static_cast<qint64>(rows.size() + rows.rejected);
+        m_rejected += static_cast<qint64>(rows.rejected);
     }
     if (rows.size() > 0) {
         m_changed.wait(lock, [this] { return m_isClosed || m_queuedBytes < kQueuedBytesMax; });
@@ -120,6 +121,8 @@ Result<bool> RowStream::nextRows() {
     if (m_taken.empty()) {
         std::unique_lock lock(m_mutex);
         m_changed.wait(lock, [this] { return !m_queue.empty() || m_end; });
+        m_counted += m_rejected;
+        m_given += std::exchange(m_rejected, 0);
         if (m_queue.empty()) {
             TRY(finish());
             return false;
@@ -139,8 +142,8 @@ Result<void> RowStream::finish() {
     const auto end = TRY(Result<wire::ScanEnd>(*m_end));
     if (end == wire::ScanEnd::Cancelled)
         return std::unexpected(stoppedError());
-    if (m_order.isSample)
-        return {};
+    if (m_order.isSample) // Otherwise the query would only hear that its columns do not exist.
+        return m_given == 0 && !m_gaps.isEmpty() ? fail(ErrorCode::Refused, {}, m_gaps.first()) : Result<void>();
     auto& gaps = m_reads.account.gaps;
     gaps += m_order.gaps + m_gaps;
     qint64 expected = 0;

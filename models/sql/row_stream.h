@@ -60,6 +60,7 @@ private:
     std::deque<Rows> m_queue;
     std::size_t m_queuedBytes = 0;
     qint64 m_bytesCounted = 0;
+    qint64 m_rejected = 0; ///< Since the query last took rows.
     QMap<int, qint64> m_positions;
     QStringList m_gaps;
     bool m_isClosed = false;

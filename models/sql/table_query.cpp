@@ -25,6 +25,11 @@ TableResult TableQuery::run(const QString& sql, const TableLimits& limits) {
         gaps.append(Text::tr("the query was stopped"));
     else if (!collected)
         result.error = collected.error();
+    QStringList origins;
+    for (qsizetype i = 0; i < result.table.columns.size(); ++i)
+        if (const QString& id = result.table.columns[i].id; id == u"partition" || id == u"offset" || id == u"topic")
+            origins.append(m_query.tableOf(i));
+    result.namesMessages = !origins.value(0).isEmpty() && origins.count(origins.first()) == origins.size();
     result.errorPosition = m_query.errorPosition();
     result.report = m_query.report();
     result.report.gaps = gaps + result.report.gaps;

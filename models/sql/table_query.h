@@ -18,6 +18,7 @@ struct TableResult {
     Report report = {}; ///< Its gaps include the limits and a stop.
     std::optional<Error> error = {};
     qsizetype errorPosition = -1;
+    bool namesMessages = false; ///< Its columns partition, offset and topic, if it has that, come from one table.
 };
 
 class TableQuery {

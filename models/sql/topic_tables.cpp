@@ -33,6 +33,21 @@ bool isComparison(int op) {
            op == SQLITE_INDEX_CONSTRAINT_LT || op == SQLITE_INDEX_CONSTRAINT_LE;
 }
 
+bool isTestable(int column) {
+    return column == kKey || column > kTopicColumn;
+}
+
+RowTest testOf(std::size_t place, const QString& name, int op, const Value& with) {
+    return {.column = place,
+            .name = name,
+            .acceptsLess = op == SQLITE_INDEX_CONSTRAINT_LT || op == SQLITE_INDEX_CONSTRAINT_LE,
+            .acceptsEqual = op != SQLITE_INDEX_CONSTRAINT_LT && op != SQLITE_INDEX_CONSTRAINT_GT,
+            .acceptsGreater = op == SQLITE_INDEX_CONSTRAINT_GT || op == SQLITE_INDEX_CONSTRAINT_GE,
+            .kind = with.kind,
+            .number = with.kind == Value::Kind::Real ? with.real : static_cast<long double>(with.integer),
+            .text = std::string(with.bytes)};
+}
+
 Result<void> narrowBy(Narrowing& narrowing, const TablePlan::Argument& argument, sqlite3_value* given) {
     const std::unique_ptr<sqlite3_value, decltype(&sqlite3_value_free)> value(sqlite3_value_dup(given),
                                                                               sqlite3_value_free);
@@ -102,6 +117,7 @@ struct TopicTables::Table : sqlite3_vtab {
     TopicTables& owner;
     TopicSource* source; ///< It is null for latest(), whose argument names the topic.
     QStringList fields = {}, fieldColumns = {};
+    QStringList twins = {}; ///< Fields without a column, because another one differs from them only in case.
     sqlite3_uint64 usedColumns = 0;
     std::optional<RowShape> shape = {};
     std::vector<std::size_t> places = {}; ///< Of each column in a row.
@@ -141,11 +157,11 @@ struct TopicTables::Table : sqlite3_vtab {
                 continue;
             sqlite3_value* constant = nullptr;
             const bool isList = sqlite3_vtab_in(&info, i, -1) != 0;
-            const bool isProbe = isEqual && !isList && column != kPartition && column != kTopicColumn &&
-                                 sqlite3_vtab_rhs_value(&info, i, &constant) != SQLITE_OK &&
-                                 sqlite3_stricmp(sqlite3_vtab_collation(&info, i), "BINARY") == 0;
+            const bool isPlain = !isList && sqlite3_stricmp(sqlite3_vtab_collation(&info, i), "BINARY") == 0;
+            const bool isProbe = isEqual && isPlain && column != kPartition && column != kTopicColumn &&
+                                 sqlite3_vtab_rhs_value(&info, i, &constant) != SQLITE_OK;
             rows /= isProbe ? 1000 : 2;
-            if (!namesTopic && !isProbe && column > int{kTimestamp})
+            if (!namesTopic && !isProbe && column > int{kTimestamp} && !(isPlain && isTestable(column)))
                 continue;
             if (isList && !namesTopic)
                 sqlite3_vtab_in(&info, i, 1);
@@ -177,8 +193,14 @@ struct TopicTables::Table : sqlite3_vtab {
         places = {kPartition, kOffset, kTimestamp, kKey, kValue, kHeaders, 0};
         for (const auto& field : std::as_const(fields)) {
             places.push_back(shape->width());
-            if (isUsed(places.size() - 1))
-                shape->fields.push_back(field.toStdString());
+            if (!isUsed(places.size() - 1))
+                continue;
+            shape->fields.push_back(field.toStdString());
+            for (const auto& twin : std::as_const(twins))
+                if (twin != field && twin.compare(field, Qt::CaseInsensitive) == 0)
+                    owner.m_reads.account.notes.append(
+                        Text::tr("SQL ignores case, so the column %1 has only the field %1. Read %2 with value->>'%2'.")
+                            .arg(field, twin));
         }
     }
 
@@ -205,6 +227,7 @@ struct TopicTables::Table : sqlite3_vtab {
         TopicSource* from = source;
         Narrowing narrowing;
         std::optional<Probe> probe;
+        std::vector<RowTest> tests;
         for (const auto& argument : chosen.arguments) {
             sqlite3_value* value = *values++;
             if (argument.use == Use::Topic)
@@ -213,6 +236,10 @@ struct TopicTables::Table : sqlite3_vtab {
                 narrowByList(narrowing, argument.column, value);
             else if (argument.column <= int{kTimestamp})
                 TRY(narrowBy(narrowing, argument, value));
+            else if (!chosen.streamed && spools.empty() && isTestable(argument.column))
+                tests.push_back(testOf(places[static_cast<std::size_t>(argument.column)],
+                                       fieldColumns.value(argument.column - kTopicColumn - 1, u"key"_s),
+                                       argument.comparison, valueOf(value)));
             if (argument.use == Use::Probe && !probe)
                 probe = {places[static_cast<std::size_t>(argument.column)], valueOf(value)};
         }
@@ -222,7 +249,9 @@ struct TopicTables::Table : sqlite3_vtab {
         const bool mayComeOnce = !probe || probe->column <= kTimestamp || !owner.m_reads.options.parameters.isEmpty();
         if (!chosen.streamed && mayComeOnce && spools.empty()) {
             chosen.streamed = narrowing;
-            cursor.stream = TRY(from->read(*shape, narrowing, source == nullptr));
+            RowShape tested = *shape;
+            tested.tests = std::move(tests);
+            cursor.stream = TRY(from->read(tested, narrowing, source == nullptr));
             return cursor.advance();
         }
         Spool* spool = TRY(spoolFor(from, narrowing, chosen.streamed && chosen.streamed != narrowing));
@@ -308,8 +337,10 @@ Result<void> TopicTables::add(const Connection& connection, const QString& name,
     for (const auto& topic : topics)
         for (const auto& field : TRY(TRY(sourceOf(topic))->fields())) {
             const QString column = reserved.contains(field, Qt::CaseInsensitive) ? u"value."_s + field : field;
-            if (column.isEmpty() || column.contains(QChar(0)) ||
-                table->fieldColumns.contains(column, Qt::CaseInsensitive))
+            const bool isTaken = table->fieldColumns.contains(column, Qt::CaseInsensitive);
+            if (isTaken)
+                table->twins.append(field);
+            if (isTaken || column.isEmpty() || column.contains(QChar(0)))
                 continue;
             table->fields.append(field);
             table->fieldColumns.append(column);

@@ -34,11 +34,13 @@ class Rows {
 public:
     /// Why a row is not simply its message.
     struct Remark {
-        enum class Kind : std::uint8_t { Undecoded, Withheld, WithoutFields, LongNumber, Doubtful };
+        enum class Kind : std::uint8_t { Undecoded, Withheld, WithoutFields, LongNumber, MixedKinds };
         std::size_t row = 0;
         Kind kind = Kind::Undecoded;
         QString why = {};
     };
+
+    std::size_t rejected = 0; ///< The messages among these that got no row.
 
     explicit Rows(std::size_t width = 1)
         : m_width(width) {}
@@ -58,6 +60,12 @@ public:
         }
         if (value.isLongNumber)
             remark(Remark::Kind::LongNumber);
+    }
+    void clear() {
+        m_size = 0;
+        m_cells.clear();
+        m_bytes.clear();
+        m_remarks.clear();
     }
     void remark(Remark::Kind kind, const QString& why = {}) { m_remarks.push_back({m_size - 1, kind, why}); }
 

@@ -88,6 +88,7 @@ Result<NativeScan::Layout> NativeScan::layout(const QString& topic) {
                 continue;
             if (each.errorCode != 0 && each.errorCode != 5)
                 return std::unexpected(kafkaError(topic, each.errorCode));
+            layout.topicId = each.topicId;
             for (const auto& partition : each.partitions)
                 layout.leaders[partition.partitionIndex] = layout.brokers.contains(partition.leaderId) ? partition.leaderId : kNoLeader;
         }
@@ -336,6 +337,8 @@ Result<ScanEnd> NativeScan::run(const QString& topic, const QList<ScanRange>& ra
     std::vector<std::thread> threads;
     auto backoff = 50ms;
     Clock::time_point askAgain{};
+    const auto began = Clock::now();
+    broker::Uuid topicId;
     for (;;) {
         bool needsLeader = false;
         {
@@ -353,6 +356,7 @@ Result<ScanEnd> NativeScan::run(const QString& topic, const QList<ScanRange>& ra
             }
             giveUpSilent(); // before they get a leader again: one that lies is listed too
             if (found) {
+                topicId = topicId.isZero() ? found->topicId : topicId;
                 findStarts(*found);
                 assign(*found);
             }
@@ -389,6 +393,13 @@ Result<ScanEnd> NativeScan::run(const QString& topic, const QList<ScanRange>& ra
     }
     for (auto& thread : threads)
         thread.join();
+    // Fetches name the topic, so they go on in one that takes its name. A short read is not worth another request.
+    if (!topicId.isZero() && !m_cancelled && Clock::now() - began > 100ms)
+        if (const auto now = layout(topic); now && !now->topicId.isZero() && now->topicId != topicId)
+            for (const auto& range : ranges)
+                sink.problem({range.partition, range.from, range.to,
+                              Error{ErrorCode::ChangedMeanwhile, topic,
+                                    Reason::tr("the topic was deleted and created again while it was read")}});
     const std::lock_guard lock(m_mutex);
     m_idleWorkers.clear();
     return m_end;

@@ -4,6 +4,7 @@
 // and scans each answer where it arrived, after the next fetch has been sent. A lane has one fetch in flight at a time,
 // so its records come in order.
 
+#include "embedded-broker/base/uuid.h"
 #include "embedded-broker/protocol/messages/fetch_response.h"
 #include "embedded-broker/protocol/record_batch.h"
 #include "models/wire/client_runtime.h"
@@ -59,6 +60,7 @@ private:
     struct Layout {
         std::map<int, Address> brokers;
         std::map<int, int> leaders; ///< by partition; kNoLeader = none now
+        broker::Uuid topicId;       ///< It is zero before Kafka 2.8.
     };
     struct Worker;
     class Fetch;

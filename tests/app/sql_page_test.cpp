@@ -62,6 +62,8 @@ private slots:
     void mistakesLimitsAndStopsAreShown() {
         Rig::attempt([](Rig& rig) {
             openPage(rig);
+            run(rig, u"SELECT NULL AS a, 'NULL' AS b"_s);
+            QCOMPARE(table(rig)->textOf(ui::widgets::TableView::Format::Csv, false).simplified(), u"a,b ,NULL"_s);
             run(rig, u"SELECT 'ä', totl FROM orders"_s);
             UNTIL(editor(rig)->problems().size() == 1);
             QCOMPARE(editor(rig)->text().mid(editor(rig)->problems()[0].from, editor(rig)->problems()[0].length),

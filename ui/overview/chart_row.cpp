@@ -254,7 +254,11 @@ void ChartRow::refresh(qint64 nowMs) {
                                : lagSentence(groups.data.get(), nowMs);
         if (const QString idle = groups && !stale ? uncharted(*groups.data, m_lag->lines()) : QString();
             !idle.isEmpty())
-            verdict.rest += (verdict.rest.isEmpty() ? QString() : QStringLiteral("; ")) + idle;
+            verdict.rest =
+                verdict.rest.isEmpty()
+                    ? idle
+                    : verdict.rest.chopped(verdict.rest.back().isPunct() && !verdict.rest.endsWith(u')') ? 1 : 0) +
+                          QStringLiteral("; ") + idle;
         m_verdict->set(verdict.pill, verdict.tone);
         m_verdict->setVisible(!verdict.pill.isEmpty());
         m_verdictGroup = verdict.name;

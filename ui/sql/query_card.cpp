@@ -45,7 +45,7 @@ void QueryCard::showParameters() {
     m_fields = new QWidget(this);
     auto* flow = new widgets::FlowLayout(kGap);
     m_fields->setLayout(flow);
-    flow->setContentsMargins(theme::kPad, kGap, theme::kPad, kGap);
+    m_fields->setContentsMargins(theme::kPad, kGap, theme::kPad, kGap);
     QWidget* previous = m_editor;
     for (const auto& name : m_names.mid(0, kFieldsMax)) {
         auto* pair = new QWidget(m_fields);

@@ -64,10 +64,12 @@ RowsCard::RowsCard(QWidget* parent)
 widgets::StateView* RowsCard::clear() {
     delete std::exchange(m_table, nullptr);
     m_rows = {};
+    m_selectionText.clear();
     m_gaps->hide();
     m_notes->hide();
     setNote({});
     m_stack->showState();
+    m_stack->state()->showEmpty({}, {}); // It would go on counting the seconds of the last query.
     return m_stack->state();
 }
 
@@ -75,6 +77,7 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
     clear();
     const auto& report = result.report;
     m_rows = result.table;
+    m_namesMessages = result.namesMessages;
     m_onlyTopic = report.messages.size() == 1 ? report.messages.firstKey() : QString();
     m_gaps->setText(tr("The result is incomplete: %1.").arg(report.gaps.join(u"; ")));
     m_gaps->setVisible(!report.gaps.isEmpty());
@@ -97,7 +100,10 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
         const bool isNull = model->rowAt(index.row()).cells.at(index.column()).json.isNull();
         return widgets::CellStyle{.ink = isNull ? std::optional(theme::Ink::Tertiary) : std::nullopt};
     });
-    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &RowsCard::selectionChanged);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        m_selectionText = describeSelection();
+        emit selectionChanged();
+    });
     connect(m_table, &widgets::TableView::rowActivated, this, &RowsCard::activated);
     m_area->layout()->addWidget(m_table);
     m_stack->showContent();
@@ -105,7 +111,7 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
 
 shell::Location RowsCard::currentMessage() const {
     const QString key = m_table != nullptr ? m_table->currentKey() : QString();
-    if (key.isEmpty())
+    if (key.isEmpty() || !m_namesMessages)
         return {};
     const auto cell = [this, &key](const QString& id) {
         const auto column = std::ranges::find(m_rows.columns, id, &models::Column::id) - m_rows.columns.begin();
@@ -118,7 +124,7 @@ shell::Location RowsCard::currentMessage() const {
         {}, u"messages"_s, topic, {{u"partition"_s, cell(u"partition"_s).text}, {u"offset"_s, cell(u"offset"_s).text}}};
 }
 
-QStringList RowsCard::selectionText() const {
+QStringList RowsCard::describeSelection() const {
     constexpr int kDigits = 15; // More would show the noise of adding doubles.
     const QStringList keys = m_table != nullptr ? m_table->selectedKeys() : QStringList();
     if (keys.size() < 2)

@@ -27,13 +27,15 @@ public:
     /// The message that the current row stands for, without a cluster. It is empty if the row names none.
     [[nodiscard]] shell::Location currentMessage() const;
     /// "3 rows selected", and the sums of their numbers.
-    [[nodiscard]] QStringList selectionText() const;
+    [[nodiscard]] const QStringList& selectionText() const { return m_selectionText; }
 
 signals:
     void selectionChanged();
     void activated();
 
 private:
+    [[nodiscard]] QStringList describeSelection() const;
+
     widgets::PlainLabel* m_gaps;
     widgets::PlainLabel* m_notes;
     QWidget* m_area;
@@ -41,6 +43,8 @@ private:
     widgets::TableView* m_table = nullptr;
     models::PlainTable m_rows;
     QString m_onlyTopic;
+    QStringList m_selectionText;
+    bool m_namesMessages = false;
 };
 
 } // namespace ui::sql

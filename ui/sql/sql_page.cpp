@@ -72,13 +72,11 @@ SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSess
         return completions(text, position, topics(), columns);
     });
     m_pause->setSingleShot(true);
-    m_pause->callOnTimeout(this, [this] {
-        sampleColumns();
-        emit locationChanged();
-    });
+    m_pause->callOnTimeout(this, &SqlPage::locationChanged);
     connect(m_query, &QueryCard::edited, this, [this] {
         m_query->editor()->setProblems({});
         m_pause->start(kTypingPauseMs);
+        sampleColumns();
         updateActions();
     });
     connect(m_query, &QueryCard::runWanted, m_actions[u"run"_s], &QAction::trigger);
@@ -227,8 +225,6 @@ void SqlPage::sampleColumns() {
         models::task::run(
             this, [sql, query = makeQuery(sql)] { return query->run(sql, kShownLimits); },
             [this, topic](const TableResult& result) {
-                if (result.error)
-                    m_columns.remove(topic);
                 for (const auto& column : result.table.columns)
                     m_columns[topic].append(column.id);
             },
@@ -254,6 +250,7 @@ void SqlPage::run() {
     const int first = cursor.hasSelection() ? cursor.selectionStart() : 0;
     const QString sql = written.mid(first, cursor.hasSelection() ? cursor.selectionEnd() - first : -1);
     remember(sql);
+    m_columns.removeIf([](const auto& each) { return each.value().isEmpty(); }); // Their samples have failed.
     m_running = makeQuery(sql);
     m_rows->clear()->showLoading(tr("Running the query"), m_actions[u"stop"_s]);
     models::task::run(

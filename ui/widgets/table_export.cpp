@@ -120,10 +120,12 @@ QString TableView::textOf(const Excerpt& excerpt, Format format) {
             scope.emplace();
         QString text = excerpt.facts->at(row, excerpt.columns[i], Qt::DisplayRole).toString();
         scope.reset();
+        const QVariant number = excerpt.facts->at(row, excerpt.columns[i], models::NumberRole);
+        if (number.typeId() == QMetaType::Nullptr) // The cell only shows a word for it.
+            return QString();
         if (!english)
             return text;
         // Some tables have worded their cells already.
-        const QVariant number = excerpt.facts->at(row, excerpt.columns[i], models::NumberRole);
         return number.isValid() ? inEnglish(text, number.toDouble()) : text;
     };
     if (format == Format::Json) {

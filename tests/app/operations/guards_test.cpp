@@ -1,4 +1,5 @@
 // The guards where two features meet, on two clusters that share a schema registry.
+#include "models/changes/outcome_text.h"
 #include "models/connections/edit_connection.h"
 #include "models/workbench/all_operations.h"
 #include "models/workbench/workbench.h"
@@ -340,7 +341,8 @@ private slots:
                       given({{u"file"_s, u"topics:\n  many.a: {partitions: 1}\n  many.b: {partitions: 1}\n"_s}}))
                 .value();
         VERIFY_SAYS(u"topic create many.b --yes -c staging"_s, 0, "many.b");
-        QVERIFY(window.apply(plan).error().changedNothing);
+        const Error moved = window.apply(plan).error();
+        QVERIFY(moved.changedNothing && !changes::mayHaveApplied(plan, moved));
     }
 
     void aConnectorsSecretsStayOutOfFilesAndAnUndoNamesThem() {

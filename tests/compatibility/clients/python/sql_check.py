@@ -56,6 +56,7 @@ def fill(topic, values, partitions=1):
     create(topic, partitions)
     producer = Producer({"bootstrap.servers": SERVERS, "enable.idempotence": True, "linger.ms": 100})
     for value in values:
+        producer.poll(0)
         producer.produce(topic, **(value if isinstance(value, dict) else {"value": value}))
     assert producer.flush(60) == 0
 
@@ -315,6 +316,30 @@ class OwnTopics(unittest.TestCase):
         producer.abort_transaction(60)
         self.assertEqual((done.returncode, rows_of(done), "open transaction" in done.stderr), (3, [[3]], True))
 
+    def test_a_recreated_topic_is_noticed(self):
+        fill("sql.again", [b"x" * 100_000] * 400)
+        command = [os.environ["SAMSA"], "sql", "-q", "-b", SERVERS, "--format=json", 'SELECT value FROM "sql.again"']
+        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as query:
+            query.stdout.read(1)  # The read has begun, and now waits for this pipe.
+            admin = AdminClient({"bootstrap.servers": SERVERS})
+            admin.delete_topics(["sql.again"])["sql.again"].result()
+            time.sleep(1)
+            fill("sql.again", [b"y" * 100_000] * 400)
+            said = query.communicate(timeout=120)[1].decode()
+        self.assertTrue(query.returncode == 3 and "incomplete" in said, said)
+
+    def test_connects_json_is_its_payload_and_surprises_get_notes(self):
+        price = {"field": "price", "type": "bytes", "name": "org.apache.kafka.connect.data.Decimal"}
+        schema = {"type": "struct", "fields": [{**price, "parameters": {"scale": "2"}}]}
+        fill("sql.connect", [json.dumps({"schema": schema, "payload": {"price": "B88="}}), '{"id": "7", "ID": 8}'])
+        self.assertEqual(rows_of(sql("SELECT sum(price), sum(value->>'price') FROM \"sql.connect\"")), [[19.99, 19.99]])
+        said = sql('SELECT 1 FROM "sql.connect" WHERE id > 100').stderr
+        self.assertTrue("compares a text with a number" in said and "value->>'ID'" in said, said)
+
+    def test_a_number_may_hide_in_what_cannot_be_decoded(self):
+        fill("sql.unknown", [b"\0\0\0\x03\xe7\xce\x49\xff\xff"])
+        self.assertEqual([samsa("trace", each, "-t", "sql.unknown").returncode for each in ("4711", "word")], [3, 0])
+
     def test_a_limit_on_bytes_ends_the_read(self):
         fill("sql.large", [os.urandom(100_000) for _ in range(120)])
         done = sql('SELECT count(*) FROM "sql.large"', "--bytes-max", "1MB")
@@ -325,6 +350,7 @@ class OwnTopics(unittest.TestCase):
         packed = gzip.compress(text)
         zstd = b"\x28\xb5\x2f\xfd\x20" + bytes([len(text)]) + (len(text) << 3 | 1).to_bytes(3, "little") + text
         forms = [text, packed, zlib.compress(text), zstd, *map(base64.b64encode, (text, packed)), json.dumps(text.decode())]
+        forms.append(base64.encodebytes(text + b" " * 60))
         fill("sql.wrapped", forms)
         for what in (("--text", "A-1042"), ("--regex", "A-1.42"), ("--where", 'value.id == "A-1042"')):
             self.assertEqual(samsa("search", "-t", "sql.wrapped", "--count", *what).stdout, f"{len(forms)}\n")
