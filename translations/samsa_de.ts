@@ -5761,6 +5761,11 @@
     <translation>unbekannte Escape-Sequenz; schreiben Sie einen Backslash als \\</translation></message>
 </context>
 <context>
+  <name>FieldTally</name>
+  <message><source>rare and long values are not counted</source>
+    <translation>seltene und lange Werte werden nicht gezählt</translation></message>
+</context>
+<context>
   <name>Flow</name>
   <message><source>%1 behind</source>
     <translation>%1 im Rückstand</translation></message>
@@ -9741,6 +9746,81 @@
     <translation>%1 in internen Topics</translation></message>
 </context>
 <context>
+  <name>Profiler</name>
+  <message><source>%1, schema %2</source>
+    <translation>%1, Schema %2</translation></message>
+  <message><source>All committed messages were read: %1.</source>
+    <translation>Alle bestätigten Nachrichten wurden gelesen: %1.</translation></message>
+  <message><source>Count</source>
+    <translation>Anzahl</translation></message>
+  <message><source>Count by this field, such as value.country.</source>
+    <translation>Zählt nach diesem Feld, etwa value.country.</translation></message>
+  <message><source>Distinct</source>
+    <translation>Verschiedene</translation></message>
+  <message><source>Field</source>
+    <translation>Feld</translation></message>
+  <message><source>Fields</source>
+    <translation>Felder</translation></message>
+  <message><source>Format</source>
+    <translation>Format</translation></message>
+  <message><source>Formats, sizes and partitions</source>
+    <translation>Formate, Größen und Partitionen</translation></message>
+  <message><source>It counts formats, sizes, hot keys, and the types, nulls and values of each field.</source>
+    <translation>Der Befehl zählt Formate, Größen, häufige Schlüssel sowie Typen, Nullwerte und Werte jedes Feldes.</translation></message>
+  <message><source>Kind</source>
+    <translation>Art</translation></message>
+  <message><source>Messages read: %1.</source>
+    <translation>Gelesene Nachrichten: %1.</translation></message>
+  <message><source>Most frequent</source>
+    <translation>Am häufigsten</translation></message>
+  <message><source>Most frequent values of %1</source>
+    <translation>Häufigste Werte von %1</translation></message>
+  <message><source>Name</source>
+    <translation>Name</translation></message>
+  <message><source>Null or missing</source>
+    <translation>Null oder fehlt</translation></message>
+  <message><source>Offsets of partition</source>
+    <translation>Offsets der Partition</translation></message>
+  <message><source>Read about so many of the newest messages.</source>
+    <translation>Liest etwa so viele der neuesten Nachrichten.</translation></message>
+  <message><source>Read all messages that are not in remote storage.</source>
+    <translation>Liest alle Nachrichten, die nicht im entfernten Speicher liegen.</translation></message>
+  <message><source>Share</source>
+    <translation>Anteil</translation></message>
+  <message><source>Show what a topic's messages are like</source>
+    <translation>Zeigt, wie die Nachrichten eines Topics beschaffen sind</translation></message>
+  <message><source>Size</source>
+    <translation>Größe</translation></message>
+  <message><source>Stop after so many seconds.</source>
+    <translation>Nach so vielen Sekunden stoppen.</translation></message>
+  <message><source>The topic to read.</source>
+    <translation>Das zu lesende Topic.</translation></message>
+  <message><source>The values are masked.</source>
+    <translation>Die Werte sind maskiert.</translation></message>
+  <message><source>This is a sample: the newest %1 of at most %2 messages.</source>
+    <translation>Dies ist eine Stichprobe: die neuesten %1 von höchstens %2 Nachrichten.</translation></message>
+  <message><source>Types</source>
+    <translation>Typen</translation></message>
+  <message><source>Value</source>
+    <translation>Wert</translation></message>
+  <message><source>no message that was read has this field. Write it like value.customer.id</source>
+    <translation>keine gelesene Nachricht hat dieses Feld. Schreiben Sie es wie value.customer.id</translation></message>
+  <message><source>only a sample was read</source>
+    <translation>nur eine Stichprobe wurde gelesen</translation></message>
+  <message><source>partition %1 could not be read completely (%2)</source>
+    <translation>Partition %1 konnte nicht vollständig gelesen werden (%2)</translation></message>
+  <message><source>reading was stopped</source>
+    <translation>das Lesen wurde angehalten</translation></message>
+  <message><source>the fields of %1 messages are unknown (%2)</source>
+    <translation>die Felder von %1 Nachrichten sind unbekannt (%2)</translation></message>
+  <message><source>the topic has more fields than are listed</source>
+    <translation>das Topic hat mehr Felder als aufgeführt</translation></message>
+  <message><source>tombstone</source>
+    <translation>Tombstone</translation></message>
+  <message><source>up to %1</source>
+    <translation>bis zu %1</translation></message>
+</context>
+<context>
   <name>Prometheus</name>
   <message><source>%1 can be shown by: %2</source>
     <translation>%1 lässt sich aufteilen nach: %2</translation></message>
@@ -12825,6 +12905,8 @@
     <translation>Der Dialekt ist der von SQLite. Ein Topic ist eine Tabelle seiner committeten Nachrichten mit den Spalten partition, offset, timestamp (in Millisekunden; vergleichen Sie mit moment('2 h ago')), key, value und headers sowie einer Spalte für jedes Feld der obersten Ebene. value-&gt;&gt;'$.customer.id' liest ein Feld in jedem Format. latest('topic') enthält den neuesten Wert jedes Schlüssels. Die Tabellen topics, partitions, groups und acls beschreiben den Cluster. Masken gelten zuerst. `samsa sql` gibt alle Zeilen aus.</translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
     <translation><numerusform>Die Felder sind NULL für %Ln Nachricht von %1, deren Wert kein Objekt ist.</numerusform><numerusform>Die Felder sind NULL für %Ln Nachrichten von %1, deren Wert kein Objekt ist.</numerusform></translation></message>
+  <message><source>The format is unknown. Use a schema file.</source>
+    <translation>Das Format ist unbekannt. Verwenden Sie eine Schemadatei.</translation></message>
   <message><source>The latest values of %1 leave out %2 messages without a key.</source>
     <translation>Die neuesten Werte von %1 lassen %2 Nachrichten ohne Schlüssel aus.</translation></message>
   <message><source>The query goes through all of %1 again and again. It is faster to join on one of its columns, or to make the expression a column with WITH … AS MATERIALIZED.</source>
@@ -12835,6 +12917,8 @@
     <translation>Die Abfrage.</translation></message>
   <message><source>The sample has the fields %1</source>
     <translation>Die Stichprobe hat die Felder %1</translation></message>
+  <message><source>The value begins like JSON, but is not valid.</source>
+    <translation>Der Wert beginnt wie JSON, ist aber ungültig.</translation></message>
   <message><source>The value of a :parameter, as NAME=VALUE.</source>
     <translation>Der Wert eines :Parameters als NAME=VALUE.</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
@@ -13485,6 +13569,25 @@
     <translation>Worker</translation></message>
 </context>
 <context>
+  <name>StepText</name>
+  <message><source>Delay</source>
+    <translation>Verzögerung</translation></message>
+  <message><source>Found in</source>
+    <translation>Gefunden in</translation></message>
+  <message><source>Not yet passed by</source>
+    <translation>Noch offen bei</translation></message>
+  <message><source>Note</source>
+    <translation>Hinweis</translation></message>
+  <message><source>Passed by</source>
+    <translation>Passiert von</translation></message>
+  <message><source>Time</source>
+    <translation>Zeit</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+  <message><source>Value</source>
+    <translation>Wert</translation></message>
+</context>
+<context>
   <name>Task</name>
   <message><source>Samsa is closing</source>
     <translation>Samsa wird beendet</translation></message>
@@ -13739,8 +13842,6 @@
     <translation>Der Connector hat keinen Offset committet.</translation></message>
   <message><source>The context of kubectl. The default is the current one.</source>
     <translation>Der Kontext von kubectl. Standard ist der aktuelle.</translation></message>
-  <message><source>The format is unknown. Use a schema file.</source>
-    <translation>Das Format ist unbekannt. Verwenden Sie eine Schemadatei.</translation></message>
   <message><source>The group has no active members.</source>
     <translation>Die Gruppe hat keine aktiven Mitglieder.</translation></message>
   <message><source>The members could not be read.</source>
@@ -13761,8 +13862,6 @@
     <translation>Der Server %1 gehört zu %2, das als schreibgeschützt markiert ist.</translation></message>
   <message><source>The subject, such as orders-value.</source>
     <translation>Das Subject, etwa orders-value.</translation></message>
-  <message><source>The value begins like JSON, but is not valid.</source>
-    <translation>Der Wert beginnt wie JSON, ist aber ungültig.</translation></message>
   <message><source>The version</source>
     <translation>Die Version</translation></message>
   <message><source>The worker finds no error.</source>
@@ -14382,6 +14481,23 @@
     <translation>die Verfolgung endete nach %1 Nachrichten mit der ID</translation></message>
   <message><source>the trace was stopped</source>
     <translation>die Verfolgung wurde angehalten</translation></message>
+</context>
+<context>
+  <name>TraceSteps</name>
+  <message><source>dead letter</source>
+    <translation>Dead Letter</translation></message>
+  <message><source>duplicate</source>
+    <translation>Duplikat</translation></message>
+  <message><source>duplicate?</source>
+    <translation>Duplikat?</translation></message>
+  <message><source>maybe others</source>
+    <translation>vielleicht weitere</translation></message>
+  <message><source>retry</source>
+    <translation>Wiederholung</translation></message>
+  <message><source>tombstone</source>
+    <translation>Tombstone</translation></message>
+  <message><source>withheld</source>
+    <translation>zurückgehalten</translation></message>
 </context>
 <context>
   <name>TurnedText</name>
@@ -21278,8 +21394,12 @@
     <translation>Namen kopieren</translation></message>
   <message><source>Copy value</source>
     <translation>Wert kopieren</translation></message>
+  <message><source>Count by this field</source>
+    <translation>Nach diesem Feld zählen</translation></message>
   <message><source>Find this value</source>
     <translation>Diesen Wert suchen</translation></message>
+  <message><source>Follow this value</source>
+    <translation>Diesen Wert verfolgen</translation></message>
   <message><source>Mask this field…</source>
     <translation>Dieses Feld maskieren…</translation></message>
   <message><source>Remove column</source>
@@ -21619,6 +21739,8 @@
     <translation>Noch keine Topics</translation></message>
   <message><source>One of the two is no longer loaded. Select it again.</source>
     <translation>Eine der beiden ist nicht mehr geladen. Wählen Sie sie erneut aus.</translation></message>
+  <message><source>Only a text or a number can be followed.</source>
+    <translation>Nur ein Text oder eine Zahl lässt sich verfolgen.</translation></message>
   <message><source>Only after a case-sensitive text search</source>
     <translation>Nur nach einer Textsuche, die Groß- und Kleinschreibung beachtet</translation></message>
   <message><source>Only after a search for text that is a valid condition</source>
@@ -21771,6 +21893,8 @@
     <translation>Es gibt keine Suche zum Fortsetzen</translation></message>
   <message><source>This field is masked. Show the originals to find its value, or type the value into the query.</source>
     <translation>Dieses Feld ist maskiert. Zeigen Sie die Originale an, um nach seinem Wert zu suchen, oder geben Sie den Wert in die Abfrage ein.</translation></message>
+  <message><source>This field is masked. Show the originals to follow its value.</source>
+    <translation>Dieses Feld ist maskiert. Zeigen Sie die Originale an, um seinen Wert zu verfolgen.</translation></message>
   <message><source>This key is masked. Show the originals to see its history.</source>
     <translation>Dieser Key ist maskiert. Zeigen Sie die Originale an, um seinen Verlauf zu sehen.</translation></message>
   <message><source>This key is too long to search for.</source>
@@ -21819,6 +21943,49 @@
     <translation>die Nachricht</translation></message>
   <message><source>the value</source>
     <translation>der Wert</translation></message>
+</context>
+<context>
+  <name>ui::messages::ProfilePage</name>
+  <message><source>Could not read the messages</source>
+    <translation>Die Nachrichten konnten nicht gelesen werden</translation></message>
+  <message><source>Count all messages instead of a sample</source>
+    <translation>Alle Nachrichten statt einer Stichprobe zählen</translation></message>
+  <message><source>Fields</source>
+    <translation>Felder</translation></message>
+  <message><source>Formats, sizes and partitions</source>
+    <translation>Formate, Größen und Partitionen</translation></message>
+  <message><source>Messages over time</source>
+    <translation>Nachrichten im Zeitverlauf</translation></message>
+  <message><source>Most frequent values</source>
+    <translation>Häufigste Werte</translation></message>
+  <message><source>No message was read.</source>
+    <translation>Es wurde keine Nachricht gelesen.</translation></message>
+  <message><source>Nothing has been read yet</source>
+    <translation>Noch nichts gelesen</translation></message>
+  <message><source>Nothing is being read</source>
+    <translation>Es wird nichts gelesen</translation></message>
+  <message><source>Profile</source>
+    <translation>Profil</translation></message>
+  <message><source>Read a new sample</source>
+    <translation>Neue Stichprobe lesen</translation></message>
+  <message><source>Read everything</source>
+    <translation>Alles lesen</translation></message>
+  <message><source>Reading %1</source>
+    <translation>%1 wird gelesen</translation></message>
+  <message><source>Refresh</source>
+    <translation>Aktualisieren</translation></message>
+  <message><source>Select a field that holds texts or numbers.</source>
+    <translation>Wählen Sie ein Feld mit Texten oder Zahlen.</translation></message>
+  <message><source>Show what has been counted so far</source>
+    <translation>Zeigen, was bisher gezählt wurde</translation></message>
+  <message><source>Stop</source>
+    <translation>Stoppen</translation></message>
+  <message><source>The profile appears once the cluster is connected.</source>
+    <translation>Das Profil erscheint, sobald der Cluster verbunden ist.</translation></message>
+  <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
+    <translation>Dieses Topic hat Maskierungsregeln. Geben Sie den Wert daher in die Abfrage unter Nachrichten ein.</translation></message>
+  <message><source>sample</source>
+    <translation>Stichprobe</translation></message>
 </context>
 <context>
   <name>ui::messages::SearchHistogram</name>
@@ -23806,6 +23973,8 @@
     <translation>Eine gespeicherte Abfrage öffnen oder diese speichern</translation></message>
   <message><source>Open the message</source>
     <translation>Nachricht öffnen</translation></message>
+  <message><source>Query</source>
+    <translation>Abfrage</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>Um %1 in %2 ausgeführt</translation></message>
   <message><source>Run</source>
@@ -23848,6 +24017,57 @@
     <translation>Schreiben Sie zuerst eine Abfrage</translation></message>
   <message><source>running</source>
     <translation>läuft</translation></message>
+</context>
+<context>
+  <name>ui::sql::TracePage</name>
+  <message><source>All topics, or shop.*</source>
+    <translation>Alle Topics oder shop.*</translation></message>
+  <message><source>Also follow</source>
+    <translation>Auch verfolgen</translation></message>
+  <message><source>An order number, a trace ID or any other text</source>
+    <translation>Eine Bestellnummer, eine Trace-ID oder ein anderer Text</translation></message>
+  <message><source>Any time, or 2 h ago</source>
+    <translation>Jederzeit oder vor 2 h</translation></message>
+  <message><source>Follow</source>
+    <translation>Verfolgen</translation></message>
+  <message><source>Follow an ID through your topics</source>
+    <translation>Eine ID durch Ihre Topics verfolgen</translation></message>
+  <message><source>Groups are shown as of %1.</source>
+    <translation>Die Gruppen zeigen den Stand von %1.</translation></message>
+  <message><source>ID</source>
+    <translation>ID</translation></message>
+  <message><source>No message that was searched has this ID.</source>
+    <translation>Keine durchsuchte Nachricht enthält diese ID.</translation></message>
+  <message><source>No search is running</source>
+    <translation>Es läuft keine Suche</translation></message>
+  <message><source>Samsa searches keys, headers and decoded values, and shows the messages in time order.</source>
+    <translation>Samsa durchsucht Schlüssel, Header und decodierte Werte und zeigt die Nachrichten in zeitlicher Reihenfolge.</translation></message>
+  <message><source>Search the topics for this ID</source>
+    <translation>Die Topics nach dieser ID durchsuchen</translation></message>
+  <message><source>Searching</source>
+    <translation>Suche läuft</translation></message>
+  <message><source>Show what has been found so far</source>
+    <translation>Zeigen, was bisher gefunden wurde</translation></message>
+  <message><source>Since</source>
+    <translation>Von</translation></message>
+  <message><source>Stop</source>
+    <translation>Stoppen</translation></message>
+  <message><source>The ID could not be followed</source>
+    <translation>Die ID ließ sich nicht verfolgen</translation></message>
+  <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>
+    <translation>Die ID kommt nur in längeren Wörtern vor. Suchen Sie sie als Text unter Nachrichten.</translation></message>
+  <message><source>The timeline is incomplete: %1.</source>
+    <translation>Der Verlauf ist unvollständig: %1.</translation></message>
+  <message><source>Timeline</source>
+    <translation>Zeitleiste</translation></message>
+  <message><source>Topics</source>
+    <translation>Topics</translation></message>
+  <message><source>Topics searched: %1 of %2.</source>
+    <translation>Durchsuchte Topics: %1 von %2.</translation></message>
+  <message><source>Trace</source>
+    <translation>Verfolgung</translation></message>
+  <message><source>searching</source>
+    <translation>Suche läuft</translation></message>
 </context>
 <context>
   <name>ui::state::CompareView</name>

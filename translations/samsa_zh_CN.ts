@@ -5761,6 +5761,11 @@
     <translation>未知的转义序列；反斜杠请写作 \\</translation></message>
 </context>
 <context>
+  <name>FieldTally</name>
+  <message><source>rare and long values are not counted</source>
+    <translation>罕见值和过长的值未计入</translation></message>
+</context>
+<context>
   <name>Flow</name>
   <message><source>%1 behind</source>
     <translation>落后 %1</translation></message>
@@ -9741,6 +9746,81 @@
     <translation>内部主题中 %1</translation></message>
 </context>
 <context>
+  <name>Profiler</name>
+  <message><source>%1, schema %2</source>
+    <translation>%1，Schema %2</translation></message>
+  <message><source>All committed messages were read: %1.</source>
+    <translation>已读取所有已提交的消息：%1。</translation></message>
+  <message><source>Count</source>
+    <translation>数量</translation></message>
+  <message><source>Count by this field, such as value.country.</source>
+    <translation>按此字段计数，例如 value.country。</translation></message>
+  <message><source>Distinct</source>
+    <translation>不同值</translation></message>
+  <message><source>Field</source>
+    <translation>字段</translation></message>
+  <message><source>Fields</source>
+    <translation>字段</translation></message>
+  <message><source>Format</source>
+    <translation>格式</translation></message>
+  <message><source>Formats, sizes and partitions</source>
+    <translation>格式、大小和分区</translation></message>
+  <message><source>It counts formats, sizes, hot keys, and the types, nulls and values of each field.</source>
+    <translation>该命令统计格式、大小、热点键，以及每个字段的类型、空值和取值。</translation></message>
+  <message><source>Kind</source>
+    <translation>类型</translation></message>
+  <message><source>Messages read: %1.</source>
+    <translation>已读取的消息：%1。</translation></message>
+  <message><source>Most frequent</source>
+    <translation>最常见</translation></message>
+  <message><source>Most frequent values of %1</source>
+    <translation>%1 最常见的值</translation></message>
+  <message><source>Name</source>
+    <translation>名称</translation></message>
+  <message><source>Null or missing</source>
+    <translation>为空或缺失</translation></message>
+  <message><source>Offsets of partition</source>
+    <translation>分区的偏移量</translation></message>
+  <message><source>Read about so many of the newest messages.</source>
+    <translation>读取大约这么多条最新消息。</translation></message>
+  <message><source>Read all messages that are not in remote storage.</source>
+    <translation>读取所有不在远程存储中的消息。</translation></message>
+  <message><source>Share</source>
+    <translation>占比</translation></message>
+  <message><source>Show what a topic's messages are like</source>
+    <translation>显示主题中消息的概况</translation></message>
+  <message><source>Size</source>
+    <translation>大小</translation></message>
+  <message><source>Stop after so many seconds.</source>
+    <translation>达到此秒数后停止。</translation></message>
+  <message><source>The topic to read.</source>
+    <translation>要读取的主题。</translation></message>
+  <message><source>The values are masked.</source>
+    <translation>这些值已脱敏。</translation></message>
+  <message><source>This is a sample: the newest %1 of at most %2 messages.</source>
+    <translation>这是一个样本：最多 %2 条消息中最新的 %1 条。</translation></message>
+  <message><source>Types</source>
+    <translation>类型</translation></message>
+  <message><source>Value</source>
+    <translation>值</translation></message>
+  <message><source>no message that was read has this field. Write it like value.customer.id</source>
+    <translation>已读取的消息都没有此字段。请写成 value.customer.id 的形式</translation></message>
+  <message><source>only a sample was read</source>
+    <translation>只读取了样本</translation></message>
+  <message><source>partition %1 could not be read completely (%2)</source>
+    <translation>未能完整读取分区 %1（%2）</translation></message>
+  <message><source>reading was stopped</source>
+    <translation>读取已停止</translation></message>
+  <message><source>the fields of %1 messages are unknown (%2)</source>
+    <translation>%1 条消息的字段未知（%2）</translation></message>
+  <message><source>the topic has more fields than are listed</source>
+    <translation>该主题的字段多于所列字段</translation></message>
+  <message><source>tombstone</source>
+    <translation>墓碑消息</translation></message>
+  <message><source>up to %1</source>
+    <translation>最多 %1</translation></message>
+</context>
+<context>
   <name>Prometheus</name>
   <message><source>%1 can be shown by: %2</source>
     <translation>%1 可按以下方式显示：%2</translation></message>
@@ -12825,6 +12905,8 @@
     <translation>使用 SQLite 方言。每个主题是一张由已提交消息组成的表，包含 partition、offset、timestamp（毫秒；可与 moment('2 h ago') 比较）、key、value 和 headers 列，每个顶层字段也是一列。value-&gt;&gt;'$.customer.id' 可读取任意格式的字段。latest('topic') 包含每个键的最新值。topics、partitions、groups 和 acls 表描述集群。脱敏先于查询生效。`samsa sql` 会输出所有行。</translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
     <translation><numerusform>%1 中有 %Ln 条消息的值不是对象，其字段为 NULL。</numerusform></translation></message>
+  <message><source>The format is unknown. Use a schema file.</source>
+    <translation>格式未知。请使用 Schema 文件。</translation></message>
   <message><source>The latest values of %1 leave out %2 messages without a key.</source>
     <translation>%1 的最新值不包含 %2 条没有键的消息。</translation></message>
   <message><source>The query goes through all of %1 again and again. It is faster to join on one of its columns, or to make the expression a column with WITH … AS MATERIALIZED.</source>
@@ -12835,6 +12917,8 @@
     <translation>查询语句。</translation></message>
   <message><source>The sample has the fields %1</source>
     <translation>样本包含字段 %1</translation></message>
+  <message><source>The value begins like JSON, but is not valid.</source>
+    <translation>该值的开头像 JSON，但不是有效的 JSON。</translation></message>
   <message><source>The value of a :parameter, as NAME=VALUE.</source>
     <translation>:参数 的值，格式为 NAME=VALUE。</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
@@ -13485,6 +13569,25 @@
     <translation>Worker</translation></message>
 </context>
 <context>
+  <name>StepText</name>
+  <message><source>Delay</source>
+    <translation>延迟</translation></message>
+  <message><source>Found in</source>
+    <translation>匹配位置</translation></message>
+  <message><source>Not yet passed by</source>
+    <translation>尚未越过的组</translation></message>
+  <message><source>Note</source>
+    <translation>备注</translation></message>
+  <message><source>Passed by</source>
+    <translation>已越过的组</translation></message>
+  <message><source>Time</source>
+    <translation>时间</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>Value</source>
+    <translation>值</translation></message>
+</context>
+<context>
   <name>Task</name>
   <message><source>Samsa is closing</source>
     <translation>Samsa 正在关闭</translation></message>
@@ -13739,8 +13842,6 @@
     <translation>连接器尚未提交任何偏移量。</translation></message>
   <message><source>The context of kubectl. The default is the current one.</source>
     <translation>kubectl 的上下文。默认为当前上下文。</translation></message>
-  <message><source>The format is unknown. Use a schema file.</source>
-    <translation>格式未知。请使用 Schema 文件。</translation></message>
   <message><source>The group has no active members.</source>
     <translation>该组没有活动成员。</translation></message>
   <message><source>The members could not be read.</source>
@@ -13761,8 +13862,6 @@
     <translation>服务器 %1 属于 %2，后者已标记为只读。</translation></message>
   <message><source>The subject, such as orders-value.</source>
     <translation>Subject，例如 orders-value。</translation></message>
-  <message><source>The value begins like JSON, but is not valid.</source>
-    <translation>该值的开头像 JSON，但不是有效的 JSON。</translation></message>
   <message><source>The version</source>
     <translation>该版本</translation></message>
   <message><source>The worker finds no error.</source>
@@ -14382,6 +14481,23 @@
     <translation>追踪在找到 %1 条含有该 ID 的消息后停止</translation></message>
   <message><source>the trace was stopped</source>
     <translation>追踪已停止</translation></message>
+</context>
+<context>
+  <name>TraceSteps</name>
+  <message><source>dead letter</source>
+    <translation>死信</translation></message>
+  <message><source>duplicate</source>
+    <translation>重复</translation></message>
+  <message><source>duplicate?</source>
+    <translation>重复？</translation></message>
+  <message><source>maybe others</source>
+    <translation>可能还有其他组</translation></message>
+  <message><source>retry</source>
+    <translation>重试</translation></message>
+  <message><source>tombstone</source>
+    <translation>墓碑消息</translation></message>
+  <message><source>withheld</source>
+    <translation>不予显示</translation></message>
 </context>
 <context>
   <name>TurnedText</name>
@@ -21278,8 +21394,12 @@
     <translation>复制名称</translation></message>
   <message><source>Copy value</source>
     <translation>复制值</translation></message>
+  <message><source>Count by this field</source>
+    <translation>按此字段计数</translation></message>
   <message><source>Find this value</source>
     <translation>查找此值</translation></message>
+  <message><source>Follow this value</source>
+    <translation>追踪此值</translation></message>
   <message><source>Mask this field…</source>
     <translation>对此字段脱敏…</translation></message>
   <message><source>Remove column</source>
@@ -21619,6 +21739,8 @@
     <translation>还没有主题</translation></message>
   <message><source>One of the two is no longer loaded. Select it again.</source>
     <translation>其中一条消息已不在加载范围内。请重新选择。</translation></message>
+  <message><source>Only a text or a number can be followed.</source>
+    <translation>只能追踪文本或数字。</translation></message>
   <message><source>Only after a case-sensitive text search</source>
     <translation>仅在区分大小写的文本搜索之后可用</translation></message>
   <message><source>Only after a search for text that is a valid condition</source>
@@ -21771,6 +21893,8 @@
     <translation>没有可继续的搜索</translation></message>
   <message><source>This field is masked. Show the originals to find its value, or type the value into the query.</source>
     <translation>此字段已脱敏。请显示原始值后再查找，或将该值输入查询。</translation></message>
+  <message><source>This field is masked. Show the originals to follow its value.</source>
+    <translation>此字段已脱敏。请先显示原始值，再追踪它。</translation></message>
   <message><source>This key is masked. Show the originals to see its history.</source>
     <translation>此键已脱敏。显示原始值后可查看其历史。</translation></message>
   <message><source>This key is too long to search for.</source>
@@ -21819,6 +21943,49 @@
     <translation>消息</translation></message>
   <message><source>the value</source>
     <translation>值</translation></message>
+</context>
+<context>
+  <name>ui::messages::ProfilePage</name>
+  <message><source>Could not read the messages</source>
+    <translation>无法读取消息</translation></message>
+  <message><source>Count all messages instead of a sample</source>
+    <translation>统计所有消息，而不是样本</translation></message>
+  <message><source>Fields</source>
+    <translation>字段</translation></message>
+  <message><source>Formats, sizes and partitions</source>
+    <translation>格式、大小和分区</translation></message>
+  <message><source>Messages over time</source>
+    <translation>消息的时间分布</translation></message>
+  <message><source>Most frequent values</source>
+    <translation>最常见的值</translation></message>
+  <message><source>No message was read.</source>
+    <translation>未读取到任何消息。</translation></message>
+  <message><source>Nothing has been read yet</source>
+    <translation>尚未读取任何内容</translation></message>
+  <message><source>Nothing is being read</source>
+    <translation>当前没有在读取</translation></message>
+  <message><source>Profile</source>
+    <translation>配置文件</translation></message>
+  <message><source>Read a new sample</source>
+    <translation>读取新样本</translation></message>
+  <message><source>Read everything</source>
+    <translation>全部读取</translation></message>
+  <message><source>Reading %1</source>
+    <translation>正在读取 %1</translation></message>
+  <message><source>Refresh</source>
+    <translation>刷新</translation></message>
+  <message><source>Select a field that holds texts or numbers.</source>
+    <translation>请选择一个包含文本或数字的字段。</translation></message>
+  <message><source>Show what has been counted so far</source>
+    <translation>显示目前的统计结果</translation></message>
+  <message><source>Stop</source>
+    <translation>停止</translation></message>
+  <message><source>The profile appears once the cluster is connected.</source>
+    <translation>连接集群后将显示概况。</translation></message>
+  <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
+    <translation>该主题有脱敏规则，请在“消息”的查询中输入该值。</translation></message>
+  <message><source>sample</source>
+    <translation>样本</translation></message>
 </context>
 <context>
   <name>ui::messages::SearchHistogram</name>
@@ -23806,6 +23973,8 @@
     <translation>打开已保存的查询，或保存当前查询</translation></message>
   <message><source>Open the message</source>
     <translation>打开消息</translation></message>
+  <message><source>Query</source>
+    <translation>查询</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>于 %1 运行，用时 %2</translation></message>
   <message><source>Run</source>
@@ -23848,6 +24017,57 @@
     <translation>请先编写查询</translation></message>
   <message><source>running</source>
     <translation>运行中</translation></message>
+</context>
+<context>
+  <name>ui::sql::TracePage</name>
+  <message><source>All topics, or shop.*</source>
+    <translation>所有主题，或 shop.*</translation></message>
+  <message><source>Also follow</source>
+    <translation>同时追踪</translation></message>
+  <message><source>An order number, a trace ID or any other text</source>
+    <translation>订单号、跟踪 ID 或任何其他文本</translation></message>
+  <message><source>Any time, or 2 h ago</source>
+    <translation>任何时间，或 2 小时前</translation></message>
+  <message><source>Follow</source>
+    <translation>追踪</translation></message>
+  <message><source>Follow an ID through your topics</source>
+    <translation>在各个主题中追踪一个 ID</translation></message>
+  <message><source>Groups are shown as of %1.</source>
+    <translation>各组显示的是 %1 时的状态。</translation></message>
+  <message><source>ID</source>
+    <translation>ID</translation></message>
+  <message><source>No message that was searched has this ID.</source>
+    <translation>已搜索的消息中没有此 ID。</translation></message>
+  <message><source>No search is running</source>
+    <translation>没有正在进行的搜索</translation></message>
+  <message><source>Samsa searches keys, headers and decoded values, and shows the messages in time order.</source>
+    <translation>Samsa 会搜索键、消息头和解码后的值，并按时间顺序显示消息。</translation></message>
+  <message><source>Search the topics for this ID</source>
+    <translation>在主题中搜索此 ID</translation></message>
+  <message><source>Searching</source>
+    <translation>正在搜索</translation></message>
+  <message><source>Show what has been found so far</source>
+    <translation>显示目前找到的结果</translation></message>
+  <message><source>Since</source>
+    <translation>开始</translation></message>
+  <message><source>Stop</source>
+    <translation>停止</translation></message>
+  <message><source>The ID could not be followed</source>
+    <translation>无法追踪该 ID</translation></message>
+  <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>
+    <translation>该 ID 只出现在更长的词中。请在“消息”中将其作为文本搜索。</translation></message>
+  <message><source>The timeline is incomplete: %1.</source>
+    <translation>时间线不完整：%1。</translation></message>
+  <message><source>Timeline</source>
+    <translation>时间线</translation></message>
+  <message><source>Topics</source>
+    <translation>主题</translation></message>
+  <message><source>Topics searched: %1 of %2.</source>
+    <translation>已搜索的主题：%1 / %2。</translation></message>
+  <message><source>Trace</source>
+    <translation>追踪</translation></message>
+  <message><source>searching</source>
+    <translation>搜索中</translation></message>
 </context>
 <context>
   <name>ui::state::CompareView</name>

@@ -209,8 +209,8 @@ struct Trace::Private {
         for (qsizetype index = next++; index < topics.size(); index = next++) {
             const Topic& topic = topics.at(index);
             Sink sink(*this, topic,
-                      {std::make_shared<serdes::Decoder>(serdes::Choice(), schemas, topic.name),
-                       std::make_shared<serdes::Decoder>(serdes::Choice(), schemas, topic.name),
+                      {std::make_shared<serdes::Decoder>(order.choices.value(topic.name).first, schemas, topic.name),
+                       std::make_shared<serdes::Decoder>(order.choices.value(topic.name).second, schemas, topic.name),
                        std::make_shared<serdes::Unread>()});
             Pattern own = *pattern;
             own.setDecoders(sink.decoders);

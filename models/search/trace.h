@@ -18,6 +18,7 @@ struct TraceOrder {
     std::uint64_t bytesPerSecond = 0;
     bool readsRemote = false;
     bool showsOriginals = false;
+    QMap<QString, std::pair<serdes::Choice, serdes::Choice>> choices = {}; ///< For the keys and values of some topics.
 };
 
 struct TraceHit {

@@ -18,7 +18,7 @@ constexpr std::size_t kPieceBytes = 16 << 10;
 constexpr int kGzipWindowBits = MAX_WBITS + 16;
 
 QByteArray borrowedBytes(std::string_view bytes) {
-    return QByteArray::fromRawData(bytes.data(), std::ssize(bytes));
+    return QByteArray::fromRawData(bytes.data(), static_cast<qsizetype>(bytes.size()));
 }
 
 z_stream zlibStreamOf(std::string_view bytes) {

@@ -8,7 +8,8 @@
 namespace models::sql {
 
 /// The columns that every row has. The fields that the query uses follow them.
-enum RowColumn : std::size_t { kPartition, kOffset, kTimestamp, kKey, kValue, kHeaders, kFirstField };
+inline constexpr std::size_t kPartition = 0, kOffset = 1, kTimestamp = 2, kKey = 3, kValue = 4, kHeaders = 5,
+                             kFirstField = 6;
 
 /// A comparison of the key or a field with a constant. It spares the query the rows that certainly fail it.
 struct RowTest {

@@ -20,7 +20,7 @@ Error stoppedError() {
 Result<std::shared_ptr<wire::TopicScan>> Reads::openScan() {
     if (m_idle)
         return std::exchange(m_idle, nullptr);
-    const std::shared_ptr scan = TRY(wire::TopicScan::open(context.cluster().config));
+    std::shared_ptr scan = TRY(wire::TopicScan::open(context.cluster().config));
     const std::lock_guard lock(m_mutex);
     if (isStopped)
         return std::unexpected(stoppedError());

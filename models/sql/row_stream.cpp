@@ -83,7 +83,7 @@ Result<void> RowStream::take(int worker, const wire::ScanBatch& batch) {
         const qint64 position = std::min(batch.next, batch.lastOffset + 1);
         m_reads.bytes += bytes - std::exchange(m_bytesCounted, bytes);
         m_reads.offsetsDone += position - std::exchange(m_positions[batch.partition], position);
-        m_reads.messages += static_cast<qint64>(rows.size() + rows.rejected);
+        m_reads.messages += std::ssize(rows) + static_cast<qint64>(rows.rejected);
         m_rejected += static_cast<qint64>(rows.rejected);
     }
     if (rows.size() > 0) {

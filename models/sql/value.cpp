@@ -39,16 +39,16 @@ bool isPrintedAs(double number, std::string_view text) {
 } // namespace
 
 Value exactNumber(std::string_view digits) {
-    const char* end = digits.data() + digits.size();
+    const char* end = digits.end();
     const std::size_t first = digits.starts_with('-') ? 1 : 0;
     if (first >= digits.size() || digits[first] < '0' || digits[first] > '9')
         return {};
     const Value asText{Value::Kind::Text, 0, 0, digits, true};
     std::int64_t whole = 0;
-    if (const auto read = std::from_chars(digits.data(), end, whole); read.ptr == end)
+    if (const auto read = std::from_chars(digits.begin(), end, whole); read.ptr == end)
         return read.ec == std::errc() ? Value::of(whole) : asText;
     double real = 0;
-    const auto read = std::from_chars(digits.data(), end, real);
+    const auto read = std::from_chars(digits.begin(), end, real);
     if (read.ptr != end)
         return {};
     return read.ec == std::errc() && isPrintedAs(real, digits) ? Value::ofReal(real) : asText;

@@ -1,6 +1,7 @@
 #include "models/workbench/server_locks.h"
 
 #include "models/changes/batch_change.h"
+#include "models/client/route_settings.h"
 #include "models/client/service_settings.h"
 #include "models/connect/connect_client.h"
 #include "models/connections/cluster_lock.h"

@@ -3,6 +3,7 @@
 #include "tests/support/test_registry.h"
 #include "ui/sql/sql_words.h"
 #include "ui/widgets/table_view.h"
+#include <QPushButton>
 
 using namespace Qt::StringLiterals;
 
@@ -56,6 +57,50 @@ private slots:
             table(rig)->selectRow(0);
             rig.trigger(u"sql.open"_s);
             UNTIL(rig.main().place().kind == u"messages" && rig.text().contains(u"Partition 0, offset 1,"));
+        });
+    }
+
+    void aTraceMarksItsStepsAndOffersOtherIds() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = openPage(rig);
+            rig.createTopic(key, u"paid"_s, 1,
+                            "o-7\t{\"paymentId\":\"p-123\"}\no-7\t{\"paymentId\":\"p-123\"}\no-77\t{}\n");
+            rig.createTopic(key, u"paid.DLT"_s, 1, "x\t{\"order\":\"o-7\"}\n");
+            REQUIRE(tests::samsa(u"group reset billing --topic paid --to-offset 1 -c shop --yes"_s.split(u' ')).code ==
+                    0);
+            const auto* session = rig.services().session(key);
+            UNTIL(session->groups() && session->groups()->find(u"billing"_s) &&
+                  !session->groups()->groups.first().partitions.isEmpty());
+            rig.main().go({key, u"trace"_s, {}, {{u"text"_s, u"o-7"_s}, {u"do"_s, u"run"_s}}});
+            const auto* steps = rig.find<ui::widgets::TableView>(u"Timeline"_s);
+            QStringList told;
+            for (const auto& line :
+                 steps->textOf(ui::widgets::TableView::Format::Tsv, false).split(u'\n', Qt::SkipEmptyParts).sliced(1))
+                told.append(line.section(u'\t', 2, 6).replace(u'\t', u'|'));
+            QCOMPARE(told, (QStringList{u"paid||key|billing|"_s, u"paid|duplicate|key||billing"_s,
+                                        u"paid.DLT|dead letter|value.order||"_s}));
+            const auto buttons = rig.main().page()->findChildren<QPushButton*>();
+            (*std::ranges::find(buttons, u"paymentId p-123"_s, &QPushButton::text))->click();
+            UNTIL(rig.find<ui::widgets::TableView>(u"Timeline"_s)->shownCount() == 2);
+        });
+    }
+
+    void aProfileCountsValuesAndLeadsToThem() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = openPage(rig);
+            rig.createTopic(key, u"visits"_s, 1,
+                            QByteArray("a\t{\"from\":\"DE\"}\n").repeated(3) + "b\t{\"from\":\"FR\"}\nc\t{}\n");
+            rig.main().go({key, u"profile"_s, u"visits"_s, {{u"field"_s, u"value.from"_s}}});
+            auto* values = rig.find<ui::widgets::TableView>(u"Most frequent values"_s);
+            QCOMPARE(values->textOf(ui::widgets::TableView::Format::Csv, false).simplified(),
+                     u"Value,Count DE,3 FR,1"_s);
+            REQUIRE(rig.text().contains(u"All committed messages were read: 5"));
+            emit values->rowActivated(u"\"DE\""_s);
+            UNTIL(rig.main().place().kind == u"messages" && rig.list()->window()->rowCount() == 3);
+
+            const auto sample = tests::samsa(u"topic profile visits --sample 2 -c shop --json"_s.split(u' ')).json();
+            QCOMPARE(sample[u"certainty"_s][u"fields"][u"certainty"].toString(), u"at-least"_s);
+            QCOMPARE(sample[u"fields"_s][2][u"nullShare"].toDouble(), 0.5);
         });
     }
 

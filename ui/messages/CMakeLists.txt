@@ -5,7 +5,7 @@ samsa_ui_library(ui_messages
           inspector.h latest.h masked_fields.h message_view.cpp message_view.h message_view_accessible.cpp
           message_view_accessible.h message_view_cells.cpp message_view_selection.cpp messages_page.cpp messages_page.h
           messages_page_actions.cpp messages_page_browsing.cpp messages_page_decoding.cpp messages_page_masking.cpp
-          messages_page_search.cpp messages_page_selection.cpp result_line.cpp result_line.h
+          messages_page_search.cpp messages_page_selection.cpp profile_page.cpp result_line.cpp result_line.h
           search_histogram.cpp search_histogram.h search_report.cpp search_report.h value_pane.cpp
           value_pane.h
   LINKS ui_changes ui_masking ui_query ui_shell ui_widgets models_audit models_deadletters models_masking models_messages

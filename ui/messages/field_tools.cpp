@@ -129,6 +129,10 @@ void FieldTools::showMenu(const QPoint& at) {
     connect(m_tree->model(), &QAbstractItemModel::modelReset, menu, &QMenu::close);
     menu->addAction(tr("Find this value"), this, [this, place] { emit m_fields->findRequested(place); })
         ->setEnabled(FieldTree::canFind(item));
+    menu->addAction(tr("Follow this value"), this, [this, place] { emit m_fields->followRequested(place); })
+        ->setEnabled(FieldTree::canFind(item));
+    menu->addAction(tr("Count by this field"), this, [this, place] { emit m_fields->countRequested(place); })
+        ->setEnabled(FieldTree::canFind(item));
     menu->addAction(m_fields->isColumn(path) ? tr("Remove column") : tr("Add column"), this,
                     [this, path] { emit m_fields->columnToggled(path); })
         ->setEnabled(!path.isEmpty());

@@ -62,6 +62,8 @@ public:
 signals:
     void columnToggled(const QStringList& path);
     void findRequested(const QStringList& place);
+    void followRequested(const QStringList& place);
+    void countRequested(const QStringList& place);
     void maskRequested(const QStringList& place);
     /// A group, or a field whose text in the tree is not exact, is to be copied as it is decoded.
     void decodedCopyRequested(const QStringList& place);

@@ -175,6 +175,7 @@ private:
         const std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>& make,
         const std::function<void(const QString&)>& use);
     void findValue(const QStringList& place);
+    void followValue(const QStringList& place);
     void showKeyHistory();
     [[nodiscard]] models::messages::CompareClipboard& comparing() {
         return m_tools.comparing != nullptr ? *m_tools.comparing : m_comparing;

@@ -1,9 +1,11 @@
 // How the page reads each topic's messages, and which of their fields are columns. Both are remembered per topic.
+#include "models/search/condition_for.h"
 #include "models/session/cluster_session.h"
 #include "ui/messages/field_tree.h"
 #include "ui/messages/inspector.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
+#include "ui/query/chosen_decoding.h"
 #include "ui/query/query_bar.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
@@ -18,8 +20,9 @@ using namespace Qt::StringLiterals;
 using models::messages::TopicDecoding;
 
 namespace {
-constexpr QLatin1String kDecodingKey("decoding/"), kFieldsKey("fields/"); ///< and the topic
-constexpr QLatin1String kRegistryKey("registry");
+using ui::query::kDecodingKey;
+using ui::query::kRegistryKey;
+constexpr QLatin1String kFieldsKey("fields/"); ///< and the topic
 constexpr int kSuggestedColumns = 3, kSuggestedLengthMax = 24;
 } // namespace
 
@@ -29,6 +32,15 @@ void MessagesPage::makeDecoding() {
     const auto* fields = m_inspector->fields();
     connect(fields, &FieldTree::columnToggled, this, &MessagesPage::toggleFieldColumn);
     connect(fields, &FieldTree::findRequested, this, &MessagesPage::findValue);
+    connect(fields, &FieldTree::followRequested, this, &MessagesPage::followValue);
+    connect(fields, &FieldTree::countRequested, this, [this](const QStringList& place) {
+        QString field = place.first();
+        for (const auto& name : place.sliced(1))
+            field += place.first() != u"headers" && name == QString::number(name.toUInt())
+                         ? u"[*]"_s
+                         : models::search::memberStep(name);
+        context().go({m_place.cluster, u"profile"_s, shownTopic(), {{u"field"_s, field}}});
+    });
     connect(fields, &FieldTree::maskRequested, this, &MessagesPage::editMasks);
     connect(fields, &FieldTree::copied, this, [this] { context().notify({tr("Copied the value")}); });
     connect(fields, &FieldTree::decodedCopyRequested, this, [this](const QStringList& place) {

@@ -104,6 +104,25 @@ void MessagesPage::findValue(const QStringList& place) {
                 });
 }
 
+void MessagesPage::followValue(const QStringList& place) {
+    using models::messages::Cell;
+    const auto* record = shownView()->current();
+    if (record != nullptr && (MaskedFields::isMasked(*record, place) ||
+                              (place == QStringList{u"key"_s} && MaskedFields::touchesKey(*record))))
+        return refuseMasked(tr("This field is masked. Show the originals to follow its value."));
+    withCurrent(
+        [place](const auto& message, const auto& topic) {
+            const Cell cell =
+                models::messages::RecordCells(message, topic).at({models::messages::Column::Kind::Field, {}, place});
+            return cell.kind == Cell::Kind::Text || cell.kind == Cell::Kind::Number ? cell.text : QString();
+        },
+        [this](const QString& id) {
+            if (id.isEmpty())
+                return context().notify({tr("Only a text or a number can be followed."), theme::Tone::Warn});
+            context().goInNewTab({m_place.cluster, u"trace"_s, {}, {{u"text"_s, id}, {u"do"_s, u"run"_s}}});
+        });
+}
+
 void MessagesPage::showKeyHistory() {
     if (const auto* record = shownView()->current(); record != nullptr && MaskedFields::touchesKey(*record))
         return refuseMasked(tr("This key is masked. Show the originals to see its history."));

@@ -1,6 +1,7 @@
 #include "ui/messages/page_specs.h"
 
 #include "ui/messages/messages_page.h"
+#include "ui/messages/profile_page.h"
 
 namespace ui::messages {
 
@@ -13,6 +14,9 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                                  services.masks(session->key()), services.changes(session->key())},
                                 parent);
     };
+    const auto profile = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
+        return new ProfilePage(context, services.changes(session->key()), services.masks(session->key()), parent);
+    };
     return {{.kind = u"messages"_s,
              .title = MessagesPage::tr("Messages"),
              .make = shell::clusterPage(services, make),
@@ -20,7 +24,14 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .requiresName = true,
              .section = shell::Section::Data,
              .icon = u"message"_s,
-             .subTab = {u"topic"_s, MessagesPage::tr("Messages"), 0}}};
+             .subTab = {u"topic"_s, MessagesPage::tr("Messages"), 0}},
+            {.kind = u"profile"_s,
+             .title = {},
+             .make = shell::clusterPage(services, profile),
+             .about = shell::kAboutTopic,
+             .requiresName = true,
+             .icon = u"topic"_s,
+             .subTab = {u"topic"_s, ProfilePage::tr("Profile"), 5}}};
 }
 
 } // namespace ui::messages

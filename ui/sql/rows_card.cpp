@@ -90,7 +90,8 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
     auto* model = new ResultModel(m_rows, m_table);
     m_table->setSource(model);
     const auto widths = widthsOf(m_rows, m_table->fontMetrics());
-    m_table->setInitialWidths(widths, {});
+    m_table->setInitialWidths(
+        widths, m_rows.columns.isEmpty() || m_rows.columns.last().numeric ? QString() : m_rows.columns.last().id);
     m_table->setNarrow(widths, {}); // Every column was asked for, so the table scrolls rather than drop one.
     m_table->sortByColumn(-1, Qt::AscendingOrder);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);

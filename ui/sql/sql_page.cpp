@@ -4,6 +4,7 @@
 #include "models/changes/change_service.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
+#include "ui/query/chosen_decoding.h"
 #include "ui/query/saved_searches.h"
 #include "ui/shell/error_text.h"
 #include "ui/sql/query_card.h"
@@ -14,7 +15,6 @@
 #include "ui/widgets/table_view.h"
 
 #include <QDateTime>
-#include <QJsonDocument>
 #include <QMenu>
 #include <QSplitter>
 #include <QTimer>
@@ -199,20 +199,12 @@ QWidget* SqlPage::firstFocus() {
     return m_query->editor();
 }
 
-/// Topics are read with the decoders and the registry that were chosen under Messages.
 std::shared_ptr<TableQuery> SqlPage::makeQuery(const QString& sql) const {
-    const shell::Location messages{m_place.cluster, u"messages"_s, {}, {}};
     models::sql::Options options{.parameters = m_query->parameters(sql)};
-    for (const auto& topic : topicsIn(sql + u' ' + options.parameters.values().join(u' '), topics())) {
-        const auto kept = QJsonDocument::fromJson(context().state(messages, u"decoding/"_s + topic).toByteArray());
-        options.keyChoices.insert(topic, models::serdes::Choice::fromJson(kept[u"key"].toObject()));
-        options.valueChoices.insert(topic, models::serdes::Choice::fromJson(kept[u"value"].toObject()));
-    }
-    auto cluster = m_changes->target().info();
-    if (const QString registry = context().state(messages, u"registry"_s).toString();
-        cluster.local && !registry.isEmpty())
-        cluster.config.set(u"schema.registry.url"_s, registry);
-    return std::make_shared<TableQuery>(models::operations::Context(cluster, m_changes->target().backends()), options);
+    for (const auto& topic : topicsIn(sql + u' ' + options.parameters.values().join(u' '), topics()))
+        std::tie(options.keyChoices[topic], options.valueChoices[topic]) =
+            query::chosenDecoders(context(), m_place.cluster, topic);
+    return std::make_shared<TableQuery>(query::readingContext(context(), *m_changes), options);
 }
 
 void SqlPage::sampleColumns() {

@@ -1,0 +1,93 @@
+#include "models/search/field_tally.h"
+
+#include "models/search/condition_for.h"
+
+#include <QCoreApplication>
+
+namespace models::search {
+namespace {
+
+using ValueKind = serdes::JsonValue::Kind;
+
+struct TallyText {
+    Q_DECLARE_TR_FUNCTIONS(FieldTally)
+};
+
+constexpr std::size_t kTalliedFieldsMax = 300;
+constexpr std::size_t kTalliedValuesMax = 2000;
+constexpr std::size_t kTalliedKeysMax = 100'000;
+constexpr std::size_t kTalliedBytesMax = 200;
+constexpr qsizetype kListedValuesMax = 100;
+
+/// Forgets at least the rarer half. A frequent value keeps its count, or comes back soon.
+void dropRareValues(std::unordered_map<std::string, qint64>& values) {
+    std::vector<qint64> counts;
+    counts.reserve(values.size());
+    for (const auto& [value, count] : values)
+        counts.push_back(count);
+    const auto middle = counts.begin() + std::ssize(counts) / 2;
+    std::ranges::nth_element(counts, middle);
+    std::erase_if(values, [median = *middle](const auto& each) { return each.second <= median; });
+}
+
+std::string stepTo(const std::string& name) {
+    const auto isLetter = [](char c) { return c == '_' || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z'); };
+    return !name.empty() && std::ranges::all_of(name, isLetter)
+               ? '.' + name
+               : memberStep(QString::fromStdString(name)).toStdString();
+}
+
+} // namespace
+
+void FieldTally::add(const std::string& root, const serdes::JsonValue& value) {
+    // A value's own fields must not crowd out the key.
+    if (m_fields.size() >= kTalliedFieldsMax && root != "key" && !m_fields.contains(root)) {
+        m_hasMoreFields = true;
+        return;
+    }
+    Field& field = m_fields[root];
+    field.kinds |= 1U << static_cast<unsigned>(value.kind);
+    if (value.kind != ValueKind::Null && std::exchange(field.lastMessage, m_message) != m_message)
+        ++field.filled;
+    for (const auto& child : value.children)
+        add(root + (value.kind == ValueKind::Array ? "[*]" : stepTo(child.name)), child);
+    if (value.isGroup() || value.kind == ValueKind::Null)
+        return;
+    std::string json;
+    if (value.text.size() <= kTalliedBytesMax)
+        serdes::appendJson(json, value);
+    const bool isFull =
+        field.values.size() >= (root == "key" ? kTalliedKeysMax : kTalliedValuesMax) && !field.values.contains(json);
+    field.hasDropped = field.hasDropped || json.empty() || isFull;
+    if (json.empty())
+        return;
+    if (isFull)
+        dropRareValues(field.values);
+    ++field.values[json];
+}
+
+QList<FieldCounts> FieldTally::fields() const {
+    static const std::array kTypes{"null", "boolean", "number", "string", "object", "array"};
+    QList<FieldCounts> all;
+    for (const auto& [path, field] : m_fields) {
+        FieldCounts counts{QString::fromStdString(path), {}, field.filled};
+        for (std::size_t kind = 0; kind < kTypes.size(); ++kind)
+            if ((field.kinds >> kind & 1U) != 0)
+                counts.types.append(QLatin1String(kTypes.at(kind)));
+        if (!field.values.empty() || field.hasDropped)
+            counts.distinct = {std::max<qint64>(std::ssize(field.values), 1),
+                               field.hasDropped
+                                   ? Certainty::atLeast(TallyText::tr("rare and long values are not counted"))
+                                   : Certainty()};
+        for (const auto& [value, count] : field.values)
+            counts.values.append({QString::fromStdString(value), count});
+        std::ranges::sort(counts.values, [](const auto& a, const auto& b) {
+            return std::tie(b.second, a.first) < std::tie(a.second, b.first);
+        });
+        counts.values.resize(std::min(counts.values.size(), kListedValuesMax));
+        all.append(counts);
+    }
+    return all;
+}
+
+} // namespace models::search

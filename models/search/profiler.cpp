@@ -1,0 +1,303 @@
+#include "models/search/profiler.h"
+
+#include "models/base/stop_after.h"
+#include "models/masking/masker.h"
+#include "models/masking/saved_masks.h"
+#include "models/messages/topic_decoding.h"
+#include "models/operations/count_argument.h"
+#include "models/registry/registry.h"
+#include "models/search/search_run.h"
+#include "models/serdes/connect_json.h"
+
+#include <QJsonDocument>
+#include <cmath>
+
+namespace models::search {
+namespace {
+
+using namespace Qt::StringLiterals;
+using serdes::JsonValue;
+
+struct ProfileText {
+    Q_DECLARE_TR_FUNCTIONS(Profiler)
+};
+
+constexpr qint64 kSmallestSizeClass = 64;
+constexpr qsizetype kProfiledFormatsMax = 50;
+
+/// Bytes that are no text are counted as base64.
+JsonValue jsonOfBytes(std::string_view bytes) {
+    std::string base64;
+    if (!serdes::isUtf8(bytes))
+        serdes::appendBase64(base64, bytes);
+    return JsonValue::string(base64.empty() ? std::string(bytes) : base64);
+}
+
+struct ProfiledPart {
+    JsonValue json;
+    QString format;
+    QString problem;
+};
+
+ProfiledPart profiledPart(const client::Record& record, bool ofKey, const serdes::Decoder& decoder) {
+    ProfiledPart made;
+    if (!(ofKey ? record.key : record.value))
+        return made;
+    const messages::PartOf whole(record, ofKey);
+    serdes::ValueSink sink(&made.json);
+    const auto out = decoder.tell(whole.part(), sink, serdes::SchemaSource::Wait::Yes, nullptr);
+    const auto rest = whole.part().bytes.substr(static_cast<std::size_t>(out.begin));
+    if (!out.isTold() && !(out.format == serdes::Format::Json && serdes::walkJson(rest, sink)))
+        made.json = jsonOfBytes(rest);
+    if (out.format == serdes::Format::Connect) // Its schema is the same in every message.
+        std::erase_if(made.json.children, [](const JsonValue& member) { return member.name == "schema"; });
+    made.format = out.format == serdes::Format::Wrapped ? out.wrappedName : serdes::formatName(out.format);
+    if (out.id && out.schema)
+        made.format = ProfileText::tr("%1, schema %2").arg(made.format, out.id.text());
+    made.problem = out.format == serdes::Format::Number ? QString() : out.problem;
+    return made;
+}
+
+PlainCell shareOf(qint64 count, qint64 all) {
+    return shareCell(all > 0 ? static_cast<double>(count) / static_cast<double>(all) : -1);
+}
+
+/// A condition writes a text in quotes, and people read it without.
+QString shownValue(const QString& json) {
+    return json.startsWith(u'"') && json.size() > 2 ? QJsonDocument::fromJson('[' + json.toUtf8() + ']')[0].toString()
+                                                    : json;
+}
+
+} // namespace
+
+struct Profiler::Private final : MatchSink {
+    explicit Private(ProfileOrder given)
+        : order(std::move(given)) {}
+
+    void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& raw) override {
+        auto& masker = maskers.at(static_cast<std::size_t>(worker));
+        if (!masker)
+            masker.emplace(masks, order.topic, key, value);
+        const auto record = masker->mask(wire::recordOf(batch, raw));
+        const auto ofKey = record ? profiledPart(*record, true, *key) : ProfiledPart();
+        const auto ofValue = record ? profiledPart(*record, false, *value) : ProfiledPart();
+        JsonValue headers = JsonValue::object({});
+        for (const auto& header : record ? record->headers : QList<client::Header>())
+            headers.children.push_back(
+                (header.value ? jsonOfBytes({header.value->begin(), header.value->end()}) : JsonValue())
+                    .named(jsonOfBytes({header.name.begin(), header.name.end()}).text));
+        qint64 sizeClass = kSmallestSizeClass;
+        while (sizeClass < std::ssize(raw.key) + std::ssize(raw.value))
+            sizeClass *= 4;
+        if (const QString why = !record                     ? record.error()
+                                : ofValue.problem.isEmpty() ? ofKey.problem
+                                                            : ofValue.problem;
+            !why.isEmpty())
+            unread.add(why);
+
+        const std::lock_guard lock(mutex);
+        ++profile.messages;
+        ++profile.sizes[sizeClass];
+        profile.tombstones += raw.hasValue() ? 0 : 1;
+        if (!ofValue.format.isEmpty() &&
+            (profile.formats.size() < kProfiledFormatsMax || profile.formats.contains(ofValue.format)))
+            ++profile.formats[ofValue.format];
+        tally.add("key", ofKey.json);
+        tally.add("value", ofValue.json);
+        if (!headers.children.empty())
+            tally.add("headers", headers);
+        tally.endMessage();
+    }
+    void flush(int /*worker*/) override {}
+    void problem(const wire::ScanProblem& problem) override {
+        const std::lock_guard lock(mutex);
+        if (profile.gaps.isEmpty())
+            profile.gaps.append(ProfileText::tr("partition %1 could not be read completely (%2)")
+                                    .arg(problem.partition)
+                                    .arg(problem.error.why));
+    }
+    void remoteData(qint64 /*offsets*/) override { profile.isSample = true; }
+
+    const ProfileOrder order;
+    masking::Masks masks;
+    std::shared_ptr<const serdes::Decoder> key, value;
+    std::array<std::optional<masking::Masker>, wire::TopicScan::kWorkersMax> maskers;
+    serdes::Unread unread;
+    std::mutex mutex; ///< Guards the members below while the scan runs.
+    Profile profile;
+    FieldTally tally;
+    std::shared_ptr<wire::TopicScan> scan;
+    bool isStopped = false;
+};
+
+Profiler::Profiler(ProfileOrder order)
+    : m_private(std::make_unique<Private>(std::move(order))) {}
+
+Profiler::~Profiler() = default;
+
+Result<Profile> Profiler::run(const operations::Context& context) {
+    auto& d = *m_private;
+    const QString& topic = d.order.topic;
+    const auto schemas = registry::Registry::of(context.cluster().config);
+    d.key = std::make_shared<serdes::Decoder>(d.order.key, schemas, topic);
+    d.value = std::make_shared<serdes::Decoder>(d.order.value, schemas, topic);
+    d.masks = TRY(masking::masksForReading(context, topic, false));
+    const std::shared_ptr scan = TRY(wire::TopicScan::open(context.cluster().config));
+    {
+        const std::lock_guard lock(d.mutex);
+        d.scan = scan;
+        if (d.isStopped)
+            scan->cancel();
+    }
+    auto& profile = d.profile;
+    const auto spans = TRY(scan->spans(topic, {{}, {}, true}));
+    for (const auto& [partition, span] : spans.asKeyValueRange())
+        if (!span.error)
+            profile.offsets += profile.offsetsByPartition[partition] = std::max<qint64>(0, span.end - span.begin);
+    profile.isSample = d.order.sampleSize > 0 && d.order.sampleSize < profile.offsets;
+    SearchOptions options;
+    options.scan.readCommitted = true;
+    options.remote = RemoteData::Skip;
+    // Each partition gives the same share of its offsets, so a busy one weighs as much as it does in the topic.
+    const double share =
+        static_cast<double>(d.order.sampleSize) / static_cast<double>(std::max<qint64>(profile.offsets, 1));
+    for (const auto& [partition, count] : profile.offsetsByPartition.asKeyValueRange())
+        if (profile.isSample)
+            options.from.insert(partition,
+                                spans[partition].end - std::llround(std::ceil(static_cast<double>(count) * share)));
+    SearchRun search(scan, *Pattern::make(PatternKind::Text, {}), d);
+    if (TRY(search.run(topic, options)) != SearchEnd::Finished)
+        profile.gaps.append(ProfileText::tr("reading was stopped"));
+    if (d.unread.count() > 0)
+        profile.gaps.append(ProfileText::tr("the fields of %1 messages are unknown (%2)")
+                                .arg(format::count(d.unread.count()), d.unread.reasons().first().first));
+    if (d.tally.hasMoreFields())
+        profile.gaps.append(ProfileText::tr("the topic has more fields than are listed"));
+    profile.isMasked = d.masks.appliesTo(topic);
+    profile.times = search.histogram();
+    profile.fields = d.tally.fields();
+    return profile;
+}
+
+void Profiler::stop() {
+    const std::lock_guard lock(m_private->mutex);
+    m_private->isStopped = true;
+    if (m_private->scan)
+        m_private->scan->cancel();
+}
+
+QString Profile::scopeText() const {
+    const QString text = isSample ? ProfileText::tr("This is a sample: the newest %1 of at most %2 messages.")
+                                        .arg(format::count(messages), format::count(offsets))
+                         : gaps.isEmpty()
+                             ? ProfileText::tr("All committed messages were read: %1.").arg(format::count(messages))
+                             : ProfileText::tr("Messages read: %1.").arg(format::count(messages));
+    return isMasked ? text + u' ' + ProfileText::tr("The values are masked.") : text;
+}
+
+PlainTable Profile::fieldTable() const {
+    PlainTable table{{{u"field"_s, ProfileText::tr("Field")},
+                      {u"types"_s, ProfileText::tr("Types")},
+                      {u"nullShare"_s, ProfileText::tr("Null or missing"), true},
+                      {u"distinct"_s, ProfileText::tr("Distinct"), true},
+                      {u"mostFrequent"_s, ProfileText::tr("Most frequent")}}};
+    for (const auto& field : fields)
+        table.rows.append(
+            {field.path,
+             {{field.path},
+              operations::listCell(field.types),
+              shareOf(messages - field.filled, messages),
+              field.distinct.value < 0 ? operations::nullCell() : operations::figureCell(field.distinct),
+              field.values.isEmpty() ? operations::nullCell() : PlainCell{shownValue(field.values.first().first)}}});
+    return table;
+}
+
+PlainTable Profile::valueTable(const QString& path) const {
+    PlainTable table{{{u"value"_s, ProfileText::tr("Value")}, {u"count"_s, ProfileText::tr("Count"), true}}};
+    if (const auto field = std::ranges::find(fields, path, &FieldCounts::path); field != fields.end())
+        for (const auto& [json, count] : field->values) {
+            table.rows.append({json, {{shownValue(json)}, operations::figureCell({count, field->distinct.certainty})}});
+            table.rows.last().cells.last().share =
+                static_cast<double>(count) / static_cast<double>(field->values.first().second);
+        }
+    return table;
+}
+
+PlainTable Profile::shapeTable() const {
+    PlainTable table{{{u"kind"_s, ProfileText::tr("Kind")},
+                      {u"name"_s, ProfileText::tr("Name")},
+                      {u"count"_s, ProfileText::tr("Count"), true},
+                      {u"share"_s, ProfileText::tr("Share"), true}}};
+    const auto add = [&table](const QString& id, const QString& kind, const QString& name, qint64 count, qint64 all) {
+        table.rows.append({id + name, {{.text = kind, .json = id}, {name}, countCell(count), shareOf(count, all)}});
+    };
+    for (const auto& [name, count] : formats.asKeyValueRange())
+        add(u"format"_s, ProfileText::tr("Format"), name, count, messages);
+    if (tombstones > 0)
+        add(u"format"_s, ProfileText::tr("Format"), ProfileText::tr("tombstone"), tombstones, messages);
+    for (const auto& [most, count] : sizes.asKeyValueRange())
+        add(u"size"_s, ProfileText::tr("Size"), ProfileText::tr("up to %1").arg(format::bytes(most)), count, messages);
+    for (const auto& [partition, count] : offsetsByPartition.asKeyValueRange())
+        add(u"partition"_s, ProfileText::tr("Offsets of partition"), QString::number(partition), count, offsets);
+    return table;
+}
+
+void declareProfiler(operations::Registry& registry) {
+    using Type = operations::Parameter::Type;
+    const auto query = [](const operations::Arguments& arguments,
+                          operations::Context& context) -> Result<operations::Answer> {
+        constexpr int kSecondsMax = 3600;
+        const int sample = TRY(operations::countUpTo(arguments, u"sample"_s, INT_MAX));
+        Profiler profiler({arguments.text(u"topic"_s), arguments.flag(u"all"_s) ? 0 : sample});
+        const auto timer =
+            stopAfter(std::chrono::seconds(TRY(operations::countUpTo(arguments, u"seconds"_s, kSecondsMax))),
+                      [&profiler] { profiler.stop(); });
+        const Profile profile = TRY(profiler.run(context));
+        const QString field = arguments.has(u"field"_s) ? arguments.text(u"field"_s) : u"key"_s;
+        if (arguments.has(u"field"_s) && std::ranges::count(profile.fields, field, &FieldCounts::path) == 0)
+            return fail(ErrorCode::NotFound, field,
+                        ProfileText::tr("no message that was read has this field. Write it like value.customer.id"));
+        operations::Answer answer{
+            {{u"values"_s, ProfileText::tr("Most frequent values of %1").arg(field), profile.valueTable(field)}},
+            {profile.scopeText()},
+            profile.gaps.isEmpty()};
+        if (!arguments.has(u"field"_s)) {
+            constexpr qsizetype kHotKeys = 10;
+            answer.sections.first().table.rows = answer.sections.first().table.rows.mid(0, kHotKeys);
+            answer.sections.prepend({u"fields"_s, ProfileText::tr("Fields"), profile.fieldTable()});
+            answer.sections.prepend(
+                {u"shape"_s, ProfileText::tr("Formats, sizes and partitions"), profile.shapeTable()});
+        }
+        QStringList reasons = profile.gaps;
+        if (profile.isSample)
+            reasons.prepend(ProfileText::tr("only a sample was read"));
+        for (auto& section : answer.sections)
+            section.certainty = reasons.isEmpty() ? Certainty() : Certainty::atLeast(reasons.join(u"; "));
+        return answer;
+    };
+    registry.add({
+        .id = u"topic profile"_s,
+        .title = ProfileText::tr("Show what a topic's messages are like"),
+        .description =
+            ProfileText::tr("It counts formats, sizes, hot keys, and the types, nulls and values of each field."),
+        .parameters = {{.name = u"topic"_s,
+                        .help = ProfileText::tr("The topic to read."),
+                        .positional = true,
+                        .required = true,
+                        .completion = operations::Parameter::Names::Topics},
+                       {u"field"_s, Type::Text, ProfileText::tr("Count by this field, such as value.country.")},
+                       {.name = u"sample"_s,
+                        .type = Type::Integer,
+                        .help = ProfileText::tr("Read about so many of the newest messages."),
+                        .defaultValue = u"20000"_s},
+                       {u"all"_s, Type::Flag, ProfileText::tr("Read all messages that are not in remote storage.")},
+                       {.name = u"seconds"_s,
+                        .type = Type::Integer,
+                        .help = ProfileText::tr("Stop after so many seconds."),
+                        .defaultValue = u"300"_s}},
+        .examples = {{u"orders"_s}, {u"orders"_s, u"--field"_s, u"value.country"_s, u"--all"_s}},
+        .query = query,
+    });
+}
+
+} // namespace models::search
