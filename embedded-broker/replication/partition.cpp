@@ -373,7 +373,12 @@ FetchOutcome Partition::read(const FetchParams& params, const FetchEntry& entry,
     if (entry.lastFetchedEpoch >= 0 && isLeader()) { // a follower that lags would report a divergence
         // KIP-320: the reader's last record must lie on our history, else we say where the two part.
         const auto ours = m_log->endOffsetForEpoch(entry.lastFetchedEpoch);
-        if (ours.endOffset < 0 || ours.epoch < 0) {
+        // The epochs below the log start are forgotten, so a log that ends there may have forked earlier and lack a
+        // transaction's marker. An in-sync follower was compared before the log start could move that far.
+        const bool cannotCompare = params.fromFollower() && !m_isr.inMaximalIsr(params.replica) && entry.offset > 0 &&
+                                   entry.offset == m_log->logStartOffset() && ours.endOffset == entry.offset &&
+                                   entry.lastFetchedEpoch < leaderEpoch();
+        if (ours.endOffset < 0 || ours.epoch < 0 || cannotCompare) {
             outcome.error = ReplicaError::OffsetOutOfRange;
             if (params.fromFollower())
                 refresh(outcome);

@@ -310,9 +310,10 @@ void ReplicaFetcher::take(const Key& key, State& state, const PartitionAnswer& a
         state.fenced = true;
         return present(key, state);
     case Code::OffsetOutOfRange: {
-        // The leader's log starts above our end, or ours is no part of its history: nothing that we hold can be kept.
+        // The leader's log starts at or above our end, or ours is no part of its history: nothing that we hold can be
+        // kept.
         const Offset end = partition.log().logEndOffset();
-        const bool startsAbove = answer.logStartOffset > end;
+        const bool startsAbove = answer.logStartOffset >= end;
         const bool nothingOfOurs = answer.logStartOffset >= 0 && partition.log().latestEpoch() < 0;
         if (startsAbove || nothingOfOurs) {
             log::warning(kFetcherLog, "{}-{}: offset {} is out of the leader's range; starting again at {}",
