@@ -9811,6 +9811,8 @@
     <translation>Partition %1 konnte nicht vollständig gelesen werden (%2)</translation></message>
   <message><source>reading was stopped</source>
     <translation>das Lesen wurde angehalten</translation></message>
+  <message><source>reading was stopped before the cluster answered</source>
+    <translation>das Lesen wurde angehalten, bevor der Cluster geantwortet hat</translation></message>
   <message><source>the fields of %1 messages are unknown (%2)</source>
     <translation>die Felder von %1 Nachrichten sind unbekannt (%2)</translation></message>
   <message><source>the topic has more fields than are listed</source>
@@ -10667,6 +10669,8 @@
     <translation>%1 angekommen, %2</translation></message>
   <message><source>%1 at %2</source>
     <translation>%1 (%2)</translation></message>
+  <message><source>%1 changes its type in %2 of the messages.</source>
+    <translation>%1 ändert in %2 der Nachrichten seinen Typ.</translation></message>
   <message><source>%1 changes its type in %2 of the messages. A value that is not JSON, such as 12,5, is written as text.</source>
     <translation>%1 ändert in %2 der Nachrichten seinen Typ. Ein Wert, der kein JSON ist, etwa 12,5, wird als Text geschrieben.</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
@@ -11035,6 +11039,8 @@
     <translation>Das exportierende Werkzeug hat sie mit einem Schema dekodiert, daher stehen die ursprünglichen Bytes nicht in der Datei. Exportieren Sie mit samsa search oder mit kcat -J ohne -s.</translation></message>
   <message><source>The exporting tool has truncated its value.</source>
     <translation>Das exportierende Werkzeug hat ihren Wert gekürzt.</translation></message>
+  <message><source>The expression for %1 gives NULL in %2 of the messages, which changes nothing there. Check the names of its fields.</source>
+    <translation>Der Ausdruck für %1 ergibt in %2 der Nachrichten NULL und ändert dort nichts. Prüfen Sie die Namen seiner Felder.</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
     <translation>Die Datei enthält Masken statt der Secrets von Kafka Connect, daher können Connectors nicht damit arbeiten. Exportieren Sie die Originale, oder kopieren Sie das Topic.</translation></message>
   <message><source>The file was exported with masks, so these fields have substitutes in place of their real values: %1.</source>
@@ -11540,8 +11546,12 @@
 </context>
 <context>
   <name>ReplayEdits</name>
+  <message><source>%1 is computed as %2</source>
+    <translation>%1 wird berechnet als %2</translation></message>
   <message><source>%1: “%2” becomes “%3”</source>
     <translation>%1: „%2“ wird zu „%3“</translation></message>
+  <message><source>A timestamp is a whole number of milliseconds since 1970.</source>
+    <translation>Ein Zeitstempel ist eine ganze Zahl von Millisekunden seit 1970.</translation></message>
   <message><source>It cannot be changed like this. The reason is hidden, because it may show a masked field.</source>
     <translation>Sie lässt sich so nicht ändern. Der Grund ist verborgen, weil er ein maskiertes Feld zeigen könnte.</translation></message>
   <message><source>It is plain text and has no fields.</source>
@@ -11550,6 +11560,10 @@
     <translation>Ihre Header sagen nicht, woher sie stammt.</translation></message>
   <message><source>Partition %1, offset %2: %3</source>
     <translation>Partition %1, Offset %2: %3</translation></message>
+  <message><source>The expression failed: %1.</source>
+    <translation>Der Ausdruck ist fehlgeschlagen: %1.</translation></message>
+  <message><source>The expression uses a masked field. Name only unmasked fields, not the whole value.</source>
+    <translation>Der Ausdruck verwendet ein maskiertes Feld. Nennen Sie nur unmaskierte Felder, nicht den ganzen Wert.</translation></message>
   <message><source>a timestamp can only be set</source>
     <translation>ein Zeitstempel kann nur gesetzt werden</translation></message>
   <message><source>changed</source>
@@ -12927,12 +12941,18 @@
     <translation>eine Funktion hat einen Wert erhalten, der kein JSON ist. Verwenden Sie -&gt; oder -&gt;&gt;, oder ergänzen Sie WHERE json_valid(value)</translation></message>
   <message><source>a long text is cut</source>
     <translation>ein langer Text ist gekürzt</translation></message>
+  <message><source>a number has too many digits to be calculated exactly</source>
+    <translation>eine Zahl hat zu viele Stellen, um genau berechnet zu werden</translation></message>
   <message><source>a query can only read. Begin it with SELECT or WITH</source>
     <translation>eine Abfrage kann nur lesen. Beginnen Sie sie mit SELECT oder WITH</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partition zurück</numerusform><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partitionen zurück</numerusform></translation></message>
+  <message><source>give an SQL expression, such as amount * 100</source>
+    <translation>geben Sie einen SQL-Ausdruck an, etwa amount * 100</translation></message>
   <message><source>give each parameter a name, such as :id</source>
     <translation>geben Sie jedem Parameter einen Namen, etwa :id</translation></message>
+  <message><source>give one expression without parameters</source>
+    <translation>geben Sie genau einen Ausdruck ohne Parameter an</translation></message>
   <message><source>give one query at a time</source>
     <translation>geben Sie nur eine Abfrage auf einmal an</translation></message>
   <message><source>latest needs a topic, as in latest('prices')</source>
@@ -12943,6 +12963,8 @@
     <translation>das Lesen endete an der Grenze von %1</translation></message>
   <message><source>some messages of %1 were deleted while the query ran</source>
     <translation>einige Nachrichten von %1 wurden während der Abfrage gelöscht</translation></message>
+  <message><source>the expression takes too long</source>
+    <translation>der Ausdruck braucht zu lange</translation></message>
   <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
     <translation><numerusform>die Masken von %1 halten %Ln Nachricht zurück (%2)</numerusform><numerusform>die Masken von %1 halten %Ln Nachrichten zurück (%2)</numerusform></translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
@@ -12959,12 +12981,16 @@
     <translation>die Abfrage hat ihre %1 Sekunden überschritten</translation></message>
   <message><source>the query was stopped</source>
     <translation>die Abfrage wurde angehalten</translation></message>
+  <message><source>the result is bytes. Turn it into text with hex()</source>
+    <translation>das Ergebnis besteht aus Bytes. Wandeln Sie es mit hex() in Text um</translation></message>
   <message><source>the table %1 is incomplete (%2)</source>
     <translation>die Tabelle %1 ist unvollständig (%2)</translation></message>
   <message><source>there is no topic %1, or this login may not see it. Besides topics, there are the tables %2</source>
     <translation>es gibt kein Topic %1, oder diese Anmeldung darf es nicht sehen. Außer Topics gibt es die Tabellen %2</translation></message>
   <message><source>timestamp counts milliseconds, so it cannot be compared with a text. Write moment('2026-11-26 14:00') or moment('2 h ago')</source>
     <translation>timestamp zählt Millisekunden und lässt sich nicht mit einem Text vergleichen. Schreiben Sie moment('2026-11-26 14:00') oder moment('2 h ago')</translation></message>
+  <message><source>write %1 with a path, such as value-&gt;&gt;'$.customer.id' or headers-&gt;&gt;'source'</source>
+    <translation>schreiben Sie %1 mit einem Pfad, etwa value-&gt;&gt;'$.customer.id' oder headers-&gt;&gt;'source'</translation></message>
   <message><source>write it as NAME=VALUE</source>
     <translation>schreiben Sie es als NAME=VALUE</translation></message>
   <message><source>write the name of the topic in double quotes: %1</source>
@@ -21980,6 +22006,8 @@
     <translation>Zeigen, was bisher gezählt wurde</translation></message>
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
+  <message><source>The counts are from %1.</source>
+    <translation>Die Zahlen stammen von %1.</translation></message>
   <message><source>The profile appears once the cluster is connected.</source>
     <translation>Das Profil erscheint, sobald der Cluster verbunden ist.</translation></message>
   <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
@@ -22752,6 +22780,8 @@
     <translation>Vorher</translation></message>
   <message><source>Change a field, the key or a header of every message</source>
     <translation>Ein Feld, den Key oder einen Header jeder Nachricht ändern</translation></message>
+  <message><source>Compute</source>
+    <translation>Berechnen</translation></message>
   <message><source>Discard</source>
     <translation>Verwerfen</translation></message>
   <message><source>Enter a value for %1. An empty text is written as "".</source>
@@ -22784,6 +22814,8 @@
     <translation>Ersetzen</translation></message>
   <message><source>Replacement</source>
     <translation>Ersatz</translation></message>
+  <message><source>SQL, such as amount * 100</source>
+    <translation>SQL, etwa amount * 100</translation></message>
   <message><source>Set</source>
     <translation>Setzen</translation></message>
   <message><source>The first messages are shown here as they will be sent.</source>

@@ -9811,6 +9811,8 @@
     <translation>未能完整读取分区 %1（%2）</translation></message>
   <message><source>reading was stopped</source>
     <translation>读取已停止</translation></message>
+  <message><source>reading was stopped before the cluster answered</source>
+    <translation>集群尚未响应，读取就已停止</translation></message>
   <message><source>the fields of %1 messages are unknown (%2)</source>
     <translation>%1 条消息的字段未知（%2）</translation></message>
   <message><source>the topic has more fields than are listed</source>
@@ -10667,6 +10669,8 @@
     <translation>已送达 %1，%2</translation></message>
   <message><source>%1 at %2</source>
     <translation>%1（%2）</translation></message>
+  <message><source>%1 changes its type in %2 of the messages.</source>
+    <translation>%1 在 %2 条消息中改变了类型。</translation></message>
   <message><source>%1 changes its type in %2 of the messages. A value that is not JSON, such as 12,5, is written as text.</source>
     <translation>%1 在 %2 条消息中改变了类型。不是 JSON 的值（例如 12,5）会写为文本。</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
@@ -11035,6 +11039,8 @@
     <translation>导出工具已用 Schema 将其解码，因此文件中没有原始字节。请用 samsa search 或不带 -s 的 kcat -J 导出。</translation></message>
   <message><source>The exporting tool has truncated its value.</source>
     <translation>导出工具截断了它的值。</translation></message>
+  <message><source>The expression for %1 gives NULL in %2 of the messages, which changes nothing there. Check the names of its fields.</source>
+    <translation>%1 的表达式在 %2 条消息中得到 NULL，因此不会改动它们。请检查字段名。</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
     <translation>文件中 Kafka Connect 的机密信息已被掩码替换，连接器无法使用。请导出原始值，或复制该主题。</translation></message>
   <message><source>The file was exported with masks, so these fields have substitutes in place of their real values: %1.</source>
@@ -11540,8 +11546,12 @@
 </context>
 <context>
   <name>ReplayEdits</name>
+  <message><source>%1 is computed as %2</source>
+    <translation>%1 按 %2 计算</translation></message>
   <message><source>%1: “%2” becomes “%3”</source>
     <translation>%1：“%2”改为“%3”</translation></message>
+  <message><source>A timestamp is a whole number of milliseconds since 1970.</source>
+    <translation>时间戳是自 1970 年起的整数毫秒数。</translation></message>
   <message><source>It cannot be changed like this. The reason is hidden, because it may show a masked field.</source>
     <translation>无法这样更改。原因已隐藏，因为其中可能显示已脱敏字段。</translation></message>
   <message><source>It is plain text and has no fields.</source>
@@ -11550,6 +11560,10 @@
     <translation>其消息头未说明来源。</translation></message>
   <message><source>Partition %1, offset %2: %3</source>
     <translation>分区 %1，偏移量 %2：%3</translation></message>
+  <message><source>The expression failed: %1.</source>
+    <translation>表达式执行失败：%1。</translation></message>
+  <message><source>The expression uses a masked field. Name only unmasked fields, not the whole value.</source>
+    <translation>表达式使用了已脱敏的字段。请只使用未脱敏的字段，不要使用整个值。</translation></message>
   <message><source>a timestamp can only be set</source>
     <translation>时间戳只能设置</translation></message>
   <message><source>changed</source>
@@ -12927,12 +12941,18 @@
     <translation>某个函数收到了不是 JSON 的值。请使用 -&gt; 或 -&gt;&gt;，或添加 WHERE json_valid(value)</translation></message>
   <message><source>a long text is cut</source>
     <translation>有长文本被截断</translation></message>
+  <message><source>a number has too many digits to be calculated exactly</source>
+    <translation>数字的位数过多，无法精确计算</translation></message>
   <message><source>a query can only read. Begin it with SELECT or WITH</source>
     <translation>查询只能读取。请以 SELECT 或 WITH 开头</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
+  <message><source>give an SQL expression, such as amount * 100</source>
+    <translation>请给出 SQL 表达式，例如 amount * 100</translation></message>
   <message><source>give each parameter a name, such as :id</source>
     <translation>请为每个参数命名，例如 :id</translation></message>
+  <message><source>give one expression without parameters</source>
+    <translation>请给出一个不带参数的表达式</translation></message>
   <message><source>give one query at a time</source>
     <translation>一次只能执行一条查询</translation></message>
   <message><source>latest needs a topic, as in latest('prices')</source>
@@ -12943,6 +12963,8 @@
     <translation>读取在达到 %1 的上限时停止</translation></message>
   <message><source>some messages of %1 were deleted while the query ran</source>
     <translation>%1 的部分消息在查询期间被删除</translation></message>
+  <message><source>the expression takes too long</source>
+    <translation>表达式耗时过长</translation></message>
   <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
     <translation><numerusform>%1 的脱敏规则隐藏了 %Ln 条消息（%2）</numerusform></translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
@@ -12959,12 +12981,16 @@
     <translation>查询超过了 %1 秒的时限</translation></message>
   <message><source>the query was stopped</source>
     <translation>查询已停止</translation></message>
+  <message><source>the result is bytes. Turn it into text with hex()</source>
+    <translation>结果是字节。请用 hex() 将其转为文本</translation></message>
   <message><source>the table %1 is incomplete (%2)</source>
     <translation>表 %1 不完整（%2）</translation></message>
   <message><source>there is no topic %1, or this login may not see it. Besides topics, there are the tables %2</source>
     <translation>没有主题 %1，或此登录无权查看它。除主题外，还有这些表：%2</translation></message>
   <message><source>timestamp counts milliseconds, so it cannot be compared with a text. Write moment('2026-11-26 14:00') or moment('2 h ago')</source>
     <translation>timestamp 以毫秒计，不能与文本比较。请写 moment('2026-11-26 14:00') 或 moment('2 h ago')</translation></message>
+  <message><source>write %1 with a path, such as value-&gt;&gt;'$.customer.id' or headers-&gt;&gt;'source'</source>
+    <translation>请用路径来写 %1，例如 value-&gt;&gt;'$.customer.id' 或 headers-&gt;&gt;'source'</translation></message>
   <message><source>write it as NAME=VALUE</source>
     <translation>请写成 NAME=VALUE</translation></message>
   <message><source>write the name of the topic in double quotes: %1</source>
@@ -21980,6 +22006,8 @@
     <translation>显示目前的统计结果</translation></message>
   <message><source>Stop</source>
     <translation>停止</translation></message>
+  <message><source>The counts are from %1.</source>
+    <translation>统计时间：%1。</translation></message>
   <message><source>The profile appears once the cluster is connected.</source>
     <translation>连接集群后将显示概况。</translation></message>
   <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
@@ -22752,6 +22780,8 @@
     <translation>修改前</translation></message>
   <message><source>Change a field, the key or a header of every message</source>
     <translation>修改每条消息的字段、键或消息头</translation></message>
+  <message><source>Compute</source>
+    <translation>计算</translation></message>
   <message><source>Discard</source>
     <translation>放弃</translation></message>
   <message><source>Enter a value for %1. An empty text is written as "".</source>
@@ -22784,6 +22814,8 @@
     <translation>替换</translation></message>
   <message><source>Replacement</source>
     <translation>替换为</translation></message>
+  <message><source>SQL, such as amount * 100</source>
+    <translation>SQL，例如 amount * 100</translation></message>
   <message><source>Set</source>
     <translation>设置</translation></message>
   <message><source>The first messages are shown here as they will be sent.</source>

@@ -336,6 +336,11 @@ int runReplay(int argc, char** argv) {
         ->allow_extra_args(false)
         ->type_name("PLACE=VALUE")
         ->group(edits);
+    cli.add_option("--compute", request.compute,
+                   "set a place from an SQL expression over the message, for example 'value.cents=amount * 100'")
+        ->allow_extra_args(false)
+        ->type_name("PLACE=SQL")
+        ->group(edits);
     cli.add_option("--remove", request.remove, "remove a field or a header")
         ->allow_extra_args(false)
         ->type_name("PLACE")

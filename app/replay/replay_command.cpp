@@ -71,6 +71,10 @@ Result<std::shared_ptr<const models::replay::Edits>> editsOf(const Request& requ
         auto edit = TRY(models::replay::parseSet(QString::fromStdString(text)));
         edits->list.append(edit);
     }
+    for (const auto& text : request.compute) {
+        auto edit = TRY(models::replay::parseSet(QString::fromStdString(text), Edit::Kind::Compute));
+        edits->list.append(edit);
+    }
     for (const auto& place : request.remove)
         edits->list.append({Edit::Kind::Remove, QString::fromStdString(place), {}, {}});
     for (const auto& [place, text, with] : request.replace)

@@ -34,6 +34,7 @@ struct Request {
     models::replay::ImportOptions reading; ///< of the file
     std::vector<std::string> unlock;       ///< The names of the locked connections that may be written to
     std::vector<std::string> set, remove;  ///< "value.amount=12.5", "headers.source"
+    std::vector<std::string> compute;
     std::vector<std::tuple<std::string, std::string, std::string>> replace; ///< place, text, what it becomes
     bool toOriginal = false;
     std::string schema, keySchema, message; ///< of keys and values that are changed

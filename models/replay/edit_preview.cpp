@@ -4,6 +4,7 @@
 #include "models/client/record_reader.h"
 #include "models/deadletters/dead_letter.h"
 #include "models/messages/comparison.h"
+#include "models/replay/computed_value.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
@@ -35,19 +36,14 @@ QList<EditPreview::Change> changesOf(client::Record was, const client::Record& n
 /// Either is null if it has no rules.
 struct PreviewMaskers {
     std::unique_ptr<masking::Masker> sent;  ///< For what the replay sends.
-    std::unique_ptr<masking::Masker> shown; ///< For the source's rules, where the replay sends the originals.
+    std::shared_ptr<masking::Masker> shown; ///< For the source's rules, where the replay sends the originals.
 };
 
 Result<PreviewMaskers> previewMaskers(const Order& order) {
-    masking::Masks shown = order.sourceMasks;
-    shown.rules.removeIf([&order](const masking::Rule& rule) {
-        return std::ranges::count(order.decided.rules, rule.field, &masking::Rule::field) > 0;
-    });
     PreviewMaskers maskers;
     if (const auto make = TRY(maskersFor(order, appliedMasks(order))))
         maskers.sent = make();
-    if (const auto make = TRY(maskersFor(order, shown)))
-        maskers.shown = make();
+    maskers.shown = TRY(maskerOfOriginals(order));
     return maskers;
 }
 
@@ -64,7 +60,7 @@ QList<EditPreview::Change> shownChanges(const client::Record& was, const client:
 
 /// The editor's sentence may quote a value, so a masked topic gets the one about the masked message.
 QString shownProblem(const QString& problem, const client::Record& record, Editor& editor, masking::Masker* masker) {
-    if (masker == nullptr)
+    if (masker == nullptr || problem == usesMaskedFieldText())
         return problem;
     if (const auto masked = masker->mask(record))
         if (const auto made = editor.edit(*masked); !made)
@@ -135,9 +131,9 @@ QString generalPath(QString path) {
 
 Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range>& ranges, const Order& order,
                                  qint64 messagesMax, const ReplayControl* control) {
-    const auto opened = TRY(Editor::open(*order.edits, order.source, order.sourceTopic));
-    Editor& editor = *opened;
     const auto maskers = TRY(previewMaskers(order));
+    const auto opened = TRY(Editor::open(*order.edits, order.source, order.sourceTopic, maskers.shown));
+    Editor& editor = *opened;
     EditPreview editPreview;
     QMap<int, QList<Range>> left;
     for (const auto& range : joined(ranges))
@@ -181,13 +177,22 @@ Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range
     const auto& uses = editor.uses();
     for (qsizetype i = 0; i < uses.size(); ++i) {
         const QString& place = editor.edits().list[i].place;
-        if (uses[i].retyped > 0)
+        const bool isComputed = editor.edits().list[i].kind == Edit::Kind::Compute;
+        if (uses[i].nulls > 0)
+            editPreview.unchecked.append(
+                Text::tr("The expression for %1 gives NULL in %2 of the messages, which changes "
+                         "nothing there. Check the names of its fields.")
+                    .arg(place, format::count(uses[i].nulls)));
+        if (uses[i].retyped > 0 && isComputed)
+            editPreview.unchecked.append(
+                Text::tr("%1 changes its type in %2 of the messages.").arg(place, format::count(uses[i].retyped)));
+        else if (uses[i].retyped > 0)
             editPreview.unchecked.append(Text::tr("%1 changes its type in %2 of the messages. A value that is not "
                                                   "JSON, such as 12,5, is written as text.")
                                              .arg(place, format::count(uses[i].retyped)));
         if (uses[i].added > 0)
             editPreview.added[place] = uses[i].added;
-        else if (uses[i].hits == 0 && editPreview.looked > editPreview.problemCount)
+        else if (uses[i].hits == 0 && uses[i].nulls == 0 && editPreview.looked > editPreview.problemCount)
             editPreview.missed << place;
     }
     return editPreview;

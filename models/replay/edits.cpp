@@ -5,6 +5,7 @@
 #include "models/deadletters/dead_letter.h"
 #include "models/messages/topic_decoding.h"
 #include "models/registry/registry.h"
+#include "models/replay/computed_value.h"
 #include "models/replay/text.h"
 #include "models/search/expression.h"
 #include "models/search/program.h"
@@ -27,6 +28,8 @@ using Of = JsonValue::Kind;
 constexpr qsizetype kUncheckedReasonsMax = 5;
 
 const char* nameOf(Kind kind) {
+    if (kind == Kind::Compute)
+        return "compute";
     return kind == Kind::Set ? "set" : kind == Kind::Remove ? "remove" : "replace";
 }
 
@@ -35,12 +38,30 @@ bool mayBeKept(const QString& registry) {
     return !registry.contains(u'@');
 }
 
+/// A writer would otherwise reuse the bytes at these places of the message.
+void forgetPlaces(JsonValue& value) {
+    value.begin = value.end = value.nameBegin = value.nameEnd = -1;
+    value.isDefault = false;
+    for (auto& child : value.children)
+        forgetPlaces(child);
+}
+
 /// A value as a person types it: JSON, or a word without quotes.
 struct Literal {
     JsonValue json;
     bool quoted = false;
     QString raw;
+    bool isComputed = false;
 
+    explicit Literal(JsonValue computed)
+        : json(std::move(computed))
+        , quoted(json.kind == Of::Text)
+        , isComputed(true) {
+        forgetPlaces(json);
+        std::string text;
+        serdes::appendJson(text, json);
+        raw = QString::fromStdString(text);
+    }
     explicit Literal(const QString& text = {})
         : raw(text) {
         const QString trimmed = text.trimmed();
@@ -55,7 +76,10 @@ struct Literal {
     }
     /// Where a text stands, 12 without quotes is one, too: a shell takes quotes away.
     [[nodiscard]] JsonValue over(const JsonValue* was) const {
-        const bool word = !quoted && (json.kind == Of::Number || json.kind == Of::Bool);
+        // SQL has 1 and 0 for true and false.
+        if (isComputed && was != nullptr && was->kind == Of::Bool && (raw == u"0" || raw == u"1"))
+            return {.kind = Of::Bool, .truth = raw == u"1"};
+        const bool word = !isComputed && !quoted && (json.kind == Of::Number || json.kind == Of::Bool);
         return word && was != nullptr && was->kind == Of::Text ? JsonValue::string(raw.trimmed().toStdString()) : json;
     }
     /// As the bytes of a whole key, value or header; none = null.
@@ -72,6 +96,11 @@ struct Rule {
     Literal literal;
     std::string find, with; ///< of Replace
     qint64 timestampMs = client::kUnknown;
+    std::shared_ptr<sql::Formula> formula = {}; ///< It makes the literal and the timestamp anew for each message.
+
+    [[nodiscard]] bool appliesTo(Operand::Kind part) const {
+        return place.kind == part && (!formula || literal.json.kind != Of::Null);
+    }
 };
 
 Result<Rule> ruleOf(const Edit& edit) {
@@ -92,7 +121,13 @@ Result<Rule> ruleOf(const Edit& edit) {
         return refuse(ReplayEditsText::tr("only key, value, headers and timestamp can be changed"));
     if (edit.kind == Kind::Replace && edit.text.isEmpty())
         return refuse(ReplayEditsText::tr("the text to look for is missing"));
-    if (place == Operand::Kind::Timestamp) {
+    if (edit.kind == Kind::Compute) {
+        const auto formula = sql::Formula::compile(edit.text);
+        if (!formula)
+            return refuse(formula.error().why);
+        rule.kind = Kind::Set;
+        rule.formula = *formula;
+    } else if (place == Operand::Kind::Timestamp) {
         if (edit.kind != Kind::Set)
             return refuse(ReplayEditsText::tr("a timestamp can only be set"));
         if (edit.text.trimmed() == QLatin1String("now")) {
@@ -222,7 +257,7 @@ std::shared_ptr<const Edits> Edits::fromJson(const QByteArray& json) {
     auto edits = std::make_shared<Edits>();
     for (const auto& value : object.value(QLatin1String("edits")).toArray()) {
         const auto one = value.toObject();
-        for (const auto kind : {Kind::Set, Kind::Remove, Kind::Replace})
+        for (const auto kind : {Kind::Set, Kind::Remove, Kind::Replace, Kind::Compute})
             if (const auto place = one.value(QLatin1String(nameOf(kind))); place.isString())
                 edits->list.append({kind, place.toString(), one.value(QLatin1String("text")).toString(),
                                     one.value(QLatin1String("with")).toString()});
@@ -234,7 +269,7 @@ std::shared_ptr<const Edits> Edits::fromJson(const QByteArray& json) {
     return edits;
 }
 
-Result<Edit> parseSet(const QString& text) {
+Result<Edit> parseSet(const QString& text, Kind kind) {
     // The first `=` that stands in no quotes: a name may have one.
     QChar quote;
     qsizetype at = 0;
@@ -250,7 +285,7 @@ Result<Edit> parseSet(const QString& text) {
     if (at >= text.size())
         return fail(ErrorCode::Invalid, text,
                     ReplayEditsText::tr("write it as PLACE=VALUE, for example value.amount=12.5"));
-    Edit edit{Kind::Set, text.left(at).trimmed(), text.sliced(at + 1), {}};
+    Edit edit{kind, text.left(at).trimmed(), text.sliced(at + 1), {}};
     TRY(check(edit));
     return edit;
 }
@@ -267,6 +302,8 @@ QString toText(const Edit& edit) {
     switch (edit.kind) {
     case Kind::Set:
         return QStringLiteral("%1 = %2").arg(edit.place, edit.text);
+    case Kind::Compute:
+        return ReplayEditsText::tr("%1 is computed as %2").arg(edit.place, edit.text);
     case Kind::Remove:
         return ReplayEditsText::tr("without %1").arg(edit.place);
     case Kind::Replace:
@@ -279,7 +316,7 @@ QStringList toOptions(const Edits& edits) {
     QStringList all;
     for (const auto& edit : edits.list) {
         all << QStringLiteral("--%1").arg(QLatin1String(nameOf(edit.kind)));
-        all << (edit.kind == Kind::Set ? edit.place + u'=' + edit.text : edit.place);
+        all << (edit.kind == Kind::Set || edit.kind == Kind::Compute ? edit.place + u'=' + edit.text : edit.place);
         if (edit.kind == Kind::Replace)
             all << edit.text << edit.with;
     }
@@ -305,6 +342,24 @@ struct Editor::Private {
     QStringList unchecked;
     std::shared_ptr<const serdes::Decoder> key, value;
     serdes::Decoder::Memory keyMemory, valueMemory;
+    std::shared_ptr<masking::Masker> hidden;
+
+    /// As in an UPDATE of SQL, every expression sees the message before any change.
+    std::expected<void, QString> compute(const client::Record& record) {
+        for (qsizetype i = 0; i < rules.size(); ++i) {
+            auto& rule = rules[i];
+            if (!rule.formula)
+                continue;
+            auto computed = TRY(computedValue(*rule.formula, record, {key, value}, hidden.get()));
+            rule.literal = Literal(std::move(computed));
+            rule.timestampMs = rule.literal.raw.toLongLong();
+            uses[i].nulls += rule.literal.json.kind == Of::Null ? 1 : 0;
+            if (rule.appliesTo(Operand::Kind::Timestamp) && rule.timestampMs <= 0)
+                return std::unexpected(
+                    ReplayEditsText::tr("A timestamp is a whole number of milliseconds since 1970."));
+        }
+        return {};
+    }
 
     std::expected<void, QString> part(client::Record& record, bool ofKey) {
         const auto place = ofKey ? Operand::Kind::Key : Operand::Kind::Value;
@@ -314,7 +369,7 @@ struct Editor::Private {
         bool changed = false;
         for (qsizetype i = 0; i < rules.size(); ++i) {
             const auto& rule = rules[i];
-            if (rule.place.kind != place)
+            if (!rule.appliesTo(place))
                 continue;
             const bool whole = rule.place.path.empty();
             if (whole &&
@@ -363,7 +418,7 @@ struct Editor::Private {
     void headers(client::Record& record) {
         for (qsizetype i = 0; i < rules.size(); ++i) {
             const auto& rule = rules[i];
-            if (rule.place.kind != Operand::Kind::Header)
+            if (!rule.appliesTo(Operand::Kind::Header))
                 continue;
             const auto name = QByteArray::fromStdString(rule.place.name);
             const auto count = record.headers.size();
@@ -423,8 +478,9 @@ messages::Decoders Editor::decoders() const {
 }
 
 Result<std::unique_ptr<Editor>> Editor::open(const Edits& edits, const client::ClientConfig& source,
-                                             const QString& topic) {
+                                             const QString& topic, std::shared_ptr<masking::Masker> hidden) {
     auto state = std::make_unique<Private>();
+    state->hidden = std::move(hidden);
     state->edits = edits;
     for (const auto& edit : edits.list) {
         auto rule = TRY(ruleOf(edit));
@@ -450,13 +506,14 @@ std::expected<Editor::EditedRecord, QString> Editor::edit(const client::Record& 
         return std::unexpected(ReplayEditsText::tr("Its headers do not say where it came from."));
     if (const QString why = letter ? deadletters::whyNotSendable(record) : QString(); !why.isEmpty())
         return std::unexpected(why);
+    TRY(m_private->compute(record));
     EditedRecord made{record, {}, -1};
     for (const bool ofKey : {true, false})
         TRY(m_private->part(made.record, ofKey));
     m_private->headers(made.record);
     bool timed = false;
     for (qsizetype i = 0; i < m_private->rules.size(); ++i)
-        if (m_private->rules[i].place.kind == Operand::Kind::Timestamp) {
+        if (m_private->rules[i].appliesTo(Operand::Kind::Timestamp)) {
             made.record.timestampMs = m_private->rules[i].timestampMs;
             ++m_private->uses[i].hits;
             timed = true;

@@ -14,12 +14,16 @@
 #include <expected>
 #include <memory>
 
+namespace models::masking {
+class Masker;
+}
+
 namespace models::replay {
 
 struct Edit {
-    enum class Kind { Set, Remove, Replace } kind = Kind::Set;
+    enum class Kind { Set, Remove, Replace, Compute } kind = Kind::Set;
     QString place;
-    QString text; ///< what it is set to, as it was typed; or the text that is looked for
+    QString text; ///< what it is set to, as it was typed; the text that is looked for; or an SQL expression
     QString with; ///< of Replace: what stands there then
     bool operator==(const Edit&) const = default;
 };
@@ -38,7 +42,7 @@ struct Edits {
 };
 
 /// "value.amount=12.5". An error is a sentence.
-Result<Edit> parseSet(const QString& text);
+Result<Edit> parseSet(const QString& text, Edit::Kind kind = Edit::Kind::Set);
 /// Whether there is such a place, and whether it can be changed so.
 Result<void> check(const Edit& edit);
 /// "value.amount = 12.5", "without headers.source"; for people.
@@ -50,9 +54,10 @@ QStringList toOptions(const Edits& edits);
 class Editor {
 public:
     /// `source`: whose schema registry is asked. `topic`: where the messages are read, which selects the schema
-    /// context.
+    /// context. `hidden` masks what the user may not see of the messages, so that no expression uses it.
     static Result<std::unique_ptr<Editor>> open(const Edits& edits, const client::ClientConfig& source,
-                                                const QString& topic = {});
+                                                const QString& topic = {},
+                                                std::shared_ptr<masking::Masker> hidden = {});
     ~Editor();
     Editor(const Editor&) = delete;
     Editor& operator=(const Editor&) = delete;
@@ -70,6 +75,7 @@ public:
         qint64 hits = 0;    ///< messages that had the place
         qint64 added = 0;   ///< messages that did not, and have it now
         qint64 retyped = 0; ///< Messages in which the place now has another type, such as text instead of a number.
+        qint64 nulls = 0;   ///< Messages for which the expression gave NULL, which changes nothing.
     };
     [[nodiscard]] const QList<Use>& uses() const;
     /// Sentences about edits so far that could not be checked against their JSON Schema: each reason once, a few at

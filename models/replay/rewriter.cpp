@@ -5,6 +5,7 @@
 #include "models/serdes/framing.h"
 
 #include <QDateTime>
+#include <algorithm>
 
 namespace models::replay {
 client::ClientConfig readingConfig(const Order& order) {
@@ -38,10 +39,21 @@ masking::Masks appliedMasks(const Order& order) {
     return {.rules = order.decided.rules, .key = order.sourceMasks.key};
 }
 
+Result<std::shared_ptr<masking::Masker>> maskerOfOriginals(const Order& order) {
+    masking::Masks shown = order.sourceMasks;
+    shown.rules.removeIf([&order](const masking::Rule& rule) {
+        return std::ranges::count(order.decided.rules, rule.field, &masking::Rule::field) > 0;
+    });
+    const auto make = TRY(maskersFor(order, shown));
+    return make ? make() : nullptr;
+}
+
 Result<std::unique_ptr<Rewriter>> Rewriter::open(const Order& order) {
     auto rewriter = std::make_unique<Rewriter>();
-    if (order.edits)
-        rewriter->m_editor = TRY(Editor::open(*order.edits, order.source, order.sourceTopic));
+    if (order.edits) {
+        const auto hidden = TRY(maskerOfOriginals(order));
+        rewriter->m_editor = TRY(Editor::open(*order.edits, order.source, order.sourceTopic, hidden));
+    }
     rewriter->m_keepTimestamps = order.options.keepTimestamps;
     rewriter->m_keepHeaders = order.options.keepHeaders;
     return rewriter;

@@ -19,6 +19,8 @@ using MakeMasker = std::function<std::unique_ptr<masking::Masker>()>;
 Result<MakeMasker> maskersFor(const Order& order, const masking::Masks& masks);
 /// The rules that the plan decided on, with the source's secret.
 masking::Masks appliedMasks(const Order& order);
+/// For the source's rules where the replay sends the originals. It is null without such rules.
+Result<std::shared_ptr<masking::Masker>> maskerOfOriginals(const Order& order);
 
 /// Applies the edits and drops what is not kept. One thread uses it.
 class Rewriter {

@@ -19,7 +19,7 @@ constexpr std::size_t kTalliedKeysMax = 100'000;
 constexpr std::size_t kTalliedBytesMax = 200;
 constexpr qsizetype kListedValuesMax = 100;
 
-/// Forgets at least the rarer half. A frequent value keeps its count, or comes back soon.
+/// Forgets the rarer half. A frequent value keeps its count, or comes back soon.
 void dropRareValues(std::unordered_map<std::string, qint64>& values) {
     std::vector<qint64> counts;
     counts.reserve(values.size());
@@ -27,7 +27,10 @@ void dropRareValues(std::unordered_map<std::string, qint64>& values) {
         counts.push_back(count);
     const auto middle = counts.begin() + std::ssize(counts) / 2;
     std::ranges::nth_element(counts, middle);
-    std::erase_if(values, [median = *middle](const auto& each) { return each.second <= median; });
+    auto ties = std::count(counts.begin(), middle, *middle);
+    std::erase_if(values, [median = *middle, &ties](const auto& each) {
+        return each.second < median || (each.second == median && ties-- > 0);
+    });
 }
 
 std::string stepTo(const std::string& name) {
@@ -40,8 +43,10 @@ std::string stepTo(const std::string& name) {
 } // namespace
 
 void FieldTally::add(const std::string& root, const serdes::JsonValue& value) {
-    // A value's own fields must not crowd out the key.
-    if (m_fields.size() >= kTalliedFieldsMax && root != "key" && !m_fields.contains(root)) {
+    // The members of one large map must not crowd out the key and the fields at the top.
+    const bool isAtTop = std::ranges::count_if(root, [](char c) { return c == '.' || c == '['; }) <= 1;
+    if (m_fields.size() >= (isAtTop ? 2 : 1) * kTalliedFieldsMax && root != "key" && !m_wanted.starts_with(root) &&
+        !m_fields.contains(root)) {
         m_hasMoreFields = true;
         return;
     }
@@ -57,7 +62,8 @@ void FieldTally::add(const std::string& root, const serdes::JsonValue& value) {
     if (value.text.size() <= kTalliedBytesMax)
         serdes::appendJson(json, value);
     const bool isFull =
-        field.values.size() >= (root == "key" ? kTalliedKeysMax : kTalliedValuesMax) && !field.values.contains(json);
+        field.values.size() >= (root == "key" || root == m_wanted ? kTalliedKeysMax : kTalliedValuesMax) &&
+        !field.values.contains(json);
     field.hasDropped = field.hasDropped || json.empty() || isFull;
     if (json.empty())
         return;

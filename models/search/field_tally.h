@@ -20,6 +20,9 @@ struct FieldCounts {
 
 class FieldTally {
 public:
+    /// The limit on fields does not apply to `wanted`, and more of its values are counted.
+    explicit FieldTally(const QString& wanted = {})
+        : m_wanted(wanted.toStdString()) {}
     /// `root` is "key", "value" or "headers".
     void add(const std::string& root, const serdes::JsonValue& value);
     void endMessage() { ++m_message; }
@@ -34,6 +37,7 @@ private:
         bool hasDropped = false;
         std::unordered_map<std::string, qint64> values;
     };
+    std::string m_wanted;
     std::map<std::string, Field> m_fields;
     qint64 m_message = 0;
     bool m_hasMoreFields = false;

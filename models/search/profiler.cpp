@@ -23,6 +23,7 @@ struct ProfileText {
 };
 
 constexpr qint64 kSmallestSizeClass = 64;
+constexpr qint64 kSampleGrowth = 4;
 constexpr qsizetype kProfiledFormatsMax = 50;
 
 /// Bytes that are no text are counted as base64.
@@ -63,9 +64,12 @@ PlainCell shareOf(qint64 count, qint64 all) {
 }
 
 /// A condition writes a text in quotes, and people read it without.
-QString shownValue(const QString& json) {
-    return json.startsWith(u'"') && json.size() > 2 ? QJsonDocument::fromJson('[' + json.toUtf8() + ']')[0].toString()
-                                                    : json;
+/// They stay where they tell "1" from 1.
+QString shownValue(const QString& json, const FieldCounts& field) {
+    const bool isMixed = field.types.contains(u"number") || field.types.contains(u"boolean");
+    return !isMixed && json.startsWith(u'"') && json.size() > 2
+               ? QJsonDocument::fromJson('[' + json.toUtf8() + ']')[0].toString()
+               : json;
 }
 
 } // namespace
@@ -93,7 +97,7 @@ struct Profiler::Private final : MatchSink {
                                 : ofValue.problem.isEmpty() ? ofKey.problem
                                                             : ofValue.problem;
             !why.isEmpty())
-            unread.add(why);
+            unread->add(why);
 
         const std::lock_guard lock(mutex);
         ++profile.messages;
@@ -102,6 +106,9 @@ struct Profiler::Private final : MatchSink {
         if (!ofValue.format.isEmpty() &&
             (profile.formats.size() < kProfiledFormatsMax || profile.formats.contains(ofValue.format)))
             ++profile.formats[ofValue.format];
+        profile.withheld += record ? 0 : 1;
+        if (!record)
+            return;
         tally.add("key", ofKey.json);
         tally.add("value", ofValue.json);
         if (!headers.children.empty())
@@ -122,7 +129,7 @@ struct Profiler::Private final : MatchSink {
     masking::Masks masks;
     std::shared_ptr<const serdes::Decoder> key, value;
     std::array<std::optional<masking::Masker>, wire::TopicScan::kWorkersMax> maskers;
-    serdes::Unread unread;
+    std::optional<serdes::Unread> unread;
     std::mutex mutex; ///< Guards the members below while the scan runs.
     Profile profile;
     FieldTally tally;
@@ -149,32 +156,44 @@ Result<Profile> Profiler::run(const operations::Context& context) {
         if (d.isStopped)
             scan->cancel();
     }
-    auto& profile = d.profile;
-    const auto spans = TRY(scan->spans(topic, {{}, {}, true}));
-    for (const auto& [partition, span] : spans.asKeyValueRange())
+    const auto spans = scan->spans(topic, {{}, {}, true});
+    if (!spans && spans.error().code == ErrorCode::Cancelled)
+        return fail(ErrorCode::TimedOut, topic, ProfileText::tr("reading was stopped before the cluster answered"));
+    if (!spans)
+        return std::unexpected(spans.error());
+    Profile empty;
+    for (const auto& [partition, span] : spans->asKeyValueRange())
         if (!span.error)
-            profile.offsets += profile.offsetsByPartition[partition] = std::max<qint64>(0, span.end - span.begin);
-    profile.isSample = d.order.sampleSize > 0 && d.order.sampleSize < profile.offsets;
-    SearchOptions options;
-    options.scan.readCommitted = true;
-    options.remote = RemoteData::Skip;
-    // Each partition gives the same share of its offsets, so a busy one weighs as much as it does in the topic.
-    const double share =
-        static_cast<double>(d.order.sampleSize) / static_cast<double>(std::max<qint64>(profile.offsets, 1));
-    for (const auto& [partition, count] : profile.offsetsByPartition.asKeyValueRange())
-        if (profile.isSample)
-            options.from.insert(partition,
-                                spans[partition].end - std::llround(std::ceil(static_cast<double>(count) * share)));
-    SearchRun search(scan, *Pattern::make(PatternKind::Text, {}), d);
-    if (TRY(search.run(topic, options)) != SearchEnd::Finished)
-        profile.gaps.append(ProfileText::tr("reading was stopped"));
-    if (d.unread.count() > 0)
+            empty.offsets += empty.offsetsByPartition[partition] = std::max<qint64>(0, span.end - span.begin);
+    auto& profile = d.profile;
+    // Compaction leaves few messages among many offsets, so a sample that turns out small is read again, wider.
+    for (qint64 size = d.order.sampleSize;; size *= kSampleGrowth) {
+        profile = empty;
+        d.tally = FieldTally(d.order.field);
+        d.unread.emplace();
+        const bool isPart = profile.isSample = size > 0 && size < profile.offsets;
+        SearchOptions options;
+        options.scan.readCommitted = true;
+        options.remote = RemoteData::Skip;
+        // Each partition gives the same share of its offsets, so a busy one weighs as much as it does in the topic.
+        const double share = static_cast<double>(size) / static_cast<double>(std::max<qint64>(profile.offsets, 1));
+        for (const auto& [partition, count] : profile.offsetsByPartition.asKeyValueRange())
+            if (isPart)
+                options.from.insert(partition, spans->value(partition).end -
+                                                   std::llround(std::ceil(static_cast<double>(count) * share)));
+        SearchRun search(scan, *Pattern::make(PatternKind::Text, {}), d);
+        if (TRY(search.run(topic, options)) != SearchEnd::Finished)
+            profile.gaps.append(ProfileText::tr("reading was stopped"));
+        profile.times = search.histogram();
+        if (!isPart || !profile.gaps.isEmpty() || profile.messages >= d.order.sampleSize / kSampleGrowth)
+            break;
+    }
+    if (d.unread->count() > 0)
         profile.gaps.append(ProfileText::tr("the fields of %1 messages are unknown (%2)")
-                                .arg(format::count(d.unread.count()), d.unread.reasons().first().first));
+                                .arg(format::count(d.unread->count()), d.unread->reasons().first().first));
     if (d.tally.hasMoreFields())
         profile.gaps.append(ProfileText::tr("the topic has more fields than are listed"));
     profile.isMasked = d.masks.appliesTo(topic);
-    profile.times = search.histogram();
     profile.fields = d.tally.fields();
     return profile;
 }
@@ -202,13 +221,13 @@ PlainTable Profile::fieldTable() const {
                       {u"distinct"_s, ProfileText::tr("Distinct"), true},
                       {u"mostFrequent"_s, ProfileText::tr("Most frequent")}}};
     for (const auto& field : fields)
-        table.rows.append(
-            {field.path,
-             {{field.path},
-              operations::listCell(field.types),
-              shareOf(messages - field.filled, messages),
-              field.distinct.value < 0 ? operations::nullCell() : operations::figureCell(field.distinct),
-              field.values.isEmpty() ? operations::nullCell() : PlainCell{shownValue(field.values.first().first)}}});
+        table.rows.append({field.path,
+                           {{field.path},
+                            operations::listCell(field.types),
+                            shareOf(messages - withheld - field.filled, messages - withheld),
+                            field.distinct.value < 0 ? operations::nullCell() : operations::figureCell(field.distinct),
+                            field.values.isEmpty() ? operations::nullCell()
+                                                   : PlainCell{shownValue(field.values.first().first, field)}}});
     return table;
 }
 
@@ -216,7 +235,8 @@ PlainTable Profile::valueTable(const QString& path) const {
     PlainTable table{{{u"value"_s, ProfileText::tr("Value")}, {u"count"_s, ProfileText::tr("Count"), true}}};
     if (const auto field = std::ranges::find(fields, path, &FieldCounts::path); field != fields.end())
         for (const auto& [json, count] : field->values) {
-            table.rows.append({json, {{shownValue(json)}, operations::figureCell({count, field->distinct.certainty})}});
+            table.rows.append(
+                {json, {{shownValue(json, *field)}, operations::figureCell({count, field->distinct.certainty})}});
             table.rows.last().cells.last().share =
                 static_cast<double>(count) / static_cast<double>(field->values.first().second);
         }
@@ -248,7 +268,9 @@ void declareProfiler(operations::Registry& registry) {
                           operations::Context& context) -> Result<operations::Answer> {
         constexpr int kSecondsMax = 3600;
         const int sample = TRY(operations::countUpTo(arguments, u"sample"_s, INT_MAX));
-        Profiler profiler({arguments.text(u"topic"_s), arguments.flag(u"all"_s) ? 0 : sample});
+        Profiler profiler({.topic = arguments.text(u"topic"_s),
+                           .sampleSize = arguments.flag(u"all"_s) ? 0 : sample,
+                           .field = arguments.text(u"field"_s)});
         const auto timer =
             stopAfter(std::chrono::seconds(TRY(operations::countUpTo(arguments, u"seconds"_s, kSecondsMax))),
                       [&profiler] { profiler.stop(); });
@@ -269,6 +291,9 @@ void declareProfiler(operations::Registry& registry) {
                 {u"shape"_s, ProfileText::tr("Formats, sizes and partitions"), profile.shapeTable()});
         }
         QStringList reasons = profile.gaps;
+        if (const auto counted = std::ranges::find(profile.fields, field, &FieldCounts::path);
+            counted != profile.fields.end() && counted->distinct.value >= 0 && !counted->distinct.certainty.isExact())
+            reasons.append(counted->distinct.certainty.reason);
         if (profile.isSample)
             reasons.prepend(ProfileText::tr("only a sample was read"));
         for (auto& section : answer.sections)

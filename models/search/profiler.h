@@ -14,6 +14,7 @@ struct ProfileOrder {
     QString topic;
     qint64 sampleSize = 20'000; ///< It reads about so many of the newest offsets, or all of them for 0.
     serdes::Choice key = {}, value = {};
+    QString field = {}; ///< It is counted even in a topic with too many fields.
 };
 
 struct Profile {
@@ -22,6 +23,7 @@ struct Profile {
     bool isSample = false;
     bool isMasked = false;
     qint64 tombstones = 0;
+    qint64 withheld = 0;   ///< Of the messages. Their fields are not counted.
     QStringList gaps = {}; ///< Clauses that say what could not be read or counted.
     TimeHistogram times = {};
     QMap<int, qint64> offsetsByPartition = {};

@@ -60,12 +60,15 @@ public:
     }
     void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan&) override {
         using Kind = serdes::Leaf::Kind;
-        const std::string digits = leaf.kind == Kind::Integer ? std::to_string(leaf.integer)
-                                   : leaf.kind == Kind::Unsigned
-                                       ? std::to_string(static_cast<std::uint64_t>(leaf.integer))
-                                       : std::string();
+        std::string digits = leaf.kind == Kind::Integer    ? std::to_string(leaf.integer)
+                             : leaf.kind == Kind::Unsigned ? std::to_string(static_cast<std::uint64_t>(leaf.integer))
+                                                           : std::string();
+        if (leaf.kind == Kind::Real || leaf.kind == Kind::Single)
+            serdes::appendReal(digits, leaf.real, leaf.kind == Kind::Single);
         // The cents of 12.47 are no ID.
-        if (leaf.kind == Kind::Decimal ? leaf.text == m_id : hasWord(digits.empty() ? leaf.text : digits, m_id))
+        if (!digits.empty() && leaf.kind != Kind::Integer ? digits == m_id
+            : leaf.kind == Kind::Decimal                  ? leaf.text == m_id
+                                                          : hasWord(digits.empty() ? leaf.text : digits, m_id))
             note(m_steps.size());
     }
 

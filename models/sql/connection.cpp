@@ -3,6 +3,21 @@
 #include "models/sql/text.h"
 
 namespace models::sql {
+namespace {
+
+int authorize(void* /*unused*/, int action, const char* /*first*/, const char* function, const char* /*schema*/,
+              const char* /*view*/) {
+    if (action == SQLITE_FUNCTION)
+        return sqlite3_stricmp(function, "load_extension") == 0 || sqlite3_stricmp(function, "fts3_tokenizer") == 0
+                   ? SQLITE_DENY
+                   : SQLITE_OK;
+    return action == SQLITE_ATTACH || action == SQLITE_DETACH || action == SQLITE_PRAGMA ||
+                   action == SQLITE_TRANSACTION || action == SQLITE_SAVEPOINT
+               ? SQLITE_DENY
+               : SQLITE_OK;
+}
+
+} // namespace
 
 Result<Connection> Connection::open(const std::atomic<bool>& isStopped) {
     constexpr int kStepsBetweenChecks = 10'000;
@@ -19,6 +34,10 @@ Result<Connection> Connection::open(const std::atomic<bool>& isStopped) {
     TRY(connection.execute(QStringLiteral("PRAGMA journal_mode = OFF; PRAGMA temp_store = FILE; PRAGMA threads = 2;"
                                           "PRAGMA cache_size = -16000; BEGIN")));
     return connection;
+}
+
+void Connection::allowOnlyQueries(bool isOn) const {
+    sqlite3_set_authorizer(handle(), isOn ? authorize : nullptr, nullptr);
 }
 
 Result<void> Connection::execute(const QString& sql) const {

@@ -22,6 +22,8 @@ public:
     static Result<Connection> open(const std::atomic<bool>& isStopped);
     [[nodiscard]] sqlite3* handle() const { return m_handle.get(); }
 
+    /// While it is on, a statement cannot attach a file, load an extension or change a setting.
+    void allowOnlyQueries(bool isOn) const;
     Result<void> execute(const QString& sql) const;
     [[nodiscard]] Result<Statement> prepare(const QString& sql) const;
     /// False after the last row, when the statement is ready to run again.

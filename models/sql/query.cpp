@@ -16,18 +16,6 @@ using namespace Qt::StringLiterals;
 constexpr int kTextBytesMax = 128 << 20;
 
 /// These act while a statement is prepared, or count as reading. sqlite3_stmt_readonly() tells the other writes.
-int authorize(void* /*unused*/, int action, const char* /*first*/, const char* function, const char* /*schema*/,
-              const char* /*view*/) {
-    if (action == SQLITE_FUNCTION)
-        return sqlite3_stricmp(function, "load_extension") == 0 || sqlite3_stricmp(function, "fts3_tokenizer") == 0
-                   ? SQLITE_DENY
-                   : SQLITE_OK;
-    return action == SQLITE_ATTACH || action == SQLITE_DETACH || action == SQLITE_PRAGMA ||
-                   action == SQLITE_TRANSACTION || action == SQLITE_SAVEPOINT
-               ? SQLITE_DENY
-               : SQLITE_OK;
-}
-
 std::unexpected<Error> notAQuery() {
     return fail(ErrorCode::Invalid, {}, Text::tr("a query can only read. Begin it with SELECT or WITH"));
 }
@@ -115,7 +103,7 @@ struct Query::Private {
         for (const char* rest = text.constData(); *rest != '\0';) {
             sqlite3_stmt* made = nullptr;
             const char* tail = nullptr;
-            sqlite3_set_authorizer(connection.handle(), authorize, nullptr);
+            connection.allowOnlyQueries(true);
             const int code = sqlite3_prepare_v2(connection.handle(), rest, -1, &made, &tail);
             Statement next(made);
             if (statement && (next || code != SQLITE_OK))
@@ -127,7 +115,7 @@ struct Query::Private {
             }
             const Error error = connection.lastError();
             if (const QLatin1String lacks("no such table: "); error.why.startsWith(lacks)) {
-                sqlite3_set_authorizer(connection.handle(), nullptr, nullptr);
+                connection.allowOnlyQueries(false);
                 TRY(addTable(sql, error.why.sliced(lacks.size())));
                 continue;
             }

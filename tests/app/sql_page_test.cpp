@@ -101,6 +101,17 @@ private slots:
             const auto sample = tests::samsa(u"topic profile visits --sample 2 -c shop --json"_s.split(u' ')).json();
             QCOMPARE(sample[u"certainty"_s][u"fields"][u"certainty"].toString(), u"at-least"_s);
             QCOMPARE(sample[u"fields"_s][2][u"nullShare"].toDouble(), 0.5);
+
+            // Each ID comes three times, and there are more of them than a field keeps.
+            QByteArray lines;
+            for (int i = 0; i < 3 * 2001; ++i)
+                lines += "k\t{\"id\":" + QByteArray::number(i % 2001) + ",\"n\":" + (i > 0 ? "1" : "\"1\"") + "}\n";
+            rig.createTopic(key, u"many"_s, 1, lines);
+            const auto profile = [](const QString& options) {
+                return tests::samsa((u"topic profile many -c shop --json "_s + options).split(u' ')).json();
+            };
+            QCOMPARE(profile(u"--field value.id"_s)[u"values"_s][0][u"count"][u"value"].toInt(), 3);
+            QCOMPARE(profile(u"--field value.n"_s)[u"values"_s][1][u"value"].toString(), u"\"1\""_s);
         });
     }
 

@@ -199,7 +199,7 @@ private slots:
         QTest::newRow("librdkafka") << u"<librdkafka/"_qs
                                     << QStringList{u"models/client"_qs, u"app/common"_s, u"app/demo"_qs,
                                                    u"app/registry"_qs};
-        QTest::newRow("SQLite") << u"<sqlite3\\.h>"_qs << QStringList{u"models/store"_qs};
+        QTest::newRow("SQLite") << u"<sqlite3\\.h>"_qs << QStringList{u"models/store"_s, u"models/sql"_s};
         QTest::newRow("libprotobuf") << u"<google/protobuf/"_qs << QStringList{u"models/serdes"_qs};
         QTest::newRow("QtKeychain") << u"<qt6keychain/"_qs << QStringList{u"models/secrets"_qs};
         QTest::newRow("QCustomPlot") << u"qcustomplot\\.h"_qs << QStringList{u"ui/charts"_qs};

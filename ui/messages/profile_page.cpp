@@ -1,5 +1,6 @@
 #include "ui/messages/profile_page.h"
 
+#include "models/base/format.h"
 #include "models/base/moment.h"
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
@@ -10,6 +11,9 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/plain_table_view.h"
 #include "ui/widgets/state_view.h"
+
+#include <QDateTime>
+#include <QRegularExpression>
 
 namespace ui::messages {
 
@@ -104,12 +108,11 @@ QWidget* ProfilePage::makeContent() {
 }
 
 void ProfilePage::open(const shell::Location& place) {
-    const bool isSameTopic = place.name == m_place.name;
-    m_place = place;
-    if (isSameTopic) {
-        m_fields->selectKey(place.view.value(u"field"_s, m_fields->currentKey()));
+    // A request for another field gets new counts.
+    const QString shown = m_place.view.value(u"field"_s);
+    if (place.name == m_place.name && place.cluster == m_place.cluster && place.view.value(u"field"_s, shown) == shown)
         return;
-    }
+    m_place = place;
     if (const auto running = std::exchange(m_running, nullptr))
         running->stop();
     m_stop->setRefusal(tr("Nothing is being read"));
@@ -129,6 +132,7 @@ void ProfilePage::read(bool everything) {
     m_isOutdated = false;
     models::search::ProfileOrder order{m_place.name};
     order.sampleSize = everything ? 0 : order.sampleSize;
+    order.field = m_place.view.value(u"field"_s);
     std::tie(order.key, order.value) = query::chosenDecoders(context(), m_place.cluster, m_place.name);
     m_running = std::make_shared<models::search::Profiler>(order);
     m_stop->setRefusal({});
@@ -153,8 +157,17 @@ void ProfilePage::showProfile(const models::Result<Profile>& profile) {
     m_stop->setRefusal(tr("Nothing is being read"));
     m_profile = profile.value_or(Profile());
     if (profile) {
-        const QString field = m_place.view.value(u"field"_s, u"key"_s);
-        m_timeCard->setNote(m_profile.scopeText());
+        QString field = m_place.view.value(u"field"_s, u"key"_s);
+        // The inspector writes [*] for an index, and also for a member whose name is a number.
+        static const QRegularExpression numbered(uR"(\["\d+"\])"_s);
+        if (std::ranges::count(m_profile.fields, field, &models::search::FieldCounts::path) == 0)
+            for (const auto& each : m_profile.fields)
+                if (QString(each.path).replace(numbered, u"[*]"_s) == field)
+                    field = each.path;
+        m_timeCard->setNote(
+            m_profile.scopeText() + u' ' +
+            tr("The counts are from %1.").arg(models::format::dayAndClock(QDateTime::currentMSecsSinceEpoch())));
+        m_times->setVisible(m_profile.messages > 0);
         m_times->setCounts(m_profile.times);
         m_fields->setRows(m_profile.fieldTable());
         m_shape->setRows(m_profile.shapeTable());

@@ -116,6 +116,7 @@ void EditsPanel::addLine() {
     made.kind->addItem(tr("Set"), static_cast<int>(Kind::Set));
     made.kind->addItem(tr("Remove"), static_cast<int>(Kind::Remove));
     made.kind->addItem(tr("Replace"), static_cast<int>(Kind::Replace));
+    made.kind->addItem(tr("Compute"), static_cast<int>(Kind::Compute));
     made.kind->setAccessibleName(tr("Kind of change"));
     made.place->setAccessibleName(tr("Path"));
     made.place->setPlaceholderText(tr("value.amount"));
@@ -159,6 +160,8 @@ void EditsPanel::fit(const Line& line) {
     line.text->setVisible(kind != Kind::Remove);
     line.with->setVisible(kind == Kind::Replace);
     line.text->setPlaceholderText(kind == Kind::Replace ? tr("old text") : tr("12.5"));
+    if (kind == Kind::Compute)
+        line.text->setPlaceholderText(tr("SQL, such as amount * 100"));
 }
 
 QList<Edit> EditsPanel::edits() const {

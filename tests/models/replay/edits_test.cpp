@@ -1,6 +1,7 @@
 // What is changed in a message on its way: places and values as people type them, on keys, values and headers of
 // several formats, and dead letters that go back.
 #include "models/replay/edits.h"
+#include "models/replay/rewriter.h"
 #include "tests/support/test_registry.h"
 
 #include <QTemporaryDir>
@@ -56,6 +57,55 @@ client::Record made(const Edits& edits, const client::Record& from) {
 class ReplayEditsTest : public QObject {
     Q_OBJECT
 private slots:
+    void anExpressionSeesTheMessageAsItWas() {
+        const auto from =
+            record(R"({"amount":19.99,"paid":false,"id":"7","to":{"n":1.10},"big":12345678901234567890})");
+        const auto computed = [&from](const QString& text) {
+            Edits edits = sets({"value.id=changed"});
+            edits.list.append(parseSet(text, Kind::Compute).value());
+            return Editor::open(*Edits::fromJson(edits.toJson()), {}).value()->edit(from);
+        };
+        for (const auto& [text, part] : QList<std::pair<QString, QByteArray>>{
+                 {"value.amount=amount * 100", R"("amount":1999,)"},
+                 {"value.amount=-value.amount", R"("amount":-19.99,)"},
+                 {"value.amount=amout * 100", R"("amount":19.99,)"},
+                 {"value.paid=Amount > 5", R"("paid":true,)"},
+                 {"value.id=CAST(id AS INTEGER)", R"("id":7,)"},
+                 {"value.id=key || '/' || (headers->>'source') || offset", R"("id":"o-1/web17",)"},
+                 {"value.id=\"to\"", R"("id":{"n":1.10},)"},
+                 {"value.id=value->'$.to.n'", R"("id":1.10,)"},
+                 {"value.id=coalesce(other, big)", R"("id":12345678901234567890,)"}}) {
+            const auto out = computed(text);
+            QVERIFY2(out && out->record.value->contains(part), qPrintable(out ? *out->record.value : out.error()));
+        }
+        QCOMPARE(computed("key=id || 'x'")->record.key, QByteArray("7x"));
+        QCOMPARE(computed("key=NULL")->record.key, from.key);
+        QCOMPARE(computed("timestamp=timestamp + 5")->record.timestampMs, 1005);
+        for (const char* text : {"value.big=big + 1", "timestamp='soon'", "key=x'ff'",
+                                 "key=WITH r AS (SELECT 1 UNION ALL SELECT 1 FROM r) SELECT count(*) FROM r"})
+            QVERIFY2(!computed(text), text);
+        for (const char* text :
+             {"key=", "key=1 +", "key=:id", "key=value.a.b", "key=1)); SELECT ((2", "key=load_extension('x')"})
+            QVERIFY2(!parseSet(text, Kind::Compute), text);
+    }
+
+    void anExpressionCannotReadAMaskedField() {
+        const auto from = record(R"({"amount":2,"email":"a@example.org"})");
+        Order order;
+        order.sourceTopic = "orders";
+        order.sourceMasks.key = QByteArray(32, 'k');
+        order.sourceMasks.rules = {masking::parseRule("orders", "value.email").value()};
+        const auto computed = [&](const QString& text) {
+            order.edits = std::make_shared<Edits>(
+                Edits{.list = {parseSet(text, Kind::Compute).value()}, .key = {}, .value = {}, .registry = {}});
+            return Rewriter::open(order).value()->rewrite(from);
+        };
+        QCOMPARE(computed("value.amount=amount * 2")->record.value,
+                 QByteArray(R"({"amount":4,"email":"a@example.org"})"));
+        for (const char* text : {"key=hex(email)", "key=email LIKE 'b%'", "key=length(value)"})
+            QVERIFY2(!computed(text), text);
+    }
+
     void fieldsOfJson() {
         const auto from = record(R"({"amount": 9.10, "state": "NEW", "id": "7", "lines": [{"n":1},{"n":2}]})");
         const auto value = [&from](const QStringList& texts) { return *made(sets(texts), from).value; };

@@ -1,0 +1,17 @@
+#pragma once
+// What an SQL expression gives for a message.
+
+#include "models/masking/masker.h"
+#include "models/messages/message_export.h"
+#include "models/sql/formula.h"
+
+namespace models::replay {
+
+/// `hidden` masks what the user may not see, and may be null. An expression cannot use such a value, because its result
+/// would show it. An error is a sentence.
+std::expected<serdes::JsonValue, QString> computedValue(sql::Formula& formula, const client::Record& record,
+                                                        const messages::Decoders& decoders, masking::Masker* hidden);
+/// The error for that. It quotes nothing of the message.
+QString usesMaskedFieldText();
+
+} // namespace models::replay

@@ -1,0 +1,163 @@
+#include "models/sql/formula.h"
+
+#include "models/sql/functions.h"
+#include "models/sql/text.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+#include <cmath>
+
+namespace models::sql {
+namespace {
+
+using namespace Qt::StringLiterals;
+using serdes::JsonValue;
+using Of = JsonValue::Kind;
+
+constexpr int kRealDigits = std::numeric_limits<double>::digits10;
+
+bool hasLongFraction(const JsonValue& value) {
+    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+    return (value.kind == Of::Number && exactNumber(value.text).kind == Value::Kind::Real &&
+            std::ranges::count_if(value.text, isDigit) > kRealDigits) ||
+           std::ranges::any_of(value.children, hasLongFraction);
+}
+
+void bindJson(const Statement& statement, int parameter, const JsonValue& json, bool& hasLongNumbers) {
+    std::string text;
+    Value value;
+    if (json.isGroup()) {
+        serdes::appendJson(text, json);
+        value = Value::ofText(text);
+    } else if (json.kind == Of::Number) {
+        value = exactNumber(json.text);
+    } else if (json.kind != Of::Null) {
+        value = json.kind == Of::Text ? Value::ofText(json.text) : Value::of(json.truth ? 1 : 0);
+    }
+    hasLongNumbers = hasLongNumbers || value.isLongNumber;
+    bindValue(statement, parameter, value);
+}
+
+} // namespace
+
+struct Formula::Private {
+    std::atomic<bool> isStopped = false;
+    bool hasLongNumbers = false;
+    bool keepsEveryDigit = false;
+    bool isCopy = false; ///< The expression is only a name, whose value keeps its JSON type.
+    Result<JsonValue> result = {};
+    QList<Input> inputs;
+    Connection connection;
+    Statement statement;
+
+    [[nodiscard]] Result<JsonValue> toJson(sqlite3_value* made) const {
+        const Value value = valueOf(made);
+        const auto refuse = [](const QString& why) { return fail(ErrorCode::Invalid, {}, why); };
+        if (value.kind == Value::Kind::Null)
+            return JsonValue();
+        if (value.kind == Value::Kind::Blob || !serdes::isUtf8(value.bytes))
+            return refuse(Text::tr("the result is bytes. Turn it into text with hex()"));
+        if (value.kind == Value::Kind::Real && (hasLongNumbers || !std::isfinite(value.real)))
+            return refuse(Text::tr("a number has too many digits to be calculated exactly"));
+        // Without rounding, 19.99 * 100 would be 1998.9999999999998.
+        if (value.kind == Value::Kind::Real && !keepsEveryDigit && std::abs(value.real) < std::pow(10, kRealDigits))
+            return JsonValue::number(QByteArray::number(value.real, 'g', kRealDigits).toStdString());
+        std::string text;
+        appendText(text, value);
+        if (JsonValue json;
+            sqlite3_value_subtype(made) == 'J' && serdes::readJson(QByteArray::fromStdString(text), &json))
+            return json;
+        const bool isNumber = value.kind != Value::Kind::Text || (hasLongNumbers && exactNumber(text).isLongNumber);
+        return isNumber ? JsonValue::number(text) : JsonValue::string(text);
+    }
+
+    /// The fields form a table named value, so that value.amount works as it does in conditions.
+    [[nodiscard]] QString queryOf(const QString& expression) const {
+        QStringList parts{u"0 AS samsa_part"_s};
+        QStringList fields{u"0 AS samsa_field"_s};
+        for (qsizetype i = 0; i < inputs.size(); ++i)
+            (inputs[i].isField ? fields : parts) << u":samsa_%1 AS "_s.arg(i) + quotedName(inputs[i].name);
+        return u"SELECT samsa_result((%1\n)) FROM (SELECT %2), (SELECT %3) AS value"_s.arg(expression, parts.join(u','),
+                                                                                           fields.join(u','));
+    }
+
+    /// SQLite names the columns that it lacks one by one.
+    Result<void> prepare(const QString& expression) {
+        static const QRegularExpression lacks(u"\\Ano such column: (?|\"(.*)\" - should.*|(.*))\\z"_s);
+        static const QStringList parts = u"partition offset timestamp key value headers"_s.split(u' ');
+        auto prepared = connection.prepare(queryOf(expression));
+        for (; !prepared; prepared = connection.prepare(queryOf(expression))) {
+            const QString lacking = lacks.match(prepared.error().why).captured(1);
+            if (lacking.isEmpty())
+                return std::unexpected(prepared.error());
+            const QString name = lacking.startsWith(u"value.") ? lacking.sliced(u"value."_s.size()) : lacking;
+            const Input input{name, name != lacking || !parts.contains(name, Qt::CaseInsensitive)};
+            if (std::ranges::any_of(inputs, [&input](const Input& known) {
+                    return known.name == input.name && known.isField == input.isField;
+                }))
+                return fail(ErrorCode::Invalid, {},
+                            Text::tr("write %1 with a path, such as value->>'$.customer.id' or headers->>'source'")
+                                .arg(lacking));
+            inputs.append(input);
+            isCopy = inputs.size() == 1 && (expression == lacking || expression == quotedName(lacking));
+        }
+        statement = std::move(*prepared);
+        if (sqlite3_bind_parameter_count(statement.get()) != inputs.size() ||
+            !QString::fromUtf8(sqlite3_sql(statement.get())).endsWith(u") AS value"))
+            return fail(ErrorCode::Invalid, {}, Text::tr("give one expression without parameters"));
+        return {};
+    }
+};
+
+Formula::Formula(std::unique_ptr<Private> state)
+    : m_private(std::move(state)) {}
+Formula::~Formula() = default;
+const QList<Formula::Input>& Formula::inputs() const {
+    return m_private->inputs;
+}
+
+Result<std::shared_ptr<Formula>> Formula::compile(const QString& expression) {
+    constexpr int kBytesMax = 64 << 20;
+    if (expression.trimmed().isEmpty())
+        return fail(ErrorCode::Invalid, {}, Text::tr("give an SQL expression, such as amount * 100"));
+    auto state = std::make_unique<Private>();
+    state->connection = TRY(Connection::open(state->isStopped));
+    sqlite3* handle = state->connection.handle();
+    addFunctions(state->connection, state->hasLongNumbers);
+    const auto keep = [](sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
+        auto* owner = static_cast<Private*>(sqlite3_user_data(context));
+        owner->result = owner->toJson(*arguments);
+    };
+    sqlite3_create_function(handle, "samsa_result", 1, SQLITE_UTF8 | SQLITE_SUBTYPE, state.get(), keep, nullptr,
+                            nullptr);
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg): a name in double quotes is then never a text.
+    sqlite3_db_config(handle, SQLITE_DBCONFIG_DQS_DML, 0, nullptr);
+    sqlite3_limit(handle, SQLITE_LIMIT_LENGTH, kBytesMax);
+    state->connection.allowOnlyQueries(true);
+    TRY(state->prepare(expression.trimmed()));
+    return std::shared_ptr<Formula>(new Formula(std::move(state)));
+}
+
+Result<JsonValue> Formula::evaluate(const std::vector<JsonValue>& values) {
+    constexpr int kStepsMax = 20'000'000;
+    auto& state = *m_private;
+    if (state.isCopy)
+        return values.front();
+    state.hasLongNumbers = false;
+    state.keepsEveryDigit = std::ranges::any_of(values, hasLongFraction);
+    state.result = JsonValue();
+    for (std::size_t i = 0; i < values.size(); ++i)
+        bindJson(state.statement,
+                 sqlite3_bind_parameter_index(state.statement.get(), (":samsa_" + std::to_string(i)).c_str()),
+                 values[i], state.hasLongNumbers);
+    // SQLite counts the steps of all runs of a statement together, unless the counter is reset.
+    sqlite3_stmt_status(state.statement.get(), SQLITE_STMTSTATUS_VM_STEP, 1);
+    sqlite3_progress_handler(state.connection.handle(), kStepsMax, [](void* /*unused*/) { return 1; }, nullptr);
+    const auto stepped = state.connection.step(state.statement);
+    sqlite3_reset(state.statement.get());
+    if (!stepped && stepped.error().code == ErrorCode::Cancelled)
+        return fail(ErrorCode::Invalid, {}, Text::tr("the expression takes too long"));
+    return stepped ? std::move(state.result) : std::unexpected(stepped.error());
+}
+
+} // namespace models::sql
