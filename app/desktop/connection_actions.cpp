@@ -261,7 +261,6 @@ void ConnectionActions::save(ui::connections::ConnectionDialog* form, Connection
         [this, profile, connects] { useSaved(profile, connects); });
 }
 
-/// The connections are being read again when a change has been applied.
 void ConnectionActions::useSaved(const ConnectionProfile& profile, bool connects) {
     const auto use = [this, profile, connects] {
         m_services.connections->giveSecrets(profile.id, profile.config.secrets);
@@ -278,6 +277,7 @@ void ConnectionActions::useSaved(const ConnectionProfile& profile, bool connects
             m_main.showCluster(profile.id);
     };
     connect(m_services.connections.get(), &connections::ConnectionStore::loaded, this, use, Qt::SingleShotConnection);
+    m_services.connections->load(); // The reload that follows every change may be over already.
 }
 
 void ConnectionActions::keepSecrets(const ConnectionProfile& profile) {

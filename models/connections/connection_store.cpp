@@ -20,8 +20,10 @@ void ConnectionStore::load() {
             take(*rows);
         else
             emit failed(rows.error());
-        if (m_loading == 0)
+        if (m_loading == 0) {
             m_touched.clear();
+            m_notedClusters.clear();
+        }
         emit loaded();
     });
 }
@@ -39,6 +41,7 @@ void ConnectionStore::take(const QList<store::Row>& rows) {
         ConnectionProfile profile;
         if (readProfile(row, profile))
             withSecrets.append(profile.id);
+        profile.clusterId = m_notedClusters.value(profile.id, profile.clusterId);
         // Read again: what was fetched meanwhile stays in memory.
         if (const auto* mine = find(profile.id))
             for (auto it = mine->config.secrets.begin(); it != mine->config.secrets.end(); ++it)
@@ -86,7 +89,7 @@ void ConnectionStore::noteCluster(const QString& id, const QString& clusterId) {
         if (profile.id == id && profile.clusterId != clusterId) {
             profile.clusterId = clusterId;
             if (m_loading > 0)
-                m_touched.insert(id);
+                m_notedClusters.insert(id, clusterId);
             // Only the ID is written, because a command may have changed or removed the connection meanwhile.
             task::then(storeClusterId(*m_database, id, clusterId), this, [this](const Result<void*>& done) {
                 if (!done)

@@ -48,6 +48,7 @@ private:
     std::shared_ptr<store::Database> m_database;
     QList<ConnectionProfile> m_profiles;
     QSet<QString> m_touched; ///< saved or removed while the answer to load() is awaited
+    QMap<QString, QString> m_notedClusters; ///< The cluster IDs that were learned in that time.
     int m_loading = 0;
     bool m_loaded = false;
     std::optional<Error> m_loadError;

@@ -30,6 +30,7 @@ samsa_fuzz(text_fuzz LIBS broker_cluster broker_faults broker_inspect broker_nod
 if(SAMSA_BUILD_DESKTOP)
   samsa_fuzz(formats_fuzz LIBS broker_protocol models_masking_rewriters models_serdes)
   samsa_fuzz(input_fuzz SOURCES "${PROJECT_SOURCE_DIR}/ui/shell/location.cpp"
-    LIBS models_alerts models_compose models_connections models_maintenance models_prometheus models_search models_state)
+    LIBS models_alerts models_compose models_connections models_maintenance models_prometheus models_search models_sql
+      models_state)
   samsa_fuzz(services_fuzz LIBS app_commands app_registry models_connect models_deadletters models_ksql models_secrets)
 endif()

@@ -6,6 +6,7 @@
 #include "models/serdes/editable.h"
 #include "models/serdes/envelope.h"
 #include "models/serdes/json_schema.h"
+#include "models/serdes/wrapping.h"
 #include "tests/fuzz/fuzzer.h"
 
 namespace tests::fuzz {
@@ -114,7 +115,11 @@ Seeds withoutSchemaSeeds() {
     };
     const std::string marker(16, 'm');
     const std::string time = "\0\0\1\x8b\xcf\xe5\x68\0"s;
+    using enum models::serdes::Wrapping;
     return {as(Format::Automatic, kJsonOrder),
+            as(Format::Automatic, models::serdes::wrap(kJsonOrder, {Base64, Gzip})),
+            as(Format::Automatic, models::serdes::wrap(kJsonOrder, {Zstd, JsonString})),
+            as(Format::Automatic, models::serdes::wrap(kJsonOrder, {Zlib})),
             as(Format::Automatic,
                R"({"schema":{"type":"struct","fields":[{"field":"n","type":"bytes","name":)"
                R"("org.apache.kafka.connect.data.Decimal","parameters":{"scale":"2"}}]},"payload":{"n":"ew=="}})"),

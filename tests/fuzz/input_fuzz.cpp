@@ -15,6 +15,7 @@
 #include "models/replay/replay_control.h"
 #include "models/search/expression.h"
 #include "models/search/pattern.h"
+#include "models/sql/json_fields.h"
 #include "models/state/state_file.h"
 #include "tests/fuzz/fuzzer.h"
 #include "ui/shell/location.h"
@@ -145,7 +146,11 @@ Seeds connectionSeeds() {
 /// The short values of options and fields.
 bool parseWords(std::string_view input) {
     const QString text = QString::fromUtf8(bytesOf(input));
-    return any(parseMoment(text, kNowMs), parsePortableMoment(text), parseDuration(text), replay::parseBound(text),
+    const auto path = sql::parseJsonPath(input);
+    if (path)
+        (void)sql::JsonFields().at(R"({"lines":[{"unit price":1.10},[]]})", *path, false);
+    (void)sql::exactNumber(input);
+    return any(path, parseMoment(text, kNowMs), parsePortableMoment(text), parseDuration(text), replay::parseBound(text),
                replay::parseOffsets(text), replay::parseSet(text), maintenance::parsePartition(text),
                maintenance::parseByteRate(text), masking::parseRule(u"orders"_qs, text),
                prometheus::parseSelector(text), alerts::parseWebhookHeaders(text), alerts::parseHeartbeat(text),
@@ -161,6 +166,7 @@ Seeds wordSeeds() {
             "1h30m",
             "0:5-9,1:7",
             "value.total=3",
+            R"($.lines[#-2]."unit price")",
             "orders:2",
             "10MB/s",
             "value.lines[*].iban=last4",

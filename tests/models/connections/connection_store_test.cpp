@@ -159,6 +159,20 @@ private slots:
         QVERIFY(!locksOn(profiles, {{}, {u"kafka-1.far:9092"_qs}, u"socks5://proxy:1080"_qs}).isEmpty());
     }
 
+    void learningAClusterIdDuringAReloadKeepsAnEdit() {
+        auto database = store::Database::open(m_path).value();
+        ConnectionStore window(database);
+        auto edited = *window.find(window.save(profileOf(u"payments"_qs)));
+        edited.production = true;
+        ConnectionStore(database).save(edited);
+        QSignalSpy loaded(&window, &ConnectionStore::loaded);
+        window.load();
+        window.noteCluster(edited.id, u"abc"_qs);
+        QTRY_VERIFY_WITH_TIMEOUT(!loaded.isEmpty(), 20'000);
+        for (const auto& profile : {*window.find(edited.id), storedProfiles(*database).value().first()})
+            QVERIFY(profile.production && profile.clusterId == u"abc");
+    }
+
     void aLockHoldsHoweverTheClusterIsCalled() {
         auto database = store::Database::open(m_path).value();
         ConnectionStore store(database);
