@@ -11055,6 +11055,8 @@
     <translation>Die Header, die den Fehler beschreiben, werden weggelassen. Die Dead Letters bleiben in %1.</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send a file of messages, use samsa import.</source>
     <translation>Key und Wert werden wie angegeben gesendet. Mit samsa send können Sie sie nach einem Schema kodieren oder Testdaten erzeugen. Eine Datei mit Nachrichten senden Sie mit samsa import.</translation></message>
+  <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
+    <translation>Der Schlüssel ändert sich, aber jede Nachricht geht in ihre ursprüngliche Partition zurück, in die der neue Schlüssel vielleicht nicht gehört.</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>Der Key passt nicht zu %1: %2</translation></message>
   <message><source>The key, as text. Without one, the key is null.</source>
@@ -11562,6 +11564,8 @@
     <translation>Partition %1, Offset %2: %3</translation></message>
   <message><source>The expression failed: %1.</source>
     <translation>Der Ausdruck ist fehlgeschlagen: %1.</translation></message>
+  <message><source>The expression uses a key or value that is not text.</source>
+    <translation>Der Ausdruck verwendet einen Schlüssel oder Wert, der kein Text ist.</translation></message>
   <message><source>The expression uses a masked field. Name only unmasked fields, not the whole value.</source>
     <translation>Der Ausdruck verwendet ein maskiertes Feld. Nennen Sie nur unmaskierte Felder, nicht den ganzen Wert.</translation></message>
   <message><source>a timestamp can only be set</source>
@@ -12887,6 +12891,8 @@
   <name>Sql</name>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 hat Maskierungsregeln, daher sieht die Abfrage die maskierten Werte.</translation></message>
+  <message><source>%1 is not a number. For a time, use moment(%1)</source>
+    <translation>%1 ist keine Zahl. Verwenden Sie für eine Zeit moment(%1)</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
     <translation>%1 ist kein Pfad. Schreiben Sie ihn wie $.lines[0].sku</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>

@@ -11055,6 +11055,8 @@
     <translation>描述失败的消息头会被省略。死信仍保留在 %1 中。</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send a file of messages, use samsa import.</source>
     <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需发送消息文件，请使用 samsa import。</translation></message>
+  <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
+    <translation>键会改变，但每条消息仍会回到原分区，新键可能不属于该分区。</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>键不符合 %1：%2</translation></message>
   <message><source>The key, as text. Without one, the key is null.</source>
@@ -11562,6 +11564,8 @@
     <translation>分区 %1，偏移量 %2：%3</translation></message>
   <message><source>The expression failed: %1.</source>
     <translation>表达式执行失败：%1。</translation></message>
+  <message><source>The expression uses a key or value that is not text.</source>
+    <translation>表达式使用了不是文本的键或值。</translation></message>
   <message><source>The expression uses a masked field. Name only unmasked fields, not the whole value.</source>
     <translation>表达式使用了已脱敏的字段。请只使用未脱敏的字段，不要使用整个值。</translation></message>
   <message><source>a timestamp can only be set</source>
@@ -12887,6 +12891,8 @@
   <name>Sql</name>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 有脱敏规则，因此查询看到的是脱敏后的值。</translation></message>
+  <message><source>%1 is not a number. For a time, use moment(%1)</source>
+    <translation>%1 不是数字。若是时间，请使用 moment(%1)</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
     <translation>%1 不是路径。请写成 $.lines[0].sku 的形式</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>

@@ -26,6 +26,8 @@ std::expected<JsonValue, QString> decoded(const client::Record& record, const se
         serdes::Editable::open(decoder, messages::PartOf(record, ofKey).part(), serdes::SchemaSource::Wait::Yes);
     if (!part.why().isEmpty() && !part.hasFields())
         return std::unexpected(part.why());
+    if (!part.hasFields() && !serdes::isUtf8({bytes->begin(), bytes->end()}))
+        return std::unexpected(ReplayEditsText::tr("The expression uses a key or value that is not text."));
     return part.hasFields() ? part.value() : textOf(*bytes);
 }
 

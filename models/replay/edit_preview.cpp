@@ -30,13 +30,18 @@ QList<EditPreview::Change> changesOf(client::Record was, const client::Record& n
     for (const auto& line : comparison.lines)
         if (!line.group && line.state != messages::ComparedLine::State::Same)
             changes.append({line.path, line.left, line.right});
+    const auto& edits = editor.edits().list;
+    if (std::ranges::count(edits, QStringLiteral("timestamp"), &Edit::place) > 0 && was.timestampMs != now.timestampMs)
+        changes.append(
+            {QStringLiteral("timestamp"), format::dateTime(was.timestampMs), format::dateTime(now.timestampMs)});
     return changes;
 }
 
-/// Either is null if it has no rules.
+/// A masker is null if it has no rules.
 struct PreviewMaskers {
     std::unique_ptr<masking::Masker> sent;  ///< For what the replay sends.
     std::shared_ptr<masking::Masker> shown; ///< For the source's rules, where the replay sends the originals.
+    std::unique_ptr<Editor> editor; ///< It edits what `shown` has masked, so that the other editor's counts stay right.
 };
 
 Result<PreviewMaskers> previewMaskers(const Order& order) {
@@ -44,26 +49,31 @@ Result<PreviewMaskers> previewMaskers(const Order& order) {
     if (const auto make = TRY(maskersFor(order, appliedMasks(order))))
         maskers.sent = make();
     maskers.shown = TRY(maskerOfOriginals(order));
+    if (maskers.shown)
+        maskers.editor = TRY(Editor::open(*order.edits, order.source, order.sourceTopic));
     return maskers;
 }
 
+/// It shows the edit of the masked message. Masking the edited one would miss the repeats of a value that is gone.
 QList<EditPreview::Change> shownChanges(const client::Record& was, const client::Record& now, const Editor& editor,
-                                        masking::Masker* masker) {
+                                        const PreviewMaskers& maskers) {
     auto changes = changesOf(was, now, editor);
-    if (masker == nullptr)
+    if (!maskers.shown)
         return changes;
-    auto masked = changesOf(masker->maskOrWithhold(was), masker->maskOrWithhold(now), editor);
+    const auto maskedWas = maskers.shown->maskOrWithhold(was);
+    const auto maskedNow = maskers.editor->edit(maskedWas);
+    auto masked = maskedNow ? changesOf(maskedWas, maskedNow->record, editor) : QList<EditPreview::Change>();
     if (masked.size() < changes.size())
         masked.append({ReplayEditsText::tr("masked fields"), {}, ReplayEditsText::tr("changed")});
     return masked;
 }
 
 /// The editor's sentence may quote a value, so a masked topic gets the one about the masked message.
-QString shownProblem(const QString& problem, const client::Record& record, Editor& editor, masking::Masker* masker) {
-    if (masker == nullptr || problem == usesMaskedFieldText())
+QString shownProblem(const QString& problem, const client::Record& record, const PreviewMaskers& maskers) {
+    if (!maskers.shown || problem == usesMaskedFieldText())
         return problem;
-    if (const auto masked = masker->mask(record))
-        if (const auto made = editor.edit(*masked); !made)
+    if (const auto masked = maskers.shown->mask(record))
+        if (const auto made = maskers.editor->edit(*masked); !made)
             return made.error();
     return ReplayEditsText::tr(
         "It cannot be changed like this. The reason is hidden, because it may show a masked field.");
@@ -88,7 +98,7 @@ void look(EditPreview& editPreview, const client::Record& stored, Editor& editor
     if (shown && record)
         noteFields(editPreview, maskers.shown ? maskers.shown->maskOrWithhold(*record) : *record, editor);
     if (!made) {
-        example.problem = record ? shownProblem(made.error(), *record, editor, maskers.shown.get()) : made.error();
+        example.problem = record ? shownProblem(made.error(), *record, maskers) : made.error();
         if (editPreview.problemCount++ < EditPreview::kProblemsMax)
             editPreview.problems << ReplayEditsText::tr("Partition %1, offset %2: %3")
                                         .arg(stored.partition)
@@ -97,7 +107,7 @@ void look(EditPreview& editPreview, const client::Record& stored, Editor& editor
         example.topic = made->topic;
         example.toPartition = made->partition;
         if (shown)
-            example.changes = shownChanges(*record, made->record, editor, maskers.shown.get());
+            example.changes = shownChanges(*record, made->record, editor, maskers);
     }
     if (shown)
         editPreview.examples.append(example);
@@ -178,6 +188,9 @@ Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range
     for (qsizetype i = 0; i < uses.size(); ++i) {
         const QString& place = editor.edits().list[i].place;
         const bool isComputed = editor.edits().list[i].kind == Edit::Kind::Compute;
+        if (order.edits->toOriginal && place.startsWith(u"key"))
+            editPreview.unchecked.append(Text::tr("The key changes, but each message goes back to its original "
+                                                  "partition, where the new key may not belong."));
         if (uses[i].nulls > 0)
             editPreview.unchecked.append(
                 Text::tr("The expression for %1 gives NULL in %2 of the messages, which changes "

@@ -350,6 +350,10 @@ struct Editor::Private {
             auto& rule = rules[i];
             if (!rule.formula)
                 continue;
+            if (rule.place.kind == Operand::Kind::Value && !record.value) {
+                rule.literal = Literal(JsonValue()); // A value would bring a deleted key back.
+                continue;
+            }
             auto computed = TRY(computedValue(*rule.formula, record, {key, value}, hidden.get()));
             rule.literal = Literal(std::move(computed));
             rule.timestampMs = rule.literal.raw.toLongLong();

@@ -3,6 +3,7 @@
 #include "models/sql/functions.h"
 #include "models/sql/text.h"
 
+#include <QLocale>
 #include <QRegularExpression>
 #include <algorithm>
 #include <cmath>
@@ -15,12 +16,46 @@ using serdes::JsonValue;
 using Of = JsonValue::Kind;
 
 constexpr int kRealDigits = std::numeric_limits<double>::digits10;
+constexpr double kExactWholeMax = 0x1p53;
 
-bool hasLongFraction(const JsonValue& value) {
-    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
-    return (value.kind == Of::Number && exactNumber(value.text).kind == Value::Kind::Real &&
-            std::ranges::count_if(value.text, isDigit) > kRealDigits) ||
-           std::ranges::any_of(value.children, hasLongFraction);
+/// The fractions among an expression's inputs, which tell a result's digits from the error of binary arithmetic.
+struct Fractions {
+    bool hasLongOnes = false;
+    int decimals = 0;
+    double largest = 0;
+
+    void add(const JsonValue& value) {
+        for (const auto& child : value.children)
+            add(child);
+        const Value number = value.kind == Of::Number ? exactNumber(value.text) : Value();
+        if (number.kind != Value::Kind::Real)
+            return;
+        if (value.text.size() > kRealDigits + 1 || value.text.find_first_of("eE") != std::string::npos) {
+            hasLongOnes = true;
+            return;
+        }
+        decimals = std::max(decimals, static_cast<int>(value.text.size() - value.text.find('.')) - 1);
+        largest = std::max(largest, std::abs(number.real));
+    }
+
+    /// 19.99 * 100 gives 1999 instead of 1998.9999999999998, and 100.10 - 100 gives 0.1.
+    [[nodiscard]] std::string digitsOf(double result) const {
+        constexpr double kError = 4 * std::numeric_limits<double>::epsilon();
+        const double rounded = QByteArray::number(result, 'f', decimals).toDouble() + 0.0; // The sum is never -0.
+        if (std::abs(result - rounded) <= kError * std::max(largest, std::abs(result)))
+            return QByteArray::number(rounded, 'f', QLocale::FloatingPointShortest).toStdString();
+        return QByteArray::number(result, 'g', hasLongOnes ? QLocale::FloatingPointShortest : kRealDigits)
+            .toStdString();
+    }
+};
+
+/// Whether the name stands beside an arithmetic operator or is cast to a number. SQLite would take "12,50" for 12.
+bool isCalculatedWith(QString expression, const QString& name) {
+    static const QRegularExpression text(u"'[^']*'"_s);
+    static const auto uses = uR"([-+*/%]\s*%1(?!\s*(->|\())|%1\s*([+*/%]|-(?!>)|AS\s+(INT|REAL|NUM|DEC|FLO|DOU)))"_s;
+    const QString word = uR"((?<![\w.])(value\.)?"?)"_s + QRegularExpression::escape(name) + uR"("?(?![\w.]))"_s;
+    return expression.replace(text, u"''"_s)
+        .contains(QRegularExpression(QString(uses).replace(u"%1"_s, word), QRegularExpression::CaseInsensitiveOption));
 }
 
 void bindJson(const Statement& statement, int parameter, const JsonValue& json, bool& hasLongNumbers) {
@@ -43,8 +78,9 @@ void bindJson(const Statement& statement, int parameter, const JsonValue& json, 
 struct Formula::Private {
     std::atomic<bool> isStopped = false;
     bool hasLongNumbers = false;
-    bool keepsEveryDigit = false;
-    bool isCopy = false; ///< The expression is only a name, whose value keeps its JSON type.
+    Fractions fractions;
+    QList<bool> mustBeNumber; ///< For each input.
+    bool isCopy = false;      ///< The expression is only a name, whose value keeps its JSON type.
     Result<JsonValue> result = {};
     QList<Input> inputs;
     Connection connection;
@@ -57,11 +93,10 @@ struct Formula::Private {
             return JsonValue();
         if (value.kind == Value::Kind::Blob || !serdes::isUtf8(value.bytes))
             return refuse(Text::tr("the result is bytes. Turn it into text with hex()"));
-        if (value.kind == Value::Kind::Real && (hasLongNumbers || !std::isfinite(value.real)))
+        if (value.kind == Value::Kind::Real && (hasLongNumbers || std::abs(value.real) > kExactWholeMax))
             return refuse(Text::tr("a number has too many digits to be calculated exactly"));
-        // Without rounding, 19.99 * 100 would be 1998.9999999999998.
-        if (value.kind == Value::Kind::Real && !keepsEveryDigit && std::abs(value.real) < std::pow(10, kRealDigits))
-            return JsonValue::number(QByteArray::number(value.real, 'g', kRealDigits).toStdString());
+        if (value.kind == Value::Kind::Real)
+            return JsonValue::number(fractions.digitsOf(value.real));
         std::string text;
         appendText(text, value);
         if (JsonValue json;
@@ -99,6 +134,7 @@ struct Formula::Private {
                             Text::tr("write %1 with a path, such as value->>'$.customer.id' or headers->>'source'")
                                 .arg(lacking));
             inputs.append(input);
+            mustBeNumber.append(isCalculatedWith(expression, name));
             isCopy = inputs.size() == 1 && (expression == lacking || expression == quotedName(lacking));
         }
         statement = std::move(*prepared);
@@ -144,7 +180,15 @@ Result<JsonValue> Formula::evaluate(const std::vector<JsonValue>& values) {
     if (state.isCopy)
         return values.front();
     state.hasLongNumbers = false;
-    state.keepsEveryDigit = std::ranges::any_of(values, hasLongFraction);
+    state.fractions = {};
+    for (qsizetype i = 0; i < state.inputs.size(); ++i) {
+        const auto& value = values[static_cast<std::size_t>(i)];
+        state.fractions.add(value);
+        if (state.mustBeNumber[i] &&
+            (value.isGroup() || (value.kind == Of::Text && exactNumber(value.text).kind == Value::Kind::Null)))
+            return fail(ErrorCode::Invalid, {},
+                        Text::tr("%1 is not a number. For a time, use moment(%1)").arg(state.inputs[i].name));
+    }
     state.result = JsonValue();
     for (std::size_t i = 0; i < values.size(); ++i)
         bindJson(state.statement,

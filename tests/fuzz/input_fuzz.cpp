@@ -150,11 +150,11 @@ bool parseWords(std::string_view input) {
     if (path)
         (void)sql::JsonFields().at(R"({"lines":[{"unit price":1.10},[]]})", *path, false);
     (void)sql::exactNumber(input);
-    return any(path, parseMoment(text, kNowMs), parsePortableMoment(text), parseDuration(text), replay::parseBound(text),
-               replay::parseOffsets(text), replay::parseSet(text), maintenance::parsePartition(text),
-               maintenance::parseByteRate(text), masking::parseRule(u"orders"_qs, text),
-               prometheus::parseSelector(text), alerts::parseWebhookHeaders(text), alerts::parseHeartbeat(text),
-               ui::shell::Location::fromText(text));
+    return any(path, parseMoment(text, kNowMs), parsePortableMoment(text), parseDuration(text),
+               replay::parseBound(text), replay::parseOffsets(text), replay::parseSet(text),
+               maintenance::parsePartition(text), maintenance::parseByteRate(text),
+               masking::parseRule(u"orders"_qs, text), prometheus::parseSelector(text),
+               alerts::parseWebhookHeaders(text), alerts::parseHeartbeat(text), ui::shell::Location::fromText(text));
 }
 
 Seeds wordSeeds() {

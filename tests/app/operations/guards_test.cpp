@@ -305,6 +305,15 @@ private slots:
         QVERIFY2(log.contains("value.total=…") && !log.contains("12,5"), log.constData());
     }
 
+    void aPreviewHidesTheRepeatsOfAFieldThatItRemoves() {
+        VERIFY_SAYS(u"topic create people --partitions 1 --yes -c staging"_s, 0, "people");
+        VERIFY_SAYS(uR"(send -c staging -t people --key a@b.test --yes {"email":"a@b.test"})"_s, 0, "people");
+        VERIFY_SAYS(u"mask add people value.email --yes -c staging"_s, 0, "people");
+        const auto plan = samsa(u"replay -c staging -t people --to-topic people --plan --remove value.email"_s);
+        const QByteArray said = plan.out + plan.err;
+        QVERIFY2(said.contains("offset 0: value.email") && !said.contains("a@b.test"), said.constData());
+    }
+
     void aSavedPlanIsAppliedExactlyOrNotAtAll() {
         VERIFY_SAYS(u"topic create shop.old --partitions 1 --yes -c staging"_s, 0, "shop.old");
         VERIFY_SAYS(u"send -c staging -t shop.old --yes x"_s, 0, "shop.old");

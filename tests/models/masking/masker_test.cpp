@@ -57,6 +57,7 @@ private slots:
             "{`a`:`********`,`b`:[`secret`]}");
         row("a repeat in Connect's JSON", "value.a=hide", "{`schema`:null,`payload`:{`a`:`secret`,`b`:`secret`}}",
             "{`schema`:null,`payload`:{`a`:`********`,`b`:`********`}}");
+        row("a wrapped value", "value.a=hide", "eyJhIjoic2VjcmV0In0=", "eyJhIjoiKioqKioqKioifQ==");
         row("whole text", "value=hide", "a secret", "********");
         row("cut off", "value.a=hide", "{`a`:`secret`,`b`:", "withheld");
         row("two documents", "value.a=hide", "{`b`:1}{`a`:`secret`}", "withheld");

@@ -67,6 +67,7 @@ private slots:
         };
         for (const auto& [text, part] : QList<std::pair<QString, QByteArray>>{
                  {"value.amount=amount * 100", R"("amount":1999,)"},
+                 {"value.amount=amount - 19.89", R"("amount":0.1,)"},
                  {"value.amount=-value.amount", R"("amount":-19.99,)"},
                  {"value.amount=amout * 100", R"("amount":19.99,)"},
                  {"value.paid=Amount > 5", R"("paid":true,)"},
@@ -79,10 +80,16 @@ private slots:
             QVERIFY2(out && out->record.value->contains(part), qPrintable(out ? *out->record.value : out.error()));
         }
         QCOMPARE(computed("key=id || 'x'")->record.key, QByteArray("7x"));
+        auto tombstone = from;
+        tombstone.value.reset();
+        Edits wrapping;
+        wrapping.list = {parseSet("value=json_object('total', amount)", Kind::Compute).value()};
+        QVERIFY(!made(wrapping, tombstone).value);
         QCOMPARE(computed("key=NULL")->record.key, from.key);
         QCOMPARE(computed("timestamp=timestamp + 5")->record.timestampMs, 1005);
-        for (const char* text : {"value.big=big + 1", "timestamp='soon'", "key=x'ff'",
-                                 "key=WITH r AS (SELECT 1 UNION ALL SELECT 1 FROM r) SELECT count(*) FROM r"})
+        for (const char* text :
+             {"value.big=big + 1", "value.id=key * 2", "value.id=9000000000000000000 * 10", "timestamp='soon'",
+              "key=x'ff'", "key=WITH r AS (SELECT 1 UNION ALL SELECT 1 FROM r) SELECT count(*) FROM r"})
             QVERIFY2(!computed(text), text);
         for (const char* text :
              {"key=", "key=1 +", "key=:id", "key=value.a.b", "key=1)); SELECT ((2", "key=load_extension('x')"})
