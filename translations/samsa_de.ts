@@ -12961,8 +12961,8 @@
     <translation>geben Sie genau einen Ausdruck ohne Parameter an</translation></message>
   <message><source>give one query at a time</source>
     <translation>geben Sie nur eine Abfrage auf einmal an</translation></message>
-  <message><source>latest needs a topic, as in latest('prices')</source>
-    <translation>latest braucht ein Topic, wie in latest('prices')</translation></message>
+  <message><source>latest needs a topic, as in latest('prices'), and cannot be in a RIGHT or FULL JOIN</source>
+    <translation>latest braucht ein Topic, wie in latest('prices'), und kann nicht in einem RIGHT oder FULL JOIN stehen</translation></message>
   <message><source>partition %1 of %2 could not be read completely (%3)</source>
     <translation>Partition %1 von %2 konnte nicht vollständig gelesen werden (%3)</translation></message>
   <message><source>reading stopped at the limit of %1</source>

@@ -12961,8 +12961,8 @@
     <translation>请给出一个不带参数的表达式</translation></message>
   <message><source>give one query at a time</source>
     <translation>一次只能执行一条查询</translation></message>
-  <message><source>latest needs a topic, as in latest('prices')</source>
-    <translation>latest 需要一个主题，例如 latest('prices')</translation></message>
+  <message><source>latest needs a topic, as in latest('prices'), and cannot be in a RIGHT or FULL JOIN</source>
+    <translation>latest 需要一个主题，例如 latest('prices')，且不能用于 RIGHT 或 FULL JOIN</translation></message>
   <message><source>partition %1 of %2 could not be read completely (%3)</source>
     <translation>%2 的分区 %1 未能完整读取（%3）</translation></message>
   <message><source>reading stopped at the limit of %1</source>

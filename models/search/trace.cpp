@@ -9,6 +9,7 @@
 #include "models/registry/registry.h"
 #include "models/search/search_run.h"
 #include "models/serdes/connect_json.h"
+#include "models/serdes/number_text.h"
 
 #include <QCoreApplication>
 #include <thread>

@@ -88,7 +88,7 @@ struct Query::Private {
             if (!fields.isEmpty())
                 error.why += u". "_s + Text::tr("The sample has the fields %1").arg(fields.mid(0, 30).join(u", "));
         } else if (error.why == u"no query solution") {
-            error.why = Text::tr("latest needs a topic, as in latest('prices')");
+            error.why = Text::tr("latest needs a topic, as in latest('prices'), and cannot be in a RIGHT or FULL JOIN");
         } else if (error.why == u"malformed JSON") {
             error.why =
                 Text::tr("a function got a value that is not JSON. Use -> or ->>, or add WHERE json_valid(value)");

@@ -178,7 +178,7 @@ class QueryWriter:
 
     def condition(self, alias, depth=0):
         compare = self.pick(["=", "<", "<=", ">", ">=", "!="])
-        number = self.draw.randrange(220)
+        number, term = self.draw.randrange(220), self.term(alias)
         if depth < 2 and self.draw.random() < 0.45:
             both = self.pick([" AND ", " AND ", " OR "]).join(self.condition(alias, depth + 1) for _ in range(2))
             return self.pick(["", "", "", "NOT "]) + f"({both})"
@@ -191,7 +191,7 @@ class QueryWriter:
             f"{alias}.timestamp {compare} {BEGIN_MS + self.draw.randrange(-16_000, 22_000)}",
             f"{alias}.key {compare} {self.pick([number // 2, repr(str(number // 2))])}",
             f"{alias}.status = {self.pick([repr('paid'), 'lower(' + repr('FAILED') + ')'])}",
-            f"{self.term(alias)} {compare} {self.pick([number % 9, repr('B'), 30.25])}",
+            f"{term} {compare} {self.pick([number % 9, 0 if 'timestamp' in term else repr('B'), 30.25])}",
             f"{self.term(alias)} IS NULL",
         ])  # fmt: skip
 
@@ -206,11 +206,13 @@ class QueryWriter:
     def query(self):
         first, second, term, other = self.table(), self.table(), self.term("a"), self.term("a")
         where, inner = self.condition("a"), self.condition("b")
+        outer = ["LEFT", "LEFT"] if "latest" in first + second else ["RIGHT", "FULL"]
+        join = self.pick(["", "LEFT", *outer])
         return self.pick([
             f"SELECT a.partition, a.offset, {term}, {other} FROM {first} a WHERE {where}",
             f"SELECT {term}, count(*), sum(a.id), max(a.total), count(DISTINCT {other}) FROM {first} a WHERE {where} GROUP BY 1",
             f"SELECT a.offset, {term} FROM {first} a WHERE {where} ORDER BY a.timestamp DESC, a.partition, a.offset LIMIT 7",
-            f"SELECT a.offset, b.offset, {self.term('b')} FROM {first} a {self.pick(['', 'LEFT', 'RIGHT', 'FULL'])} "
+            f"SELECT a.offset, b.offset, {self.term('b')} FROM {first} a {join} "
             f"JOIN {second} b ON {self.link()} AND {inner} WHERE {where}",
             f"SELECT a.partition, a.offset FROM {first} a WHERE {where} AND {self.pick(['', 'NOT'])} "
             f"EXISTS (SELECT 1 FROM {second} b WHERE {self.link()} AND {inner})",
