@@ -24062,10 +24062,6 @@
     <translation>Alle Topics oder shop.*</translation></message>
   <message><source>Also follow</source>
     <translation>Auch verfolgen</translation></message>
-  <message><source>An order number, a trace ID or any other text</source>
-    <translation>Eine Bestellnummer, eine Trace-ID oder ein anderer Text</translation></message>
-  <message><source>Any time, or 2 h ago</source>
-    <translation>Jederzeit oder vor 2 h</translation></message>
   <message><source>Follow</source>
     <translation>Verfolgen</translation></message>
   <message><source>Follow an ID through your topics</source>
@@ -24078,6 +24074,8 @@
     <translation>Keine durchsuchte Nachricht enthält diese ID.</translation></message>
   <message><source>No search is running</source>
     <translation>Es läuft keine Suche</translation></message>
+  <message><source>Order number or trace ID</source>
+    <translation>Bestellnummer oder Trace-ID</translation></message>
   <message><source>Samsa searches keys, headers and decoded values, and shows the messages in time order.</source>
     <translation>Samsa durchsucht Schlüssel, Header und decodierte Werte und zeigt die Nachrichten in zeitlicher Reihenfolge.</translation></message>
   <message><source>Search the topics for this ID</source>
@@ -24090,6 +24088,8 @@
     <translation>Von</translation></message>
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
+  <message><source>Such as 2 h ago</source>
+    <translation>Etwa vor 2 h</translation></message>
   <message><source>The ID could not be followed</source>
     <translation>Die ID ließ sich nicht verfolgen</translation></message>
   <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>

@@ -24062,10 +24062,6 @@
     <translation>所有主题，或 shop.*</translation></message>
   <message><source>Also follow</source>
     <translation>同时追踪</translation></message>
-  <message><source>An order number, a trace ID or any other text</source>
-    <translation>订单号、跟踪 ID 或任何其他文本</translation></message>
-  <message><source>Any time, or 2 h ago</source>
-    <translation>任何时间，或 2 小时前</translation></message>
   <message><source>Follow</source>
     <translation>追踪</translation></message>
   <message><source>Follow an ID through your topics</source>
@@ -24078,6 +24074,8 @@
     <translation>已搜索的消息中没有此 ID。</translation></message>
   <message><source>No search is running</source>
     <translation>没有正在进行的搜索</translation></message>
+  <message><source>Order number or trace ID</source>
+    <translation>订单号或跟踪 ID</translation></message>
   <message><source>Samsa searches keys, headers and decoded values, and shows the messages in time order.</source>
     <translation>Samsa 会搜索键、消息头和解码后的值，并按时间顺序显示消息。</translation></message>
   <message><source>Search the topics for this ID</source>
@@ -24090,6 +24088,8 @@
     <translation>开始</translation></message>
   <message><source>Stop</source>
     <translation>停止</translation></message>
+  <message><source>Such as 2 h ago</source>
+    <translation>例如 2 小时前</translation></message>
   <message><source>The ID could not be followed</source>
     <translation>无法追踪该 ID</translation></message>
   <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>
