@@ -81,9 +81,11 @@ private slots:
                             " 'spec': {'subdomain': 'chart-headless',"
                             "          'containers': [{'ports': [{'name': 'client', 'containerPort': 9192}]}]},"
                             " 'status': {'phase': 'Running', 'podIP': '10.1.2.3'}}");
-        const auto socket = dial(freshRoute(kubectl), host, port, inOneMinute());
+        const auto route = freshRoute(kubectl);
+        const auto socket = dial(route, host, port, inOneMinute());
         VERIFY_GOOD(socket);
-        const QStringList forwards = kubectl.calls("port-forward");
+        // A client of an earlier test may still be reconnecting through its own context.
+        const QStringList forwards = kubectl.calls("port-forward").filter("--context=" + route.context);
         QCOMPARE(forwards.size(), 1);
         QVERIFY2(forwards[0].endsWith("--namespace=kafka --address=127.0.0.1 " + forward), qPrintable(forwards[0]));
     }
