@@ -90,10 +90,9 @@ TracePage::~TracePage() {
 
 QLayout* TracePage::makeForm() {
     auto* form = widgets::cardRow();
-    for (const auto& [key, name, hint, stretch] :
-         {std::tuple{u"text"_s, tr("ID"), tr("Order number or trace ID"), 3},
-          {u"topics"_s, tr("Topics"), tr("All topics, or shop.*"), 2},
-          {u"since"_s, tr("Since"), tr("Such as 2 h ago"), 2}}) {
+    for (const auto& [key, name, hint, stretch] : {std::tuple{u"text"_s, tr("ID"), tr("Order number or trace ID"), 3},
+                                                   {u"topics"_s, tr("Topics"), tr("All topics, or shop.*"), 2},
+                                                   {u"since"_s, tr("Since"), tr("Such as 2 h ago"), 2}}) {
         auto* field = m_fields[key] = new QLineEdit(this);
         field->setAccessibleName(name);
         field->setPlaceholderText(hint);
