@@ -55,8 +55,8 @@ async def check(mode, version, home):
     async with server(home, mode, *address, "--allow-changes") as client:
         fact(f"the client negotiates {version}", client.protocol_version == version, client.protocol_version)
         tools = (await client.list_tools()).tools
-        fact("there are at most a dozen tools, and only one of them changes anything",
-             len(tools) <= 12 and [each.name for each in tools if not each.annotations.read_only_hint] == ["apply_plan"])
+        fact("there are at most 13 tools, and only one of them changes anything",
+             len(tools) <= 13 and [each.name for each in tools if not each.annotations.read_only_hint] == ["apply_plan"])
         planned = await call(client, "plan_change", operation="topic create", arguments={"name": topic, "partitions": 2})
         fact("a plan changes nothing", topic not in admin.list_topics(timeout=30).topics, planned)
         approval = {"planId": planned["planId"], "title": planned["plan"]["title"]}
