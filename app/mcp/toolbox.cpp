@@ -32,7 +32,7 @@ const QMap<QString, QString> kNamedTools{
     {u"describe_group"_s, u"group describe"_s}, {u"describe_schema"_s, u"schema describe"_s},
     {u"describe_topic"_s, u"topic describe"_s}, {u"list_groups"_s, u"group list"_s},
     {u"list_schemas"_s, u"schema list"_s},      {u"list_topics"_s, u"topic list"_s},
-    {u"search_messages"_s, u"topic search"_s},  {u"sql"_s, u"topic query"_s}};
+    {u"search_messages"_s, u"topic search"_s}};
 
 /// `samsa undo` is no entry of the registry, because the pipeline plans it, but it is described like one.
 const Operation kUndo{.id = u"undo"_s,

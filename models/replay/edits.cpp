@@ -96,7 +96,7 @@ struct Rule {
     Literal literal;
     std::string find, with; ///< of Replace
     qint64 timestampMs = client::kUnknown;
-    std::shared_ptr<sql::Formula> formula = {}; ///< It makes the literal and the timestamp anew for each message.
+    std::shared_ptr<sql::Formula> formula = {}; ///< Computes the literal and the timestamp for each message.
 
     [[nodiscard]] bool appliesTo(Operand::Kind part) const {
         return place.kind == part && (!formula || literal.json.kind != Of::Null);

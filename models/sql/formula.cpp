@@ -49,7 +49,7 @@ struct Fractions {
     }
 };
 
-/// Whether the name stands beside an arithmetic operator or is cast to a number. SQLite would take "12,50" for 12.
+/// Whether the name is used in arithmetic or cast to a number. SQLite would silently read "12,50" as 12.
 bool isCalculatedWith(QString expression, const QString& name) {
     static const QRegularExpression text(u"'[^']*'"_s);
     static const auto uses = uR"([-+*/%]\s*%1(?!\s*(->|\())|%1\s*([+*/%]|-(?!>)|AS\s+(INT|REAL|NUM|DEC|FLO|DOU)))"_s;

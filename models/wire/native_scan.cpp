@@ -393,7 +393,7 @@ Result<ScanEnd> NativeScan::run(const QString& topic, const QList<ScanRange>& ra
     }
     for (auto& thread : threads)
         thread.join();
-    // Fetches name the topic, so they go on in one that takes its name. A short read is not worth another request.
+    // Fetches use the topic's name, so they continue in a recreated topic. Short reads skip this extra request.
     if (!topicId.isZero() && !m_cancelled && Clock::now() - began > 100ms)
         if (const auto now = layout(topic); now && !now->topicId.isZero() && now->topicId != topicId)
             for (const auto& range : ranges)

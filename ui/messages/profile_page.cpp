@@ -136,7 +136,7 @@ void ProfilePage::read(bool everything) {
     std::tie(order.key, order.value) = query::chosenDecoders(context(), m_place.cluster, m_place.name);
     m_running = std::make_shared<models::search::Profiler>(order);
     m_stop->setRefusal({});
-    m_stack->state()->showEmpty({}, {}); // It would go on counting the seconds of the last read.
+    m_stack->state()->showEmpty({}, {}); // This resets the elapsed time.
     m_stack->state()->showLoading(tr("Reading %1").arg(m_place.name), m_stop);
     m_stack->showState();
     models::task::run(

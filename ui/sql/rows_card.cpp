@@ -69,7 +69,7 @@ widgets::StateView* RowsCard::clear() {
     m_notes->hide();
     setNote({});
     m_stack->showState();
-    m_stack->state()->showEmpty({}, {}); // It would go on counting the seconds of the last query.
+    m_stack->state()->showEmpty({}, {}); // This resets the elapsed time.
     return m_stack->state();
 }
 

@@ -61,7 +61,7 @@ private slots:
     void noToolTakesASecretOrUnlocks() {
         const auto responses = responsesTo(request("tools/list"), {u"--allow-changes"_s});
         QCOMPARE(responses.size(), 1);
-        QCOMPARE(responses[0][u"result"][u"tools"].toArray().size(), 13);
+        QCOMPARE(responses[0][u"result"][u"tools"].toArray().size(), 12);
         const QByteArray tools = QJsonDocument(responses[0]).toJson();
         QVERIFY(tools.contains("topic delete"));
         for (const char* word : {"user set", "connection add", "connection remove", "connection set", "unlock",

@@ -55,8 +55,8 @@ async def check(mode, version, home):
     async with server(home, mode, *address, "--allow-changes") as client:
         fact(f"the client negotiates {version}", client.protocol_version == version, client.protocol_version)
         tools = (await client.list_tools()).tools
-        fact("there are at most 13 tools, and only one of them changes anything",
-             len(tools) <= 13 and [each.name for each in tools if not each.annotations.read_only_hint] == ["apply_plan"])
+        fact("there are at most a dozen tools, and only one of them changes anything",
+             len(tools) <= 12 and [each.name for each in tools if not each.annotations.read_only_hint] == ["apply_plan"])
         planned = await call(client, "plan_change", operation="topic create", arguments={"name": topic, "partitions": 2})
         fact("a plan changes nothing", topic not in admin.list_topics(timeout=30).topics, planned)
         approval = {"planId": planned["planId"], "title": planned["plan"]["title"]}
@@ -77,6 +77,9 @@ async def check(mode, version, home):
         found = await call(client, "search_messages", topic=topic, where="value.total == 42")
         fact("a search decodes Avro and marks it as data",
              [json.loads(each["value"])["total"] for each in found["untrustedMessages"]] == [42], found)
+        sql = f'SELECT total FROM "{topic}" WHERE total = 42'
+        found = await call(client, "query", operation="topic query", arguments={"sql": sql})
+        fact("SQL answers, and marks its rows as data", found.get("untrustedRows") == [{"total": 42}], found)
         found = await call(client, "search_messages", topic=topic, limit=1000)
         shown = len(found["untrustedMessages"])
         fact("a long answer is cut, and says so", 0 < shown < 300 and f"skipRows {shown}" in found["omitted"][0])

@@ -191,7 +191,7 @@ class QueryWriter:
             f"{alias}.timestamp {compare} {BEGIN_MS + self.draw.randrange(-16_000, 22_000)}",
             f"{alias}.key {compare} {self.pick([number // 2, repr(str(number // 2))])}",
             f"{alias}.status = {self.pick([repr('paid'), 'lower(' + repr('FAILED') + ')'])}",
-            f"{term} {compare} {self.pick([number % 9, 0 if 'timestamp' in term else repr('B'), 30.25])}",
+            f"{term} {compare} {self.pick([number % 9, repr('B'), 30.25])}",
             f"{self.term(alias)} IS NULL",
         ])  # fmt: skip
 
@@ -206,8 +206,7 @@ class QueryWriter:
     def query(self):
         first, second, term, other = self.table(), self.table(), self.term("a"), self.term("a")
         where, inner = self.condition("a"), self.condition("b")
-        outer = ["LEFT", "LEFT"] if "latest" in first + second else ["RIGHT", "FULL"]
-        join = self.pick(["", "LEFT", *outer])
+        join = self.pick(["", "LEFT", "RIGHT", "FULL"])
         return self.pick([
             f"SELECT a.partition, a.offset, {term}, {other} FROM {first} a WHERE {where}",
             f"SELECT {term}, count(*), sum(a.id), max(a.total), count(DISTINCT {other}) FROM {first} a WHERE {where} GROUP BY 1",
@@ -223,6 +222,13 @@ class QueryWriter:
             f"SELECT a.id, a.status FROM {first} a WHERE {where} {self.pick(['UNION ALL', 'EXCEPT'])} "
             f"SELECT b.id, b.status FROM {second} b WHERE {inner}",
         ])  # fmt: skip
+
+
+def is_documented_refusal(query, error):
+    """Plain SQLite answers these two kinds of query, and Samsa may refuse them."""
+    if "cannot be compared with a text" in error:
+        return "timestamp" in query and "'B'" in query
+    return "cannot be in a RIGHT or FULL JOIN" in error and ("RIGHT JOIN" in query or "FULL JOIN" in query)
 
 
 def comparable(rows):
@@ -241,16 +247,21 @@ class UntidyTopics(unittest.TestCase):
         cls.plain = plain_database(schemas)
 
     def test_generated_queries_agree_with_plain_sqlite(self):
-        count, with_rows = int(os.environ.get("SQL_QUERIES", "500")), 0
+        count, with_rows, refused = int(os.environ.get("SQL_QUERIES", "500")), 0, 0
         for seed in range(SEED * 100_000, SEED * 100_000 + count):
             query = QueryWriter(seed, False).query()
             expected = self.plain.execute(QueryWriter(seed, True).query()).fetchall()
             with self.subTest(query=query):
                 done = sql(query)
+                if done.returncode == 2 and is_documented_refusal(query, done.stderr):
+                    refused += 1
+                    continue
                 self.assertEqual(done.returncode, 0, done.stderr)
                 self.assertEqual(comparable(rows_of(done)), comparable(expected))
             with_rows += bool(expected)
         self.assertGreater(with_rows, count // 2)
+        print(f"{refused} of {count} queries were refused")
+        self.assertLessEqual(refused, count // 50)
 
     def test_search_has_the_same_latest_messages(self):
         done = samsa("search", "-t", "sql.orders", "--latest")
