@@ -124,7 +124,13 @@ Result<RewindMarks> abandonedMarks(const Json& job, const SnapshotSeams& seams) 
     return marks;
 }
 
-/// All replicas get the same log, so all are in sync. Those that a reassignment is adding still have to join, because
+/// Whether a reassignment may be waiting for this replica to join the in-sync set.
+bool isAwaited(const protocol::PartitionRecord& record, NodeId replica) {
+    return std::ranges::count(record.addingReplicas, replica) > 0 ||
+           (!record.removingReplicas.empty() && std::ranges::count(record.removingReplicas, replica) == 0);
+}
+
+/// All replicas get the same log, so all are in sync. Those that a reassignment waits for still have to join, because
 /// that completes it.
 void resetPartition(protocol::PartitionRecord& record, const TopicPartition& partition, LeaderEpoch epoch,
                     const std::map<NodeId, RestoredNode>& nodes) {
@@ -135,7 +141,7 @@ void resetPartition(protocol::PartitionRecord& record, const TopicPartition& par
         const auto node = nodes.find(replica);
         if (node == nodes.end() || node->second.epoch < 0)
             continue;
-        if (std::ranges::count(record.addingReplicas, replica) == 0 || std::ranges::count(before, replica) > 0)
+        if (!isAwaited(record, replica) || std::ranges::count(before, replica) > 0)
             record.isr.push_back(replica);
         if (!record.directories[i].isZero())
             record.directories[i] = node->second.directoryIds[node->second.indexOf(partition)];

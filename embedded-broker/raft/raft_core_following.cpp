@@ -128,6 +128,9 @@ void RaftCore::checkFilled(Instant now) {
     // on this disk.
     if (m_highWatermark <= m_log.endOffsetForEpoch(m_epoch - 1).offset || m_log.syncedEndOffset() < m_highWatermark)
         return;
+    // Our own high watermark ends with our log, but this node may have acknowledged later records before it lost them.
+    if (m_leaderHighWatermark < 0 || m_highWatermark < m_leaderHighWatermark)
+        return;
     m_emptied = false;
     m_electionTimer = now + m_options.fetchTimeout;
 }

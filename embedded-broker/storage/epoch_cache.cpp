@@ -13,21 +13,21 @@ bool EpochCache::assign(LeaderEpoch epoch, Offset start) {
     while (!m_entries.empty() && (m_entries.back().epoch >= epoch || m_entries.back().start >= start))
         m_entries.pop_back();
     m_entries.push_back({epoch, start});
-    return true;
+    return noteChange(true);
 }
 
 bool EpochCache::truncateFromEnd(Offset end) {
     const auto before = m_entries.size();
     while (!m_entries.empty() && m_entries.back().start >= end)
         m_entries.pop_back();
-    return m_entries.size() != before;
+    return noteChange(m_entries.size() != before);
 }
 
 bool EpochCache::truncateAbove(LeaderEpoch epoch) {
     const auto before = m_entries.size();
     while (!m_entries.empty() && m_entries.back().epoch > epoch)
         m_entries.pop_back();
-    return m_entries.size() != before;
+    return noteChange(m_entries.size() != before);
 }
 
 bool EpochCache::truncateFromStart(Offset start) {
@@ -39,7 +39,7 @@ bool EpochCache::truncateFromStart(Offset start) {
         return false;
     m_entries.erase(m_entries.begin(), kept);
     m_entries.front().start = start;
-    return true;
+    return noteChange(true);
 }
 
 std::pair<LeaderEpoch, Offset> EpochCache::endOffsetFor(LeaderEpoch epoch, Offset logEnd) const {
@@ -77,6 +77,7 @@ Result<EpochCache> EpochCache::decode(std::string_view text) {
             return fail(ErrorCode::Corrupt, "a leader-epoch-checkpoint line is not 'epoch offset'");
         cache.assign(static_cast<LeaderEpoch>(*epoch), *start);
     }
+    cache.markSaved();
     return cache;
 }
 

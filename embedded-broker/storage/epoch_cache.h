@@ -26,7 +26,11 @@ public:
     bool truncateAbove(LeaderEpoch epoch);
     /// The epoch of `start` now begins there; earlier ones are forgotten.
     bool truncateFromStart(Offset start);
-    void clear() { m_entries.clear(); }
+    void clear() { truncateAbove(kNoEpoch); }
+
+    /// Whether an entry has changed since the file was read or written.
+    [[nodiscard]] bool dirty() const { return m_dirty; }
+    void markSaved() { m_dirty = false; }
 
     [[nodiscard]] LeaderEpoch latest() const { return m_entries.empty() ? kNoEpoch : m_entries.back().epoch; }
     /// {largest epoch <= `epoch`, start of the next larger one or `logEnd`}; {-1, -1} when unknown.
@@ -39,7 +43,13 @@ public:
     static Result<EpochCache> decode(std::string_view text);
 
 private:
+    bool noteChange(bool changed) {
+        m_dirty = m_dirty || changed;
+        return changed;
+    }
+
     std::vector<Entry> m_entries;
+    bool m_dirty = false;
 };
 
 } // namespace broker::storage

@@ -202,7 +202,9 @@ Result<void> Lane::perform(WriteOp& op) {
 Result<void> Lane::perform(TruncateOp& op) {
     auto file = TRY(openForWrite(*op.file));
     m_dirty[op.file->path()] = op.file;
-    return file->truncate(op.size);
+    TRY(file->truncate(op.size));
+    // Otherwise a power cut could leave old batches behind a torn new one, which a start takes for damage.
+    return syncAll();
 }
 
 Result<void> Lane::perform(PutFileOp& op) {

@@ -189,8 +189,7 @@ void LogCore::noteInIndex(Segment& segment, const BatchHeader& header, std::uint
 void LogCore::store(const BatchHeader& header, Slice head, Slice rest, const std::optional<EndMarker>& marker) {
     auto& segment = active();
     const auto position = segment.size;
-    if (header.leaderEpoch >= 0 && epochs.assign(header.leaderEpoch, header.baseOffset))
-        epochsDirty = true;
+    epochs.assign(header.leaderEpoch, header.baseOffset);
     noteInIndex(segment, header, position);
     producers.apply(header, marker);
 
@@ -296,8 +295,7 @@ void LogCore::setLogStart(Offset offset) {
     if (logStart == logEnd)
         rollSegment(); // everything goes: the log goes on in an empty segment
     dropSegmentsBelowStart();
-    if (epochs.truncateFromStart(logStart))
-        epochsDirty = true;
+    epochs.truncateFromStart(logStart);
     producers.truncateFromStart(logStart);
     highWatermark = std::max(highWatermark, logStart);
     context.flusher.changed(*this);
@@ -331,7 +329,7 @@ void LogCore::putAborted(const Segment& segment, bool cut) {
 void LogCore::putEpochs() {
     // Durable always: a rename of bytes that are not synced could take the good file along with the new one.
     pending.emplace_back(PutFileOp{directory + "/leader-epoch-checkpoint", epochs.encode(), true});
-    epochsDirty = false;
+    epochs.markSaved();
 }
 
 void LogCore::putSnapshot() {
@@ -356,7 +354,7 @@ void LogCore::putSnapshot() {
 
 void LogCore::putStateForSync() {
     bytesSinceState = 0;
-    if (epochsDirty)
+    if (epochs.dirty())
         putEpochs();
     putAborted(active());
     putSnapshot();
@@ -404,8 +402,7 @@ EpochEndOffset Log::endOffsetForEpoch(LeaderEpoch epoch) const {
 }
 
 void Log::assignEpochStart(LeaderEpoch epoch, Offset start) {
-    if (m_core->epochs.assign(epoch, start))
-        m_core->epochsDirty = true;
+    m_core->epochs.assign(epoch, start);
 }
 
 void Log::onSyncedEndOffset(std::function<void(Offset)> watcher) { m_core->watcher = std::move(watcher); }

@@ -119,7 +119,6 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     Offset announced = 0;                       ///< what the watcher was told
     bool startMoved = false;                    ///< and that he was not: followers want to know
     std::array<bool, 2> journalCounted{false, false}; ///< the flusher knows of progress.journaledEnd()
-    bool epochsDirty = false;
     std::shared_ptr<Lane> lane;
     std::uint64_t laneKey = 0;
     std::vector<DiskOp> pending;

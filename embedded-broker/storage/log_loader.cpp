@@ -113,15 +113,12 @@ Offset firstBase(const LoadInput& input) {
 
 /// From the batch headers. Damage in an old segment is left to the checker, which loses nothing that follows it.
 Result<void> rebuildEpochs(LogCore& core, Offset recoveryPoint) {
-    // An empty log has none, and needs no file that says so.
-    core.epochsDirty = core.epochsDirty || !core.epochs.entries().empty();
     core.epochs.clear();
     for (auto at = core.segments.begin(); at != core.segments.end(); ++at) {
         const auto next = std::next(at);
         const auto end = next == core.segments.end() ? core.logEnd : next->first;
         auto walked = core.walk(at->first, end, [&](const BatchHeader& header, Segment&, std::uint64_t) {
-            if (header.leaderEpoch >= 0 && core.epochs.assign(header.leaderEpoch, header.baseOffset))
-                core.epochsDirty = true;
+            core.epochs.assign(header.leaderEpoch, header.baseOffset);
             return true;
         });
         if (!walked && (walked.error().code != ErrorCode::Corrupt || end >= std::min(recoveryPoint, core.logEnd)))
@@ -223,9 +220,11 @@ Result<LoadReport> readLog(LogCore& core, const LoadInput& input) {
     TRY(readAborted(core, found.txnIndexes, input.abortedIndexed));
     TRY(core.rebuildProducers(core.logEnd));
     core.progress.foundWritten(core.logEnd);
-    if (core.epochsDirty && epochsRead) // what was read from the batches again may be what the file says
-        core.epochsDirty = readWholeFile(core.context.disk, core.directory + "/leader-epoch-checkpoint").value_or("") !=
-                           core.epochs.encode();
+    // What was read from the batches again may be what the file says.
+    if (core.epochs.dirty() && epochsRead &&
+        readWholeFile(core.context.disk, core.directory + "/leader-epoch-checkpoint").value_or("") ==
+            core.epochs.encode())
+        core.epochs.markSaved();
     return report;
 }
 

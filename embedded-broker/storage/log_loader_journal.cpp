@@ -86,11 +86,9 @@ Result<void> replayJournal(LogCore& core, const LoadInput& input, LoadReport& re
     }
     report.damaged = core.logEnd < report.seenEnd;
     core.logStart = std::clamp(report.logStart, core.logStart, core.logEnd);
-    if (core.epochs.truncateFromStart(core.logStart))
-        core.epochsDirty = true;
+    core.epochs.truncateFromStart(core.logStart);
     // An empty log has no epoch. Its file may name one that is older than the batches which retention has removed.
-    if (core.epochs.truncateFromEnd(core.logEnd))
-        core.epochsDirty = true;
+    core.epochs.truncateFromEnd(core.logEnd);
     core.producers.truncateFromStart(core.logStart);
     core.highWatermark = std::clamp(input.highWatermark, core.logStart, core.logEnd);
     core.producers.onHighWatermark(core.highWatermark);

@@ -70,8 +70,7 @@ public:
             if (header.leaderEpoch != epoch)
                 TRY(correctEpoch(header, whole, position, epoch));
             epoch = std::max(epoch, header.leaderEpoch);
-            if (header.leaderEpoch >= 0 && m_core.epochs.assign(header.leaderEpoch, header.baseOffset))
-                m_core.epochsDirty = true;
+            m_core.epochs.assign(header.leaderEpoch, header.baseOffset);
             m_core.noteInIndex(m_segment, header, position);
             expected = header.nextOffset();
             position += header.size();

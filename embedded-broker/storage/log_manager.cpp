@@ -205,7 +205,7 @@ void LogManager::Impl::checkpoint(std::size_t logsMax) {
         m_checkpointFreed += core.dropIdleHot();
         if (!all && busy && !core.metadataLog() && core.bytesSinceState < bytesWorthState(core))
             continue;
-        if (core.progress.checkpointable() < core.logEnd || core.epochsDirty || core.progress.journaled())
+        if (core.progress.checkpointable() < core.logEnd || core.epochs.dirty() || core.progress.journaled())
             m_flusher.wantSync(core, true);
     }
     if (at != m_logs.end()) {
@@ -303,7 +303,7 @@ Result<void> LogManager::Impl::shutdown(BrokerEpoch brokerEpoch) {
                 active.times.append(active.maxTimestamp, static_cast<std::uint32_t>(active.maxTimestampOffset - active.base));
             core.putIndexFiles(active, true);
         }
-        if (core.epochsDirty)
+        if (core.epochs.dirty())
             core.putEpochs();
         core.putAborted(active);
         core.putSnapshot();

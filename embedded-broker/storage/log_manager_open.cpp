@@ -500,7 +500,7 @@ Result<void> LogManager::Impl::writeFound(LogCore& core, bool sync) {
     }
     if (core.pending.empty())
         return {};
-    if (core.epochsDirty)
+    if (core.epochs.dirty())
         core.putEpochs();
     auto ops = std::exchange(core.pending, {});
     return core.lane->run(ops, sync).result;

@@ -21,34 +21,7 @@ target_compile_options(swarm PRIVATE ${SAMSA_TEST_FLAGS})
 target_precompile_headers(swarm REUSE_FROM broker_pch)
 add_test(NAME swarm_seeds COMMAND swarm --seeds 1..600)
 add_test(NAME swarm_repeats COMMAND swarm --seeds 1..40 --twice)
-set(cases
-  damaged_metadata_snapshot
-  empty_leader_cut_off_from_the_records
-  expired_id_with_a_waiting_request
-  expired_records_after_a_kill
-  killed_after_a_creation
-  killed_during_the_first_compaction
-  killed_while_replacing_a_voter
-  late_answer_after_emptying
-  lost_directory_beside_its_journal
-  lost_disk_during_a_reassignment
-  missed_abort
-  missed_tombstone
-  move_of_a_new_partition
-  observer_with_an_unknown_leader
-  power_cut_after_a_creation
-  power_cut_after_retention
-  power_cut_while_removing_a_compacted_log
-  reassigned_to_a_lost_disk
-  retention_before_the_metadata
-  retry_across_a_jump
-  snapshot_while_replacing_a_voter
-  stale_epoch_of_an_emptied_log
-  transaction_across_a_jump
-  truncation_at_an_index_entry
-  voters_after_a_rewind
-)
-list(TRANSFORM cases REPLACE ".+" "${CMAKE_CURRENT_SOURCE_DIR}/cases/\\0.plan")
-add_test(NAME swarm_cases COMMAND swarm --variants 10 ${cases})
+add_test(NAME swarm_cases COMMAND sh -c "exec \"$0\" --variants 10 *.plan" $<TARGET_FILE:swarm>
+  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/cases")
 add_test(NAME planted_faults_apply COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/plant" --check)
 set_tests_properties(swarm_seeds swarm_repeats swarm_cases planted_faults_apply PROPERTIES LABELS simulation TIMEOUT 600)

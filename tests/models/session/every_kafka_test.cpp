@@ -328,7 +328,7 @@ private slots:
         ClusterSession session(configOf(broker));
         session.connectToCluster();
         QTRY_VERIFY_WITH_TIMEOUT(groupIn(session, u"payments"_s) && groupIn(session, u"payments"_s)->lag == 0, kWaitMs);
-        QCOMPARE(groupIn(session, u"refunds"_s)->lag, 2);
+        QTRY_VERIFY_WITH_TIMEOUT(groupIn(session, u"refunds"_s)->lagFigure() == (Figure{1, {}}), kWaitMs);
     }
 
     /// KIP-848: described by a request of their own.
