@@ -40,7 +40,7 @@ samsa_cold(app_cli app_rdkafka samsa-cli samsa-demo)
 if(SAMSA_BUILD_DESKTOP)
   find_package(OpenSSL 3.0 REQUIRED)
   samsa_qt_library(app_common
-    SOURCES common/apply_plan.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
+    SOURCES common/apply_plan.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
     LINKS models_serdes models_workbench Qt6::Core)
 
   pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)

@@ -1452,6 +1452,11 @@
     <translation>Spalten zurücksetzen</translation></message>
 </context>
 <context>
+  <name>ColumnSum</name>
+  <message><source>sum of %1: %2</source>
+    <translation>Summe von %1: %2</translation></message>
+</context>
+<context>
   <name>Compaction</name>
   <message><source>%1 active, never cleaned</source>
     <translation>%1 aktiv, nie bereinigt</translation></message>
@@ -3646,6 +3651,22 @@
     <translation>Das Format in %1 ist unbekannt. Verwenden Sie eine Schemadatei.</translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
     <translation>Das Format ist unbekannt. Verwenden Sie eine Schemadatei.</translation></message>
+  <message><source>The program %1 answered with more than %2 MB.</source>
+    <translation>Das Programm %1 hat mit mehr als %2 MB geantwortet.</translation></message>
+  <message><source>The program %1 did not answer in time. It must flush its output after each line.</source>
+    <translation>Das Programm %1 hat nicht rechtzeitig geantwortet. Es muss seine Ausgabe nach jeder Zeile leeren (flush).</translation></message>
+  <message><source>The program %1 did not start: %2</source>
+    <translation>Das Programm %1 ließ sich nicht starten: %2</translation></message>
+  <message><source>The program %1 ended without an answer. %2</source>
+    <translation>Das Programm %1 wurde ohne Antwort beendet. %2</translation></message>
+  <message><source>The program %1 must answer with "data" in base64.</source>
+    <translation>Das Programm %1 muss „data“ in Base64 liefern.</translation></message>
+  <message><source>The program %1 must answer with one line of JSON that has "data" or "error".</source>
+    <translation>Das Programm %1 muss mit einer Zeile JSON antworten, die „data“ oder „error“ enthält.</translation></message>
+  <message><source>The program %1 says: %2</source>
+    <translation>Das Programm %1 meldet: %2</translation></message>
+  <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
+    <translation>Das Programm %1 wurde nicht auf diesem Computer gewählt, daher führt Samsa es nicht aus. Wählen Sie es als Decoder des Topics, wenn Sie ihm vertrauen.</translation></message>
   <message><source>The value is %1, but it is damaged or cut off.</source>
     <translation>Der Wert ist %1, aber beschädigt oder abgeschnitten.</translation></message>
   <message><source>The value is wrapped more than %1 times.</source>
@@ -3664,6 +3685,8 @@
     <translation>Dafür ist das Schema %1 aus der AWS Glue Registry nötig, die Samsa nicht abfragen kann. Verwenden Sie eine Schemadatei.</translation></message>
   <message><source>a JSON string</source>
     <translation>einem JSON-String</translation></message>
+  <message><source>a private format</source>
+    <translation>einem eigenen Format</translation></message>
   <message><source>byte %1 is not valid for this schema</source>
     <translation>Byte %1 ist für dieses Schema ungültig</translation></message>
   <message><source>it carries the fingerprint of another schema</source>
@@ -3684,6 +3707,8 @@
     <translation>das Feld bei Byte %1 hat einen anderen Typ</translation></message>
   <message><source>the number at byte %1 is too large</source>
     <translation>die Zahl bei Byte %1 ist zu groß</translation></message>
+  <message><source>there is no such program. Give its path, and make sure that it is executable</source>
+    <translation>dieses Programm gibt es nicht. Geben Sie seinen Pfad an, und prüfen Sie, ob es ausführbar ist</translation></message>
 </context>
 <context>
   <name>DetailsPanel</name>
@@ -8926,6 +8951,8 @@
     <translation>Vorgeschlagene Regeln</translation></message>
   <message><source>The JSON Schema with the ID %1 is not available from the schema registry.</source>
     <translation>Das JSON Schema mit der ID %1 ist in der Schema Registry nicht verfügbar.</translation></message>
+  <message><source>The decoder program failed. To be masked, a message must be decoded and encoded again.</source>
+    <translation>Das Decoder-Programm ist fehlgeschlagen. Zum Maskieren muss eine Nachricht decodiert und wieder codiert werden.</translation></message>
   <message><source>The field of a rule, as `samsa mask list` shows it.</source>
     <translation>Das Feld einer Regel, wie `samsa mask list` es zeigt.</translation></message>
   <message><source>The fields that are left visible show their originals, also to assistants.</source>
@@ -10697,6 +10724,10 @@
     <translation>%1 ist in %2 maskiert, aber nicht in %3, das die Originale erhält.</translation></message>
   <message><source>%1 is missing from %2 of the messages and will be added.</source>
     <translation>%1 fehlt in %2 der Nachrichten und wird hinzugefügt.</translation></message>
+  <message><source>%1 is missing or null in %2 of the messages. They are all sent.</source>
+    <translation>%1 fehlt in %2 der Nachrichten oder ist null. Sie werden alle gesendet.</translation></message>
+  <message><source>%1 left out, by %2</source>
+    <translation>%1 ausgelassen, nach %2</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
     <translation>%1 wie die Quelle, Replikationsfaktor %2</translation></message>
   <message><source>%1 line checked, %2</source>
@@ -10727,6 +10758,8 @@
     <translation>%1 weitere Nachricht lässt sich nicht so ändern.</translation></message>
   <message><source>%1 more messages cannot be changed like this.</source>
     <translation>%1 weitere Nachrichten lassen sich nicht so ändern.</translation></message>
+  <message><source>%1 of the messages could not be decoded to compare %2. They are all sent.</source>
+    <translation>%1 der Nachrichten ließen sich für den Vergleich von %2 nicht decodieren. Sie werden alle gesendet.</translation></message>
   <message><source>%1 on %2</source>
     <translation>%1 auf %2</translation></message>
   <message><source>%1 on %2 (%3)</source>
@@ -10955,6 +10988,8 @@
     <translation>Samsa kann die Registries von AWS Glue und Azure nicht abfragen und konnte die Schema-IDs der Nachrichten daher nicht prüfen.</translation></message>
   <message><source>Samsa cannot tell whether the file is still the same: import it again</source>
     <translation>Samsa kann nicht feststellen, ob die Datei noch dieselbe ist: Importieren Sie sie erneut</translation></message>
+  <message><source>Samsa compares at most %1 messages. Choose a shorter range</source>
+    <translation>Samsa vergleicht höchstens %1 Nachrichten. Wählen Sie einen kürzeren Bereich</translation></message>
   <message><source>Samsa could not check schema ID %1 on the target: %2</source>
     <translation>Samsa konnte die Schema-ID %1 auf dem Ziel nicht prüfen: %2</translation></message>
   <message><source>Samsa could not check what the messages' schema IDs mean on the target: %1</source>
@@ -11253,6 +11288,8 @@
     <translation>Topic %1 erstellen</translation></message>
   <message><source>dropped, except those that name a schema</source>
     <translation>verworfen, außer denen, die ein Schema nennen</translation></message>
+  <message><source>duplicates</source>
+    <translation>Duplikate</translation></message>
   <message><source>empty</source>
     <translation>leer</translation></message>
   <message><source>encode messages for %1</source>
@@ -11327,6 +11364,10 @@
     <translation>Key-Schema</translation></message>
   <message><source>keys</source>
     <translation>Keys</translation></message>
+  <message><source>leave out duplicates</source>
+    <translation>Duplikate auslassen</translation></message>
+  <message><source>left out, by %1</source>
+    <translation>ausgelassen, nach %1</translation></message>
   <message><source>line %1 of %2</source>
     <translation>Zeile %1 von %2</translation></message>
   <message><source>lines left</source>
@@ -11347,6 +11388,8 @@
     <translation>weitere Bereiche</translation></message>
   <message><source>name at least one, for example 0:5-9,2:17</source>
     <translation>nennen Sie mindestens einen, zum Beispiel 0:5-9,2:17</translation></message>
+  <message><source>name one field, such as value.orderId, key or headers.id</source>
+    <translation>nennen Sie ein Feld, etwa value.orderId, key oder headers.id</translation></message>
   <message><source>new timestamps</source>
     <translation>neue Zeitstempel</translation></message>
   <message><source>new topic</source>
@@ -21379,6 +21422,8 @@
     <translation>Automatisch</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
+  <message><source>Command</source>
+    <translation>Befehl</translation></message>
   <message><source>Hex</source>
     <translation>Hex</translation></message>
   <message><source>Key schema</source>
@@ -21389,6 +21434,12 @@
     <translation>Nachrichtentyp</translation></message>
   <message><source>Number</source>
     <translation>Zahl</translation></message>
+  <message><source>Program for the keys of %1</source>
+    <translation>Programm für die Schlüssel von %1</translation></message>
+  <message><source>Program for the values of %1</source>
+    <translation>Programm für die Werte von %1</translation></message>
+  <message><source>Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. The manual has the protocol and an example. Clear the command to stop using it.</source>
+    <translation>Samsa führt diesen Befehl auf Ihrem Computer aus und gibt ihm die Nachrichten des Topics zum Entschlüsseln oder Umwandeln. Protokoll und Beispiel stehen im Handbuch. Leeren Sie den Befehl, um ihn nicht mehr zu verwenden.</translation></message>
   <message><source>Save</source>
     <translation>Speichern</translation></message>
   <message><source>Schema registry</source>
@@ -21405,6 +21456,8 @@
     <translation>Text in anderer Kodierung</translation></message>
   <message><source>The value is shown as %1. Click to choose another decoder or a schema file.</source>
     <translation>Der Wert wird als %1 angezeigt. Klicken Sie, um einen anderen Decoder oder eine Schema-Datei zu wählen.</translation></message>
+  <message><source>Use a program of your own…</source>
+    <translation>Eigenes Programm verwenden…</translation></message>
   <message><source>Use a schema file…</source>
     <translation>Schema-Datei verwenden…</translation></message>
   <message><source>Used for all topics of this cluster.</source>
@@ -21447,6 +21500,8 @@
     <translation><numerusform>%Ln Feld</numerusform><numerusform>%Ln Felder</numerusform></translation></message>
   <message numerus="yes"><source>%Ln item(s)</source>
     <translation><numerusform>%Ln Element</numerusform><numerusform>%Ln Elemente</numerusform></translation></message>
+  <message><source>The message holds this JSON inside a text, or as bytes.</source>
+    <translation>Die Nachricht enthält dieses JSON in einem Text oder als Bytes.</translation></message>
   <message><source>bytes</source>
     <translation>Bytes</translation></message>
   <message><source>more fields: see JSON</source>
@@ -21713,6 +21768,8 @@
     <translation>Geben Sie ein, wonach gesucht werden soll</translation></message>
   <message><source>Export…</source>
     <translation>Exportieren…</translation></message>
+  <message><source>Filter by this %1</source>
+    <translation>Nach diesem Wert von %1 filtern</translation></message>
   <message><source>Find in value</source>
     <translation>Im Wert suchen</translation></message>
   <message><source>Find messages</source>
@@ -21723,6 +21780,8 @@
     <translation>Wert dieses Felds suchen</translation></message>
   <message><source>Follow a customer or an order through several topics</source>
     <translation>Einen Kunden oder eine Bestellung durch mehrere Topics verfolgen</translation></message>
+  <message><source>Follow this value</source>
+    <translation>Diesen Wert verfolgen</translation></message>
   <message><source>Go to the newest message</source>
     <translation>Zur neuesten Nachricht gehen</translation></message>
   <message><source>Hide originals</source>
@@ -21879,6 +21938,8 @@
     <translation>Feld als Spalte anzeigen</translation></message>
   <message><source>Show new messages, or new matches, as they arrive</source>
     <translation>Neue Nachrichten oder Treffer anzeigen, sobald sie eintreffen</translation></message>
+  <message><source>Show only this partition</source>
+    <translation>Nur diese Partition zeigen</translation></message>
   <message><source>Show originals</source>
     <translation>Originale anzeigen</translation></message>
   <message><source>Show the masked fields of this topic until you leave it or this tab. The audit log records it.</source>
@@ -22741,6 +22802,8 @@
     <translation>Wählen Sie das Topic, das kopiert werden soll.</translation></message>
   <message><source>Connecting to %1…</source>
     <translation>Verbindung zu %1 wird hergestellt…</translation></message>
+  <message><source>Duplicates by…</source>
+    <translation>Duplikate nach…</translation></message>
   <message><source>From cluster</source>
     <translation>Quell-Cluster</translation></message>
   <message><source>From topic</source>
@@ -22749,6 +22812,10 @@
     <translation>Ohne sie fortfahren</translation></message>
   <message><source>Leave out %1</source>
     <translation>%1 auslassen</translation></message>
+  <message><source>Leave out duplicates by</source>
+    <translation>Duplikate auslassen nach</translation></message>
+  <message><source>Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent.</source>
+    <translation>Nennen Sie ein Feld, etwa value.orderId. Von den Nachrichten mit demselben Wert darin wird nur die älteste gesendet.</translation></message>
   <message><source>Production</source>
     <translation>Produktion</translation></message>
   <message><source>Production, stays locked</source>
@@ -22761,6 +22828,8 @@
     <translation>Dieser Kopiervorgang hatte eine Bedingung. Samsa speichert keine Bedingungen für Produktionsdaten oder maskierte Daten; geben Sie sie daher erneut ein.</translation></message>
   <message><source>This selection is no longer available. Select the messages again.</source>
     <translation>Diese Auswahl ist nicht mehr verfügbar. Wählen Sie die Nachrichten erneut aus.</translation></message>
+  <message><source>To leave out duplicates, name one field, such as value.orderId, key or headers.id.</source>
+    <translation>Um Duplikate auszulassen, nennen Sie ein Feld, etwa value.orderId, key oder headers.id.</translation></message>
   <message><source>Use the whole topic</source>
     <translation>Ganzes Topic verwenden</translation></message>
 </context>
@@ -23007,6 +23076,8 @@
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
   <message><source>%1 on %2</source>
     <translation>%1 auf %2</translation></message>
+  <message numerus="yes"><source>%Ln duplicate(s) by %1 left out</source>
+    <translation><numerusform>%Ln Duplikat nach %1 ausgelassen</numerusform><numerusform>%Ln Duplikate nach %1 ausgelassen</numerusform></translation></message>
   <message numerus="yes"><source>At most %1 message(s)</source>
     <translation><numerusform>Höchstens %1 Nachricht</numerusform><numerusform>Höchstens %1 Nachrichten</numerusform></translation></message>
   <message><source>Before anything is written.</source>
@@ -23019,6 +23090,8 @@
     <translation><numerusform>Setzt nach %1 bereits angekommenen Nachricht fort.</numerusform><numerusform>Setzt nach %1 bereits angekommenen Nachrichten fort.</numerusform></translation></message>
   <message><source>Create %1 on %2</source>
     <translation>%1 auf %2 erstellen</translation></message>
+  <message><source>Duplicates by %1 will be left out</source>
+    <translation>Duplikate nach %1 werden ausgelassen</translation></message>
   <message><source>Encode</source>
     <translation>Kodieren</translation></message>
   <message><source>Equal values get equal pseudonyms, so joins still work.</source>
@@ -23971,21 +24044,40 @@
     <translation>Abfrage</translation></message>
 </context>
 <context>
+  <name>ui::sql::ResultChart</name>
+  <message><source>Chart of the result</source>
+    <translation>Diagramm des Ergebnisses</translation></message>
+  <message><source>The first %1 of %2 rows</source>
+    <translation>Die ersten %1 von %2 Zeilen</translation></message>
+</context>
+<context>
   <name>ui::sql::RowsCard</name>
+  <message numerus="yes"><source>%Ln message(s) of a query</source>
+    <translation><numerusform>%Ln Nachricht einer Abfrage</numerusform><numerusform>%Ln Nachrichten einer Abfrage</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of an incomplete query</source>
+    <translation><numerusform>%Ln Nachricht einer unvollständigen Abfrage</numerusform><numerusform>%Ln Nachrichten einer unvollständigen Abfrage</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) selected</source>
     <translation><numerusform>%Ln Zeile ausgewählt</numerusform><numerusform>%Ln Zeilen ausgewählt</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s) with %1</source>
+    <translation><numerusform>%Ln Zeile mit %1</numerusform><numerusform>%Ln Zeilen mit %1</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s).</source>
     <translation><numerusform>%Ln Zeile.</numerusform><numerusform>%Ln Zeilen.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln selected message(s)</source>
+    <translation><numerusform>%Ln ausgewählte Nachricht</numerusform><numerusform>%Ln ausgewählte Nachrichten</numerusform></translation></message>
+  <message><source>Filter by this %1</source>
+    <translation>Nach diesem Wert von %1 filtern</translation></message>
+  <message><source>Leave out this %1</source>
+    <translation>Diesen Wert von %1 ausblenden</translation></message>
   <message><source>No row was found in what was read.</source>
     <translation>Im Gelesenen wurde keine Zeile gefunden.</translation></message>
   <message><source>Result</source>
     <translation>Ergebnis</translation></message>
+  <message><source>Show all rows</source>
+    <translation>Alle Zeilen zeigen</translation></message>
   <message><source>The query has no rows.</source>
     <translation>Die Abfrage hat keine Zeilen.</translation></message>
   <message><source>The result is incomplete: %1.</source>
     <translation>Das Ergebnis ist unvollständig: %1.</translation></message>
-  <message><source>sum of %1: %2</source>
-    <translation>Summe von %1: %2</translation></message>
 </context>
 <context>
   <name>ui::sql::SqlPage</name>
@@ -23993,6 +24085,12 @@
     <translation>%1 Nachrichten gelesen, höchstens %2 übrig</translation></message>
   <message><source>Ask your topics with SQL</source>
     <translation>Topics mit SQL abfragen</translation></message>
+  <message><source>Chart</source>
+    <translation>Diagramm</translation></message>
+  <message><source>Draw the numbers of the rows as bars</source>
+    <translation>Die Zahlen der Zeilen als Balken zeichnen</translation></message>
+  <message><source>Each row must be a message of the same topic. If the query reads several, it needs the column topic.</source>
+    <translation>Jede Zeile muss eine Nachricht desselben Topics sein. Liest die Abfrage mehrere, braucht sie die Spalte topic.</translation></message>
   <message><source>Each topic is a table with partition, offset, timestamp, key, value, headers and its top-level fields. latest('topic') has the newest value of each key. Press Ctrl+Enter to run.</source>
     <translation>Jedes Topic ist eine Tabelle mit partition, offset, timestamp, key, value, headers und seinen Feldern der obersten Ebene. latest('topic') enthält den neuesten Wert jedes Schlüssels. Strg+Eingabe führt die Abfrage aus.</translation></message>
   <message><source>End the running query</source>
@@ -24015,12 +24113,18 @@
     <translation>Abfrage</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>Um %1 in %2 ausgeführt</translation></message>
+  <message><source>Replay…</source>
+    <translation>Replay…</translation></message>
   <message><source>Run</source>
     <translation>Ausführen</translation></message>
   <message><source>Run a query first</source>
     <translation>Führen Sie zuerst eine Abfrage aus</translation></message>
   <message><source>Run a query on one of the cluster's topics</source>
     <translation>Eine Abfrage auf einem Topic des Clusters ausführen</translation></message>
+  <message><source>Run a query that has a column of numbers</source>
+    <translation>Führen Sie eine Abfrage mit einer Zahlenspalte aus</translation></message>
+  <message><source>Run a query that has the columns partition and offset</source>
+    <translation>Führen Sie eine Abfrage mit den Spalten partition und offset aus</translation></message>
   <message><source>Run the selected text, or all of it</source>
     <translation>Den markierten oder den ganzen Text ausführen</translation></message>
   <message><source>Running the query</source>
@@ -24037,6 +24141,8 @@
     <translation>Gespeicherte Abfragen</translation></message>
   <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
     <translation>Wählen Sie eine Zeile mit den Spalten partition und offset, und mit topic, falls die Abfrage mehrere liest</translation></message>
+  <message><source>Send the messages of the selected rows again, or those of all rows</source>
+    <translation>Die Nachrichten der ausgewählten oder aller Zeilen erneut senden</translation></message>
   <message><source>Show the message of the selected row</source>
     <translation>Die Nachricht der gewählten Zeile anzeigen</translation></message>
   <message><source>Stop</source>

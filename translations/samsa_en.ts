@@ -860,6 +860,8 @@
   <name>ui::replay::PlanCard</name>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln duplicate(s) by %1 left out</source>
+    <translation><numerusform>%Ln duplicate by %1 left out</numerusform><numerusform>%Ln duplicates by %1 left out</numerusform></translation></message>
   <message numerus="yes"><source>At most %1 message(s)</source>
     <translation><numerusform>At most %1 message</numerusform><numerusform>At most %1 messages</numerusform></translation></message>
   <message numerus="yes"><source>Continues after %1 message(s) that arrived earlier.</source>
@@ -910,10 +912,18 @@
 </context>
 <context>
   <name>ui::sql::RowsCard</name>
+  <message numerus="yes"><source>%Ln message(s) of a query</source>
+    <translation><numerusform>%Ln message of a query</numerusform><numerusform>%Ln messages of a query</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of an incomplete query</source>
+    <translation><numerusform>%Ln message of an incomplete query</numerusform><numerusform>%Ln messages of an incomplete query</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) selected</source>
     <translation><numerusform>%Ln row selected</numerusform><numerusform>%Ln rows selected</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s) with %1</source>
+    <translation><numerusform>%Ln row with %1</numerusform><numerusform>%Ln rows with %1</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s).</source>
     <translation><numerusform>%Ln row.</numerusform><numerusform>%Ln rows.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln selected message(s)</source>
+    <translation><numerusform>%Ln selected message</numerusform><numerusform>%Ln selected messages</numerusform></translation></message>
 </context>
 <context>
   <name>ui::state::CompareView</name>

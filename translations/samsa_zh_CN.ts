@@ -1452,6 +1452,11 @@
     <translation>重置列</translation></message>
 </context>
 <context>
+  <name>ColumnSum</name>
+  <message><source>sum of %1: %2</source>
+    <translation>%1 的总和：%2</translation></message>
+</context>
+<context>
   <name>Compaction</name>
   <message><source>%1 active, never cleaned</source>
     <translation>%1 活动中，从不清理</translation></message>
@@ -3646,6 +3651,22 @@
     <translation>%1 中的格式未知。请使用 Schema 文件。</translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
     <translation>格式未知。请使用 Schema 文件。</translation></message>
+  <message><source>The program %1 answered with more than %2 MB.</source>
+    <translation>程序 %1 的响应超过了 %2 MB。</translation></message>
+  <message><source>The program %1 did not answer in time. It must flush its output after each line.</source>
+    <translation>程序 %1 未及时响应。它必须在每一行之后刷新输出。</translation></message>
+  <message><source>The program %1 did not start: %2</source>
+    <translation>程序 %1 未能启动：%2</translation></message>
+  <message><source>The program %1 ended without an answer. %2</source>
+    <translation>程序 %1 未响应就退出了。%2</translation></message>
+  <message><source>The program %1 must answer with "data" in base64.</source>
+    <translation>程序 %1 必须以 base64 返回“data”。</translation></message>
+  <message><source>The program %1 must answer with one line of JSON that has "data" or "error".</source>
+    <translation>程序 %1 必须返回一行包含“data”或“error”的 JSON。</translation></message>
+  <message><source>The program %1 says: %2</source>
+    <translation>程序 %1 报告：%2</translation></message>
+  <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
+    <translation>程序 %1 不是在这台计算机上选择的，因此 Samsa 不会运行它。如果信任它，请将其选为该主题的解码器。</translation></message>
   <message><source>The value is %1, but it is damaged or cut off.</source>
     <translation>该值是 %1，但已损坏或被截断。</translation></message>
   <message><source>The value is wrapped more than %1 times.</source>
@@ -3664,6 +3685,8 @@
     <translation>需要 AWS Glue 注册表中的 Schema %1，而 Samsa 无法查询它。请使用 Schema 文件。</translation></message>
   <message><source>a JSON string</source>
     <translation>JSON 字符串</translation></message>
+  <message><source>a private format</source>
+    <translation>私有格式</translation></message>
   <message><source>byte %1 is not valid for this schema</source>
     <translation>第 %1 字节对此 Schema 无效</translation></message>
   <message><source>it carries the fingerprint of another schema</source>
@@ -3684,6 +3707,8 @@
     <translation>第 %1 字节处的字段类型不同</translation></message>
   <message><source>the number at byte %1 is too large</source>
     <translation>第 %1 字节处的数字过大</translation></message>
+  <message><source>there is no such program. Give its path, and make sure that it is executable</source>
+    <translation>该程序不存在。请给出其路径，并确认它可以执行</translation></message>
 </context>
 <context>
   <name>DetailsPanel</name>
@@ -8926,6 +8951,8 @@
     <translation>建议的规则</translation></message>
   <message><source>The JSON Schema with the ID %1 is not available from the schema registry.</source>
     <translation>无法从 Schema Registry 获取 ID 为 %1 的 JSON Schema。</translation></message>
+  <message><source>The decoder program failed. To be masked, a message must be decoded and encoded again.</source>
+    <translation>解码程序失败。消息必须先解码再重新编码才能脱敏。</translation></message>
   <message><source>The field of a rule, as `samsa mask list` shows it.</source>
     <translation>规则的字段，与 `samsa mask list` 显示的一致。</translation></message>
   <message><source>The fields that are left visible show their originals, also to assistants.</source>
@@ -10697,6 +10724,10 @@
     <translation>%1 在 %2 中已脱敏，但在 %3 中没有，后者将收到原始值。</translation></message>
   <message><source>%1 is missing from %2 of the messages and will be added.</source>
     <translation>有 %2 条消息缺少 %1，将予以添加。</translation></message>
+  <message><source>%1 is missing or null in %2 of the messages. They are all sent.</source>
+    <translation>有 %2 条消息缺少 %1 或其值为 null。这些消息都会发送。</translation></message>
+  <message><source>%1 left out, by %2</source>
+    <translation>按 %2 略过 %1 条</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
     <translation>%1（与源相同），副本因子 %2</translation></message>
   <message><source>%1 line checked, %2</source>
@@ -10727,6 +10758,8 @@
     <translation>另有 %1 条消息无法这样修改。</translation></message>
   <message><source>%1 more messages cannot be changed like this.</source>
     <translation>另有 %1 条消息无法这样修改。</translation></message>
+  <message><source>%1 of the messages could not be decoded to compare %2. They are all sent.</source>
+    <translation>有 %1 条消息无法解码，因而无法比较 %2。这些消息都会发送。</translation></message>
   <message><source>%1 on %2</source>
     <translation>%2 上的 %1</translation></message>
   <message><source>%1 on %2 (%3)</source>
@@ -10955,6 +10988,8 @@
     <translation>Samsa 无法查询 AWS Glue 和 Azure 的 Registry，因此无法检查消息的 Schema ID。</translation></message>
   <message><source>Samsa cannot tell whether the file is still the same: import it again</source>
     <translation>Samsa 无法判断文件是否未变：请重新导入</translation></message>
+  <message><source>Samsa compares at most %1 messages. Choose a shorter range</source>
+    <translation>Samsa 最多比较 %1 条消息。请选择更短的范围</translation></message>
   <message><source>Samsa could not check schema ID %1 on the target: %2</source>
     <translation>Samsa 无法在目标上检查 Schema ID %1：%2</translation></message>
   <message><source>Samsa could not check what the messages' schema IDs mean on the target: %1</source>
@@ -11253,6 +11288,8 @@
     <translation>创建主题 %1</translation></message>
   <message><source>dropped, except those that name a schema</source>
     <translation>丢弃，指明 Schema 的除外</translation></message>
+  <message><source>duplicates</source>
+    <translation>重复消息</translation></message>
   <message><source>empty</source>
     <translation>空</translation></message>
   <message><source>encode messages for %1</source>
@@ -11327,6 +11364,10 @@
     <translation>键 Schema</translation></message>
   <message><source>keys</source>
     <translation>键</translation></message>
+  <message><source>leave out duplicates</source>
+    <translation>略过重复消息</translation></message>
+  <message><source>left out, by %1</source>
+    <translation>按 %1 略过</translation></message>
   <message><source>line %1 of %2</source>
     <translation>%2 的第 %1 行</translation></message>
   <message><source>lines left</source>
@@ -11347,6 +11388,8 @@
     <translation>更多范围</translation></message>
   <message><source>name at least one, for example 0:5-9,2:17</source>
     <translation>请至少指定一个，例如 0:5-9,2:17</translation></message>
+  <message><source>name one field, such as value.orderId, key or headers.id</source>
+    <translation>请指定一个字段，例如 value.orderId、key 或 headers.id</translation></message>
   <message><source>new timestamps</source>
     <translation>新时间戳</translation></message>
   <message><source>new topic</source>
@@ -21379,6 +21422,8 @@
     <translation>自动</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
+  <message><source>Command</source>
+    <translation>命令</translation></message>
   <message><source>Hex</source>
     <translation>十六进制</translation></message>
   <message><source>Key schema</source>
@@ -21389,6 +21434,12 @@
     <translation>消息类型</translation></message>
   <message><source>Number</source>
     <translation>数字</translation></message>
+  <message><source>Program for the keys of %1</source>
+    <translation>用于 %1 的键的程序</translation></message>
+  <message><source>Program for the values of %1</source>
+    <translation>用于 %1 的值的程序</translation></message>
+  <message><source>Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. The manual has the protocol and an example. Clear the command to stop using it.</source>
+    <translation>Samsa 会在你的计算机上运行此命令，并把该主题的消息交给它解密或转换。协议和示例见手册。清空命令即可停止使用。</translation></message>
   <message><source>Save</source>
     <translation>保存</translation></message>
   <message><source>Schema registry</source>
@@ -21405,6 +21456,8 @@
     <translation>其他编码的文本</translation></message>
   <message><source>The value is shown as %1. Click to choose another decoder or a schema file.</source>
     <translation>值显示为 %1。点击可选择其他解码器或 Schema 文件。</translation></message>
+  <message><source>Use a program of your own…</source>
+    <translation>使用自己的程序…</translation></message>
   <message><source>Use a schema file…</source>
     <translation>使用 Schema 文件…</translation></message>
   <message><source>Used for all topics of this cluster.</source>
@@ -21447,6 +21500,8 @@
     <translation><numerusform>%Ln 个字段</numerusform></translation></message>
   <message numerus="yes"><source>%Ln item(s)</source>
     <translation><numerusform>%Ln 项</numerusform></translation></message>
+  <message><source>The message holds this JSON inside a text, or as bytes.</source>
+    <translation>此 JSON 位于消息的文本或字节之中。</translation></message>
   <message><source>bytes</source>
     <translation>字节</translation></message>
   <message><source>more fields: see JSON</source>
@@ -21713,6 +21768,8 @@
     <translation>请输入要搜索的内容</translation></message>
   <message><source>Export…</source>
     <translation>导出…</translation></message>
+  <message><source>Filter by this %1</source>
+    <translation>按 %1 的此值筛选</translation></message>
   <message><source>Find in value</source>
     <translation>在值中查找</translation></message>
   <message><source>Find messages</source>
@@ -21723,6 +21780,8 @@
     <translation>查找此字段的值</translation></message>
   <message><source>Follow a customer or an order through several topics</source>
     <translation>跨多个主题追踪某个客户或订单</translation></message>
+  <message><source>Follow this value</source>
+    <translation>追踪此值</translation></message>
   <message><source>Go to the newest message</source>
     <translation>转到最新消息</translation></message>
   <message><source>Hide originals</source>
@@ -21879,6 +21938,8 @@
     <translation>将字段显示为列</translation></message>
   <message><source>Show new messages, or new matches, as they arrive</source>
     <translation>实时显示新到达的消息或匹配项</translation></message>
+  <message><source>Show only this partition</source>
+    <translation>仅显示此分区</translation></message>
   <message><source>Show originals</source>
     <translation>显示原始值</translation></message>
   <message><source>Show the masked fields of this topic until you leave it or this tab. The audit log records it.</source>
@@ -22741,6 +22802,8 @@
     <translation>请选择要复制的主题。</translation></message>
   <message><source>Connecting to %1…</source>
     <translation>正在连接到 %1…</translation></message>
+  <message><source>Duplicates by…</source>
+    <translation>去重字段…</translation></message>
   <message><source>From cluster</source>
     <translation>源集群</translation></message>
   <message><source>From topic</source>
@@ -22749,6 +22812,10 @@
     <translation>不使用条件</translation></message>
   <message><source>Leave out %1</source>
     <translation>排除 %1</translation></message>
+  <message><source>Leave out duplicates by</source>
+    <translation>去重字段</translation></message>
+  <message><source>Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent.</source>
+    <translation>请指定一个字段，例如 value.orderId。该字段值相同的消息中，只发送最早的一条。</translation></message>
   <message><source>Production</source>
     <translation>生产环境</translation></message>
   <message><source>Production, stays locked</source>
@@ -22761,6 +22828,8 @@
     <translation>此复制任务曾带有条件。Samsa 不保存针对生产环境数据或脱敏数据的条件，请重新输入。</translation></message>
   <message><source>This selection is no longer available. Select the messages again.</source>
     <translation>此选择已不可用。请重新选择消息。</translation></message>
+  <message><source>To leave out duplicates, name one field, such as value.orderId, key or headers.id.</source>
+    <translation>要略过重复消息，请指定一个字段，例如 value.orderId、key 或 headers.id。</translation></message>
   <message><source>Use the whole topic</source>
     <translation>使用整个主题</translation></message>
 </context>
@@ -23007,6 +23076,8 @@
     <translation><numerusform>%1 条消息</numerusform></translation></message>
   <message><source>%1 on %2</source>
     <translation>%2 上的 %1</translation></message>
+  <message numerus="yes"><source>%Ln duplicate(s) by %1 left out</source>
+    <translation><numerusform>按 %1 略过 %Ln 条重复消息</numerusform></translation></message>
   <message numerus="yes"><source>At most %1 message(s)</source>
     <translation><numerusform>最多 %1 条消息</numerusform></translation></message>
   <message><source>Before anything is written.</source>
@@ -23019,6 +23090,8 @@
     <translation><numerusform>从此前已送达的 %1 条消息之后继续。</numerusform></translation></message>
   <message><source>Create %1 on %2</source>
     <translation>在 %2 上创建 %1</translation></message>
+  <message><source>Duplicates by %1 will be left out</source>
+    <translation>将按 %1 略过重复消息</translation></message>
   <message><source>Encode</source>
     <translation>编码</translation></message>
   <message><source>Equal values get equal pseudonyms, so joins still work.</source>
@@ -23971,21 +24044,40 @@
     <translation>查询</translation></message>
 </context>
 <context>
+  <name>ui::sql::ResultChart</name>
+  <message><source>Chart of the result</source>
+    <translation>结果图表</translation></message>
+  <message><source>The first %1 of %2 rows</source>
+    <translation>共 %2 行中的前 %1 行</translation></message>
+</context>
+<context>
   <name>ui::sql::RowsCard</name>
+  <message numerus="yes"><source>%Ln message(s) of a query</source>
+    <translation><numerusform>查询的 %Ln 条消息</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of an incomplete query</source>
+    <translation><numerusform>不完整查询的 %Ln 条消息</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) selected</source>
     <translation><numerusform>已选择 %Ln 行</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s) with %1</source>
+    <translation><numerusform>满足 %1 的 %Ln 行</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s).</source>
     <translation><numerusform>%Ln 行。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln selected message(s)</source>
+    <translation><numerusform>%Ln 条所选消息</numerusform></translation></message>
+  <message><source>Filter by this %1</source>
+    <translation>按 %1 的此值筛选</translation></message>
+  <message><source>Leave out this %1</source>
+    <translation>排除 %1 的此值</translation></message>
   <message><source>No row was found in what was read.</source>
     <translation>在已读取的部分中没有找到任何行。</translation></message>
   <message><source>Result</source>
     <translation>结果</translation></message>
+  <message><source>Show all rows</source>
+    <translation>显示所有行</translation></message>
   <message><source>The query has no rows.</source>
     <translation>查询没有结果行。</translation></message>
   <message><source>The result is incomplete: %1.</source>
     <translation>结果不完整：%1。</translation></message>
-  <message><source>sum of %1: %2</source>
-    <translation>%1 的总和：%2</translation></message>
 </context>
 <context>
   <name>ui::sql::SqlPage</name>
@@ -23993,6 +24085,12 @@
     <translation>已读取 %1 条消息，最多还剩 %2 条</translation></message>
   <message><source>Ask your topics with SQL</source>
     <translation>用 SQL 查询主题</translation></message>
+  <message><source>Chart</source>
+    <translation>图表</translation></message>
+  <message><source>Draw the numbers of the rows as bars</source>
+    <translation>将各行的数字绘制为条形图</translation></message>
+  <message><source>Each row must be a message of the same topic. If the query reads several, it needs the column topic.</source>
+    <translation>每一行都必须是同一主题的消息。如果查询读取多个主题，则需要 topic 列。</translation></message>
   <message><source>Each topic is a table with partition, offset, timestamp, key, value, headers and its top-level fields. latest('topic') has the newest value of each key. Press Ctrl+Enter to run.</source>
     <translation>每个主题是一张表，包含 partition、offset、timestamp、key、value、headers 及其顶层字段。latest('topic') 包含每个键的最新值。按 Ctrl+Enter 运行。</translation></message>
   <message><source>End the running query</source>
@@ -24015,12 +24113,18 @@
     <translation>查询</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>于 %1 运行，用时 %2</translation></message>
+  <message><source>Replay…</source>
+    <translation>重放…</translation></message>
   <message><source>Run</source>
     <translation>运行</translation></message>
   <message><source>Run a query first</source>
     <translation>请先运行查询</translation></message>
   <message><source>Run a query on one of the cluster's topics</source>
     <translation>对集群的某个主题运行查询</translation></message>
+  <message><source>Run a query that has a column of numbers</source>
+    <translation>请运行含有数字列的查询</translation></message>
+  <message><source>Run a query that has the columns partition and offset</source>
+    <translation>请运行含有 partition 和 offset 列的查询</translation></message>
   <message><source>Run the selected text, or all of it</source>
     <translation>运行选中的文本或全部文本</translation></message>
   <message><source>Running the query</source>
@@ -24037,6 +24141,8 @@
     <translation>已保存的查询</translation></message>
   <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
     <translation>请选择含有 partition 和 offset 列的行；若查询读取多个主题，还需要 topic 列</translation></message>
+  <message><source>Send the messages of the selected rows again, or those of all rows</source>
+    <translation>重新发送所选行或所有行的消息</translation></message>
   <message><source>Show the message of the selected row</source>
     <translation>显示所选行的消息</translation></message>
   <message><source>Stop</source>

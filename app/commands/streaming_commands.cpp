@@ -61,16 +61,31 @@ CLI::Option* addTexts(CLI::App& cli, const char* names, QStringList& target, con
     return cli.add_option_function<std::vector<std::string>>(names, take, help)->allow_extra_args(false);
 }
 
-/// The options that say how keys and values are decoded.
-void addDecodingOptions(CLI::App& cli, models::workbench::ClusterAddress& address, std::string& schema,
-                        std::string& keySchema, std::string& message) {
+void addRegistryOption(CLI::App& cli, models::workbench::ClusterAddress& address) {
     addText(cli, "--registry", address.registryUrl,
             "the schema registry of the messages, https://HOST:PORT; its login is read from --config");
-    cli.add_option("--schema", schema, "the schema of the values: an .avsc or .proto file, or a protoc descriptor set")
+}
+
+/// The options that say how keys and values are decoded.
+void addDecodingOptions(CLI::App& cli, models::workbench::ClusterAddress& address, common::DecodingOptions& options) {
+    addRegistryOption(cli, address);
+    addText(cli, "--schema", options.schema,
+            "the schema of the values: an .avsc or .proto file, or a protoc descriptor set")
         ->check(CLI::ExistingFile);
-    cli.add_option("--key-schema", keySchema, "the schema of the keys")->check(CLI::ExistingFile);
-    cli.add_option("--message", message,
-                   "the Protobuf message in --schema, for example shop.Order (default: the first)");
+    addText(cli, "--key-schema", options.keySchema, "the schema of the keys")->check(CLI::ExistingFile);
+    addText(cli, "--message", options.message,
+            "the Protobuf message in --schema, for example shop.Order (default: the first)");
+    addText(cli, "--decoder", options.program, "a program of your own that opens the values")->type_name("COMMAND");
+    addText(cli, "--key-decoder", options.keyProgram, "the same for the keys")->type_name("COMMAND");
+}
+
+/// The same for commands that read several topics.
+void addTopicDecodingOptions(CLI::App& cli, models::workbench::ClusterAddress& address, QStringList& schemas,
+                             QStringList& programs) {
+    addRegistryOption(cli, address);
+    addTexts(cli, "--schema", schemas, "an .avsc or .proto file for the values of a topic")->type_name("TOPIC=FILE");
+    addTexts(cli, "--decoder", programs, "a program of your own that opens the values of a topic")
+        ->type_name("TOPIC=COMMAND");
 }
 
 /// The options that `samsa replay` and `samsa import` share.
@@ -146,6 +161,10 @@ void addSelectionOptions(CLI::App& cli, replay::Request& request) {
         filter->group(group)->excludes(offsets)->excludes(file);
     offsets->group(group);
     file->group(group);
+    addText(cli, "--distinct", options.distinct,
+            "leave out duplicates: of the messages with the same value in this field, send only the oldest")
+        ->type_name("FIELD")
+        ->group(group);
     cli.add_option("--limit", options.limit, "send at most this many messages of each topic")
         ->check(CLI::PositiveNumber)
         ->group(group);
@@ -212,7 +231,7 @@ int runSearch(int argc, char** argv) {
     what->require_option(0, 1);
     cli.add_option("-p,--partition", request.partitions, "only these partitions");
     addTimeOptions(cli, request.times);
-    addDecodingOptions(cli, request.cluster, request.schema, request.keySchema, request.message);
+    addDecodingOptions(cli, request.cluster, request.decoding);
     cli.add_flag("--decode", request.decode,
                  "also print decodedKey and decodedValue: Avro, Protobuf and others as JSON");
     cli.add_flag("--show-originals", request.showOriginals,
@@ -251,10 +270,7 @@ int runSql(int argc, char** argv) {
     cli.add_option("--format", request.format, "table (default), json with one object per line, or csv")
         ->check(CLI::IsMember({"table", "json", "csv"}));
     addTexts(cli, "--param", request.parameters, "the value of a :parameter")->type_name("NAME=VALUE");
-    addText(cli, "--registry", request.cluster.registryUrl,
-            "the schema registry of the messages, https://HOST:PORT; its login is read from --config");
-    addTexts(cli, "--schema", request.schemas, "an .avsc or .proto file for the values of a topic")
-        ->type_name("TOPIC=FILE");
+    addTopicDecodingOptions(cli, request.cluster, request.schemas, request.programs);
     cli.add_flag("--show-originals", request.options.showsOriginals,
                  "query masked fields as they are stored; this is recorded in the audit log");
     cli.add_flag("--remote", request.options.readsRemote,
@@ -287,8 +303,7 @@ int runTrace(int argc, char** argv) {
         ->delimiter(',')
         ->type_name("PATTERN");
     addTimeOptions(cli, order.times);
-    addText(cli, "--registry", request.cluster.registryUrl,
-            "the schema registry of the messages, https://HOST:PORT; its login is read from --config");
+    addTopicDecodingOptions(cli, request.cluster, request.schemas, request.programs);
     cli.add_flag("--decode", request.decode,
                  "also print decodedKey and decodedValue: Avro, Protobuf and others as JSON");
     cli.add_flag("--show-originals", order.showsOriginals,
@@ -367,7 +382,7 @@ int runReplay(int argc, char** argv) {
            "--drop-headers", [&request] { request.options.keepHeaders = false; },
            "leave out all headers except those that name a schema")
         ->group(edits);
-    addDecodingOptions(cli, request.source, request.schema, request.keySchema, request.message);
+    addDecodingOptions(cli, request.source, request.decoding);
     if (const auto code = parseOrExit(cli, argc, argv))
         return *code;
     return replay::run(request);

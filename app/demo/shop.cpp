@@ -27,6 +27,8 @@ constexpr const char* kDeclines[] = {"insufficient_funds", "card_expired", "susp
 constexpr const char* kCarriers[] = {"DHL", "GLS", "DPD", "UPS"};
 constexpr const char* kWarehouses[] = {"HAM-1", "LYS-2", "WRO-1"};
 
+constexpr std::uint64_t kPaidTwiceEvery = 53, kNeverShippedEvery = 89;
+
 std::string isoTime(std::int64_t ms) {
     const std::time_t whole = static_cast<std::time_t>(ms / 1000);
     std::tm parts{};
@@ -87,6 +89,8 @@ Message Shop::newOrder(std::int64_t nowMs) {
 }
 
 Message Shop::payment(const Order& order, std::int64_t nowMs) {
+    if (order.paid)
+        return *order.paid;
     const bool declined = pick(100) < 7;
     const std::string reason = declined ? fmt::format(R"(,"reason":"{}")", kDeclines[pick(std::size(kDeclines))]) : std::string();
     Message message{kPayments, fmt::format("O-{}", order.number),
@@ -94,7 +98,12 @@ Message Shop::payment(const Order& order, std::int64_t nowMs) {
                                 static_cast<std::uint32_t>(m_random()), order.number, order.customer, money(order.cents),
                                 kMethods[pick(std::size(kMethods))], declined ? "declined" : "authorized", reason, isoTime(nowMs)),
                     headers(declined ? "payment.declined" : "payment.authorized", "payments", order.traceId)};
-    if (!declined)
+    if (!declined && order.number % kPaidTwiceEvery == 0) {
+        Order again = order;
+        again.paid = message;
+        plan(nowMs + 400, false, std::move(again));
+    }
+    if (!declined && order.number % kNeverShippedEvery != 0)
         plan(nowMs + 500 + static_cast<std::int64_t>(pick(6000)), true, order);
     return message;
 }

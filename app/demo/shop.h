@@ -1,8 +1,11 @@
 #pragma once
-// A small shop, invented: orders come in, most are paid, the paid ones are shipped. Pure and seeded: the same seed and the
+// A small shop, invented: orders come in, most are paid, the paid ones are shipped. Now and then a payment is sent
+// twice or a paid order is never shipped, so that queries have something to find.
+// Pure and seeded: the same seed and the
 // same moments give the same messages.
 
 #include <cstdint>
+#include <optional>
 #include <queue>
 #include <random>
 #include <string>
@@ -37,6 +40,7 @@ private:
         std::string country;
         std::int64_t cents = 0;
         std::string traceId;
+        std::optional<Message> paid; ///< Its payment, if that is about to be sent again.
     };
     struct Due {
         std::int64_t atMs = 0;

@@ -7,6 +7,7 @@
 #include "app/common/terminal.h"
 #include "app/replay/standard_input.h"
 #include "models/base/format.h"
+#include "models/replay/duplicates.h"
 #include "models/replay/edits.h"
 #include "models/replay/replay_messages.h"
 
@@ -42,12 +43,9 @@ Result<models::replay::CopyOptions> optionsOf(const Request& request) {
                              options.partitions.end());
     for (const auto& text : request.masks)
         options.masks.append(TRY(masking::parseRule(u"*"_s, QString::fromStdString(text))));
-    const auto file = [](const std::string& path) {
-        return path.empty() ? QString() : QFileInfo(QString::fromStdString(path)).absoluteFilePath();
-    };
-    options.key.schemaFile = file(request.keySchema);
-    options.value.schemaFile = file(request.schema);
-    options.value.message = QString::fromStdString(request.message);
+    std::tie(options.key, options.value) = TRY(common::choicesOf(request.decoding));
+    if (!options.distinct.isEmpty())
+        TRY(models::replay::parseDistinctField(options.distinct));
     options.registry = request.source.registryUrl;
     return options;
 }

@@ -2,6 +2,7 @@
 // `samsa replay` and `samsa import`: copies a range of messages, or those of a file, with its plan first and its
 // progress on standard error. After a crash, the same command resumes where it stopped.
 
+#include "app/common/decoding_options.h"
 #include "models/replay/copy_options.h"
 #include "models/replay/import_options.h"
 #include "models/workbench/workbench.h"
@@ -37,7 +38,7 @@ struct Request {
     std::vector<std::string> compute;
     std::vector<std::tuple<std::string, std::string, std::string>> replace; ///< place, text, what it becomes
     bool toOriginal = false;
-    std::string schema, keySchema, message; ///< of keys and values that are changed
+    common::DecodingOptions decoding;
 };
 
 /// Returns kRefused if nothing was sent because of the plan, the lock or the user, and kInterrupted if a signal stopped

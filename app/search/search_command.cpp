@@ -181,14 +181,7 @@ QString progressLine(const SearchProgress& progress) {
 /// What is not JSON is read by these.
 Result<models::search::Decoders> decodersOf(const Request& request, const QString& topic,
                                             const client::ClientConfig& config) {
-    serdes::Choice key, value;
-    key.schemaFile = QString::fromStdString(request.keySchema);
-    value.schemaFile = QString::fromStdString(request.schema);
-    value.message = QString::fromStdString(request.message);
-    for (const auto& choice : {key, value})
-        if (!choice.schemaFile.isEmpty())
-            if (const auto read = serdes::readSchemaFile(choice.schemaFile, choice.message); !read)
-                return fail(ErrorCode::Invalid, choice.schemaFile, read.error().why);
+    const auto [key, value] = TRY(common::choicesOf(request.decoding));
     const auto schemas = registry::Registry::of(config);
     return models::search::Decoders{std::make_shared<serdes::Decoder>(key, schemas, topic),
                                     std::make_shared<serdes::Decoder>(value, schemas, topic),

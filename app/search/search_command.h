@@ -1,6 +1,7 @@
 #pragma once
 // `samsa search`: matches on standard output, progress on standard error.
 
+#include "app/common/decoding_options.h"
 #include "models/base/time_range.h"
 #include "models/workbench/workbench.h"
 
@@ -17,9 +18,8 @@ struct Request {
     std::optional<std::string> text, regex, where; ///< one of them
     std::vector<int> partitions;
     models::TimeRange times;
-    std::string schema, keySchema; ///< files
-    std::string message;           ///< Protobuf's type in `schema`
-    bool decode = false;           ///< print what keys and values say, beside their bytes
+    common::DecodingOptions decoding;
+    bool decode = false; ///< print what keys and values say, beside their bytes
     bool count = false;
     long long limit = 0;
     std::uint64_t bytesMax = 0;

@@ -1,5 +1,6 @@
 #include "app/search/trace_command.h"
 
+#include "app/common/decoding_options.h"
 #include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
 #include "app/common/open_cluster.h"
@@ -42,7 +43,11 @@ models::Result<int> printTrace(const TraceRequest& request) {
     models::workbench::Workbench workbench(common::commandLineOptions());
     const auto cluster = TRY(common::openCluster(workbench, request.cluster));
     auto context = cluster->context();
-    models::search::Trace trace(request.order);
+    auto order = request.order;
+    const auto choices = TRY(common::choicesByTopic(request.schemas, request.programs));
+    for (const auto& [topic, choice] : choices.asKeyValueRange())
+        order.choices[topic].second = choice;
+    models::search::Trace trace(order);
     std::atomic<bool> isInterrupted{false};
     const common::InterruptScope interrupts([&] {
         isInterrupted = true;

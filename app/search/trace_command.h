@@ -9,6 +9,8 @@ namespace app::search {
 struct TraceRequest {
     models::workbench::ClusterAddress cluster;
     models::search::TraceOrder order;
+    QStringList schemas;  ///< TOPIC=FILE
+    QStringList programs; ///< TOPIC=COMMAND
     bool decode = false;
     bool quiet = false;
 };

@@ -1,5 +1,6 @@
 #include "app/sql/sql_command.h"
 
+#include "app/common/decoding_options.h"
 #include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
 #include "app/common/open_cluster.h"
@@ -33,12 +34,7 @@ Result<QString> queryOf(const Request& request) {
 Result<models::sql::Options> optionsOf(const Request& request) {
     auto options = request.options;
     options.parameters = TRY(models::sql::parametersOf(request.parameters));
-    const auto schemas = TRY(models::sql::parametersOf(request.schemas));
-    for (const auto& [topic, file] : schemas.asKeyValueRange()) {
-        if (const auto read = models::serdes::readSchemaFile(file, {}); !read)
-            return models::fail(ErrorCode::Invalid, file, read.error().why);
-        options.valueChoices[topic].schemaFile = file;
-    }
+    options.valueChoices = TRY(common::choicesByTopic(request.schemas, request.programs));
     return options;
 }
 

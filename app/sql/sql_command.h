@@ -12,7 +12,8 @@ struct Request {
     QString file;
     std::string format = "table";
     QStringList parameters;
-    QStringList schemas; ///< TOPIC=FILE
+    QStringList schemas;  ///< TOPIC=FILE
+    QStringList programs; ///< TOPIC=COMMAND
     models::sql::Options options;
     bool quiet = false;
 };

@@ -72,7 +72,7 @@ private:
             break;
         }
         if (node == nullptr || !node->scalarMethod)
-            return skipScalar(type, node != nullptr);
+            return skipScalar(type, node);
         m_substitutes.metScalar(*node);
         copyToHere();
         const bool good = replace(type, *node->scalarMethod);
@@ -148,7 +148,23 @@ private:
         return !m_in.failed();
     }
 
-    bool skipScalar(const Type& type, bool ruleLeadsInside) {
+    /// A rule leads into this text or these bytes.
+    bool embedded(const Type& type, RuleNode& node) {
+        copyToHere();
+        const auto text = sized();
+        if (type.kind == Kind::Bytes ? text.empty() : !mayHoldFields(text))
+            return !m_in.failed();
+        const auto masked = maskInside(text, node, {m_rules, m_substitutes, m_to});
+        if (!masked) {
+            m_obstacle = Obstacle::Embedded;
+            return false;
+        }
+        appendSized(*masked);
+        dropToHere();
+        return true;
+    }
+
+    bool skipScalar(const Type& type, RuleNode* node) {
         switch (type.kind) {
         case Kind::Null:
             break;
@@ -169,11 +185,9 @@ private:
             return false;
         case Kind::Bytes:
         case Kind::String:
-            if (const auto text = sized();
-                ruleLeadsInside && (type.kind == Kind::Bytes ? !text.empty() : mayHoldFields(text))) {
-                m_obstacle = Obstacle::Embedded;
-                return false;
-            }
+            if (node != nullptr)
+                return embedded(type, *node);
+            sized();
             break;
         default:
             m_in.varint();

@@ -38,6 +38,10 @@ Obstacle maskProtobuf(const serdes::ProtobufTypes& types, int type, std::string_
 /// It checks the syntax itself, and knows no schema.
 Obstacle maskJson(std::string_view bytes, qsizetype begin, const Rewrite& rewrite);
 
+/// A field's text or bytes with the JSON inside masked by the rules at `node`. It is empty if the field holds no JSON,
+/// or if that cannot be masked.
+std::optional<std::string> maskInside(std::string_view field, RuleNode& node, const Rewrite& rewrite);
+
 /// What a JsonValue does not tell about a message.
 struct TreeHints {
     const SchemaGuide* guide = nullptr; ///< Its JSON Schema.

@@ -1,20 +1,34 @@
 #include "models/masking/formats.h"
 
+#include "models/serdes/wrapped_fields.h"
+
 namespace models::masking {
 namespace {
 
 class JsonMasking {
 public:
-    JsonMasking(std::string_view bytes, qsizetype begin, const Rewrite& rewrite)
+    JsonMasking(std::string_view bytes, qsizetype begin, const Rewrite& rewrite, serdes::FieldOpener& opener)
         : m_at(bytes.data() + begin)
         , m_end(bytes.data() + bytes.size())
         , m_copied(bytes.data())
         , m_rules(rewrite.rules)
         , m_substitutes(rewrite.substitutes)
-        , m_to(rewrite.to) {}
+        , m_to(rewrite.to)
+        , m_opener(opener) {}
 
-    Obstacle run() {
-        const bool good = value(m_rules.root(), 0);
+    static std::optional<std::string> inside(std::string_view field, RuleNode& node, const Rewrite& rewrite,
+                                             serdes::FieldOpener& opener, int depth) {
+        const auto inner = opener.openJson(field);
+        std::string masked;
+        if (!inner ||
+            JsonMasking(inner->bytes, 0, {rewrite.rules, rewrite.substitutes, masked}, opener).run(&node, depth) !=
+                Obstacle::None)
+            return std::nullopt;
+        return masked == inner->bytes ? std::string(field) : *inner->wrapped(std::move(masked));
+    }
+
+    Obstacle run(RuleNode* node, int depth) {
+        const bool good = value(node, depth);
         peek();
         copyUpTo(m_at);
         return good && m_at == m_end ? Obstacle::None : m_obstacle;
@@ -85,7 +99,7 @@ private:
         return good;
     }
 
-    bool value(RuleNode* node, int depth) {
+    bool value(RuleNode* node, int depth, bool isEventData = false) {
         const char first = peek();
         if (first == '{' || first == '[')
             return depth < serdes::kDepthMax && group(node, depth);
@@ -99,10 +113,17 @@ private:
         if (!good || node == nullptr)
             return good;
         if (!node->scalarMethod) {
-            if (!mayHoldFields(text))
+            if (!mayHoldFields(text) && (!isEventData || first == 'n'))
                 return true;
-            m_obstacle = Obstacle::Embedded;
-            return false;
+            const auto masked = inside(text, *node, {m_rules, m_substitutes, m_to}, m_opener, depth + 1);
+            if (!masked) {
+                m_obstacle = Obstacle::Embedded;
+            } else if (*masked != text) {
+                copyUpTo(begin);
+                m_copied = m_at;
+                serdes::appendJsonText(m_to, *masked);
+            }
+            return masked.has_value();
         }
         if (!serdes::isUtf8(text))
             return false;
@@ -129,16 +150,14 @@ private:
         bool keptAny = false;
         for (std::size_t index = 0;; ++index) {
             RuleNode* child = nullptr;
+            bool isEventData = false;
             if (isObject) {
                 std::string_view name;
                 if (peek() != '"' || !string(node != nullptr ? &name : nullptr) || peek() != ':')
                     return false;
                 ++m_at;
                 child = m_rules.member(node, name);
-                if (m_rules.wrapsMaskedData(node, name) && peek() != 'n') {
-                    m_obstacle = Obstacle::Embedded;
-                    return false;
-                }
+                isEventData = name == "data_base64";
             } else {
                 child = m_rules.element(node, index);
             }
@@ -148,7 +167,7 @@ private:
                 m_copied += index > 0 && !keptAny ? 1 : 0; // The first item that stays loses its comma.
             }
             const std::size_t mark = m_to.size();
-            if (!value(child, depth + 1))
+            if (!value(child, depth + 1, isEventData))
                 return false;
             if (removes) {
                 m_to.resize(mark);
@@ -169,6 +188,7 @@ private:
     RuleTree& m_rules;
     Substitutes& m_substitutes;
     std::string& m_to;
+    serdes::FieldOpener& m_opener;
     serdes::JsonValue m_unescaped;
     Obstacle m_obstacle = Obstacle::Damaged;
 };
@@ -176,7 +196,13 @@ private:
 } // namespace
 
 Obstacle maskJson(std::string_view bytes, qsizetype begin, const Rewrite& rewrite) {
-    return JsonMasking(bytes, begin, rewrite).run();
+    serdes::FieldOpener opener;
+    return JsonMasking(bytes, begin, rewrite, opener).run(rewrite.rules.root(), 0);
+}
+
+std::optional<std::string> maskInside(std::string_view field, RuleNode& node, const Rewrite& rewrite) {
+    serdes::FieldOpener opener;
+    return JsonMasking::inside(field, node, rewrite, opener, 0);
 }
 
 } // namespace models::masking

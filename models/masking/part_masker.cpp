@@ -115,10 +115,15 @@ std::expected<QByteArray, QString> PartMasker::mask(const serdes::Part& part) {
     if (part.bytes.empty())
         return QByteArray("");
     if (const auto inner = m_decoder->unwrapped(part); !inner.layers.empty()) {
+        // A program's own words may quote the message.
+        const QString ofProgram =
+            Text::tr("The decoder program failed. To be masked, a message must be decoded and encoded again.");
         if (!inner.problem.isEmpty())
-            return std::unexpected(inner.problem);
-        const auto masked = mask({inner.bytes, false, part.headers, part.key});
-        return masked ? QByteArray::fromStdString(serdes::wrap(masked->toStdString(), inner.layers)) : masked;
+            return std::unexpected(inner.encode ? ofProgram : inner.problem);
+        const auto wrapped = inner.wrapped(TRY(mask(part.inside(inner.bytes))).toStdString());
+        if (!wrapped)
+            return std::unexpected(ofProgram);
+        return QByteArray::fromStdString(*wrapped);
     }
     // The decoder would check plain JSON twice before the rewriter checks it.
     if (part.bytes[0] == '{' && m_decoder->choice().isAutomatic() && !mayBeEnvelope(part.bytes) &&

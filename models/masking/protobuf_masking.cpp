@@ -257,7 +257,7 @@ private:
     }
 
     /// Writes a value without its tag.
-    bool scalar(const Field& field, const Found& found, const RuleNode& node) {
+    bool scalar(const Field& field, const Found& found, RuleNode& node) {
         if (node.scalarMethod) {
             m_substitutes.metScalar(node);
             replace(field, found, *node.scalarMethod);
@@ -268,8 +268,14 @@ private:
             m_to += content;
             return true;
         }
-        appendSized(content);
-        return (field.type == Type::Bytes ? content.empty() : !mayHoldFields(content)) || stop(Obstacle::Embedded);
+        if (field.type == Type::Bytes ? content.empty() : !mayHoldFields(content)) {
+            appendSized(content);
+            return true;
+        }
+        const auto masked = maskInside(content, node, {m_rules, m_substitutes, m_to});
+        if (masked)
+            appendSized(*masked);
+        return masked || stop(Obstacle::Embedded);
     }
 
     void replace(const Field& field, const Found& found, Method method) {

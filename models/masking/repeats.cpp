@@ -40,7 +40,7 @@ public:
         m_groups.clear();
         m_path.clear();
     }
-    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan&) override {
+    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) override {
         using Kind = serdes::Leaf::Kind;
         std::optional<Method> method;
         std::string digits;
@@ -60,6 +60,8 @@ public:
             method = m_substitutes.methodOfRepeat(leaf.text, leaf.kind == Kind::Name ? Place::Number : m_place);
         if (method)
             places.emplace_back(m_path, *method);
+        else if (!m_groups.empty())
+            m_opener.walk(leaf, spot, *this);
     }
 
 private:
@@ -75,6 +77,7 @@ private:
     std::vector<std::string> m_path;
     std::vector<RuleNode*> m_groups;
     RuleNode* m_node = nullptr;
+    serdes::FieldOpener m_opener;
 };
 
 RepeatMasker::RepeatMasker(std::shared_ptr<const serdes::Decoder> decoder, Substitutes& substitutes,
@@ -85,7 +88,8 @@ RepeatMasker::RepeatMasker(std::shared_ptr<const serdes::Decoder> decoder, Subst
 
 std::expected<void, QString> RepeatMasker::mask(const serdes::Part& part, QByteArray& bytes, QStringList& fields) {
     const std::string_view all = part.bytes;
-    const bool isPlainJson = all.starts_with('{') && !all.contains('\\');
+    const bool isPlainJson =
+        all.starts_with('{') && !all.contains('\\') && !serdes::mayHaveEncodedField(all) && !m_decoder->hasProgram();
     if (!m_substitutes.hasOriginals() || (shown.root() != nullptr && shown.root()->method) ||
         (isPlainJson && !m_substitutes.methodOfRepeat(all, Place::Text)))
         return {};

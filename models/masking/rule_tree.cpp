@@ -28,13 +28,6 @@ RuleNode* RuleTree::element(Node* node, std::size_t index) {
     return follow(*node, node->m_otherElement, false, true);
 }
 
-bool RuleTree::wrapsMaskedData(Node* node, std::string_view name) {
-    if (name != "data_base64" || member(node, "data") == nullptr)
-        return false;
-    const Node* own = member(node, name);
-    return own == nullptr || !own->scalarMethod;
-}
-
 RuleNode* RuleTree::merged(Node* a, Node* b) {
     if (a == nullptr || b == nullptr || a == b)
         return a != nullptr ? a : b;

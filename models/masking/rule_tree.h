@@ -4,6 +4,7 @@
 
 #include "models/masking/masks.h"
 #include "models/masking/rule_path.h"
+#include "models/serdes/wrapped_fields.h"
 
 #include <map>
 
@@ -37,17 +38,14 @@ public:
     void add(int rule, std::vector<PathStep> steps, Method method);
     [[nodiscard]] Node* root();
 
+    /// A rule for a CloudEvent's "data" also reaches the members that hold it in other forms.
     Node* member(Node* node, std::string_view name) {
         if (node == nullptr)
             return nullptr;
-        for (auto& branch : node->m_members)
-            if (branch.name == name)
-                return follow(*node, branch, true, false);
-        return follow(*node, node->m_otherMember, false, false);
+        Node* own = ownMember(*node, name);
+        return serdes::isEventData(name) ? merged(own, ownMember(*node, "data")) : own;
     }
     Node* element(Node* node, std::size_t index);
-    /// Whether this member of a CloudEvent holds what a rule for its "data" names, and is not masked as a whole.
-    bool wrapsMaskedData(Node* node, std::string_view name);
     /// For a place that has two names.
     Node* merged(Node* a, Node* b);
 
@@ -56,6 +54,12 @@ private:
         std::vector<PathStep> steps;
         Method method = Method::Hide;
     };
+    Node* ownMember(Node& node, std::string_view name) {
+        for (auto& branch : node.m_members)
+            if (branch.name == name)
+                return follow(node, branch, true, false);
+        return follow(node, node.m_otherMember, false, false);
+    }
     Node* follow(const Node& from, Node::Branch& branch, bool named, bool inArray) {
         if (!branch.next)
             branch.next = step(from, named ? &branch.name : nullptr, inArray);

@@ -3,6 +3,7 @@
 #include "models/serdes/json_text.h"
 #include "models/serdes/number_parse.h"
 #include "models/serdes/number_text.h"
+#include "models/serdes/wrapping.h"
 
 #include <algorithm>
 #include <cmath>
@@ -77,7 +78,8 @@ bool mayHoldFields(std::string_view text) {
         return false;
     text.remove_prefix(first);
     // A JSON object begins with the last two after it was quoted once more, or encoded as base64.
-    return text[0] == '{' || text[0] == '[' || text[0] == '<' || text.starts_with("\"{") || text.starts_with("eyJ");
+    return text[0] == '{' || text[0] == '[' || text[0] == '<' || text.starts_with("\"{") || text.starts_with("eyJ") ||
+           serdes::mayBeWrapped(text);
 }
 
 void Substitutes::beginMessage() {

@@ -44,6 +44,7 @@ public:
 
     TreeMasking(const TreeHints& hints, const Rewrite& rewrite)
         : m_hints(hints)
+        , m_rewrite(rewrite)
         , m_rules(rewrite.rules)
         , m_substitutes(rewrite.substitutes) {}
 
@@ -110,8 +111,14 @@ private:
             return group(now, *node, schemas);
         const bool isBinary = now.kind == Kind::Text && (std::ranges::binary_search(m_hints.binaryValues, now.begin) ||
                                                          connectText(schemas.connect, "type") == "bytes");
-        if (!node->scalarMethod)
-            return isBinary ? now.text.empty() : !mayHoldFields(now.text);
+        if (!node->scalarMethod) {
+            if (isBinary || now.name == "data_base64" ? now.text.empty() : !mayHoldFields(now.text))
+                return true;
+            auto masked = maskInside(now.text, *node, m_rewrite);
+            if (masked)
+                now.text = std::move(*masked);
+            return masked.has_value();
+        }
         m_substitutes.metScalar(*node);
         const Method method = *node->scalarMethod;
         if (now.kind == Kind::Null || choice(now, method, schemas) || connectValue(now, method, schemas.connect))
@@ -144,7 +151,7 @@ private:
             Value& item = now.children[i];
             RuleNode* child = isObject ? m_rules.member(&node, item.name) : m_rules.element(&node, i);
             const Schemas inner = child != nullptr ? inside(schemas, now, i) : Schemas();
-            if ((item.kind != Kind::Null && m_rules.wrapsMaskedData(&node, item.name)) || !value(item, child, inner))
+            if (!value(item, child, inner))
                 return false;
             if (child != nullptr && child->method == Method::Remove) {
                 const bool isStructField = connectMember(inner.connect, "field") != nullptr;
@@ -270,6 +277,7 @@ private:
     }
 
     const TreeHints& m_hints;
+    const Rewrite& m_rewrite;
     RuleTree& m_rules;
     Substitutes& m_substitutes;
 };

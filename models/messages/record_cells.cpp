@@ -3,6 +3,7 @@
 #include "models/base/moment.h"
 #include "models/messages/topic_decoding.h"
 #include "models/serdes/value_text.h"
+#include "models/serdes/wrapped_fields.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -153,6 +154,15 @@ const std::optional<JsonValue>& RecordCells::decoded(bool ofKey) {
     return result;
 }
 
+const JsonValue& RecordCells::unfolded(bool ofKey) {
+    auto& result = m_unfolded[ofKey ? 0 : 1];
+    if (!result) {
+        result = decoded(ofKey).value_or(JsonValue());
+        serdes::FieldOpener().unfold(*result);
+    }
+    return *result;
+}
+
 Cell RecordCells::field(const Column& column) {
     const FieldPath& path = column.path;
     if (path.value(0) == u"headers") {
@@ -173,15 +183,28 @@ Cell RecordCells::field(const Column& column) {
                                                               static_cast<int>(bytes.size()))};
     }
     if (!column.without.isEmpty()) {
-        JsonValue rest = *root;
+        // A wrapped field is written as it is, unless a column that was left out lies inside it.
+        const bool reachesInside = std::ranges::any_of(column.without, [&](const FieldPath& other) {
+            const JsonValue* node = &*root;
+            qsizetype depth = 1;
+            for (; node != nullptr && node->isGroup() && depth < other.size(); ++depth)
+                node = child(*node, other[depth]);
+            return node != nullptr && depth < other.size() && other[0] == path[0];
+        });
+        JsonValue rest = reachesInside ? unfolded(ofKey) : *root;
         for (const auto& other : column.without)
             if (other.size() > 1 && other[0] == path[0])
                 removeField(rest, other);
         return cellOf(rest);
     }
-    const JsonValue* node = &*root;
-    for (qsizetype i = 1; node != nullptr && i < path.size(); ++i)
-        node = child(*node, path[i]);
+    const auto follow = [&path](const JsonValue* node) {
+        for (qsizetype i = 1; node != nullptr && i < path.size(); ++i)
+            node = child(*node, path[i]);
+        return node;
+    };
+    const JsonValue* node = follow(&*root);
+    if (node == nullptr)
+        node = follow(&unfolded(ofKey));
     return node != nullptr ? cellOf(*node) : Cell();
 }
 

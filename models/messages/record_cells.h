@@ -31,6 +31,8 @@ public:
     [[nodiscard]] Cell at(const Column& column);
     /// The key or the value as fields. Text is a Text, and bytes in an unknown format have none.
     [[nodiscard]] const std::optional<serdes::JsonValue>& decoded(bool ofKey);
+    /// The same as the tree of fields shows it, with the JSON inside its texts. It needs decoded() to have a value.
+    [[nodiscard]] const serdes::JsonValue& unfolded(bool ofKey);
     /// The member or element that the tree of fields calls `name`, or null.
     [[nodiscard]] static const serdes::JsonValue* child(const serdes::JsonValue& group, const QString& name);
     /// The whole message as indented JSON.
@@ -41,7 +43,7 @@ private:
 
     const client::Record& m_record;
     const ExportedTopic& m_topic;
-    std::optional<serdes::JsonValue> m_parts[2];
+    std::optional<serdes::JsonValue> m_parts[2], m_unfolded[2];
     bool m_isDecoded[2] = {false, false};
 };
 

@@ -53,9 +53,11 @@ QString CopyOptions::identity() const {
     }
     if (!filter.text.isEmpty())
         json.insert(u"filter"_s, QJsonArray{static_cast<int>(filter.kind), filter.text});
+    if (!distinct.isEmpty())
+        json.insert(u"distinct"_s, distinct);
     if (limit > 0)
         json.insert(u"limit"_s, limit);
-    if (!masks.isEmpty() || !filter.text.isEmpty())
+    if (!masks.isEmpty() || !filter.text.isEmpty() || !distinct.isEmpty())
         addChoices(*this, json);
     return compactText(json);
 }

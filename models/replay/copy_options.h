@@ -22,10 +22,11 @@ enum class SchemaIds {
 
 /// What the user asked for. The defaults are a plain replay.
 struct CopyOptions {
-    // These three are turned into offsets before a replay is stored, so samsa.db never holds the text of a filter.
+    // These four are turned into offsets before a replay is stored, so samsa.db never holds the text of a filter.
     QList<int> partitions = {}; ///< Sorted. If it is empty, all partitions are read.
     MessageFilter filter = {};
-    qint64 limit = 0; ///< The most messages to send, or 0 for all.
+    QString distinct = {}; ///< A field. Of the messages with the same value in it, only the oldest is sent.
+    qint64 limit = 0;      ///< The most messages to send, or 0 for all.
 
     bool createTopic = false; ///< A missing target topic is created like the source.
     SchemaIds schemaIds = SchemaIds::Check;

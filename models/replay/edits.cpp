@@ -9,7 +9,9 @@
 #include "models/replay/text.h"
 #include "models/search/expression.h"
 #include "models/search/program.h"
+#include "models/serdes/decoder_program.h"
 #include "models/serdes/editable.h"
+#include "models/serdes/wrapped_fields.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -187,11 +189,16 @@ private:
             m_retyped = m_retyped || (value.kind != at.kind && value.kind != Of::Null && at.kind != Of::Null);
             return put(at, std::move(value));
         }
+        if (at.kind == Of::Text)
+            return walkInside(at, step);
         const auto& next = path[step];
         const bool last = step + 1 == path.size();
         auto& children = at.children;
         if (next.kind == PathStep::Kind::Field && at.kind == Of::Object) {
             auto* child = at.find(next.name);
+            for (auto& member : children)
+                if (child == nullptr && !last && serdes::answersTo(member.name, next.name))
+                    child = &member;
             if (child == nullptr && last && m_rule.kind == Kind::Set) {
                 children.push_back(m_rule.literal.over(nullptr).named(next.name));
                 m_added = true;
@@ -219,6 +226,19 @@ private:
                 walk(children[i], step + 1);
         }
     }
+    /// The JSON inside a text is changed, and wrapped as it was.
+    void walkInside(JsonValue& field, std::size_t step) {
+        const auto inner = m_opener.openJson(field.text);
+        if (!inner)
+            return;
+        const auto was = Editable::open(serdes::Decoder({.format = serdes::Format::Json}), {inner->bytes},
+                                        serdes::SchemaSource::Wait::No);
+        JsonValue now = was.value();
+        walk(now, step);
+        if (const auto made = was.write(now); made && !same(was.value(), now))
+            field.text = *inner->wrapped(made->toStdString());
+    }
+    serdes::FieldOpener m_opener;
     const Rule& m_rule;
     Editor::Use& m_use;
     bool m_hit = false, m_added = false, m_retyped = false;
@@ -329,6 +349,8 @@ QStringList toOptions(const Edits& edits) {
     };
     add("--key-schema", edits.key.schemaFile);
     add("--schema", edits.value.schemaFile);
+    add("--decoder", serdes::commandText(edits.value.program));
+    add("--key-decoder", serdes::commandText(edits.key.program));
     add("--message", edits.value.message);
     if (mayBeKept(edits.registry))
         add("--registry", edits.registry.section(u',', 0, 0));

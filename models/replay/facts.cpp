@@ -352,9 +352,12 @@ Result<std::optional<MessageSelection>> chooseMessages(Prepared& prepared, wire:
     const bool hadRanges = !order.ranges.isEmpty();
     if (hadRanges || !order.planned)
         TRY(fillRanges(order, cluster, reader, topic));
-    if (!order.planned) {
-        if (!prepared.newTopic)
-            order.ranges = without(order.ranges, order.alreadySent);
+    if (prepared.newTopic)
+        order.alreadySent.clear();
+    if (!order.planned && !order.options.distinct.isEmpty()) {
+        order.needsSelection = true; // It has to see what a trial has sent, and what lies beyond the limit.
+    } else if (!order.planned) {
+        order.ranges = without(order.ranges, order.alreadySent);
         if (hadRanges && order.options.limit > 0)
             order.ranges = firstOffsets(order.ranges, order.options.limit);
         order.needsSelection = !hadRanges && selectsByContent(order);
@@ -367,6 +370,7 @@ Result<std::optional<MessageSelection>> chooseMessages(Prepared& prepared, wire:
         order.ranges = selection.ranges;
         order.needsSelection = false;
         prepared.messagesLeft = selection.messages;
+        prepared.duplicates = selection.duplicates;
     } else if (order.until.kind != Bound::Kind::Time && selection.messages > 0 && order.options.limit == 0) {
         // The first messages say nothing about where a time range ends.
         prepared.messagesGuess =

@@ -87,6 +87,7 @@ struct Prepared {
     std::optional<StoredReplay> earlier; ///< the same request, not finished: goes on from there
     QMap<int, qint64> positions;         ///< next offset by partition
     std::optional<qint64> messagesLeft;  ///< Set if planning read every message that is left.
+    std::optional<qint64> duplicates;    ///< How many messages `options.distinct` leaves out, if the plan has read all.
     QList<Finding> findings;
     std::shared_ptr<const EditPreview> editPreview; ///< what the edits come to (edit_preview.h); null: there are none
     std::optional<qint64> messagesGuess;            ///< Set if planning filtered only the first messages.

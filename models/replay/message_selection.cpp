@@ -1,6 +1,7 @@
 #include "models/replay/message_selection.h"
 
 #include "models/base/format.h"
+#include "models/replay/duplicates.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/sampling.h"
@@ -95,8 +96,11 @@ private:
 /// transaction markers, so ordered timestamps give one range for each partition.
 class RunCollector {
 public:
-    void skip(const client::Record& record) { m_openRuns.remove(record.partition); }
-    void add(const client::Record& record) {
+    void take(const client::Record& record, bool isSelected) {
+        if (!isSelected) {
+            m_openRuns.remove(record.partition);
+            return;
+        }
         if (const auto run = m_openRuns.constFind(record.partition); run != m_openRuns.cend()) {
             m_selection.ranges[*run].until = record.offset + 1;
         } else {
@@ -141,13 +145,20 @@ TimeRange timeRangeOf(const Order& order) {
 }
 
 bool selectsByContent(const Order& order) {
-    return timeRangeOf(order).isLimited() || !order.options.filter.text.isEmpty() || order.options.limit > 0;
+    return timeRangeOf(order).isLimited() || !order.options.filter.text.isEmpty() ||
+           !order.options.distinct.isEmpty() || order.options.limit > 0;
 }
 
 Result<MessageSelection> selectMessages(const Order& order, ReplayControl& control, qint64 offsetsMax) {
     std::unique_ptr<FilterMatcher> filter;
     if (!order.options.filter.text.isEmpty())
         filter = TRY(FilterMatcher::open(order));
+    std::optional<Duplicates> duplicates;
+    if (!order.options.distinct.isEmpty()) {
+        const auto field = TRY(parseDistinctField(order.options.distinct));
+        duplicates.emplace(field,
+                           messages::ExportedTopic{.name = order.sourceTopic, .decoders = TRY(sourceDecoders(order))});
+    }
     Order reading = order;
     if (offsetsMax > 0 && order.offsetCount() > offsetsMax)
         reading.ranges = headsOf(order.ranges, offsetsMax);
@@ -176,11 +187,12 @@ Result<MessageSelection> selectMessages(const Order& order, ReplayControl& contr
             return fail(ErrorCode::Cancelled, what, Text::tr("stopped"));
         const auto batch = TRY(source->poll(10'000, 4 << 20, std::chrono::milliseconds(100)));
         for (const auto& record : batch.records) {
-            if (!isFull() && covers(reading.ranges, record.partition, record.offset) &&
-                times.contains(record.timestampMs) && (!filter || filter->matches(record)))
-                runs.add(record);
+            const bool isSelected = !isFull() && covers(reading.ranges, record.partition, record.offset) &&
+                                    times.contains(record.timestampMs) && (!filter || filter->matches(record));
+            if (duplicates)
+                TRY(duplicates->note(record, isSelected));
             else
-                runs.skip(record);
+                runs.take(record, isSelected);
             if (record.offset + 1 >= ends.value(record.partition))
                 ends.remove(record.partition);
         }
@@ -201,18 +213,26 @@ Result<MessageSelection> selectMessages(const Order& order, ReplayControl& contr
             return std::unexpected(lastError);
         checked += batch.records.size();
         Progress progress;
-        progress.waitingFor =
-            (filter ? Text::tr("Searching: %1 of at most %2") : Text::tr("Checking timestamps: %1 of at most %2"))
-                .arg(format::count(checked), format::count(total));
+        progress.waitingFor = (filter || duplicates ? Text::tr("Searching: %1 of at most %2")
+                                                    : Text::tr("Checking timestamps: %1 of at most %2"))
+                                  .arg(format::count(checked), format::count(total));
         control.tell(progress);
     }
     control.tell({});
     const bool complete = isFull() || total == order.offsetCount();
+    if (duplicates)
+        duplicates->visit([&](const client::Record& place, bool stays) {
+            runs.take(place, stays && !isFull() && !covers(order.alreadySent, place.partition, place.offset));
+        });
     auto selection = runs.finish();
     selection.complete = complete;
     selection.offsetsRead = total;
     if (filter)
         selection.warnings = filter->warnings(selection.messages);
+    if (duplicates) {
+        selection.duplicates = duplicates->leftOut();
+        selection.warnings += duplicates->warnings();
+    }
     return selection;
 }
 

@@ -52,6 +52,8 @@ QStringList selectionWords(const Order& order, Literals literals) {
                   : options.filter.kind == MessageFilter::Kind::Regex ? u"--regex"_s
                                                                       : u"--where"_s)
               << (literals == Literals::Shown ? options.filter.text : shownFilter(order));
+    if (!options.distinct.isEmpty())
+        words << u"--distinct"_s << options.distinct;
     if (options.limit > 0)
         words << u"--limit"_s << QString::number(options.limit);
     return words;
@@ -64,8 +66,8 @@ QStringList changeWords(const Order& order, Literals literals) {
     if (literals == Literals::Hidden)
         for (auto& edit : edits.list)
             edit.text = edit.with = u"…"_s;
-    if (edits.list.isEmpty() &&
-        (!options.masks.isEmpty() || !order.decided.rules.isEmpty() || !options.filter.text.isEmpty())) {
+    if (edits.list.isEmpty() && (!options.masks.isEmpty() || !order.decided.rules.isEmpty() ||
+                                 !options.filter.text.isEmpty() || !options.distinct.isEmpty())) {
         edits.key = options.key;
         edits.value = options.value;
     }

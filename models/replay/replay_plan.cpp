@@ -129,6 +129,12 @@ void describeImportedFile(const Prepared& prepared, operations::Plan& plan) {
         plan.lines.append({Text::tr("key schema"), {}, file.keyEncoding});
     if (file.alreadyEncoded > 0)
         plan.lines.append({Text::tr("already encoded"), {}, format::count(file.alreadyEncoded)});
+    if (const QString field = order.options.distinct; !field.isEmpty())
+        plan.lines.append({Text::tr("duplicates"),
+                           {},
+                           prepared.duplicates
+                               ? Text::tr("%1 left out, by %2").arg(format::count(*prepared.duplicates), field)
+                               : Text::tr("left out, by %1").arg(field)});
     plan.lines.append({Text::tr("size"), {}, format::bytes(file.bytes)});
     if (file.tombstones > 0)
         plan.lines.append({Text::tr("tombstones"), {}, format::count(file.tombstones)});
@@ -146,7 +152,8 @@ QString topicOnCluster(const QString& topic, const QString& cluster, const QStri
 
 void describeSourceTopic(const Prepared& prepared, const QString& cluster, operations::Plan& plan) {
     const auto& order = prepared.order;
-    const bool wasAskedToCount = order.chosen || !order.options.filter.text.isEmpty() || order.options.limit > 0;
+    const bool wasAskedToCount = order.chosen || !order.options.filter.text.isEmpty() ||
+                                 !order.options.distinct.isEmpty() || order.options.limit > 0;
     plan.lines.append({Text::tr("messages"),
                        {},
                        wasAskedToCount && prepared.messagesLeft

@@ -63,6 +63,7 @@ Result<void> restoreOptions(Order& order) {
     // The stored offsets have taken the place of these, but the plan's command still names them.
     options.partitions = order.options.partitions;
     options.filter = order.options.filter;
+    options.distinct = order.options.distinct;
     options.limit = order.options.limit;
     options.createTopic = order.options.createTopic;
     if (decided.rules.isEmpty()) {

@@ -85,7 +85,7 @@ QString conditionForField(const client::Record& record, const messages::Exported
     if (place == u"headers") {
         place += memberStep(path.value(1));
     } else {
-        const serdes::JsonValue* node = &*cells.decoded(place == u"key");
+        const serdes::JsonValue* node = &cells.unfolded(place == u"key");
         for (const auto& name : path.mid(1)) {
             const bool isElement = node->kind == serdes::JsonValue::Kind::Array;
             node = messages::RecordCells::child(*node, name);

@@ -1,6 +1,8 @@
 #include "models/search/decoded_fields.h"
 
 #include "models/search/decimal.h"
+#include "models/serdes/connect_json.h"
+#include "models/serdes/number_parse.h"
 #include "models/serdes/number_text.h"
 
 #include <QCoreApplication>
@@ -26,13 +28,17 @@ public:
     explicit ValueTester(const std::function<bool(std::string_view)>& test)
         : m_test(test) {}
     [[nodiscard]] bool passed() const { return m_passed; }
+    [[nodiscard]] const QString& problem() const { return m_opener.problem(); }
 
-    bool field(std::string_view) override { return !m_passed; }
+    bool field(std::string_view name) override {
+        m_isBase64 = name == "data_base64";
+        return !m_passed;
+    }
     bool element(std::size_t) override { return !m_passed; }
     void open(bool, const serdes::ValueSpan&) override {}
     void close(qsizetype) override {}
     void restart() override { m_passed = false; }
-    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan&) override {
+    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) override {
         using Kind = serdes::Leaf::Kind;
         std::string digits;
         if (leaf.kind == Kind::Integer)
@@ -43,10 +49,20 @@ public:
             serdes::appendReal(digits, leaf.real, leaf.kind == Kind::Single);
         const std::string_view text = digits.empty() ? leaf.text : digits;
         m_passed = m_passed || (!text.empty() && m_test(text));
+        const bool isBase64 = std::exchange(m_isBase64, false);
+        if (m_passed || m_opener.walk(leaf, spot, *this))
+            return;
+        // It may be a text without fields.
+        if (const auto inner = m_opener.open(leaf.text))
+            m_passed = m_test(inner->bytes);
+        else if (isBase64)
+            m_passed = m_test(serdes::base64Bytes(leaf.text).value_or(std::string()));
     }
 
 private:
     const std::function<bool(std::string_view)>& m_test;
+    serdes::FieldOpener m_opener;
+    bool m_isBase64 = false;
     bool m_passed = false;
 };
 
@@ -78,6 +94,7 @@ void FieldFinder::restart() {
     m_textsUsed = 0;
     m_group.reset();
     m_inside = 0;
+    m_opener = {};
 }
 
 std::string& FieldFinder::text() {
@@ -94,7 +111,7 @@ bool FieldFinder::field(std::string_view name) {
     if (m_inside > 0 || m_seen.empty())
         return false;
     const auto& step = (*m_path)[m_seen.size() - 1];
-    const bool wanted = step.kind == PathStep::Kind::Field && step.name == name;
+    const bool wanted = step.kind == PathStep::Kind::Field && serdes::answersTo(name, step.name);
     if (wanted)
         m_seen.back() = true;
     return wanted;
@@ -119,7 +136,7 @@ bool FieldFinder::expectsArray() const {
 bool FieldFinder::mayWant(std::size_t depth, std::string_view name) const {
     for (const auto& step : *m_path)
         if (step.kind == PathStep::Kind::Field && depth-- == 0)
-            return step.name == name;
+            return serdes::answersTo(name, step.name);
     return m_raw;
 }
 
@@ -173,8 +190,11 @@ void FieldFinder::leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) 
     if (m_inside > 0)
         return;
     Scalar scalar;
-    if (!isPresent()) // the path goes on, the message does not
-        return take(scalar);
+    if (!isPresent()) { // The path goes on, so it needs JSON inside this field.
+        if (!m_opener.walk(leaf, spot, *this))
+            take(scalar);
+        return;
+    }
     using Kind = serdes::Leaf::Kind;
     const auto integer = [&] {
         scalar.kind = Scalar::Kind::Integer;
@@ -262,8 +282,8 @@ bool DecodedFields::isBinary(const wire::RawRecord& record, bool ofKey) const {
     if (start.empty())
         return false;
     const auto isControl = [](unsigned char c) { return c < ' ' && c != '\t' && c != '\n' && c != '\r'; };
-    return static_cast<unsigned char>(start[0]) >= 0x80 || start[0] == '\n' || std::ranges::any_of(start, isControl) ||
-           (ofKey && m_decoders.key->isWindowKey({record.key, true})) ||
+    return hasProgram(ofKey) || static_cast<unsigned char>(start[0]) >= 0x80 || start[0] == '\n' ||
+           std::ranges::any_of(start, isControl) || (ofKey && m_decoders.key->isWindowKey({record.key, true})) ||
            (start.size() <= 16 && !serdes::isUtf8(start)) ||
            !(ofKey ? m_decoders.key : m_decoders.value)->choice().schemaFile.isEmpty();
 }
@@ -281,21 +301,34 @@ std::optional<Scalar> DecodedFields::whole(const wire::RawRecord& record, bool o
 
 bool DecodedFields::anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test,
                              bool seeksNumber) {
-    QString unread;
+    QString unread, closed;
     for (const bool ofKey : {false, true}) {
-        if (!isBinary(record, ofKey))
+        const auto bytes = ofKey ? record.key : record.value;
+        if (!isBinary(record, ofKey) && !serdes::mayHaveEncodedField(bytes))
             continue;
         ValueTester tester(test);
         const auto out = decode(record, ofKey, tester);
-        if (out.isTold() && tester.passed())
+        const bool isRead =
+            out.isTold() || (out.format == serdes::Format::Json &&
+                             serdes::walkJson(bytes.substr(static_cast<std::size_t>(out.begin)), tester));
+        if (isRead && tester.passed())
             return true;
+        if (closed.isEmpty())
+            closed = !isRead && hasProgram(ofKey) ? out.problem : tester.problem();
         // A number that begins like an unknown ID has been read for what it is.
         if (out.id && out.format != serdes::Format::Number && !(out.problem + out.doubt).isEmpty())
             unread = out.problem + out.doubt;
     }
-    if (seeksNumber && !unread.isEmpty())
-        m_decoders.unread->add(unread);
+    if (!closed.isEmpty() || (seeksNumber && !unread.isEmpty()))
+        m_decoders.unread->add(closed.isEmpty() ? unread : closed);
     return false;
+}
+
+void DecodedFields::readInside(std::string_view text, const std::vector<PathStep>& path, bool raw) {
+    m_finder.begin({}, path, false, raw);
+    m_finder.leaf({.kind = serdes::Leaf::Kind::Text, .text = text}, {});
+    if (!m_finder.problem().isEmpty())
+        countUnread(m_finder.problem());
 }
 
 bool DecodedFields::read(const wire::RawRecord& record, bool ofKey, const std::vector<PathStep>& path, bool number,
@@ -324,6 +357,8 @@ bool DecodedFields::read(const wire::RawRecord& record, bool ofKey, const std::v
     else if (out.format == serdes::Format::Hex ||
              (!out.problem.isEmpty() && (!out.isTold() || out.guessed || needsNames)))
         countUnread(out.problem);
+    else if (!m_finder.problem().isEmpty())
+        countUnread(m_finder.problem());
     if (!out.isTold() || m_finder.values().empty()) {
         m_finder.restart();
         m_finder.leaf({}, {});

@@ -5,6 +5,7 @@
 #include "models/search/program.h"
 #include "models/serdes/decoder.h"
 #include "models/serdes/json_text.h"
+#include "models/serdes/wrapped_fields.h"
 #include "models/wire/record_cursor.h"
 
 #include <deque>
@@ -27,6 +28,8 @@ public:
     /// `raw`: groups are wanted as their JSON.
     void begin(std::string_view message, const std::vector<PathStep>& path, bool number, bool raw);
     [[nodiscard]] const std::vector<Scalar>& values() const { return m_values; }
+    /// Why a wrapped field on the path could not be opened.
+    [[nodiscard]] const QString& problem() const { return m_opener.problem(); }
 
     bool field(std::string_view name) override;
     bool element(std::size_t index) override;
@@ -49,7 +52,8 @@ private:
     std::deque<std::string> m_texts; ///< of values that are not written as they are compared; used again
     std::size_t m_textsUsed = 0;
     std::optional<serdes::JsonWriter> m_group; ///< a group that is written down
-    int m_inside = 0;                          ///< open groups below what was looked for
+    serdes::FieldOpener m_opener;
+    int m_inside = 0; ///< open groups below what was looked for
 };
 
 class DecodedFields {
@@ -61,13 +65,19 @@ public:
     /// True: values() are what the path leads to, at least one. False: it is JSON, from `begin` on.
     bool read(const wire::RawRecord& record, bool ofKey, const std::vector<PathStep>& path, bool number, bool raw,
               qsizetype* begin);
+    /// Follows the path into the JSON that a field's text holds. Then values() are what it leads to.
+    void readInside(std::string_view text, const std::vector<PathStep>& path, bool raw);
     [[nodiscard]] const std::vector<Scalar>& values() const { return m_finder.values(); }
 
+    /// Whether a program opens these keys or values, whose bytes then say nothing.
+    [[nodiscard]] bool hasProgram(bool ofKey) const {
+        return (ofKey ? m_decoders.key : m_decoders.value)->hasProgram();
+    }
     /// Whether the window shows something other than the bytes of this key or value. Looks at their start only.
     [[nodiscard]] bool isBinary(const wire::RawRecord& record, bool ofKey) const;
     /// A binary key or value as a whole, such as an Avro string. None: there is nothing better than its bytes.
     std::optional<Scalar> whole(const wire::RawRecord& record, bool ofKey, bool number, bool raw);
-    /// Whether any value in a binary key or value passes the test, as the window writes it.
+    /// Whether any value in a binary key or value, or in a wrapped field, passes the test, as the window writes it.
     /// Binary formats hold texts as they are, but not numbers. So with `seeksNumber`, what cannot be decoded is unread.
     bool anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test, bool seeksNumber);
 

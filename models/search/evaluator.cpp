@@ -26,10 +26,12 @@ struct Need {
     bool ofKey = false;
     int node = -1; ///< whose need it is
     bool isAscii = true;    ///< else JSON in another encoding has other bytes for it
+    bool isNested = false;  ///< Then it may be in a field that is base64.
     bool mayBeTime = false; ///< which Connect writes as a number
     [[nodiscard]] bool isMet(const wire::RawRecord& record) const {
         const auto bytes = ofKey ? record.key : record.value;
-        return text.isIn(bytes) || bytes.find('\\') != std::string_view::npos;
+        return text.isIn(bytes) || bytes.find('\\') != std::string_view::npos ||
+               (isNested && serdes::mayHaveEncodedField(bytes));
     }
 };
 
@@ -50,8 +52,11 @@ std::optional<Need> needOf(const Program& program, int index) { // as deep as th
     // What equals is the whole of a string, with its quotes; what contains may be an object. A number in quotes is
     // looked at wherever the number stands: whoever wrote them has to be told that they are too many.
     const bool quoted = node.op == Op::Equal && !asNumber(textScalar(literal.name)).isNumber();
-    return Need{TextFinder(quoted ? '"' + literal.name + '"' : literal.name), place.kind == Operand::Kind::Key, index,
+    return Need{TextFinder(quoted ? '"' + literal.name + '"' : literal.name),
+                place.kind == Operand::Kind::Key,
+                index,
                 std::ranges::all_of(literal.name, [](unsigned char c) { return c < 0x80; }),
+                place.path.size() > 1,
                 literal.name.find_first_not_of("0123456789+-:.TZ ") == std::string::npos};
 }
 
@@ -159,7 +164,8 @@ struct Evaluator::Private {
         auto& document = ofKey ? key : value;
         const auto bytes = ofKey ? record->key : record->value;
         qsizetype begin = 0;
-        const bool plain = isPlainJson(bytes) && !(comparesFields && serdes::isConnectEnvelope(bytes));
+        const bool plain = isPlainJson(bytes) && !(comparesFields && serdes::isConnectEnvelope(bytes)) &&
+                           !(decoded && decoded->hasProgram(ofKey));
         if (decoded && !plain) {
             if (decoded->read(*record, ofKey, path, number, raw, &begin))
                 return std::ranges::any_of(decoded->values(), f);
@@ -205,6 +211,13 @@ struct Evaluator::Private {
     bool walk(ondemand::value at, const std::vector<PathStep>& path, std::size_t step, bool raw, F&& f) {
         for (; step < path.size(); ++step) {
             const auto& each = path[step];
+            if (std::string_view text; decoded && at.raw_json_token().starts_with('"')) {
+                if (at.get_string().get(text) != simdjson::SUCCESS || !serdes::mayHoldJson(text))
+                    return f(Scalar{});
+                const std::vector<PathStep> rest(path.begin() + static_cast<std::ptrdiff_t>(step), path.end());
+                decoded->readInside(text, rest, raw);
+                return std::ranges::any_of(decoded->values(), f);
+            }
             if (each.kind == PathStep::Kind::Field) {
                 ondemand::object object;
                 if (at.get_object().get(object) != simdjson::SUCCESS)
@@ -216,7 +229,7 @@ struct Evaluator::Private {
                     if (std::move(member).get(field) != simdjson::SUCCESS)
                         break;
                     const char* name = field.key().raw();
-                    if (!isNamed(field, each.name))
+                    if (!answersTo(field, each.name))
                         continue;
                     seen = true;
                     if (walk(field.value(), path, step + 1, raw, f))
@@ -379,7 +392,8 @@ bool Evaluator::matches(const wire::RawRecord& record, int partition) {
     // Other formats write texts in other ways.
     if (d->need && !d->need->isMet(record)) {
         const auto bytes = d->need->ofKey ? record.key : record.value;
-        if (!d->decoded || (isPlainJson(bytes) && !(d->need->mayBeTime && serdes::isConnectEnvelope(bytes)) &&
+        if (!d->decoded || (isPlainJson(bytes) && !d->decoded->hasProgram(d->need->ofKey) &&
+                            !(d->need->mayBeTime && serdes::isConnectEnvelope(bytes)) &&
                             (d->need->isAscii || simdjson::validate_utf8(bytes))))
             return false;
     }

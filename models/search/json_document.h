@@ -2,7 +2,9 @@
 // Inside models/search: JSON as simdjson reads it on demand.
 
 #include "models/search/scalars.h"
+#include "models/serdes/wrapped_fields.h"
 
+#include <cstring>
 #include <simdjson.h>
 
 namespace models::search {
@@ -132,6 +134,12 @@ inline bool isNamed(ondemand::field& field, std::string_view name) {
         return same == name.size() && written[same] == '"';
     std::string_view unescaped;
     return field.unescaped_key().get(unescaped) == simdjson::SUCCESS && unescaped == name;
+}
+
+/// As isNamed(), and a CloudEvent's data in another form also counts as "data".
+inline bool answersTo(ondemand::field& field, std::string_view step) {
+    const char* written = field.key().raw();
+    return (step == "data" && serdes::isEventData({written, std::strcspn(written, "\"")})) || isNamed(field, step);
 }
 
 /// Objects and lists begin like one, after blanks.

@@ -90,7 +90,7 @@ bool Matcher::matchesAsShown(const wire::RawRecord& record) {
     // A detected encoding is a guess, so the bytes count too. With a chosen one they would only bring false hits.
     if (!m_converter.isChosen() && matchesBytes(record))
         return true;
-    if (m_decoded && serdes::mayBeWrapped(record.value)) {
+    if (m_decoded && !m_decoded->hasProgram(false) && serdes::mayBeWrapped(record.value)) {
         const auto inner = m_pattern.decoders().value->unwrapped({record.value});
         if (!inner.problem.isEmpty()) {
             m_pattern.decoders().unread->add(inner.problem);
@@ -118,7 +118,7 @@ bool Matcher::matchesAsShown(const wire::RawRecord& record) {
 }
 
 bool Matcher::needsDecoding(const wire::ScanBatch& batch) const {
-    if (m_converter.isChosen() ||
+    if (m_converter.isChosen() || (m_decoded && serdes::mayHaveEncodedField(batch.records)) ||
         std::ranges::any_of(m_otherEncodings, [&](const TextFinder& finder) { return finder.isIn(batch.records); }))
         return true;
     // A batch has one producer, so its first value speaks for the others. But a producer may compress only large

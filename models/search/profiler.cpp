@@ -52,6 +52,8 @@ ProfiledPart profiledPart(const client::Record& record, bool ofKey, const serdes
         made.json = jsonOfBytes(rest);
     if (out.format == serdes::Format::Connect) // Its schema is the same in every message.
         std::erase_if(made.json.children, [](const JsonValue& member) { return member.name == "schema"; });
+    if (made.json.isGroup())
+        serdes::FieldOpener().unfold(made.json);
     made.format = out.format == serdes::Format::Wrapped ? out.wrappedName : serdes::formatName(out.format);
     if (out.id && out.schema)
         made.format = ProfileText::tr("%1, schema %2").arg(made.format, out.id.text());

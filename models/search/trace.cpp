@@ -9,6 +9,7 @@
 #include "models/registry/registry.h"
 #include "models/search/search_run.h"
 #include "models/serdes/connect_json.h"
+#include "models/serdes/number_parse.h"
 #include "models/serdes/number_text.h"
 
 #include <QCoreApplication>
@@ -59,7 +60,13 @@ public:
         m_steps.resize(1);
         places.clear();
     }
-    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan&) override {
+    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) override {
+        if (m_opener.walk(leaf, spot, *this))
+            return;
+        auto inner = m_opener.open(leaf.text);
+        if (!inner && m_steps.back() == ".data_base64")
+            inner = {.bytes = serdes::base64Bytes(leaf.text).value_or(std::string())};
+        const std::string_view text = inner ? inner->bytes : leaf.text;
         using Kind = serdes::Leaf::Kind;
         std::string digits = leaf.kind == Kind::Integer    ? std::to_string(leaf.integer)
                              : leaf.kind == Kind::Unsigned ? std::to_string(static_cast<std::uint64_t>(leaf.integer))
@@ -69,7 +76,7 @@ public:
         // The cents of 12.47 are no ID.
         if (!digits.empty() && leaf.kind != Kind::Integer ? digits == m_id
             : leaf.kind == Kind::Decimal                  ? leaf.text == m_id
-                                                          : hasWord(digits.empty() ? leaf.text : digits, m_id))
+                                                          : hasWord(digits.empty() ? text : digits, m_id))
             note(m_steps.size());
     }
 
@@ -83,6 +90,7 @@ private:
     }
     std::string_view m_id;
     std::vector<std::string> m_steps;
+    serdes::FieldOpener m_opener;
 };
 
 QStringList placesOfId(const client::Record& record, std::string_view id, const Decoders& decoders) {

@@ -16,8 +16,9 @@ samsa_qt_library(models_serdes
           avro_fingerprint.cpp ecma_pattern.cpp json_schema.cpp json_validator.cpp protobuf_editions.cpp
           encoder.cpp json_outline.cpp outline.cpp protobuf_scalar_writer.cpp
     decoder_windows.cpp id_evidence.cpp internal_layouts.cpp mirror_records.cpp window_key.cpp wrapping.cpp
+    decoder_program.cpp decoder_reading.cpp wrapped_fields.cpp
   LINKS models_base Qt6::Core
-  PRIVATE_LINKS broker_protocol EXPAT::EXPAT PkgConfig::PROTOBUF PkgConfig::ZSTD ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
+  PRIVATE_LINKS broker_protocol models_store EXPAT::EXPAT PkgConfig::PROTOBUF PkgConfig::ZSTD ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
 # The validator is all templates, and only checks edited messages.
 set_source_files_properties(json_validator.cpp PROPERTIES COMPILE_OPTIONS "${SAMSA_COLD}" SKIP_UNITY_BUILD_INCLUSION ON)
 if(NOT JSONCONS_INCLUDE IN_LIST CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES)

@@ -5,6 +5,7 @@
 #include <QByteArray>
 #include <QList>
 #include <QString>
+#include <string_view>
 
 namespace models::serdes {
 
@@ -32,6 +33,11 @@ inline constexpr Format kFormats[] = {Format::Automatic,   Format::Avro,      Fo
                                       Format::MessagePack, Format::Cbor,      Format::Xml,        Format::Number,
                                       Format::Uuid,        Format::WindowKey, Format::SessionKey, Format::Text,
                                       Format::Hex};
+
+/// It refers to the bytes, and does not copy them.
+inline QByteArray asByteArray(std::string_view bytes) {
+    return QByteArray::fromRawData(bytes.data(), static_cast<qsizetype>(bytes.size()));
+}
 
 /// What the bytes look like: Json when the whole is one JSON object or array, Text when it is UTF-8 without NULs, else
 /// Hex. `decoder.h` knows more.
@@ -61,8 +67,9 @@ struct JsonNode {
     QString text;  ///< of a leaf: safe text, numbers with the very digits of the message
     qsizetype begin = 0;
     qsizetype end = 0;
-    QString type = {};      ///< as a schema calls it: "long, timestamp-millis"; empty for JSON
-    bool isDefault = false; ///< the message leaves it out: this is what its schema says then
+    QString type = {};        ///< as a schema calls it: "long, timestamp-millis"; empty for JSON
+    bool isDefault = false;   ///< the message leaves it out: this is what its schema says then
+    bool isUnwrapped = false; ///< It is JSON inside a field, and has that field's range.
     QList<JsonNode> children = {};
     [[nodiscard]] bool isGroup() const { return kind == Kind::Object || kind == Kind::Array; }
     [[nodiscard]] const JsonNode* child(QStringView named) const; ///< null = none

@@ -3,34 +3,27 @@
 #include "models/serdes/avro_schema.h"
 #include "models/serdes/byte_reader.h"
 #include "models/serdes/connect_json.h"
+#include "models/serdes/decoder_program.h"
 #include "models/serdes/envelope.h"
 #include "models/serdes/inflate.h"
 #include "models/serdes/internal_topic.h"
 #include "models/serdes/json_reader.h"
 #include "models/serdes/json_text.h"
-#include "models/serdes/json_value.h"
 #include "models/serdes/number_text.h"
 #include "models/serdes/protobuf_schema.h"
 #include "models/serdes/self_describing.h"
 #include "models/serdes/text.h"
 #include "models/serdes/text_encoding.h"
-#include "models/serdes/tree_sink.h"
 #include "models/serdes/window_key.h"
 #include "models/serdes/xml_walker.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <algorithm>
 #include <cmath>
 
 namespace models::serdes {
 namespace {
-
-QByteArray viewOf(std::string_view bytes) {
-    return QByteArray::fromRawData(bytes.data(), static_cast<qsizetype>(bytes.size()));
-}
 
 Format formatOf(SchemaKind kind) {
     switch (kind) {
@@ -116,12 +109,6 @@ Fault walkWith(const Schema& schema, const Payload& payload, Sink& sink, Decoder
     return fault;
 }
 
-/// "shop.Order"; needs a schema.
-QString recordName(const Decoder::Outcome& out) {
-    return out.schema->kind() == SchemaKind::Protobuf && !out.variant.empty() ? QString::fromUtf8(out.variant)
-                                                                              : out.schema->name();
-}
-
 } // namespace
 
 Decoder::Decoder(Choice choice, std::shared_ptr<SchemaSource> source, const QString& topic)
@@ -133,7 +120,8 @@ Decoder::Decoder(Choice choice, std::shared_ptr<SchemaSource> source, const QStr
     , m_encoding(m_choice.encoding.toStdString())
     , m_internalTopic(isInternalTopic(topic.toStdString()) ? topic.toStdString() : std::string())
     , m_mirrorTopic(mirrorTopicKind(topic.toStdString()))
-    , m_isStreamsTopic(isStreamsTopic(topic.toStdString())) {}
+    , m_isStreamsTopic(isStreamsTopic(topic.toStdString()))
+    , m_program(m_choice.program.isEmpty() ? nullptr : std::make_shared<DecoderProgram>(m_choice.program)) {}
 
 const Result<SchemaPointer>& Decoder::file() const {
     std::call_once(m_fileRead, [this] {
@@ -206,7 +194,7 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
     if (memory != nullptr && (memory->id != framing.id || memory->found.pending))
         *memory = {framing.id, found};
     if (found.schema && found.schema->kind() == SchemaKind::Json) // it may be a single string or number, too
-        json = json || checkJson(viewOf(part.bytes.substr(static_cast<std::size_t>(framing.payload.begin))));
+        json = json || checkJson(asByteArray(part.bytes.substr(static_cast<std::size_t>(framing.payload.begin))));
     if (found.schema) {
         const Fault fault = found.schema->kind() != SchemaKind::Json
                                 ? walkWith(*found.schema, framing.payload, sink, out)
@@ -337,11 +325,11 @@ void Decoder::bySelf(const Part& part, const Framing& framing, Sink& sink, Outco
         return true;
     };
     const auto head = bytes.substr(0, 64 << 10);
-    if (looksLikeText(viewOf(head), head.size() < bytes.size())) {
+    if (looksLikeText(asByteArray(head), head.size() < bytes.size())) {
         const auto text = bytes.substr(bomLength(bytes));
         if (isConnectEnvelope(bytes) && bytes.contains(R"("payload":)") && walkJson(bytes, sink)) {
             out.format = Format::Connect;
-        } else if (jsonBegin(text) >= 0 && checkJson(viewOf(text), nullptr, &out.overLimit)) {
+        } else if (jsonBegin(text) >= 0 && checkJson(asByteArray(text), nullptr, &out.overLimit)) {
             out.format = Format::Json;
             out.begin = static_cast<qsizetype>(bomLength(bytes));
         } else if (out.overLimit) {
@@ -416,7 +404,7 @@ Decoder::Outcome Decoder::asEmpty(const Part& part, Sink& sink, SchemaSource::Wa
 Decoder::Outcome Decoder::tell(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const {
     if (part.bytes.empty())
         return asEmpty(part, sink, wait, memory);
-    if (const auto layout = windowLayout(part))
+    if (const auto layout = m_program ? std::nullopt : windowLayout(part))
         return asWindowKey(part, *layout, sink, wait, memory);
     // The topic's name comes before the registry's framing, because these records also start with a zero or a one.
     if (m_choice.isAutomatic() && (!m_internalTopic.empty() || m_mirrorTopic != MirrorTopicKind::None)) {
@@ -436,6 +424,8 @@ Decoder::Outcome Decoder::tell(const Part& part, Sink& sink, SchemaSource::Wait 
 }
 
 Unwrapped Decoder::unwrapped(const Part& part) const {
+    if (m_program && !part.isUnwrapped && !part.bytes.empty())
+        return m_program->open(part, m_topic);
     const Format wish = m_choice.format;
     if (part.isKey || !mayBeWrapped(part.bytes) || framingOf(part).inHeaders ||
         (wish != Format::Automatic && wish != Format::Avro && wish != Format::Protobuf))
@@ -450,7 +440,7 @@ Decoder::Outcome Decoder::asWrapped(const Part& part, const Unwrapped& inner, Si
     if (!out.problem.isEmpty())
         return out;
     PlacedSink placed(sink, 0, std::ssize(part.bytes));
-    out = byContent({inner.bytes, false, part.headers, part.key}, m_choice.format, placed, wait, memory);
+    out = byContent(part.inside(inner.bytes), m_choice.format, placed, wait, memory);
     const QString name = DecoderText::tr("%1 in %2").arg(formatName(out.format), inner.title());
     if (out.format == Format::Hex || (out.format == Format::Protobuf && !out.schema)) {
         sink.restart();
@@ -486,8 +476,16 @@ Decoder::Outcome Decoder::byContent(const Part& part, Format wish, Sink& sink, S
     if (wish == Format::MessagePack || wish == Format::Cbor || wish == Format::Number || wish == Format::Uuid ||
         wish == Format::Xml || wish == Format::Encoded) {
         if (!as(wish, part.bytes, 0, sink, out))
-            out.format = looksLikeText(viewOf(part.bytes.substr(0, 64 << 10)), true) ? Format::Text : Format::Hex;
+            out.format = looksLikeText(asByteArray(part.bytes.substr(0, 64 << 10)), true) ? Format::Text : Format::Hex;
         return out;
+    }
+    if (const auto event = m_choice.schemaFile.isEmpty() ? cloudEventSchemaOf(part) : nullptr) {
+        if (!walkWith(*event, {.bytes = part.bytes}, sink, out)) {
+            out.schema = event;
+            out.format = formatOf(event->kind());
+            return out;
+        }
+        sink.restart();
     }
     Framing framing = framingOf(part);
     // Before a registry is asked: UTF-16BE starts with a zero byte, too.
@@ -527,100 +525,6 @@ Decoder::Outcome Decoder::byContent(const Part& part, Format wish, Sink& sink, S
             out))
         out.format = Format::Hex;
     return out;
-}
-
-namespace {
-
-void describe(const Decoder::Outcome& out, const Choice& choice, Reading& reading) {
-    reading.format = out.format;
-    reading.begin = out.begin;
-    reading.problem = out.problem;
-    reading.guessed = out.guessed;
-    reading.doubt = out.doubt;
-    reading.pending = out.pending;
-    QStringList parts;
-    if (out.format == Format::Encoded)
-        reading.encoding = QString::fromLatin1(out.variant);
-    else if (out.format == Format::Wrapped)
-        reading.encoding = out.wrappedName;
-    else if (out.format == Format::Internal)
-        parts << QString::fromLatin1(out.variant);
-    if (!choice.schemaFile.isEmpty() && out.schema) {
-        parts << QFileInfo(choice.schemaFile).fileName();
-        reading.types = out.schema->types();
-    } else if (out.id && out.schema)
-        parts << DecoderText::tr("schema %1").arg(out.id.text());
-    if (out.schema && !recordName(out).isEmpty())
-        parts << recordName(out);
-    if (out.schema && out.unusualIndexes)
-        parts << DecoderText::tr("non-standard message indexes");
-    if (out.schema && !out.schema->note().isEmpty())
-        parts << out.schema->note();
-    reading.detail = parts.join(QStringLiteral(", "));
-}
-
-} // namespace
-
-Reading Decoder::read(const Part& part, int nodesMax) const {
-    Reading reading;
-    TreeSink sink(&reading.root, nodesMax);
-    const auto out = tell(part, sink, SchemaSource::Wait::No, nullptr);
-    describe(out, m_choice, reading);
-    reading.hasTree = out.isTold();
-    reading.isCut = sink.isCut();
-    if (out.format == Format::Json) {
-        QString why;
-        const auto json = viewOf(part.bytes.substr(static_cast<std::size_t>(out.begin)));
-        reading.hasTree = parseJson(json, &reading.root, &why, nodesMax, out.begin);
-        if (!reading.hasTree)
-            reading.root = {};
-        if (!reading.hasTree && checkJson(json)) {
-            reading.isCut = true;
-        } else if (!reading.hasTree) {
-            reading.problem = DecoderText::tr("Not valid JSON: %1").arg(why);
-            reading.format = looksLikeText(viewOf(part.bytes), false) ? Format::Text : Format::Hex;
-        }
-    }
-    if (const QString envelope = envelopeOf(part, reading.root); !envelope.isEmpty())
-        reading.detail = reading.detail.isEmpty() ? envelope : QStringLiteral("%1, %2").arg(envelope, reading.detail);
-    return reading;
-}
-
-Reading Decoder::write(const Part& part, std::string& json, bool pretty, SchemaSource::Wait wait,
-                       std::size_t bytesMax) const {
-    Reading reading;
-    JsonWriter writer(json, pretty ? JsonWriter::Style::Lines : JsonWriter::Style::Line, bytesMax);
-    const auto out = tell(part, writer, wait, nullptr);
-    describe(out, m_choice, reading);
-    reading.hasTree = out.isTold();
-    reading.isCut = writer.isCut();
-    if (m_source && out.id && out.schema && !out.guessed && !m_topic.isEmpty())
-        m_source->noteUse(recordName(out), m_topic);
-    return reading;
-}
-
-QString Decoder::preview(const Part& part, int charactersMax, bool* pending) const {
-    std::string json;
-    // Connect's schema would fill the line, and is the same in every row.
-    JsonValue envelope;
-    if (ValueSink sink(&envelope);
-        m_choice.isAutomatic() && isConnectEnvelope(part.bytes) && walkJson(part.bytes, sink))
-        if (const auto* payload = envelope.find("payload")) {
-            appendJson(json, *payload);
-            *pending = false;
-            return serdes::preview(viewOf(json), Format::Text, charactersMax);
-        }
-    const auto reading = write(part, json, false, SchemaSource::Wait::No, static_cast<std::size_t>(charactersMax));
-    *pending = reading.pending;
-    // A text alone needs no quotes.
-    if (reading.hasTree && json.starts_with('"'))
-        if (const auto text = QJsonDocument::fromJson('[' + QByteArray::fromStdString(json) + ']').array();
-            text.size() == 1)
-            return serdes::preview(text.first().toString().toUtf8(), Format::Text, charactersMax);
-    if (reading.hasTree)
-        return serdes::preview(QByteArray::fromStdString(json), Format::Text, charactersMax);
-    const auto rest = viewOf(part.bytes.substr(static_cast<std::size_t>(reading.begin)));
-    return serdes::preview(rest, reading.format == Format::Hex ? Format::Hex : Format::Automatic, charactersMax);
 }
 
 } // namespace models::serdes

@@ -20,6 +20,7 @@
 
 namespace models::serdes {
 
+class DecoderProgram;
 enum class WindowLayout;
 
 /// What a source knows of a schema.
@@ -53,11 +54,14 @@ public:
 /// How the keys or the values of a topic are read. Value; kept for each topic.
 struct Choice {
     Format format = Format::Automatic;
-    QString schemaFile;    ///< a path; its schema comes before any registry's
-    QString message;       ///< Protobuf: the type in that file; empty = the first
-    QString encoding = {}; ///< of Format::Encoded, by iconv's name
+    QString schemaFile = {};  ///< a path; its schema comes before any registry's
+    QString message = {};     ///< Protobuf: the type in that file; empty = the first
+    QString encoding = {};    ///< of Format::Encoded, by iconv's name
+    QStringList program = {}; ///< From approveProgram(). The other members say how its output is read.
     bool operator==(const Choice&) const = default;
-    [[nodiscard]] bool isAutomatic() const { return format == Format::Automatic && schemaFile.isEmpty(); }
+    [[nodiscard]] bool isAutomatic() const {
+        return format == Format::Automatic && schemaFile.isEmpty() && program.isEmpty();
+    }
     [[nodiscard]] QJsonObject toJson() const;
     static Choice fromJson(const QJsonObject& object); ///< what it does not know is automatic
 };
@@ -138,7 +142,9 @@ public:
     Outcome tell(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;
     /// Whether the part is read as a key of Kafka Streams with its window. Such bytes may begin like JSON.
     [[nodiscard]] bool isWindowKey(const Part& part) const;
-    /// What is inside a wrapped value. Keys, and values whose format was chosen as it is, are never wrapped.
+    /// Whether a program opens the parts, so that their bytes say nothing about them.
+    [[nodiscard]] bool hasProgram() const { return m_program != nullptr; }
+    /// What is inside a wrapped value. Only a program opens keys, and values whose format was chosen as it is.
     [[nodiscard]] Unwrapped unwrapped(const Part& part) const;
 
 private:
@@ -167,10 +173,13 @@ private:
     const std::string m_internalTopic; ///< empty for all others
     const MirrorTopicKind m_mirrorTopic;
     const bool m_isStreamsTopic;
+    const std::shared_ptr<DecoderProgram> m_program;
     mutable std::once_flag m_fileRead;
     mutable Result<SchemaPointer> m_file;
 };
 
+/// "shop.Order". It needs an outcome with a schema.
+QString recordName(const Decoder::Outcome& outcome);
 /// "they end too early", "12 bytes are left over": translated.
 QString toText(const Fault& fault, qsizetype size);
 

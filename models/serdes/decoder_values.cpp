@@ -3,6 +3,7 @@
 
 #include "models/serdes/text.h"
 
+#include <QJsonArray>
 #include <algorithm>
 
 namespace models::serdes {
@@ -42,6 +43,8 @@ QJsonObject Choice::toJson() const {
         object.insert(QStringLiteral("schemaFile"), schemaFile);
     if (!message.isEmpty())
         object.insert(QStringLiteral("message"), message);
+    if (!program.isEmpty())
+        object.insert(QStringLiteral("program"), QJsonArray::fromStringList(program));
     return object;
 }
 
@@ -56,6 +59,7 @@ Choice Choice::fromJson(const QJsonObject& object) {
         choice.format = Format::Encoded;
     choice.schemaFile = object.value(QStringLiteral("schemaFile")).toString();
     choice.message = object.value(QStringLiteral("message")).toString();
+    choice.program = object.value(QStringLiteral("program")).toVariant().toStringList();
     return choice;
 }
 

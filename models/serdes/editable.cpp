@@ -149,7 +149,7 @@ void Editable::openWrapped(const Decoder& decoder, const Part& part, Unwrapped i
     const std::string bytes = std::exchange(inner.bytes, {});
     m_format = Format::Wrapped;
     m_wrapping = std::move(inner);
-    m_inner = std::make_shared<const Editable>(open(decoder, {bytes, false, part.headers, part.key}, wait, memory));
+    m_inner = std::make_shared<const Editable>(open(decoder, part.inside(bytes), wait, memory));
     m_value = m_inner->m_value;
     m_hasFields = m_inner->m_hasFields;
     m_why = m_wrapping.problem.isEmpty() ? m_inner->m_why : m_wrapping.problem;
@@ -192,8 +192,8 @@ std::expected<QByteArray, QString> Editable::write(const JsonValue& now, QString
     if (same(m_value, now))
         return m_bytes;
     if (m_inner) {
-        const auto inner = m_inner->write(now, unchecked);
-        return inner ? QByteArray::fromStdString(wrap(inner->toStdString(), m_wrapping.layers)) : inner;
+        const QByteArray inner = TRY(m_inner->write(now, unchecked));
+        return QByteArray::fromStdString(TRY(m_wrapping.wrapped(inner.toStdString())));
     }
     SchemaCheck check;
     if (m_format == Format::Json && m_schema && m_schema->kind() == SchemaKind::Json)

@@ -16,6 +16,9 @@ struct ChangeEvent {
 };
 std::optional<ChangeEvent> changeEventOf(const JsonNode& root);
 
+/// The schema of a value whose content-type header says that it is a CloudEvent in Avro or Protobuf, or null.
+SchemaPointer cloudEventSchemaOf(const Part& part);
+
 /// "CloudEvent com.shop.order.placed"; translated and safe to show. Empty = none of them.
 QString envelopeOf(const Part& part, const JsonNode& root);
 

@@ -19,6 +19,10 @@ struct Part {
     bool isKey = false;
     std::span<const HeaderView> headers = {};
     std::string_view key = {}; ///< of a value's message: in Kafka's internal topics it names the value's type
+    bool isUnwrapped = false;  ///< The bytes come from inside a wrapping, so no program is asked about them again.
+
+    /// The same part with the bytes that its wrapping holds.
+    [[nodiscard]] Part inside(std::string_view unwrapped) const { return {unwrapped, isKey, headers, key, true}; }
 };
 
 struct SchemaId {

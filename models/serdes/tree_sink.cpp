@@ -4,17 +4,15 @@
 #include "models/serdes/number_text.h"
 #include "models/serdes/text.h"
 
+#include <QScopedValueRollback>
+
 namespace models::serdes {
 namespace {
 
 constexpr qsizetype kBytesShown = 32;
 
-QByteArray viewOf(std::string_view text) {
-    return QByteArray::fromRawData(text.data(), static_cast<qsizetype>(text.size()));
-}
-
 QString bytesText(std::string_view bytes) {
-    const auto all = viewOf(bytes);
+    const auto all = asByteArray(bytes);
     if (all.isEmpty())
         return JsonNodeText::tr("no bytes");
     QString text = QString::fromLatin1(all.first(std::min(all.size(), kBytesShown)).toHex(' '));
@@ -30,6 +28,31 @@ void TreeSink::restart() {
     m_left = m_nodesMax;
     m_started = m_cut = false;
     m_path.clear();
+    m_opener = {};
+}
+
+void TreeSink::unfoldJson(std::string_view message) {
+    unfoldJson(*m_root, message);
+}
+
+void TreeSink::unfoldJson(JsonNode& node, std::string_view message) {
+    for (auto& child : node.children)
+        unfoldJson(child, message);
+    if (node.kind != JsonNode::Kind::String)
+        return;
+    const auto token =
+        message.substr(static_cast<std::size_t>(node.begin), static_cast<std::size_t>(node.end - node.begin));
+    JsonValue text;
+    if (!mayHoldJson(token.substr(1)) || !readJson(asByteArray(token), &text))
+        return;
+    JsonNode holder;
+    m_started = true;
+    m_path = {&holder};
+    m_name = node.name;
+    leaf({.kind = Leaf::Kind::Text, .text = text.text}, {node.begin, node.end});
+    m_path.clear();
+    if (holder.children.first().isGroup())
+        node = std::move(holder.children.first());
 }
 
 bool TreeSink::field(std::string_view name) {
@@ -37,7 +60,7 @@ bool TreeSink::field(std::string_view name) {
         m_cut = true;
         return false;
     }
-    m_name = safeText(viewOf(name));
+    m_name = safeText(asByteArray(name));
     return true;
 }
 
@@ -62,6 +85,7 @@ JsonNode* TreeSink::next(const ValueSpan& spot) {
     node->end = spot.end;
     node->type = QString::fromUtf8(spot.type.data(), static_cast<qsizetype>(spot.type.size()));
     node->isDefault = spot.isDefault;
+    node->isUnwrapped = m_isInsideField;
     return node;
 }
 
@@ -77,6 +101,8 @@ void TreeSink::close(qsizetype end) {
 }
 
 void TreeSink::leaf(const Leaf& leaf, const ValueSpan& spot) {
+    if (const QScopedValueRollback inside(m_isInsideField, true); m_opener.walk(leaf, spot, *this))
+        return;
     auto* node = next(spot);
     std::string text;
     switch (leaf.kind) {
@@ -105,7 +131,7 @@ void TreeSink::leaf(const Leaf& leaf, const ValueSpan& spot) {
         break;
     case Leaf::Kind::Text: {
         node->kind = JsonNode::Kind::String;
-        node->text = u'"' + safeText(viewOf(leaf.text)) + u'"';
+        node->text = u'"' + safeText(asByteArray(leaf.text)) + u'"';
         return;
     }
     case Leaf::Kind::Bytes:
@@ -115,7 +141,7 @@ void TreeSink::leaf(const Leaf& leaf, const ValueSpan& spot) {
     case Leaf::Kind::Name:
     case Leaf::Kind::Moment:
         node->kind = JsonNode::Kind::String;
-        node->text = safeText(viewOf(leaf.text));
+        node->text = safeText(asByteArray(leaf.text));
         return;
     }
     node->text = QString::fromStdString(text);

@@ -17,10 +17,6 @@ constexpr std::size_t kLayersMax = 4;
 constexpr std::size_t kPieceBytes = 16 << 10;
 constexpr int kGzipWindowBits = MAX_WBITS + 16;
 
-QByteArray borrowedBytes(std::string_view bytes) {
-    return QByteArray::fromRawData(bytes.data(), static_cast<qsizetype>(bytes.size()));
-}
-
 z_stream zlibStreamOf(std::string_view bytes) {
     z_stream stream{};
     // NOLINTNEXTLINE(cppcoreguidelines-pro-type-const-cast): zlib only reads it.
@@ -64,12 +60,6 @@ bool unpackZstd(std::string_view packed, std::string& to) {
     return false;
 }
 
-bool isJsonGroup(std::string_view bytes) {
-    const auto first = bytes.find_first_not_of(" \t\r\n");
-    return first != std::string_view::npos && (bytes[first] == '{' || bytes[first] == '[') &&
-           checkJson(borrowedBytes(bytes));
-}
-
 Wrapping wrappingOf(char first) {
     return first == '\x1f' ? Wrapping::Gzip
            : first == 'x'  ? Wrapping::Zlib
@@ -86,11 +76,11 @@ bool openLayer(Wrapping layer, std::string_view bytes, std::string& to) {
     if (layer == Wrapping::JsonString) {
         JsonValue text;
         QString problem;
-        if (readJson(borrowedBytes(bytes), &text, &problem))
+        if (readJson(asByteArray(bytes), &text, &problem))
             to = text.text;
         return isJsonGroup(to);
     }
-    const auto decoded = QByteArray::fromBase64Encoding(borrowedBytes(bytes).replace('\n', "").replace('\r', ""),
+    const auto decoded = QByteArray::fromBase64Encoding(asByteArray(bytes).replace('\n', "").replace('\r', ""),
                                                         QByteArray::AbortOnBase64DecodingErrors);
     to = decoded ? decoded.decoded.toStdString() : std::string();
     return isJsonGroup(to) || (mayBeWrapped(to) && (to[0] == '\x1f' || to[0] == '('));
@@ -113,9 +103,16 @@ std::string packDeflate(std::string_view bytes, bool isGzip) {
 
 } // namespace
 
+bool isJsonGroup(std::string_view bytes) {
+    const auto first = bytes.find_first_not_of(" \t\r\n");
+    return first != std::string_view::npos && (bytes[first] == '{' || bytes[first] == '[') &&
+           checkJson(asByteArray(bytes));
+}
+
 QString Unwrapped::title() const {
-    const QStringList names{QStringLiteral("gzip"), QStringLiteral("zlib"), QStringLiteral("zstd"),
-                            QStringLiteral("base64"), DecoderText::tr("a JSON string")};
+    const QStringList names{QStringLiteral("gzip"),           QStringLiteral("zlib"),
+                            QStringLiteral("zstd"),           QStringLiteral("base64"),
+                            DecoderText::tr("a JSON string"), DecoderText::tr("a private format")};
     QString title;
     for (const Wrapping layer : layers) {
         const QString& name = names.at(static_cast<int>(layer));
@@ -146,22 +143,25 @@ Unwrapped unwrap(std::string_view bytes) {
     return result;
 }
 
-std::string wrap(std::string bytes, const std::vector<Wrapping>& layers) {
+std::expected<std::string, QString> Unwrapped::wrapped(std::string changed) const {
     for (auto layer = layers.rbegin(); layer != layers.rend(); ++layer) {
+        if (*layer == Wrapping::Program)
+            return encode(changed);
         std::string outer;
         if (*layer == Wrapping::Base64) {
-            appendBase64(outer, bytes);
+            appendBase64(outer, changed);
         } else if (*layer == Wrapping::JsonString) {
-            appendJsonText(outer, bytes);
+            appendJsonText(outer, changed);
         } else if (*layer == Wrapping::Zstd) {
-            outer.resize(ZSTD_compressBound(bytes.size()));
-            outer.resize(ZSTD_compress(outer.data(), outer.size(), bytes.data(), bytes.size(), ZSTD_CLEVEL_DEFAULT));
+            outer.resize(ZSTD_compressBound(changed.size()));
+            outer.resize(
+                ZSTD_compress(outer.data(), outer.size(), changed.data(), changed.size(), ZSTD_CLEVEL_DEFAULT));
         } else {
-            outer = packDeflate(bytes, *layer == Wrapping::Gzip);
+            outer = packDeflate(changed, *layer == Wrapping::Gzip);
         }
-        bytes = std::move(outer);
+        changed = std::move(outer);
     }
-    return bytes;
+    return changed;
 }
 
 } // namespace models::serdes

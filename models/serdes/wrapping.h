@@ -2,6 +2,8 @@
 // What applications put around a whole value before they send it. It is recognized by its bytes, not by a header.
 
 #include <QString>
+#include <expected>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,15 +16,20 @@ enum class Wrapping {
     Zstd,
     Base64,     ///< It counts only around JSON, gzip or zstd, because many ordinary words are valid base64.
     JsonString, ///< JSON that was serialized twice.
+    Program,    ///< Only the user's own program can open it. It is always the outermost layer.
 };
 
 struct Unwrapped {
     std::vector<Wrapping> layers = {}; ///< The outermost comes first. It is empty if the value is not wrapped.
     std::string bytes = {};            ///< They are never wrapped themselves.
     QString problem = {};              ///< Why a wrapped value cannot be opened, as a translated sentence.
+    /// Reverses Wrapping::Program.
+    std::function<std::expected<std::string, QString>(std::string_view)> encode = {};
 
     /// "gzip in base64"
     [[nodiscard]] QString title() const;
+    /// Puts the same layers around other bytes. Only a program can fail.
+    [[nodiscard]] std::expected<std::string, QString> wrapped(std::string changed) const;
 };
 
 /// It looks at the first bytes only, and is fast enough for every message of a search.
@@ -50,6 +57,7 @@ inline bool mayBeWrapped(std::string_view bytes) {
 
 /// It gives up beyond kUnpackedMax bytes, or four layers.
 Unwrapped unwrap(std::string_view bytes);
-std::string wrap(std::string bytes, const std::vector<Wrapping>& layers);
+/// Whether the bytes are a JSON object or array.
+bool isJsonGroup(std::string_view bytes);
 
 } // namespace models::serdes

@@ -1,6 +1,7 @@
 #include "models/sql/json_fields.h"
 
 #include "models/search/json_document.h"
+#include "models/serdes/wrapped_fields.h"
 
 #include <charconv>
 
@@ -84,7 +85,7 @@ struct JsonFields::Private {
                 ondemand::field field;
                 if (std::move(member).get(field) != SUCCESS)
                     return false;
-                if (search::isNamed(field, *step.name)) {
+                if (search::answersTo(field, *step.name)) {
                     value = field.value();
                     return true;
                 }
@@ -158,11 +159,20 @@ std::vector<std::string> JsonFields::names(std::string_view json) {
 std::optional<JsonFields::Reached> JsonFields::at(std::string_view json, const std::vector<JsonStep>& path,
                                                   bool wantsJson) {
     ondemand::value value;
-    if (!search::mayHaveFields(json) || !m_private->open(json, false, value))
+    serdes::FieldOpener opener;
+    const auto openInside = [&](std::string_view text) {
+        const auto inner = opener.openJson(text);
+        return inner && m_private->open(inner->bytes, false, value);
+    };
+    if (search::mayHaveFields(json) ? !m_private->open(json, false, value) : !openInside(json))
         return std::nullopt;
-    for (const auto& step : path)
+    for (const auto& step : path) {
+        if (std::string_view text;
+            value.raw_json_token().starts_with('"') && (value.get_string().get(text) != SUCCESS || !openInside(text)))
+            return std::nullopt;
         if (!Private::descend(value, step))
             return std::nullopt;
+    }
     return wantsJson ? m_private->asJson(value) : m_private->read(value);
 }
 

@@ -37,6 +37,7 @@ public:
         bool isJson = false;
     };
     /// What is at the path, as an SQL value, or as JSON text if `wantsJson`. It is empty if nothing is there.
+    /// The path also leads into JSON that a text holds.
     std::optional<Reached> at(std::string_view json, const std::vector<JsonStep>& path, bool wantsJson);
 
 private:

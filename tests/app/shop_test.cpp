@@ -26,7 +26,8 @@ private slots:
         Shop shop(1);
         QMap<QByteArray, int> topics;
         QSet<QString> orders;
-        QSet<QString> paid;
+        QSet<QString> paid, shipped;
+        int paidTwice = 0;
         for (int i = 0; i < 20'000; ++i) {
             const Message message = shop.next(1'000'000 + i * 5);
             QJsonParseError error{};
@@ -43,12 +44,16 @@ private slots:
                 QCOMPARE(QString::fromStdString(message.key), value[QLatin1String("customerId")].toString());
             } else if (topic == kPayments) {
                 QVERIFY(orders.contains(order)); // nobody pays for what was not ordered
+                paidTwice += paid.contains(order) ? 1 : 0;
                 if (value[QLatin1String("status")].toString() == QLatin1String("authorized"))
                     paid.insert(order);
             } else {
                 QVERIFY(paid.contains(order)); // nor is anything shipped that was not paid
+                shipped.insert(order);
             }
         }
+        QVERIFY(paidTwice > 50 && paidTwice < 200);
+        QVERIFY(paid.contains(QStringLiteral("O-100089")) && !shipped.contains(QStringLiteral("O-100089")));
         QVERIFY(topics[kOrders] > 5000 && topics[kPayments] > 5000 && topics[kShipments] > 5000);
     }
 };

@@ -1,9 +1,12 @@
 // The SQL page in the real window. tests/compatibility/clients/python/sql_check.py checks the answers themselves.
 #include "tests/app/workspace_rig.h"
 #include "tests/support/test_registry.h"
+#include "ui/sql/result_chart.h"
 #include "ui/sql/sql_words.h"
 #include "ui/widgets/table_view.h"
+#include <QMenu>
 #include <QPushButton>
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -26,6 +29,20 @@ class SqlPageTest : public QObject {
         rig.trigger(u"sql.run"_s);
     }
     static ui::widgets::TableView* table(Rig& rig) { return rig.find<ui::widgets::TableView>(u"Result"_s); }
+    /// Opens the menu of the current cell by keyboard, and chooses an entry.
+    static void chooseForCell(QAbstractScrollArea* grid, const QString& entry) {
+        bool found = false;
+        QTimer::singleShot(0, grid, [&] {
+            auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+            for (auto* action : menu->actions())
+                if (action->text() == entry && !std::exchange(found, true))
+                    action->trigger();
+            menu->close();
+        });
+        QContextMenuEvent event(QContextMenuEvent::Keyboard, {}, {});
+        QApplication::sendEvent(grid->viewport(), &event);
+        REQUIRE(found);
+    }
     static QString offered(const QString& sql) {
         const auto offers = ui::sql::completions(sql, static_cast<int>(sql.size()), {u"order"_s, u"shop.orders"_s},
                                                  {u"total"_s, u"unit price"_s});
@@ -57,6 +74,47 @@ private slots:
             table(rig)->selectRow(0);
             rig.trigger(u"sql.open"_s);
             UNTIL(rig.main().place().kind == u"messages" && rig.text().contains(u"Partition 0, offset 1,"));
+        });
+    }
+
+    void aResultIsFilteredChartedAndReplayedWithoutDuplicates() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = openPage(rig);
+            rig.createTopic(key, u"again"_s, 1);
+            rig.kcat(key, {u"-P"_s, u"-K\t"_s, u"-t"_s, u"orders"_s}, "d\t{\"total\":10}\n");
+            run(rig, u"SELECT partition, offset, total FROM orders"_s);
+            table(rig)->setCurrentIndex(table(rig)->model()->index(2, 2));
+            rig.trigger(u"sql.chart"_s);
+            auto* chart = rig.find<ui::sql::ResultChart>(u"Chart of the result"_s);
+            const QImage before = chart->grab().toImage();
+            chooseForCell(table(rig), u"Leave out this total"_s);
+            UNTIL(table(rig)->shownCount() == 3 && rig.text().contains(u"3 rows with total ≠ 9"));
+            UNTIL(chart->grab().toImage() != before);
+
+            rig.trigger(u"sql.replay"_s);
+            UNTIL(rig.text().contains(u"3 messages of a query"));
+            rig.type(u"Leave out duplicates by"_s, u"value.total"_s);
+            rig.type(u"To topic"_s, u"again"_s);
+            UNTIL(rig.text().contains(u"1 duplicate by value.total left out"));
+            UNTIL(rig.action(u"copy.apply"_s)->isEnabled());
+            rig.trigger(u"copy.apply"_s);
+            UNTIL(rig.kcat(key, {u"-Ceq"_s, u"-t"_s, u"again"_s, u"-f"_s, u"%k"_s}) == "ab");
+        });
+    }
+
+    void theListOfMessagesSumsAndFiltersFromACell() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = openPage(rig);
+            rig.main().go({key, u"messages"_s, u"orders"_s, {}});
+            UNTIL(rig.list()->window()->rowCount() == 3);
+            emit rig.list()->fieldColumnToggled({u"value"_s, u"total"_s});
+            rig.list()->selectAll();
+            UNTIL(rig.main().page()->status().contains(u"sum of total: 16.5"));
+            rig.list()->chooseRow(1);
+            REQUIRE(!rig.main().page()->status().join(u' ').contains(u"sum"));
+            rig.list()->setCurrentColumn(ui::messages::MessageView::kFirstFieldColumn);
+            chooseForCell(rig.list(), u"Filter by this total"_s);
+            UNTIL(rig.main().place().view.value(u"where"_s) == u"value.total == -2.5");
         });
     }
 

@@ -116,10 +116,15 @@ Seeds withoutSchemaSeeds() {
     const std::string marker(16, 'm');
     const std::string time = "\0\0\1\x8b\xcf\xe5\x68\0"s;
     using enum models::serdes::Wrapping;
+    const auto wrapped = [](std::vector<models::serdes::Wrapping> layers) {
+        return *models::serdes::Unwrapped{std::move(layers)}.wrapped(kJsonOrder);
+    };
     return {as(Format::Automatic, kJsonOrder),
-            as(Format::Automatic, models::serdes::wrap(kJsonOrder, {Base64, Gzip})),
-            as(Format::Automatic, models::serdes::wrap(kJsonOrder, {Zstd, JsonString})),
-            as(Format::Automatic, models::serdes::wrap(kJsonOrder, {Zlib})),
+            as(Format::Automatic,
+               R"({"a":)" + wrapped({JsonString}) + R"(,"data_base64":")" + wrapped({Base64, Gzip}) + "\"}"),
+            as(Format::Automatic, wrapped({Base64, Gzip})),
+            as(Format::Automatic, wrapped({Zstd, JsonString})),
+            as(Format::Automatic, wrapped({Zlib})),
             as(Format::Automatic,
                R"({"schema":{"type":"struct","fields":[{"field":"n","type":"bytes","name":)"
                R"("org.apache.kafka.connect.data.Decimal","parameters":{"scale":"2"}}]},"payload":{"n":"ew=="}})"),

@@ -1,10 +1,12 @@
 #include "ui/messages/decoder_choice.h"
 
 #include "models/registry/registry_config.h"
+#include "models/serdes/decoder_program.h"
 #include "models/serdes/text_encoding.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/label.h"
 
 #include <QActionGroup>
 #include <QFileDialog>
@@ -89,13 +91,16 @@ void DecoderChoice::fill(QMenu* menu, bool ofKey) {
     for (const char* each : serdes::kTextEncodings) {
         const QString encoding = QLatin1String(each);
         auto* action = encodings->addAction(encoding, this, [this, ofKey, encoding] {
-            m_decoding->choose(ofKey, {serdes::Format::Encoded, {}, {}, encoding});
+            m_decoding->choose(ofKey, {serdes::Format::Encoded, {}, {}, encoding, m_decoding->choice(ofKey).program});
         });
         action->setCheckable(true);
         action->setChecked(choice.format == serdes::Format::Encoded && choice.encoding == encoding);
     }
     menu->addSeparator();
     menu->addAction(tr("Use a schema file…"), this, [this, ofKey] { promptForFile(ofKey); });
+    auto* program = menu->addAction(tr("Use a program of your own…"), this, [this, ofKey] { askProgram(ofKey); });
+    program->setCheckable(true);
+    program->setChecked(!choice.program.isEmpty());
     if (choice.schemaFile.isEmpty())
         return;
     const auto& types = ofKey ? m_keyTypes : m_valueTypes;
@@ -150,9 +155,43 @@ void DecoderChoice::promptForFile(bool ofKey) {
                                                           QStringLiteral(";;") + tr("All files (*)"));
     if (path.isEmpty() || m_decoding == nullptr)
         return;
-    serdes::Choice choice;
-    choice.schemaFile = path;
-    m_decoding->choose(ofKey, choice);
+    m_decoding->choose(ofKey, {.schemaFile = path, .program = m_decoding->choice(ofKey).program});
+}
+
+void DecoderChoice::askProgram(bool ofKey) {
+    auto* dialog = new widgets::Dialog(
+        ofKey ? tr("Program for the keys of %1").arg(m_decoding->topic())
+              : tr("Program for the values of %1").arg(m_decoding->topic()),
+        tr("Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. The "
+           "manual has the protocol and an example. Clear the command to stop using it."),
+        m_parent);
+    auto* command = new QLineEdit(serdes::commandText(m_decoding->choice(ofKey).program), dialog);
+    command->setAccessibleName(tr("Command"));
+    command->setPlaceholderText(QStringLiteral("python3 /path/to/decoder.py"));
+    widgets::setMono(command);
+    auto* problem = new widgets::PlainLabel({}, dialog, theme::Face::Text, theme::Ink::Bad);
+    problem->setWordWrap(true);
+    problem->hide();
+    dialog->body()->addWidget(command);
+    dialog->body()->addWidget(problem);
+    dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
+    dialog->addChoice(tr("Save"), theme::ButtonKind::Primary,
+                      [this, dialog, command, problem, ofKey, topic = m_decoding->topic()] {
+                          const QString text = command->text().trimmed();
+                          const auto program = text.isEmpty() ? QStringList() : serdes::approveProgram(text);
+                          if (!program) {
+                              problem->setText(program.error().toString());
+                              problem->show();
+                              return;
+                          }
+                          dialog->dismiss();
+                          if (m_decoding == nullptr || m_decoding->topic() != topic)
+                              return;
+                          auto choice = m_decoding->choice(ofKey);
+                          choice.program = *program;
+                          m_decoding->choose(ofKey, choice);
+                      });
+    dialog->open();
 }
 
 } // namespace ui::messages

@@ -31,6 +31,7 @@ private:
     void fill(QMenu* menu, bool ofKey);
     void promptForFile(bool ofKey);
     void askRegistry();
+    void askProgram(bool ofKey);
     QWidget* m_parent;
     QPointer<models::messages::TopicDecoding> m_decoding;
     widgets::Button* m_button;

@@ -133,6 +133,8 @@ QVariant FieldItem::data(int column, int role) const {
                                   : inkOf(*m_node, theme));
     }
     case Qt::ToolTipRole:
+        if (column == 1 && m_node->isUnwrapped)
+            return FieldTree::tr("The message holds this JSON inside a text, or as bytes.");
         return column == 1 && !m_isPart && !m_node->type.isEmpty() ? serdes::safeText(m_node->type).toHtmlEscaped()
                                                                    : QVariant();
     case GroupRole:
@@ -144,8 +146,9 @@ QVariant FieldItem::data(int column, int role) const {
     case KeyEndRole:
         return column == 0 && m_source->ofKey ? range(role) : QVariant();
     case WholeRole: // of the value's JSON FieldTools has the bytes
-        return column == 0 && !m_node->isGroup() && (!m_source->isJson || m_source->ofKey) ? wholeOf(*m_node)
-                                                                                           : QVariant();
+        return column == 0 && !m_node->isGroup() && (!m_source->isJson || m_source->ofKey || m_node->isUnwrapped)
+                   ? wholeOf(*m_node)
+                   : QVariant();
     default:
         return QTreeWidgetItem::data(column, role);
     }

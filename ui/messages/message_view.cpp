@@ -26,7 +26,7 @@ MessageView::MessageView(MessageWindow* window, QWidget* parent)
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Messages"));
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    horizontalScrollBar()->setRange(0, 0);
     viewport()->setMouseTracking(true);
     viewport()->setAutoFillBackground(false);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent); // the card below is not painted each time
@@ -127,6 +127,21 @@ void MessageView::setCurrentRow(int row) {
         announceCurrentRow(this);
         emit currentChanged();
     }
+}
+
+void MessageView::setCurrentColumn(int column) {
+    if (!isColumnShown(column))
+        return;
+    m_column = column;
+    syncSidewaysBar();
+    const QRect cell = columns(0, 1)[column].adjusted(-theme::kPad, 0, theme::kPad, 0);
+    auto* bar = horizontalScrollBar();
+    bar->setValue(bar->value() + std::min(cell.left(), std::max(0, cell.right() - viewport()->width())));
+    updateRow(currentRow());
+}
+
+void MessageView::scrollContentsBy(int /*dx*/, int /*dy*/) {
+    viewport()->update();
 }
 
 void MessageView::showRow(int row) {
@@ -289,6 +304,13 @@ void MessageView::resizeEvent(QResizeEvent* event) {
 }
 
 void MessageView::wheelEvent(QWheelEvent* event) {
+    const QPoint turn = event->angleDelta();
+    if (qAbs(turn.x()) > qAbs(turn.y()) || event->modifiers() & Qt::ShiftModifier) {
+        const QPoint step = event->pixelDelta().isNull() ? turn * 3 * rowHeight() / 120 : event->pixelDelta();
+        horizontalScrollBar()->setValue(horizontalScrollBar()->value() -
+                                        (qAbs(step.x()) > qAbs(step.y()) ? step.x() : step.y()));
+        return event->accept();
+    }
     const int pixels = !event->pixelDelta().isNull() ? event->pixelDelta().y() : event->angleDelta().y() * 3 * rowHeight() / 120;
     scrollBy(-pixels);
     event->accept();
@@ -307,6 +329,12 @@ void MessageView::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Up: return take(qMax(0, base - 1), how);
     case Qt::Key_PageDown: return take(qMin(base + pageRows(), m_window->rowCount() - 1), how);
     case Qt::Key_PageUp: return take(qMax(0, base - pageRows()), how);
+    case Qt::Key_Left:
+    case Qt::Key_Right:
+        if (event->modifiers() & Qt::AltModifier) // These go back and forward.
+            return event->ignore();
+        return setCurrentColumn(
+            shownColumns().value(shownColumns().indexOf(m_column) + (event->key() == Qt::Key_Right ? 1 : -1), -1));
     case Qt::Key_Space:
         return take(row, event->modifiers() & Qt::ControlModifier ? SelectAction::Toggle : SelectAction::Only);
     case Qt::Key_Home:
@@ -326,6 +354,10 @@ void MessageView::keyPressEvent(QKeyEvent* event) {
 }
 
 void MessageView::mousePressEvent(QMouseEvent* event) {
+    if (rowAt(event->pos()) >= 0) {
+        m_column = columnUnder(event->pos().x());
+        updateRow(currentRow());
+    }
     if (event->button() == Qt::LeftButton && event->pos().y() < headHeight()) {
         if (const int column = columnUnder(event->pos().x()); column >= 0)
             emit sortRequested(column);

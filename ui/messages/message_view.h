@@ -6,6 +6,8 @@
 // Rows are selected as in a table: a click or an arrow takes one, with Shift up to there, with Ctrl one more; Ctrl+A
 // all that are loaded. What is selected stays so when it is not loaded any more.
 //
+// Columns that do not fit are reached by scrolling sideways. Left and Right move from cell to cell.
+//
 // Keyboard: arrows, Page Up/Down, Home (beginning), End (end), Ctrl+C copies the shown columns of the selected
 // messages, the Menu key opens the menu. Interface thread.
 
@@ -65,7 +67,7 @@ public:
     [[nodiscard]] QStringList titles() const;
     [[nodiscard]] bool isColumnShown(int column) const;
     void setColumnShown(int column, bool shown); ///< the last one stays
-    /// The chosen columns from left to right, including those that a narrow list has no room for.
+    /// The chosen columns from left to right, including those that are scrolled out of sight.
     [[nodiscard]] QList<int> shownColumns() const;
     /// The column for sorting, copying and exporting.
     [[nodiscard]] models::messages::Column columnAt(int column) const;
@@ -106,6 +108,9 @@ public:
     [[nodiscard]] QString cellText(int row, int column);
     [[nodiscard]] int currentRow() const; ///< among the loaded rows, -1 = none
     void setCurrentRow(int row);
+    /// The column that was last clicked or reached by keyboard, or -1.
+    [[nodiscard]] int currentColumn() const { return isColumnShown(m_column) ? m_column : -1; }
+    void setCurrentColumn(int column); ///< It also scrolls to the column.
     [[nodiscard]] const models::messages::MessageWindow* window() const { return m_window; }
     /// Of a loaded row, in the coordinates of the viewport; may be out of sight.
     [[nodiscard]] QRect cellRect(int row, int column) const;
@@ -121,6 +126,7 @@ signals:
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void scrollContentsBy(int dx, int dy) override;
     void wheelEvent(QWheelEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
@@ -145,6 +151,7 @@ private:
     [[nodiscard]] int headHeight() const;
     [[nodiscard]] QList<QRect> columns(int y, int height) const;
     [[nodiscard]] QList<int> wantedWidths() const;
+    void syncSidewaysBar();
     /// Widens the key and the fields to what these rows hold. Returns whether anything changed.
     bool measureColumns(const QList<int>& rows);
     [[nodiscard]] bool isRightAligned(int column) const;
@@ -175,6 +182,7 @@ private:
     int m_top = 0;    ///< first row shown
     int m_pixel = 0;  ///< how much of it is above the edge
     int m_hovered = -1;
+    int m_column = -1;
     Id m_current;
     qint64 m_timestampMs = -1;
     mutable int m_row = -1; ///< where it was found last

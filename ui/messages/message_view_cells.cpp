@@ -8,6 +8,7 @@
 
 #include <QPaintEvent>
 #include <QPainter>
+#include <QScrollBar>
 
 namespace ui::messages {
 
@@ -227,11 +228,11 @@ QList<int> MessageView::wantedWidths() const {
 }
 
 QList<QRect> MessageView::columns(int y, int height) const {
-    QList<int> order = shownColumns(), widths = wantedWidths();
+    const QList<int> order = shownColumns();
+    QList<int> widths = wantedWidths();
     const int digit = theme::textWidth(theme::of(this).font(theme::Face::Mono), QStringLiteral("0"));
     int spare = viewport()->width() - 2 * kEdgePad - std::accumulate(widths.cbegin(), widths.cend(), 0);
-    // Without room, wide columns of text shrink first. Then columns go from the right, but the only view of the value
-    // stays.
+    // Without room, wide columns of text shrink first. Then the list scrolls sideways.
     for (; spare < 0; spare += digit) {
         const auto flexible = [&](int column) {
             return column == KeyColumn || column == HeadersColumn || column >= kFirstFieldColumn ? widths[column] : 0;
@@ -241,18 +242,23 @@ QList<QRect> MessageView::columns(int y, int height) const {
             break;
         widths[widest] -= digit;
     }
-    for (qsizetype i = order.size() - 1; spare < 0 && i > 0; --i)
-        if (order[i] != ValueColumn || !m_fields.isEmpty())
-            spare += widths[order.takeAt(i)];
     if (const int stretched = order.contains(ValueColumn) ? ValueColumn : order.last(); !isRightAligned(stretched))
-        widths[stretched] += spare;
+        widths[stretched] += std::max(spare, 0);
     QList<QRect> rects(columnCount());
-    int x = kEdgePad;
-    for (const int column : std::as_const(order)) {
+    int x = kEdgePad - horizontalScrollBar()->value();
+    for (const int column : order) {
         rects[column] = QRect(x + kCellPad, y, widths[column] - 2 * kCellPad, height);
         x += widths[column];
     }
     return rects;
+}
+
+void MessageView::syncSidewaysBar() {
+    auto* bar = horizontalScrollBar();
+    const int width = columns(0, 1)[shownColumns().last()].right() + 1 + bar->value() + kCellPad + kEdgePad;
+    bar->setPageStep(viewport()->width());
+    bar->setSingleStep(rowHeight());
+    bar->setRange(0, std::max(0, width - viewport()->width()));
 }
 
 int MessageView::columnUnder(int x) const {
@@ -276,6 +282,10 @@ void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>
     painter.fillRect(QRect(0, line.bottom(), line.width(), 1), theme::mix(theme.line, theme.panel, 0.55));
     if (isCurrent && m_selected.size() > 1)
         painter.fillRect(QRect(0, y, 3, line.height()), theme.accent);
+    if (const int column = currentColumn(); isCurrent && column >= 0 && hasFocus())
+        painter.fillRect(
+            QRect(places[column].left() - kEdgePad, line.bottom() - 1, places[column].width() + 2 * kEdgePad, 2),
+            theme.accent);
     const auto put = [&](const QRect& cell, const QString& text, const QColor& color, bool right) {
         painter.setPen(color);
         theme::drawLine(&painter, mono, cell, (right ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter,
@@ -301,17 +311,16 @@ void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>
             column == TimeColumn || column == DateColumn || column == OffsetColumn || column == HeadersColumn;
         put(cell, cellText(row, column), faint ? theme.ink3 : second ? theme.ink2 : theme.ink, isRightAligned(column));
     }
-    if (!value.isValid()) {
-        // A mark never gives way: it covers the last column.
-        const int width = theme::textWidth(theme.font(theme::Face::SmallMedium), mark) + 3 * kCellPad;
-        if (!mark.isEmpty())
-            widgets::drawPill(&painter, QRect(std::min(lastLeft, line.width() - width), y, width, line.height()), mark,
-                              theme::Tone::Warn, theme);
-        return;
-    }
+    // A mark stays in sight: without room for the value, it covers the last column that can be seen.
+    const int width = mark.isEmpty() ? 0 : theme::textWidth(theme.font(theme::Face::SmallMedium), mark) + 3 * kCellPad;
+    const QRect pill(std::max(0, std::min(value.isValid() ? value.left() : lastLeft, line.width() - width)), y, width,
+                     line.height());
     if (!mark.isEmpty())
-        value.setLeft(value.left() + widgets::drawPill(&painter, value, mark, theme::Tone::Warn, theme) + kCellPad);
-    put(value, valueText(row), record.value && mark.isEmpty() && m_fields.isEmpty() ? theme.ink2 : theme.ink3, false);
+        value.setLeft(std::max(
+            value.left(), pill.left() + widgets::drawPill(&painter, pill, mark, theme::Tone::Warn, theme) + kCellPad));
+    if (value.isValid())
+        put(value, valueText(row), record.value && mark.isEmpty() && m_fields.isEmpty() ? theme.ink2 : theme.ink3,
+            false);
 }
 
 void MessageView::paintHead(QPainter& painter, const QList<QRect>& places) {
@@ -357,6 +366,7 @@ void MessageView::paintEvent(QPaintEvent* event) {
             rows.append(row);
     if (measureColumns(rows) && event->region() != all)
         viewport()->update();
+    syncSidewaysBar();
     QPainter painter(viewport());
     painter.fillRect(all, theme.panel);
     const auto places = columns(0, height);

@@ -180,14 +180,19 @@ void MessageView::fillSortMenu(QMenu* menu) {
 
 bool MessageView::isColumnShown(int column) const {
     if (column < ColumnCount)
-        return m_shown[static_cast<std::size_t>(column)];
+        return column >= 0 && m_shown[static_cast<std::size_t>(column)];
     return column == kTopicColumn ? m_window->topics().size() > 1 : column < columnCount();
 }
 
 void MessageView::setFieldColumns(const QList<models::messages::FieldPath>& fields) {
     if (m_fields != fields)
         m_measures.clear();
-    m_fields = fields;
+    const bool isAdded =
+        !m_fields.isEmpty() && fields.size() == m_fields.size() + 1 && fields.first(m_fields.size()) == m_fields;
+    if (std::exchange(m_fields, fields) != fields && m_column >= kFirstFieldColumn)
+        m_column = -1;
+    if (isAdded) // Otherwise it might lie beyond the edge, and nothing would seem to happen.
+        setCurrentColumn(columnCount() - 1);
     viewport()->update();
 }
 
@@ -259,9 +264,11 @@ void MessageView::contextMenuEvent(QContextMenuEvent* event) {
     menu.addSeparator();
     fillSortMenu(menu.addMenu(tr("Sort by")));
     menu.addAction(tr("Columns…"), this, [this, at = event->globalPos()] { showColumnChooser(at); });
-    const QPoint at = event->reason() == QContextMenuEvent::Keyboard && currentRow() >= 0
-                          ? viewport()->mapToGlobal(cellRect(currentRow(), shownColumns().first()).bottomLeft())
-                          : event->globalPos();
+    const QPoint at =
+        event->reason() == QContextMenuEvent::Keyboard && currentRow() >= 0
+            ? viewport()->mapToGlobal(
+                  cellRect(currentRow(), currentColumn() < 0 ? shownColumns().first() : m_column).bottomLeft())
+            : event->globalPos();
     menu.exec(at);
 }
 

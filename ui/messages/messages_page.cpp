@@ -391,7 +391,7 @@ shell::PageHeader MessagesPage::header() const {
 }
 
 QStringList MessagesPage::status() const {
-    QStringList parts{m_query.committed ? tr("Read committed") : tr("Read uncommitted")};
+    QStringList parts = m_sums + QStringList{m_query.committed ? tr("Read committed") : tr("Read uncommitted")};
     if (m_mode == Mode::Searching)
         parts << tr("%1 read").arg(format::bytes(m_search.progress().bytes));
     if (isSearching())

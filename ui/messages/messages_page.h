@@ -174,6 +174,8 @@ private:
     void withCurrent(
         const std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>& make,
         const std::function<void(const QString&)>& use);
+    void addCellEntries(QMenu* menu, const MessageView* view);
+    void sumSelection();
     void findValue(const QStringList& place);
     void followValue(const QStringList& place);
     void showKeyHistory();
@@ -236,7 +238,8 @@ private:
     std::optional<QString> m_topicId;
     QHash<QString, QString> m_maskings; ///< By topic, a text that changes whenever its messages are masked differently.
     QList<models::masking::Rule> m_revealed; ///< The rules whose originals the user asked to see.
-    Latest m_onCurrent;
+    Latest m_onCurrent, m_summing;
+    QStringList m_sums; ///< The number of selected messages, and the sums of their columns.
     bool m_topicGone = false;
     bool m_hasDeadLetters = false;
     bool m_choosesColumns = false; ///< The topic has no field columns yet, so the first decoded message suggests some.

@@ -119,6 +119,7 @@ void MessagesPage::showCurrent() {
     m_onCurrent.drop();
     m_inspector->setSource(decodingOf(shownTopic()), maskedFieldsOf(shownTopic()));
     m_inspector->show(shownView()->current());
+    sumSelection();
     refreshActions();
 }
 
@@ -165,6 +166,7 @@ void MessagesPage::setFieldColumns(const QList<QStringList>& fields) {
     for (auto* view : {m_view, m_found})
         view->setFieldColumns(fields);
     m_inspector->fields()->setColumns(fields);
+    sumSelection();
     context().setTabState(u"messages.fields"_s, QVariantMap{{u"topic"_s, m_place.name},
                                                             {u"fields"_s, QVariantList(fields.begin(), fields.end())}});
 }
@@ -212,7 +214,7 @@ void MessagesPage::offerSchemaFile(const QString& path) {
         // The choice is stored first, because the topic may open in another tab.
         TopicDecoding decoding;
         openDecoding(&decoding, name);
-        decoding.choose(ofKey, {models::serdes::Format::Automatic, path, {}});
+        decoding.choose(ofKey, {.schemaFile = path, .program = decoding.choice(ofKey).program});
         context().setState(m_place, kDecodingKey + name, QJsonDocument(decoding.kept()).toJson(QJsonDocument::Compact));
         openDecoding();
         if (name != m_place.name)

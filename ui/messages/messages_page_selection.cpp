@@ -8,6 +8,7 @@
 #include "ui/messages/export_dialog.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
+#include "ui/widgets/column_sum.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/many.h"
 
@@ -22,6 +23,7 @@ namespace format = models::format;
 
 void MessagesPage::followSelection(MessageView* view) {
     connect(view, &MessageView::selectionChanged, this, &MessagesPage::refreshActions);
+    connect(view, &MessageView::selectionChanged, this, &MessagesPage::sumSelection);
     connect(view, &MessageView::currentChanged, this, [this, view] {
         if (view != shownView())
             return;
@@ -44,6 +46,7 @@ void MessagesPage::followSelection(MessageView* view) {
         (view == m_view ? m_found : m_view)->restoreState(view->saveState());
     });
     view->setRowMenu([this, view](QMenu* menu) {
+        addCellEntries(menu, view);
         for (const auto name : {"keyHistory"_L1, "compare"_L1, "copy"_L1, "link"_L1})
             menu->addAction(m_actions.value(name));
         menu->addSeparator();
@@ -54,6 +57,72 @@ void MessagesPage::followSelection(MessageView* view) {
                             &QAction::trigger);
         menu->addAction(m_actions.value("export"_L1));
     });
+}
+
+void MessagesPage::addCellEntries(QMenu* menu, const MessageView* view) {
+    const int column = view->currentColumn();
+    if (view->current() == nullptr || column < 0)
+        return;
+    const QString title = view->titles()[column].replace(u'&', u"&&"_s);
+    if (column == MessageView::PartitionColumn) {
+        menu->addAction(tr("Show only this partition"), this, [this, partition = view->current()->partition] {
+            auto query = m_query;
+            query.partitions = {partition};
+            query.start = {};
+            apply(query, true);
+        });
+    } else if (column == MessageView::KeyColumn || column >= MessageView::kFirstFieldColumn) {
+        const QStringList place = view->columnAt(column).path;
+        menu->addAction(tr("Filter by this %1").arg(title), this, [this, place] { findValue(place); });
+        menu->addAction(tr("Follow this value"), this, [this, place] { followValue(place); });
+    }
+    menu->addSeparator();
+}
+
+/// Masked columns have no sum, because their numbers are made up.
+void MessagesPage::sumSelection() {
+    using models::messages::Cell;
+    const auto* view = shownView();
+    const auto show = [this](const QStringList& sums) {
+        if (std::exchange(m_sums, sums) != sums)
+            emit headerChanged();
+    };
+    m_summing.drop();
+    if (view->selectedCount() < 2)
+        return show({});
+    const QStringList count{tr("%Ln selected message(s)", nullptr, widgets::many(view->selectedCount()))};
+    show(count);
+    QList<models::messages::Column> columns;
+    for (int column = MessageView::kFirstFieldColumn; column < view->columnCount(); ++column)
+        if (!view->isColumnMasked(column))
+            columns.append(view->columnAt(column));
+    const auto rows = view->rows(true);
+    if (rows.records.size() < view->selectedCount()) // Some are no longer loaded.
+        return;
+    m_summing.run<QStringList>(
+        this, Latest::kAtOnceMax + 1,
+        [rows, columns, count] {
+            QList<std::optional<widgets::ColumnSum>> sums(columns.size(), widgets::ColumnSum());
+            for (qsizetype row = 0; row < rows.records.size(); ++row) {
+                const auto& record = rows.records[row];
+                models::messages::RecordCells cells(record, rows.topicOf(row));
+                for (qsizetype i = 0; i < columns.size(); ++i) {
+                    const Cell cell = sums[i] ? cells.at(columns[i]) : Cell();
+                    if (models::messages::isWithheld(record) || MaskedFields::isMasked(record, columns[i].path) ||
+                        (cell.kind != Cell::Kind::Number && cell.kind != Cell::Kind::Missing &&
+                         cell.kind != Cell::Kind::Null))
+                        sums[i].reset();
+                    else if (cell.kind == Cell::Kind::Number)
+                        sums[i]->add(cell.text);
+                }
+            }
+            QStringList texts = count;
+            for (qsizetype i = 0; i < columns.size(); ++i)
+                if (sums[i] && sums[i]->hasNumbers())
+                    texts << sums[i]->text(columns[i].title);
+            return texts;
+        },
+        show);
 }
 
 QString MessagesPage::shownTopic() const {

@@ -21,6 +21,7 @@ CopyForm CopyForm::fromLocation(const shell::Location& place) {
     form.query.topics.removeAll(QString());
     form.lostFilter = view.contains(u"filtered"_s) && all.text.isEmpty();
     form.selection = view.value(u"selection"_s);
+    form.distinct = view.value(u"distinct"_s);
     form.sendsBack = view.value(u"back"_s) != u"0";
     form.targetTopic = isHandOver ? QString() : place.name;
     form.createTopic = view.value(u"create"_s) == u"1";
@@ -47,6 +48,7 @@ shell::Location CopyForm::toLocation(const QString& target, bool withFilter) con
     set(u"topic"_s, query.topic());
     mark(u"filtered"_s, lostFilter || !query.text.isEmpty(), u"1"_s);
     set(u"selection"_s, selection);
+    set(u"distinct"_s, distinct);
     mark(u"back"_s, !sendsBack, u"0"_s);
     mark(u"create"_s, createTopic, u"1"_s);
     mark(u"timestamps"_s, !keepTimestamps, u"0"_s);

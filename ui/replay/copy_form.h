@@ -13,6 +13,7 @@ struct CopyForm {
     query::Query query = {}; ///< Its topics are the source topics.
     bool lostFilter = false; ///< The query had a text that was not saved. Nothing is sent until that is settled.
     QString selection = {};  ///< A name in the SelectionStore. It replaces the query's text and limits.
+    QString distinct = {};   ///< See CopyOptions.
     bool sendsBack = true;   ///< Selected dead letters go to the topics where they failed.
     QString targetTopic = {};
     bool createTopic = false;

@@ -2,6 +2,7 @@
 
 #include "models/base/future_then.h"
 #include "models/client/registry_settings.h"
+#include "ui/query/chosen_decoding.h"
 #include "ui/replay/copy_source.h"
 #include "ui/replay/copy_templates.h"
 #include "ui/replay/edits_panel.h"
@@ -273,6 +274,7 @@ std::expected<Order, QString> CopyPage::sourceOrder(const QString& topic) const 
                                                       : MessageFilter::Kind::Condition,
                           query.text};
     }
+    options.distinct = wanted.distinct;
     for (const auto& text : sendsBack() ? QStringList() : wanted.masks) {
         const auto rule = models::masking::parseRule(u"*"_s, text);
         if (!rule)
@@ -281,10 +283,7 @@ std::expected<Order, QString> CopyPage::sourceOrder(const QString& topic) const 
     }
     // The topic is read as the page Messages reads it.
     const shell::Location messages{wanted.source, u"messages"_s, {}, {}};
-    const auto decoding =
-        QJsonDocument::fromJson(context().state(messages, u"decoding/"_s + topic).toByteArray()).object();
-    options.key = models::serdes::Choice::fromJson(decoding[u"key"].toObject());
-    options.value = models::serdes::Choice::fromJson(decoding[u"value"].toObject());
+    std::tie(options.key, options.value) = query::chosenDecoders(context(), wanted.source, topic);
     if (from.session->config().local)
         options.registry = context().state(messages, u"registry"_s).toString();
 
@@ -385,6 +384,7 @@ void CopyPage::loadFields() {
     reading.registry = order->options.registry;
     order->edits = std::make_shared<const Edits>(reading);
     order->options.filter = {};
+    order->options.distinct.clear();
     order->options.masks.clear();
     order->from = order->until = {};
     models::task::then(models::replay::previewOf(*order), this,

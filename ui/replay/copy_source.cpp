@@ -1,5 +1,6 @@
 #include "ui/replay/copy_source.h"
 
+#include "models/replay/duplicates.h"
 #include "ui/query/query_bar.h"
 #include "ui/replay/form_parts.h"
 #include "ui/shell/error_text.h"
@@ -11,6 +12,8 @@
 #include "ui/widgets/pill.h"
 
 #include <QBoxLayout>
+#include <QCompleter>
+#include <QLineEdit>
 #include <QSpinBox>
 
 namespace ui::replay {
@@ -39,11 +42,18 @@ CopySource::CopySource(ReplayTools tools, QWidget* parent)
     m_addTopic->setAccessibleName(tr("Add a topic"));
     m_addTopic->setPlaceholderText(tr("Add a topic"));
     limitWidth(m_addTopic);
+    m_distinct = new QLineEdit(m_extras);
+    m_distinct->setAccessibleName(tr("Leave out duplicates by"));
+    m_distinct->setPlaceholderText(tr("Duplicates by…"));
+    m_distinct->setToolTip(
+        tr("Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent."));
+    m_distinct->setMinimumWidth(m_distinct->fontMetrics().horizontalAdvance(m_distinct->placeholderText()) +
+                                4 * theme::kGap);
     m_pill = new widgets::PillLabel({}, theme::Tone::Neutral, this);
     m_extras->setLayout(new widgets::FlowLayout(theme::kGap));
     m_extras->layout()->setContentsMargins({});
     m_pill->setMinimumHeight(theme::kFieldHeight);
-    for (QWidget* each : std::initializer_list<QWidget*>{m_pill, m_rate, m_addTopic})
+    for (QWidget* each : std::initializer_list<QWidget*>{m_pill, m_rate, m_distinct, m_addTopic})
         m_extras->layout()->addWidget(each);
 
     m_noticeText = wrappedLabel({}, m_notice, theme::Face::Text, theme::Ink::Primary);
@@ -89,6 +99,7 @@ CopySource::CopySource(ReplayTools tools, QWidget* parent)
         showTopics();
         emit edited();
     });
+    connect(m_distinct, &QLineEdit::textEdited, this, &CopySource::edited);
     connect(m_bar, &query::QueryBar::edited, this, [this] {
         m_lostFilter = m_lostFilter && m_bar->query().text.isEmpty();
         showNotice();
@@ -111,6 +122,7 @@ void CopySource::load(const CopyForm& form) {
     auto shown = form.query;
     shown.topics = m_topics.mid(0, 1);
     m_bar->setQuery(shown);
+    m_distinct->setText(form.distinct);
     const QSignalBlocker quiet(m_rate);
     m_rate->setValue(form.messagesPerSecond);
     showTopics();
@@ -123,6 +135,7 @@ void CopySource::store(CopyForm& form) const {
     form.query.topics = m_topics;
     form.lostFilter = m_lostFilter;
     form.selection = m_selectionName;
+    form.distinct = m_distinct->text().trimmed();
     form.messagesPerSecond = m_rate->value();
 }
 
@@ -230,11 +243,20 @@ QString CopySource::problem() const {
         return tr("Choose the topic to copy.");
     if (m_lostFilter || (!m_selectionName.isEmpty() && !m_selection))
         return m_noticeText->text();
+    if (const QString field = m_distinct->text().trimmed();
+        !field.isEmpty() && !models::replay::parseDistinctField(field))
+        return tr("To leave out duplicates, name one field, such as value.orderId, key or headers.id.");
     return m_selection ? QString() : m_bar->query().problem();
 }
 
 void CopySource::setFields(const QStringList& fields) {
     m_bar->field()->setNames(fields);
+    delete m_distinct->completer();
+    auto* completer = new QCompleter(fields, m_distinct);
+    completer->setFilterMode(Qt::MatchContains);
+    m_distinct->setCompleter(completer);
+    connect(completer, qOverload<const QString&>(&QCompleter::activated), this, &CopySource::edited,
+            Qt::QueuedConnection);
 }
 
 } // namespace ui::replay

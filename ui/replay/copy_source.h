@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QLineEdit;
 class QSpinBox;
 
 namespace ui::query {
@@ -65,6 +66,7 @@ private:
     widgets::ChoiceBox* m_addTopic;
     widgets::PillLabel* m_pill;
     QSpinBox* m_rate;
+    QLineEdit* m_distinct;
     query::QueryBar* m_bar;
     QWidget* m_extras; ///< The further topics, the pill and the rate.
     QList<QWidget*> m_topicButtons;

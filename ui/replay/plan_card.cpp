@@ -185,6 +185,15 @@ void PlanCard::addHeadline(const QList<Prepared>& parts, const QString& source, 
                        .arg(format::duration(count.guess.value_or(count.messages) * 1000 / order.messagesPerSecond));
     if (!details.isEmpty())
         block->addWidget(wrappedLabel(details.join(u", "), m_content));
+    if (const QString field = order.options.distinct; !field.isEmpty()) {
+        std::optional<qint64> duplicates = 0;
+        for (const auto& part : parts)
+            duplicates = duplicates && part.duplicates ? std::optional(*duplicates + *part.duplicates) : std::nullopt;
+        block->addWidget(wrappedLabel(
+            duplicates ? tr("%Ln duplicate(s) by %1 left out", nullptr, widgets::many(*duplicates)).arg(field)
+                       : tr("Duplicates by %1 will be left out").arg(field),
+            m_content));
+    }
 
     QStringList from, to;
     for (const auto& part : parts) {

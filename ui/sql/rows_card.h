@@ -1,9 +1,12 @@
 #pragma once
 // The result of a query, with what it could not see above its rows.
 
+#include "models/replay/selection.h"
 #include "models/sql/table_query.h"
 #include "ui/shell/location.h"
 #include "ui/widgets/card.h"
+
+class QMenu;
 
 namespace ui::widgets {
 class PlainLabel;
@@ -13,6 +16,8 @@ class TableView;
 } // namespace ui::widgets
 
 namespace ui::sql {
+
+class ResultChart;
 
 class RowsCard : public widgets::Card {
     Q_OBJECT
@@ -26,6 +31,17 @@ public:
     [[nodiscard]] widgets::TableView* table() const { return m_table; } ///< It is null without a result.
     /// The message that the current row stands for, without a cluster. It is empty if the row names none.
     [[nodiscard]] shell::Location currentMessage() const;
+    /// The messages of the selected rows, or of all that are shown if at most one is selected. It is empty unless each
+    /// of them names a message of the same topic.
+    [[nodiscard]] std::optional<models::replay::Selection> messages() const;
+    [[nodiscard]] bool namesMessages() const { return m_table != nullptr && m_namesMessages && !m_rows.rows.isEmpty(); }
+    [[nodiscard]] bool canChart() const;
+    /// It stays chosen for later results.
+    void setChartWanted(bool wanted);
+    /// Keeps only the rows that have the current cell's value in its column, or only the others.
+    void filterByCurrentCell(bool keepsEqual);
+    /// These entries end the menu of a row.
+    void setRowActions(const QList<QAction*>& actions) { m_rowActions = actions; }
     /// "3 rows selected", and the sums of their numbers.
     [[nodiscard]] const QStringList& selectionText() const { return m_selectionText; }
 
@@ -34,17 +50,34 @@ signals:
     void activated();
 
 private:
+    struct CellFilter {
+        qsizetype column = 0;
+        models::PlainCell cell;
+        bool keepsEqual = true;
+    };
     [[nodiscard]] QStringList describeSelection() const;
+    [[nodiscard]] QStringList shownKeys() const;
+    [[nodiscard]] shell::Location messageOf(const QString& key) const;
+    void fillRowMenu(QMenu* menu);
+    void applyFilters();
+    void showChart();
 
     widgets::PlainLabel* m_gaps;
     widgets::PlainLabel* m_notes;
+    QWidget* m_filterLine;
+    widgets::PlainLabel* m_filterText;
+    ResultChart* m_chart;
     QWidget* m_area;
     widgets::StateStack* m_stack;
     widgets::TableView* m_table = nullptr;
     models::PlainTable m_rows;
     QString m_onlyTopic;
     QStringList m_selectionText;
+    QList<CellFilter> m_filters;
+    QList<QAction*> m_rowActions;
     bool m_namesMessages = false;
+    bool m_isComplete = false;
+    bool m_isChartWanted = false;
 };
 
 } // namespace ui::sql

@@ -46,11 +46,13 @@ QMenu* menuBelow(widgets::Card* card) {
 } // namespace
 
 SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSession* session,
-                 models::changes::ChangeService* changes, models::masking::ClusterMasks* masks, QWidget* parent)
+                 models::changes::ChangeService* changes, models::masking::ClusterMasks* masks,
+                 models::replay::SelectionStore* selections, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
     , m_masks(masks)
+    , m_selections(selections)
     , m_pause(new QTimer(this))
     , m_place{session->key(), u"sql"_s, {}, {}}
     , m_history(context.state(m_place, kHistoryKey).toStringList()) {
@@ -63,6 +65,9 @@ SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSess
     addCommands();
     for (const auto& id : {u"history"_s, u"saved"_s})
         m_query->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_query))->small());
+    for (const auto& id : {u"chart"_s, u"replay"_s})
+        m_rows->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_rows))->small());
+    m_rows->setRowActions({m_actions[u"open"_s], m_actions[u"replay"_s]});
 
     m_query->editor()->setCompleter([this](const QString& text, int position) {
         QStringList columns;
@@ -134,6 +139,11 @@ void SqlPage::addCommands() {
         place.cluster = m_place.cluster;
         context().goInNewTab(place);
     });
+    add(u"chart"_s, tr("Chart"), tr("Draw the numbers of the rows as bars"),
+        [this] { m_rows->setChartWanted(m_actions[u"chart"_s]->isChecked()); });
+    m_actions[u"chart"_s]->setCheckable(true);
+    add(u"replay"_s, tr("Replay…"), tr("Send the messages of the selected rows again, or those of all rows"),
+        [this] { replayRows(); });
     add(u"example"_s, tr("Try an example"), tr("Run a query on one of the cluster's topics"), [this] {
         m_query->setQuery(topics().isEmpty() ? u"SELECT * FROM topics"_s
                                              : u"SELECT * FROM %1 LIMIT 100"_s.arg(nameInQuery(topics().first())),
@@ -153,7 +163,19 @@ void SqlPage::updateActions() {
     allow("history", !m_history.isEmpty(), tr("Run a query first"));
     allow("open", !m_rows->currentMessage().isEmpty(),
           tr("Select a row that has the columns partition and offset, and topic if the query reads several"));
+    allow("chart", m_rows->canChart(), tr("Run a query that has a column of numbers"));
+    allow("replay", m_rows->namesMessages(), tr("Run a query that has the columns partition and offset"));
     emit headerChanged();
+}
+
+void SqlPage::replayRows() {
+    const auto selection = m_rows->messages();
+    if (!selection)
+        return context().notify(
+            {tr("Each row must be a message of the same topic. If the query reads several, it needs the column topic."),
+             theme::Tone::Warn});
+    context().goInNewTab(
+        {m_place.cluster, u"copy"_s, selection->topic, {{u"selection"_s, m_selections->put(*selection)}}});
 }
 
 QStringList SqlPage::topics() const {

@@ -12,6 +12,9 @@ class ChangeService;
 namespace models::masking {
 class ClusterMasks;
 }
+namespace models::replay {
+class SelectionStore;
+}
 namespace models::session {
 class ClusterSession;
 }
@@ -26,7 +29,8 @@ class SqlPage : public shell::Page {
 public:
     /// `masks` is null if the cluster can have no masking rules.
     SqlPage(shell::PageContext& context, const models::session::ClusterSession* session,
-            models::changes::ChangeService* changes, models::masking::ClusterMasks* masks, QWidget* parent);
+            models::changes::ChangeService* changes, models::masking::ClusterMasks* masks,
+            models::replay::SelectionStore* selections, QWidget* parent);
     ~SqlPage() override;
 
     /// The view has "sql", and "parameters" as NAME=VALUE lines.
@@ -47,6 +51,7 @@ private:
     void run();
     void showResult(const models::sql::TableResult& result, int firstCharacter, bool isAsWritten);
     void dropResult();
+    void replayRows();
     void showHistory();
     void showSaved();
     void remember(const QString& sql);
@@ -54,6 +59,7 @@ private:
     const models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_changes;
     models::masking::ClusterMasks* m_masks;
+    models::replay::SelectionStore* m_selections;
     QueryCard* m_query = nullptr;
     RowsCard* m_rows = nullptr;
     QTimer* m_pause;

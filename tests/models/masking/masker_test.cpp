@@ -63,11 +63,14 @@ private slots:
         row("two documents", "value.a=hide", "{`b`:1}{`a`:`secret`}", "withheld");
         row("text", "value.a=hide", "a,secret", "withheld");
         row("XML", "value.a=hide", "<a>secret</a>", "withheld");
-        row("JSON in a string", "value.a.b=hide", "{`a`:`{\\`b\\`:1}`}", "withheld");
+        row("JSON in a string", "value.a.b=hide", "{`a`:`{\\`b\\`:1}`}", "{`a`:`{\\`b\\`:0}`}");
+        row("damaged JSON in a string", "value.a.b=hide", "{`a`:`{\\`b\\`:1`}", "withheld");
+        row("damaged gzip in a field", "value.a.b=hide", "{`a`:`H4sIAAAAAAAA`}", "withheld");
+        row("a CloudEvent's binary data", "value.data.b=hide", "{`data_base64`:`AgRhYg==`}", "withheld");
         row("JSON quoted twice", "value.a.b=hide", "{`a`:`\\`{}\\``}", "withheld");
-        row("JSON as base64", "value.a.b=hide", "{`a`:`eyJiIjoxfQ==`}", "withheld");
+        row("JSON as base64", "value.a.b=hide", "{`a`:`eyJiIjoxfQ==`}", "{`a`:`eyJiIjowfQ==`}");
         row("a CloudEvent's data as base64", "value.data.b=hide", "{`data_base64`:`H4sIAAAA`}", "withheld");
-        row("all of it", "value.data=hide", "{`data_base64`:`H4sIAAAA`}", "withheld");
+        row("all of it", "value.data=hide", "{`data_base64`:`H4sIAAAA`}", "{`data_base64`:`********`}");
         row("with a rule of its own", "value.data.b=hide value.data_base64=remove", "{`data_base64`:`H4sIAAAA`}", "{}");
         row("beside a rule", "value.subject=hide", "{`data_base64`:`H4sIAAAA`}", "{`data_base64`:`H4sIAAAA`}");
         row("in a batch", "value[*].data.b=hide", "[{`data_base64`:`H4sIAAAA`}]", "withheld");

@@ -14,6 +14,7 @@
 #include <QMenu>
 #include <QPaintEvent>
 #include <QScreen>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
 #include <QTimer>
@@ -160,6 +161,24 @@ private slots:
         QVERIFY(m_view->rows(true).records.isEmpty());
         m_view->clearSelection();
         QCOMPARE(m_view->selectedCount(), 0);
+    }
+
+    void noColumnIsDroppedFromANarrowList() {
+        m_window.append(records(3));
+        m_view->setColumnShown(MessageView::SizeColumn, true);
+        m_view->resize(300, 300);
+        const auto isInSight = [this](int column) {
+            m_view->grab();
+            return m_view->viewport()->rect().contains(m_view->cellRect(0, column));
+        };
+        QVERIFY(isInSight(MessageView::TimeColumn) && !isInSight(MessageView::SizeColumn));
+        for (const int column : m_view->shownColumns()) {
+            QTest::keyClick(m_view.get(), Qt::Key_Right);
+            QVERIFY(m_view->currentColumn() == column && isInSight(column));
+        }
+        QVERIFY(m_view->horizontalScrollBar()->isVisible() && !isInSight(MessageView::TimeColumn));
+        m_view->resize(1000, 300);
+        QVERIFY(isInSight(MessageView::TimeColumn) && isInSight(MessageView::SizeColumn));
     }
 
     void columnsComeAndGoAndAreRemembered() {

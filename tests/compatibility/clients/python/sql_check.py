@@ -382,6 +382,32 @@ class OwnTopics(unittest.TestCase):
         traced = samsa("trace", "A-1042", "-t", "sql.wrapped", "--decode").stdout
         self.assertEqual((traced.count("decodedValue"), "buyer" in traced), (len(forms), False))
 
+    def test_a_wrapped_field_is_traced_counted_and_computed(self):
+        body = base64.b64encode(gzip.compress(b'{"id": "F-77", "amount": 2.5}')).decode()
+        fill("sql.inside", [json.dumps({"body": body})])
+        self.assertEqual(json.loads(samsa("trace", "F-77", "-t", "sql.inside").stdout)["matched"], ["value.body.id"])
+        self.assertIn("F-77", samsa("topic", "profile", "sql.inside", "--field", "value.body.id").stdout)
+        create("sql.computed", 1)
+        samsa("replay", "-t", "sql.inside", "--to-topic", "sql.computed", "--yes", "--compute",
+              "value.body.amount=(body->>'amount') * 100")  # fmt: skip
+        self.assertEqual(rows_of(sql("SELECT body->>'amount' FROM \"sql.computed\"")), [[250]])
+
+    def test_a_replay_leaves_out_duplicates(self):
+        def paid(order, partition, delay):
+            return {"key": f"{partition}/{delay}", "value": order and json.dumps({"order": order}), "partition": partition,
+                    "timestamp": BEGIN_MS + delay}  # fmt: skip
+
+        untidy = {"key": "other", "value": "{}", "partition": 1}
+        fill("sql.twice", [paid(7, 0, 5), paid("7", 0, 6), paid(8, 0, 7), paid(8, 0, 8), paid(None, 0, 9), paid(7, 1, 1), untidy], 2)
+        create("sql.once", 1)
+        command = ("replay", "-t", "sql.twice", "--to-topic", "sql.once", "--distinct", "value.order")
+        plan = samsa(*command, "--plan")
+        self.assertIn("2 left out", plan.stdout + plan.stderr)
+        self.assertIn("missing or null in 1", plan.stdout + plan.stderr)
+        self.assertEqual(samsa(*command, "--yes").returncode, 0)
+        self.assertEqual(rows_of(sql('SELECT key FROM "sql.once" ORDER BY 1')), [["0/6"], ["0/7"], ["0/9"], ["1/1"], ["other"]])
+        self.assertEqual(samsa(*command[:-1], "value.lines[*]", "--plan").returncode, 2)
+
     def test_a_value_that_cannot_be_opened_is_reported(self):
         fill("sql.damaged", [b"{}", gzip.compress(b"A-1042" * 9)[:-6], gzip.compress(bytes(70 << 20))])
         done = samsa("search", "-t", "sql.damaged", "--text", "A-1042")

@@ -1,0 +1,21 @@
+#pragma once
+// The options with which commands say how keys and values are decoded.
+
+#include "models/serdes/decoder.h"
+
+namespace app::common {
+
+struct DecodingOptions {
+    QString schema, keySchema;   ///< These are files.
+    QString message;             ///< Protobuf's type in `schema`.
+    QString program, keyProgram; ///< These are commands.
+};
+
+/// For the keys and for the values. It fails if a file cannot be used or a program does not exist.
+models::Result<std::pair<models::serdes::Choice, models::serdes::Choice>> choicesOf(const DecodingOptions& options);
+
+/// Reads options of the form TOPIC=FILE and TOPIC=COMMAND into the choices for each topic's values.
+models::Result<QMap<QString, models::serdes::Choice>> choicesByTopic(const QStringList& schemas,
+                                                                     const QStringList& programs);
+
+} // namespace app::common

@@ -1,0 +1,225 @@
+// Every way to wrap a payload meets everything that reads or changes one.
+#include "models/messages/record_cells.h"
+#include "models/messages/topic_decoding.h"
+#include "models/replay/edits.h"
+#include "models/search/condition_for.h"
+#include "models/search/pattern.h"
+#include "models/serdes/decoder_program.h"
+#include "models/sql/json_fields.h"
+#include "tests/models/masking/masking_rig.h"
+#include "tests/models/search/message.h"
+#include "tests/support/test_registry.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+class PayloadsTest : public QObject {
+    Q_OBJECT
+    using Decoder = models::serdes::Decoder;
+    using Record = models::client::Record;
+    using Kind = models::search::PatternKind;
+    using enum models::serdes::Wrapping;
+    static constexpr char kOrder[] = "{\"id\": \"A-1042\", \"email\": \"buyer@example.org\"}";
+
+    QTemporaryDir m_folder;
+    QByteArray m_home = qgetenv("SAMSA_HOME");
+
+    static QByteArray wrapped(std::vector<models::serdes::Wrapping> layers, const std::string& bytes = kOrder) {
+        return QByteArray::fromStdString(*models::serdes::Unwrapped{std::move(layers)}.wrapped(bytes));
+    }
+    /// "1 found, 0 unread"
+    static QString search(Kind kind, const QString& text, const Record& record,
+                          const std::shared_ptr<const Decoder>& decoder) {
+        tests::Message message{.value = record.value->toStdString()};
+        for (const auto& header : record.headers)
+            message.headers.emplace_back(header.name.toStdString(), header.value->toStdString());
+        auto pattern = models::search::Pattern::make(kind, text).value();
+        pattern.setDecoders({std::make_shared<Decoder>(), decoder, std::make_shared<models::serdes::Unread>()});
+        int found = 0;
+        // The first value of a batch must not speak for the second.
+        const tests::EncodedMessages batch(
+            {{.value = decoder->hasProgram() || !record.headers.isEmpty() ? "" : "{}"}, message}, 0);
+        (void)models::search::Matcher(pattern).search(batch.batch(), [&found](const auto&) { ++found; });
+        return u"%1 found, %2 unread"_s.arg(found).arg(pattern.decoders().unread->count());
+    }
+    static QString cell(const Record& record, const QString& path, const std::shared_ptr<const Decoder>& decoder) {
+        return models::messages::RecordCells(record, {.decoders = {{}, decoder}}).at({.path = path.split(u'.')}).text;
+    }
+    QStringList python(const QByteArray& source) {
+        QFile file(m_folder.filePath(u"my decoder %1.py"_s.arg(qHash(source))));
+        if (!file.open(QIODevice::WriteOnly) || file.write(source) < 0 || !file.flush())
+            qFatal("cannot write the program");
+        return models::serdes::approveProgram(u"python3 \"%1\""_s.arg(file.fileName())).value();
+    }
+    static QByteArray exampleOfTheManual() {
+        QFile manual(QStringLiteral(SAMSA_DOCS "/decoding.md"));
+        return manual.open(QIODevice::ReadOnly)
+                   ? QString::fromUtf8(manual.readAll()).section(u"```python\n"_s, 1).section(u"```"_s, 0, 0).toUtf8()
+                   : QByteArray();
+    }
+
+private slots:
+    void initTestCase() { qputenv("SAMSA_HOME", m_folder.path().toUtf8()); }
+    void cleanupTestCase() { qputenv("SAMSA_HOME", m_home); }
+
+    void everyFormIsReadSearchedMaskedAndEdited_data() {
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<QString>("place"); // As the tree shows it.
+        QTest::addColumn<QByteArray>("contentType");
+        QTest::addColumn<QStringList>("program");
+        const auto row = [](const char* name, const QByteArray& value, const char* place, const char* type = "",
+                            const QStringList& program = {}) {
+            QTest::newRow(name) << value << QString::fromLatin1(place) << QByteArray(type) << program;
+        };
+        const QByteArray size(1, sizeof kOrder - 1);
+        row("gzip", wrapped({Gzip}), "value");
+        row("a string in a field", "{\"body\":" + wrapped({JsonString}) + '}', "value.body");
+        row("base64 in a field",
+            "{\"pad\":\"" + QByteArray(150, 'x') + "\",\"body\":\"" + wrapped({Base64}) + "\",\"n\":\"" +
+                QByteArray(99, 'x') + "\"}",
+            "value.body");
+        row("Gson's base64", "{\"body\":\"" + wrapped({Base64}).replace("=", "\\u003d") + "\"}", "value.body");
+        row("gzip in a field", "{\"body\":\"" + wrapped({Base64, Gzip}) + "\"}", "value.body");
+        row("zstd in a field of gzip", wrapped({Gzip}, "{\"body\":\"" + wrapped({Base64, Zstd}).toStdString() + "\"}"),
+            "value.body");
+        row("a field in a field",
+            "{\"a\":" + wrapped({JsonString}, "{\"b\":\"" + wrapped({Base64}).toStdString() + "\"}") + '}',
+            "value.a.b");
+        row("a CloudEvent as JSON", "{\"specversion\":\"1.0\",\"data_base64\":\"" + wrapped({Base64}) + "\"}",
+            "value.data_base64");
+        row("a CloudEvent as Protobuf",
+            "\x0a\x01"
+            "1\x1a\x03"
+            "1.0\x32" +
+                size + kOrder,
+            "value.binary_data", "application/cloudevents+protobuf");
+        row("a CloudEvent as Avro",
+            QByteArray("\x02\x04id\x06\x02"
+                       "1\0\0",
+                       9) +
+                char(2 * size[0]) + kOrder,
+            "value.data", "application/cloudevents+avro; charset=x");
+        const auto program = python(exampleOfTheManual());
+        const auto acme = std::make_shared<models::serdes::DecoderProgram>(program)->open({"x"}, {}).encode(kOrder);
+        row("the manual's program", QByteArray::fromStdString(acme.value()), "value", "", program);
+        row("a program for JSON", "{\"hex\":\"" + QByteArray(kOrder).toHex() + "\"}", "value", "",
+            python("import base64, json, sys\n"
+                   "for line in sys.stdin:\n"
+                   "    request = json.loads(line)\n"
+                   "    data = base64.b64decode(request[\"data\"])\n"
+                   "    data = bytes.fromhex(json.loads(data)[\"hex\"]) if request[\"op\"] == \"decode\" else "
+                   "json.dumps({\"hex\": data.hex()}).encode()\n"
+                   "    print(json.dumps({\"data\": base64.b64encode(data).decode()}), flush=True)\n"));
+    }
+    void everyFormIsReadSearchedMaskedAndEdited() {
+        QFETCH(QByteArray, value);
+        QFETCH(QString, place);
+        QFETCH(QByteArray, contentType);
+        QFETCH(QStringList, program);
+        const auto decoder = std::make_shared<const Decoder>(models::serdes::Choice{.program = program});
+        Record record = tests::withValue(value);
+        if (!contentType.isEmpty())
+            record.headers = {{"content-type", contentType}};
+        const QString typed = place.contains(u"data") ? u"value.data"_s : place;
+        const QString once = u"1 found, 0 unread"_s;
+
+        bool pending = false;
+        QCOMPARE(models::messages::fieldText(record, QString(place + u".id"_s).split(u'.'), *decoder, &pending),
+                 u"A-1042"_s);
+        QCOMPARE(cell(record, place + u".id"_s, decoder), u"A-1042"_s);
+        QCOMPARE(models::search::conditionForField(record, {.decoders = {{}, decoder}},
+                                                   QString(place + u".id"_s).split(u'.')),
+                 place + u".id == \"A-1042\""_s);
+        QCOMPARE(search(Kind::Text, u"A-1042"_s, record, decoder), once);
+        QCOMPARE(search(Kind::Regex, u"A-1.42"_s, record, decoder), once);
+        QCOMPARE(search(Kind::Text, u"A-1043"_s, record, decoder), u"0 found, 0 unread"_s);
+        QCOMPARE(search(Kind::Condition, u"%1.id == \"A-1042\" && %1.other == null"_s.arg(typed), record, decoder),
+                 once);
+
+        std::string json;
+        if (!decoder->write(models::messages::PartOf(record, false).part(), json, false).hasTree)
+            json = value.toStdString();
+        models::sql::JsonFields fields;
+        const auto path = models::sql::parseJsonPath('$' + typed.mid(5).toStdString() + ".id");
+        QCOMPARE(fields.at(json, *path, false).value().value.bytes, "A-1042");
+
+        const auto masked = models::masking::Masker(tests::masksOf(typed + u".email=hide"_s), u"orders"_s, {}, decoder)
+                                .maskOrWithhold(record);
+        QCOMPARE(cell(masked, place + u".email"_s, decoder) + cell(masked, place + u".id"_s, decoder),
+                 u"********A-1042"_s);
+
+        const models::replay::Edits edits{.list = {{.place = typed + u".id"_s, .text = u"B-7"_s, .with = {}}},
+                                          .key = {},
+                                          .value = decoder->choice(),
+                                          .registry = {}};
+        const auto edited = models::replay::Editor::open(edits, {}).value()->edit(record).value().record;
+        QCOMPARE(cell(edited, place + u".id"_s, decoder) + cell(edited, place + u".email"_s, decoder),
+                 u"B-7buyer@example.org"_s);
+        QCOMPARE(edited.value->left(2), value.left(2));
+    }
+
+    void aMaskedValueIsAlsoMaskedInsideAPackedField() {
+        const Record record =
+            tests::withValue("{\"mail\":\"buyer@example.org\",\"copy\":\"" + wrapped({Base64, Gzip}) + "\"}");
+        tests::MaskingRig rig(u"value.mail=hide"_s);
+        QCOMPARE(cell(rig.masker.maskOrWithhold(record), u"value.copy.email"_s, rig.decoder), u"********"_s);
+    }
+
+    void aFieldThatCannotBeOpenedIsReported() {
+        const auto decoder = std::make_shared<const Decoder>();
+        const Record cut = tests::withValue("{\"body\":\"" + wrapped({Gzip}).chopped(9).toBase64() + "\"}");
+        QCOMPARE(search(Kind::Text, u"A-1042"_s, cut, decoder), u"0 found, 1 unread"_s);
+        QCOMPARE(search(Kind::Condition, u"value.body.id == \"A-1042\""_s, cut, decoder), u"0 found, 1 unread"_s);
+        // The fields of a message share one limit.
+        const QByteArray large = '"' + wrapped({Base64, Zstd}, std::string(40 << 20, 'x')) + "\",";
+        QCOMPARE(search(Kind::Text, u"A-1042"_s, tests::withValue('[' + large.repeated(500) + "1]"), decoder),
+                 u"0 found, 1 unread"_s);
+        const Record text = tests::withValue("{\"data_base64\":\"" + QByteArray("order A-1042").toBase64() + "\"}");
+        QCOMPARE(search(Kind::Text, u"A-1042"_s, text, decoder), u"1 found, 0 unread"_s);
+    }
+
+    void aProgramThatFailsGivesAReason_data() {
+        QTest::addColumn<QByteArray>("source");
+        QTest::addColumn<QString>("reason");
+        QTest::newRow("a crash") << "input(); raise KeyError('no key 7')"_ba
+                                 << u"ended without an answer. KeyError: 'no key 7'"_s;
+        QTest::newRow("other output") << "input(); print('hello', flush=True); input()"_ba << u"one line of JSON"_s;
+        QTest::newRow("an error") << "while input(): print('{\"error\": \"wrong key\"}', flush=True)"_ba
+                                  << u"says: wrong key"_s;
+        QTest::newRow("a flood") << "while True: print('x' * 999999, end='')"_ba << u"more than 64 MB"_s;
+    }
+    void aProgramThatFailsGivesAReason() {
+        QFETCH(QByteArray, source);
+        QFETCH(QString, reason);
+        const auto decoder = std::make_shared<const Decoder>(models::serdes::Choice{.program = python(source)});
+        const QString problem = decoder->read({"secret"}).problem;
+        QVERIFY2(problem.contains(reason), qPrintable(problem));
+        QCOMPARE(search(Kind::Text, u"x"_s, tests::withValue("{}"), decoder), u"0 found, 1 unread"_s);
+        const auto masked = models::masking::Masker(tests::masksOf(u"value.a"_s), u"orders"_s, {}, decoder)
+                                .mask(tests::withValue("{}"));
+        QVERIFY(!masked && !masked.error().contains(u"key"));
+    }
+
+    void aProgramThatHangsIsGivenUp() {
+        const auto program = std::make_shared<models::serdes::DecoderProgram>(python("import time; time.sleep(99)"),
+                                                                              std::chrono::milliseconds(100));
+        for (int i = 0; i < 100'000; ++i) // Waiting for each would exceed the test's time limit.
+            QVERIFY(program->open({"x"}, {}).problem.contains(u"did not answer in time"));
+    }
+
+    void aProgramFromElsewhereDoesNotRun() {
+        const QString trace = m_folder.filePath(u"has run"_s);
+        const auto choice =
+            models::serdes::Choice::fromJson(models::serdes::Choice{.program = {u"touch"_s, trace}}.toJson());
+        QVERIFY(Decoder(choice).read({"x"}).problem.contains(u"was not chosen on this computer"));
+        QVERIFY(!QFile::exists(trace));
+        QVERIFY(!models::serdes::approveProgram(u"no-such-program"_s) && !models::serdes::approveProgram(u" "_s));
+        const QStringList program = python("pass");
+        QCOMPARE(models::serdes::approveProgram(models::serdes::commandText(program)).value(), program);
+    }
+};
+
+SAMSA_TEST(PayloadsTest)
+#include "payloads_test.moc"
