@@ -3657,14 +3657,16 @@
     <translation>Das Programm %1 hat nicht rechtzeitig geantwortet. Es muss seine Ausgabe nach jeder Zeile leeren (flush).</translation></message>
   <message><source>The program %1 did not start: %2</source>
     <translation>Das Programm %1 ließ sich nicht starten: %2</translation></message>
-  <message><source>The program %1 ended without an answer. %2</source>
-    <translation>Das Programm %1 wurde ohne Antwort beendet. %2</translation></message>
+  <message><source>The program %1 does not decode what it has encoded.</source>
+    <translation>Das Programm %1 decodiert nicht, was es codiert hat.</translation></message>
+  <message><source>The program %1 ended without an answer.</source>
+    <translation>Das Programm %1 wurde ohne Antwort beendet.</translation></message>
   <message><source>The program %1 must answer with "data" in base64.</source>
     <translation>Das Programm %1 muss „data“ in Base64 liefern.</translation></message>
-  <message><source>The program %1 must answer with one line of JSON that has "data" or "error".</source>
-    <translation>Das Programm %1 muss mit einer Zeile JSON antworten, die „data“ oder „error“ enthält.</translation></message>
-  <message><source>The program %1 says: %2</source>
-    <translation>Das Programm %1 meldet: %2</translation></message>
+  <message><source>The program %1 must answer with one line of JSON that has the same "id", and "data" or "error".</source>
+    <translation>Das Programm %1 muss mit einer Zeile JSON antworten, die dieselbe „id“ sowie „data“ oder „error“ enthält.</translation></message>
+  <message><source>The program %1 reports an error.</source>
+    <translation>Das Programm %1 meldet einen Fehler.</translation></message>
   <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
     <translation>Das Programm %1 wurde nicht auf diesem Computer gewählt, daher führt Samsa es nicht aus. Wählen Sie es als Decoder des Topics, wenn Sie ihm vertrauen.</translation></message>
   <message><source>The value is %1, but it is damaged or cut off.</source>
@@ -10724,8 +10726,8 @@
     <translation>%1 ist in %2 maskiert, aber nicht in %3, das die Originale erhält.</translation></message>
   <message><source>%1 is missing from %2 of the messages and will be added.</source>
     <translation>%1 fehlt in %2 der Nachrichten und wird hinzugefügt.</translation></message>
-  <message><source>%1 is missing or null in %2 of the messages. They are all sent.</source>
-    <translation>%1 fehlt in %2 der Nachrichten oder ist null. Sie werden alle gesendet.</translation></message>
+  <message><source>%1 is missing, null or empty in %2 of the messages. They are all sent.</source>
+    <translation>%1 fehlt in %2 der Nachrichten oder ist null oder leer. Sie werden alle gesendet.</translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>%1 ausgelassen, nach %2</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
@@ -11611,6 +11613,8 @@
     <translation>Der Ausdruck verwendet einen Schlüssel oder Wert, der kein Text ist.</translation></message>
   <message><source>The expression uses a masked field. Name only unmasked fields, not the whole value.</source>
     <translation>Der Ausdruck verwendet ein maskiertes Feld. Nennen Sie nur unmaskierte Felder, nicht den ganzen Wert.</translation></message>
+  <message><source>The text inside %1 has no fields to edit.</source>
+    <translation>Der Text in %1 hat keine Felder zum Bearbeiten.</translation></message>
   <message><source>a timestamp can only be set</source>
     <translation>ein Zeitstempel kann nur gesetzt werden</translation></message>
   <message><source>changed</source>
@@ -12994,6 +12998,8 @@
     <translation>eine Zahl hat zu viele Stellen, um genau berechnet zu werden</translation></message>
   <message><source>a query can only read. Begin it with SELECT or WITH</source>
     <translation>eine Abfrage kann nur lesen. Beginnen Sie sie mit SELECT oder WITH</translation></message>
+  <message><source>a wrapped field could not be opened (%1)</source>
+    <translation>ein verpacktes Feld ließ sich nicht öffnen (%1)</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partition zurück</numerusform><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partitionen zurück</numerusform></translation></message>
   <message><source>give an SQL expression, such as amount * 100</source>
@@ -13044,6 +13050,23 @@
     <translation>schreiben Sie es als NAME=VALUE</translation></message>
   <message><source>write the name of the topic in double quotes: %1</source>
     <translation>schreiben Sie den Namen des Topics in doppelten Anführungszeichen: %1</translation></message>
+</context>
+<context>
+  <name>SqlExamples</name>
+  <message><source>How many payments failed, by reason?</source>
+    <translation>Wie viele Zahlungen sind aus welchem Grund gescheitert?</translation></message>
+  <message><source>What do the messages of %1 look like?</source>
+    <translation>Wie sehen die Nachrichten von %1 aus?</translation></message>
+  <message><source>What is each customer's latest order?</source>
+    <translation>Was ist die letzte Bestellung jedes Kunden?</translation></message>
+  <message><source>What is the latest value of each key in %1?</source>
+    <translation>Was ist der neueste Wert jedes Schlüssels in %1?</translation></message>
+  <message><source>Which groups are behind?</source>
+    <translation>Welche Gruppen liegen zurück?</translation></message>
+  <message><source>Which messages of %1 were sent twice?</source>
+    <translation>Welche Nachrichten von %1 wurden doppelt gesendet?</translation></message>
+  <message><source>Which orders have no shipment?</source>
+    <translation>Welche Bestellungen haben keine Lieferung?</translation></message>
 </context>
 <context>
   <name>State</name>
@@ -15184,6 +15207,8 @@
     <translation>Der lokale Cluster %1 konnte nicht gestartet werden: %2</translation></message>
   <message><source>Disconnect</source>
     <translation>Trennen</translation></message>
+  <message><source>Follow the ID %1 through all topics</source>
+    <translation>Der ID %1 durch alle Topics folgen</translation></message>
   <message><source>Forgets them now instead of when the window closes</source>
     <translation>Verwirft sie jetzt statt beim Schließen des Fensters</translation></message>
   <message><source>Group</source>
@@ -15208,6 +15233,8 @@
     <translation>Es werden keine Beispieldaten mehr erzeugt. %1</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
+  <message><source>Trace</source>
+    <translation>Verfolgung</translation></message>
   <message><source>Try again</source>
     <translation>Erneut versuchen</translation></message>
 </context>
@@ -21496,6 +21523,8 @@
   <name>ui::messages::FieldTree</name>
   <message><source>%1 (default)</source>
     <translation>%1 (Standard)</translation></message>
+  <message><source>%1, unwrapped</source>
+    <translation>%1, entpackt</translation></message>
   <message numerus="yes"><source>%Ln field(s)</source>
     <translation><numerusform>%Ln Feld</numerusform><numerusform>%Ln Felder</numerusform></translation></message>
   <message numerus="yes"><source>%Ln item(s)</source>
@@ -21655,6 +21684,8 @@
     <translation>null</translation></message>
   <message><source>null (tombstone)</source>
     <translation>null (Tombstone)</translation></message>
+  <message><source>tombstone</source>
+    <translation>Tombstone</translation></message>
   <message><source>withheld</source>
     <translation>zurückgehalten</translation></message>
 </context>
@@ -21768,8 +21799,6 @@
     <translation>Geben Sie ein, wonach gesucht werden soll</translation></message>
   <message><source>Export…</source>
     <translation>Exportieren…</translation></message>
-  <message><source>Filter by this %1</source>
-    <translation>Nach diesem Wert von %1 filtern</translation></message>
   <message><source>Find in value</source>
     <translation>Im Wert suchen</translation></message>
   <message><source>Find messages</source>
@@ -21796,6 +21825,8 @@
     <translation>Key-Verlauf in %1</translation></message>
   <message><source>Keys</source>
     <translation>Keys</translation></message>
+  <message><source>Leave out %1</source>
+    <translation>%1 auslassen</translation></message>
   <message><source>Limit the time or the partitions, choose where to start, or add topics</source>
     <translation>Zeitraum oder Partitionen eingrenzen, den Start wählen oder Topics hinzufügen</translation></message>
   <message><source>List every message with this key in a new tab, including tombstones</source>
@@ -21938,6 +21969,8 @@
     <translation>Feld als Spalte anzeigen</translation></message>
   <message><source>Show new messages, or new matches, as they arrive</source>
     <translation>Neue Nachrichten oder Treffer anzeigen, sobald sie eintreffen</translation></message>
+  <message><source>Show only %1</source>
+    <translation>Nur %1 zeigen</translation></message>
   <message><source>Show only this partition</source>
     <translation>Nur diese Partition zeigen</translation></message>
   <message><source>Show originals</source>
@@ -22026,6 +22059,8 @@
     <translation>wird gelesen…</translation></message>
   <message><source>searching</source>
     <translation>Suche läuft</translation></message>
+  <message><source>some are aborted or not committed</source>
+    <translation>einige sind abgebrochen oder nicht committet</translation></message>
   <message><source>sorted %1.</source>
     <translation>sortiert %1.</translation></message>
   <message><source>sorted by %1.</source>
@@ -22802,8 +22837,6 @@
     <translation>Wählen Sie das Topic, das kopiert werden soll.</translation></message>
   <message><source>Connecting to %1…</source>
     <translation>Verbindung zu %1 wird hergestellt…</translation></message>
-  <message><source>Duplicates by…</source>
-    <translation>Duplikate nach…</translation></message>
   <message><source>From cluster</source>
     <translation>Quell-Cluster</translation></message>
   <message><source>From topic</source>
@@ -22816,6 +22849,8 @@
     <translation>Duplikate auslassen nach</translation></message>
   <message><source>Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent.</source>
     <translation>Nennen Sie ein Feld, etwa value.orderId. Von den Nachrichten mit demselben Wert darin wird nur die älteste gesendet.</translation></message>
+  <message><source>No duplicates of a field…</source>
+    <translation>Ohne Duplikate im Feld…</translation></message>
   <message><source>Production</source>
     <translation>Produktion</translation></message>
   <message><source>Production, stays locked</source>
@@ -24064,16 +24099,16 @@
     <translation><numerusform>%Ln Zeile.</numerusform><numerusform>%Ln Zeilen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln selected message(s)</source>
     <translation><numerusform>%Ln ausgewählte Nachricht</numerusform><numerusform>%Ln ausgewählte Nachrichten</numerusform></translation></message>
-  <message><source>Filter by this %1</source>
-    <translation>Nach diesem Wert von %1 filtern</translation></message>
-  <message><source>Leave out this %1</source>
-    <translation>Diesen Wert von %1 ausblenden</translation></message>
+  <message><source>Leave out %1</source>
+    <translation>%1 auslassen</translation></message>
   <message><source>No row was found in what was read.</source>
     <translation>Im Gelesenen wurde keine Zeile gefunden.</translation></message>
   <message><source>Result</source>
     <translation>Ergebnis</translation></message>
   <message><source>Show all rows</source>
     <translation>Alle Zeilen zeigen</translation></message>
+  <message><source>Show only %1</source>
+    <translation>Nur %1 zeigen</translation></message>
   <message><source>The query has no rows.</source>
     <translation>Die Abfrage hat keine Zeilen.</translation></message>
   <message><source>The result is incomplete: %1.</source>
@@ -24095,6 +24130,8 @@
     <translation>Jedes Topic ist eine Tabelle mit partition, offset, timestamp, key, value, headers und seinen Feldern der obersten Ebene. latest('topic') enthält den neuesten Wert jedes Schlüssels. Strg+Eingabe führt die Abfrage aus.</translation></message>
   <message><source>End the running query</source>
     <translation>Die laufende Abfrage beenden</translation></message>
+  <message><source>Examples</source>
+    <translation>Beispiele</translation></message>
   <message><source>Export…</source>
     <translation>Exportieren…</translation></message>
   <message><source>Go back to a query that has run</source>
@@ -24113,14 +24150,14 @@
     <translation>Abfrage</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>Um %1 in %2 ausgeführt</translation></message>
-  <message><source>Replay…</source>
-    <translation>Replay…</translation></message>
+  <message><source>Replay all…</source>
+    <translation>Alle erneut senden…</translation></message>
+  <message><source>Replay selected…</source>
+    <translation>Auswahl erneut senden…</translation></message>
   <message><source>Run</source>
     <translation>Ausführen</translation></message>
   <message><source>Run a query first</source>
     <translation>Führen Sie zuerst eine Abfrage aus</translation></message>
-  <message><source>Run a query on one of the cluster's topics</source>
-    <translation>Eine Abfrage auf einem Topic des Clusters ausführen</translation></message>
   <message><source>Run a query that has a column of numbers</source>
     <translation>Führen Sie eine Abfrage mit einer Zahlenspalte aus</translation></message>
   <message><source>Run a query that has the columns partition and offset</source>
@@ -24141,10 +24178,16 @@
     <translation>Gespeicherte Abfragen</translation></message>
   <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
     <translation>Wählen Sie eine Zeile mit den Spalten partition und offset, und mit topic, falls die Abfrage mehrere liest</translation></message>
-  <message><source>Send the messages of the selected rows again, or those of all rows</source>
-    <translation>Die Nachrichten der ausgewählten oder aller Zeilen erneut senden</translation></message>
+  <message><source>Select rows that have the columns partition and offset</source>
+    <translation>Wählen Sie Zeilen mit den Spalten partition und offset aus</translation></message>
+  <message><source>Send the messages of all shown rows again</source>
+    <translation>Die Nachrichten aller gezeigten Zeilen erneut senden</translation></message>
+  <message><source>Send the messages of the selected rows again</source>
+    <translation>Die Nachrichten der ausgewählten Zeilen erneut senden</translation></message>
   <message><source>Show the message of the selected row</source>
     <translation>Die Nachricht der gewählten Zeile anzeigen</translation></message>
+  <message><source>Start from a query for a common question</source>
+    <translation>Mit einer Abfrage zu einer häufigen Frage beginnen</translation></message>
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
   <message><source>The cluster's masking rules have changed.</source>
@@ -24155,8 +24198,6 @@
     <translation>Die Abfrage ist fehlgeschlagen</translation></message>
   <message><source>The rows were removed</source>
     <translation>Die Zeilen wurden entfernt</translation></message>
-  <message><source>Try an example</source>
-    <translation>Beispiel ausprobieren</translation></message>
   <message><source>Write a query first</source>
     <translation>Schreiben Sie zuerst eine Abfrage</translation></message>
   <message><source>running</source>

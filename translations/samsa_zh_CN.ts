@@ -3657,14 +3657,16 @@
     <translation>程序 %1 未及时响应。它必须在每一行之后刷新输出。</translation></message>
   <message><source>The program %1 did not start: %2</source>
     <translation>程序 %1 未能启动：%2</translation></message>
-  <message><source>The program %1 ended without an answer. %2</source>
-    <translation>程序 %1 未响应就退出了。%2</translation></message>
+  <message><source>The program %1 does not decode what it has encoded.</source>
+    <translation>程序 %1 无法解码它自己编码的内容。</translation></message>
+  <message><source>The program %1 ended without an answer.</source>
+    <translation>程序 %1 未响应就退出了。</translation></message>
   <message><source>The program %1 must answer with "data" in base64.</source>
     <translation>程序 %1 必须以 base64 返回“data”。</translation></message>
-  <message><source>The program %1 must answer with one line of JSON that has "data" or "error".</source>
-    <translation>程序 %1 必须返回一行包含“data”或“error”的 JSON。</translation></message>
-  <message><source>The program %1 says: %2</source>
-    <translation>程序 %1 报告：%2</translation></message>
+  <message><source>The program %1 must answer with one line of JSON that has the same "id", and "data" or "error".</source>
+    <translation>程序 %1 必须返回一行 JSON，其中包含相同的“id”以及“data”或“error”。</translation></message>
+  <message><source>The program %1 reports an error.</source>
+    <translation>程序 %1 报告了错误。</translation></message>
   <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
     <translation>程序 %1 不是在这台计算机上选择的，因此 Samsa 不会运行它。如果信任它，请将其选为该主题的解码器。</translation></message>
   <message><source>The value is %1, but it is damaged or cut off.</source>
@@ -10724,8 +10726,8 @@
     <translation>%1 在 %2 中已脱敏，但在 %3 中没有，后者将收到原始值。</translation></message>
   <message><source>%1 is missing from %2 of the messages and will be added.</source>
     <translation>有 %2 条消息缺少 %1，将予以添加。</translation></message>
-  <message><source>%1 is missing or null in %2 of the messages. They are all sent.</source>
-    <translation>有 %2 条消息缺少 %1 或其值为 null。这些消息都会发送。</translation></message>
+  <message><source>%1 is missing, null or empty in %2 of the messages. They are all sent.</source>
+    <translation>有 %2 条消息缺少 %1，或其值为 null 或空。这些消息都会发送。</translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>按 %2 略过 %1 条</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
@@ -11611,6 +11613,8 @@
     <translation>表达式使用了不是文本的键或值。</translation></message>
   <message><source>The expression uses a masked field. Name only unmasked fields, not the whole value.</source>
     <translation>表达式使用了已脱敏的字段。请只使用未脱敏的字段，不要使用整个值。</translation></message>
+  <message><source>The text inside %1 has no fields to edit.</source>
+    <translation>%1 中的文本没有可编辑的字段。</translation></message>
   <message><source>a timestamp can only be set</source>
     <translation>时间戳只能设置</translation></message>
   <message><source>changed</source>
@@ -12994,6 +12998,8 @@
     <translation>数字的位数过多，无法精确计算</translation></message>
   <message><source>a query can only read. Begin it with SELECT or WITH</source>
     <translation>查询只能读取。请以 SELECT 或 WITH 开头</translation></message>
+  <message><source>a wrapped field could not be opened (%1)</source>
+    <translation>无法打开一个被封装的字段（%1）</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
   <message><source>give an SQL expression, such as amount * 100</source>
@@ -13044,6 +13050,23 @@
     <translation>请写成 NAME=VALUE</translation></message>
   <message><source>write the name of the topic in double quotes: %1</source>
     <translation>请给主题名称加上双引号：%1</translation></message>
+</context>
+<context>
+  <name>SqlExamples</name>
+  <message><source>How many payments failed, by reason?</source>
+    <translation>各种原因导致的支付失败有多少？</translation></message>
+  <message><source>What do the messages of %1 look like?</source>
+    <translation>%1 的消息是什么样的？</translation></message>
+  <message><source>What is each customer's latest order?</source>
+    <translation>每位客户的最新订单是什么？</translation></message>
+  <message><source>What is the latest value of each key in %1?</source>
+    <translation>%1 中每个键的最新值是什么？</translation></message>
+  <message><source>Which groups are behind?</source>
+    <translation>哪些消费者组落后了？</translation></message>
+  <message><source>Which messages of %1 were sent twice?</source>
+    <translation>%1 中哪些消息被发送了两次？</translation></message>
+  <message><source>Which orders have no shipment?</source>
+    <translation>哪些订单没有发货？</translation></message>
 </context>
 <context>
   <name>State</name>
@@ -15184,6 +15207,8 @@
     <translation>无法启动本地集群 %1：%2</translation></message>
   <message><source>Disconnect</source>
     <translation>断开连接</translation></message>
+  <message><source>Follow the ID %1 through all topics</source>
+    <translation>在所有主题中追踪 ID %1</translation></message>
   <message><source>Forgets them now instead of when the window closes</source>
     <translation>立即清除，而不是等到窗口关闭</translation></message>
   <message><source>Group</source>
@@ -15208,6 +15233,8 @@
     <translation>已停止生成示例数据。%1</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
+  <message><source>Trace</source>
+    <translation>追踪</translation></message>
   <message><source>Try again</source>
     <translation>重试</translation></message>
 </context>
@@ -21496,6 +21523,8 @@
   <name>ui::messages::FieldTree</name>
   <message><source>%1 (default)</source>
     <translation>%1（默认）</translation></message>
+  <message><source>%1, unwrapped</source>
+    <translation>%1，已解封装</translation></message>
   <message numerus="yes"><source>%Ln field(s)</source>
     <translation><numerusform>%Ln 个字段</numerusform></translation></message>
   <message numerus="yes"><source>%Ln item(s)</source>
@@ -21655,6 +21684,8 @@
     <translation>null</translation></message>
   <message><source>null (tombstone)</source>
     <translation>null（墓碑消息）</translation></message>
+  <message><source>tombstone</source>
+    <translation>墓碑消息</translation></message>
   <message><source>withheld</source>
     <translation>不予显示</translation></message>
 </context>
@@ -21768,8 +21799,6 @@
     <translation>请输入要搜索的内容</translation></message>
   <message><source>Export…</source>
     <translation>导出…</translation></message>
-  <message><source>Filter by this %1</source>
-    <translation>按 %1 的此值筛选</translation></message>
   <message><source>Find in value</source>
     <translation>在值中查找</translation></message>
   <message><source>Find messages</source>
@@ -21796,6 +21825,8 @@
     <translation>%1 中的键历史</translation></message>
   <message><source>Keys</source>
     <translation>键</translation></message>
+  <message><source>Leave out %1</source>
+    <translation>排除 %1</translation></message>
   <message><source>Limit the time or the partitions, choose where to start, or add topics</source>
     <translation>限定时间或分区、选择起始位置或添加主题</translation></message>
   <message><source>List every message with this key in a new tab, including tombstones</source>
@@ -21938,6 +21969,8 @@
     <translation>将字段显示为列</translation></message>
   <message><source>Show new messages, or new matches, as they arrive</source>
     <translation>实时显示新到达的消息或匹配项</translation></message>
+  <message><source>Show only %1</source>
+    <translation>仅显示 %1</translation></message>
   <message><source>Show only this partition</source>
     <translation>仅显示此分区</translation></message>
   <message><source>Show originals</source>
@@ -22026,6 +22059,8 @@
     <translation>正在读取…</translation></message>
   <message><source>searching</source>
     <translation>搜索中</translation></message>
+  <message><source>some are aborted or not committed</source>
+    <translation>部分已中止或未提交</translation></message>
   <message><source>sorted %1.</source>
     <translation>排序：%1。</translation></message>
   <message><source>sorted by %1.</source>
@@ -22802,8 +22837,6 @@
     <translation>请选择要复制的主题。</translation></message>
   <message><source>Connecting to %1…</source>
     <translation>正在连接到 %1…</translation></message>
-  <message><source>Duplicates by…</source>
-    <translation>去重字段…</translation></message>
   <message><source>From cluster</source>
     <translation>源集群</translation></message>
   <message><source>From topic</source>
@@ -22816,6 +22849,8 @@
     <translation>去重字段</translation></message>
   <message><source>Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent.</source>
     <translation>请指定一个字段，例如 value.orderId。该字段值相同的消息中，只发送最早的一条。</translation></message>
+  <message><source>No duplicates of a field…</source>
+    <translation>按字段去重…</translation></message>
   <message><source>Production</source>
     <translation>生产环境</translation></message>
   <message><source>Production, stays locked</source>
@@ -24064,16 +24099,16 @@
     <translation><numerusform>%Ln 行。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln selected message(s)</source>
     <translation><numerusform>%Ln 条所选消息</numerusform></translation></message>
-  <message><source>Filter by this %1</source>
-    <translation>按 %1 的此值筛选</translation></message>
-  <message><source>Leave out this %1</source>
-    <translation>排除 %1 的此值</translation></message>
+  <message><source>Leave out %1</source>
+    <translation>排除 %1</translation></message>
   <message><source>No row was found in what was read.</source>
     <translation>在已读取的部分中没有找到任何行。</translation></message>
   <message><source>Result</source>
     <translation>结果</translation></message>
   <message><source>Show all rows</source>
     <translation>显示所有行</translation></message>
+  <message><source>Show only %1</source>
+    <translation>仅显示 %1</translation></message>
   <message><source>The query has no rows.</source>
     <translation>查询没有结果行。</translation></message>
   <message><source>The result is incomplete: %1.</source>
@@ -24095,6 +24130,8 @@
     <translation>每个主题是一张表，包含 partition、offset、timestamp、key、value、headers 及其顶层字段。latest('topic') 包含每个键的最新值。按 Ctrl+Enter 运行。</translation></message>
   <message><source>End the running query</source>
     <translation>结束正在运行的查询</translation></message>
+  <message><source>Examples</source>
+    <translation>示例</translation></message>
   <message><source>Export…</source>
     <translation>导出…</translation></message>
   <message><source>Go back to a query that has run</source>
@@ -24113,14 +24150,14 @@
     <translation>查询</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>于 %1 运行，用时 %2</translation></message>
-  <message><source>Replay…</source>
-    <translation>重放…</translation></message>
+  <message><source>Replay all…</source>
+    <translation>全部重放…</translation></message>
+  <message><source>Replay selected…</source>
+    <translation>重放所选…</translation></message>
   <message><source>Run</source>
     <translation>运行</translation></message>
   <message><source>Run a query first</source>
     <translation>请先运行查询</translation></message>
-  <message><source>Run a query on one of the cluster's topics</source>
-    <translation>对集群的某个主题运行查询</translation></message>
   <message><source>Run a query that has a column of numbers</source>
     <translation>请运行含有数字列的查询</translation></message>
   <message><source>Run a query that has the columns partition and offset</source>
@@ -24141,10 +24178,16 @@
     <translation>已保存的查询</translation></message>
   <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
     <translation>请选择含有 partition 和 offset 列的行；若查询读取多个主题，还需要 topic 列</translation></message>
-  <message><source>Send the messages of the selected rows again, or those of all rows</source>
-    <translation>重新发送所选行或所有行的消息</translation></message>
+  <message><source>Select rows that have the columns partition and offset</source>
+    <translation>请选择含有 partition 和 offset 列的行</translation></message>
+  <message><source>Send the messages of all shown rows again</source>
+    <translation>重新发送所有显示行的消息</translation></message>
+  <message><source>Send the messages of the selected rows again</source>
+    <translation>重新发送所选行的消息</translation></message>
   <message><source>Show the message of the selected row</source>
     <translation>显示所选行的消息</translation></message>
+  <message><source>Start from a query for a common question</source>
+    <translation>从常见问题的查询开始</translation></message>
   <message><source>Stop</source>
     <translation>停止</translation></message>
   <message><source>The cluster's masking rules have changed.</source>
@@ -24155,8 +24198,6 @@
     <translation>查询失败</translation></message>
   <message><source>The rows were removed</source>
     <translation>这些行已被移除</translation></message>
-  <message><source>Try an example</source>
-    <translation>试试示例</translation></message>
   <message><source>Write a query first</source>
     <translation>请先编写查询</translation></message>
   <message><source>running</source>

@@ -1,5 +1,6 @@
 #include "app/common/decoding_options.h"
 
+#include "models/changes/cluster_reads.h"
 #include "models/serdes/decoder_program.h"
 
 #include <QFileInfo>
@@ -28,7 +29,8 @@ models::Result<std::pair<Choice, Choice>> choicesOf(const DecodingOptions& optio
     return std::pair(key, TRY(choiceOf(options.schema, options.message, options.program)));
 }
 
-models::Result<QMap<QString, Choice>> choicesByTopic(const QStringList& schemas, const QStringList& programs) {
+models::Result<QMap<QString, Choice>> choicesByTopic(models::operations::Context& context, const QStringList& schemas,
+                                                     const QStringList& programs) {
     QMap<QString, DecodingOptions> options;
     for (const auto* texts : {&schemas, &programs})
         for (const QString& text : *texts) {
@@ -39,8 +41,15 @@ models::Result<QMap<QString, Choice>> choicesByTopic(const QStringList& schemas,
             (texts == &schemas ? ofTopic.schema : ofTopic.program) = text.section(u'=', 1);
         }
     QMap<QString, Choice> choices;
-    for (const auto& [topic, ofTopic] : options.asKeyValueRange())
+    if (options.isEmpty())
+        return choices;
+    const auto metadata = TRY(models::changes::metadataOf(context));
+    for (const auto& [topic, ofTopic] : options.asKeyValueRange()) {
+        if (std::ranges::none_of(metadata.topics, [name = topic](const auto& each) { return each.name == name; }))
+            return models::fail(models::ErrorCode::Invalid, topic,
+                                QStringLiteral("no topic that this login can see has this name"));
         choices.insert(topic, TRY(choicesOf(ofTopic)).second);
+    }
     return choices;
 }
 

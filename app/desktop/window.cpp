@@ -177,6 +177,21 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     });
     m_main->palette().addSource([this](const QString& words, int) { return messagesAt(m_main->place(), words); });
     m_main->palette().addCommands([this](const QString& words, int) {
+        // One word with a digit in it may be an ID.
+        const QString cluster = m_main->place().cluster;
+        QList<ui::shell::PaletteItem> items;
+        if (!cluster.isEmpty() && words.size() > 2 && !words.contains(u' ') &&
+            std::ranges::any_of(words, [](QChar c) { return c.isDigit(); }))
+            items.append({tr("Trace"),
+                          tr("Follow the ID %1 through all topics").arg(words),
+                          {},
+                          {cluster,
+                           QStringLiteral("trace"),
+                           {},
+                           {{QStringLiteral("text"), words}, {QStringLiteral("do"), QStringLiteral("run")}}}});
+        return items;
+    });
+    m_main->palette().addCommands([this](const QString& words, int) {
         return words.isEmpty() ? QList<ui::shell::PaletteItem>() : ui::shell::commandsOfOtherPages(*m_main, m_pages);
     });
     refreshSidebar();

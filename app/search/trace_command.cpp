@@ -44,7 +44,7 @@ models::Result<int> printTrace(const TraceRequest& request) {
     const auto cluster = TRY(common::openCluster(workbench, request.cluster));
     auto context = cluster->context();
     auto order = request.order;
-    const auto choices = TRY(common::choicesByTopic(request.schemas, request.programs));
+    const auto choices = TRY(common::choicesByTopic(context, request.schemas, request.programs));
     for (const auto& [topic, choice] : choices.asKeyValueRange())
         order.choices[topic].second = choice;
     models::search::Trace trace(order);

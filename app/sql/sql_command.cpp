@@ -31,13 +31,6 @@ Result<QString> queryOf(const Request& request) {
     return file.fileText({});
 }
 
-Result<models::sql::Options> optionsOf(const Request& request) {
-    auto options = request.options;
-    options.parameters = TRY(models::sql::parametersOf(request.parameters));
-    options.valueChoices = TRY(common::choicesByTopic(request.schemas, request.programs));
-    return options;
-}
-
 void printPlace(const QString& sql, qsizetype position) {
     constexpr qsizetype kContext = 60;
     const qsizetype begin = std::max(sql.first(position).lastIndexOf(u'\n') + 1, position - kContext);
@@ -79,10 +72,12 @@ Result<std::optional<qint64>> printRows(models::sql::Query& query, const QString
 
 Result<int> answer(const Request& request, qsizetype& errorPosition, QString& sql) {
     sql = TRY(queryOf(request));
-    const auto options = TRY(optionsOf(request));
+    auto options = request.options;
+    options.parameters = TRY(models::sql::parametersOf(request.parameters));
     models::workbench::Workbench workbench(common::commandLineOptions());
     const auto cluster = TRY(common::openCluster(workbench, request.cluster));
     auto context = cluster->context();
+    options.valueChoices = TRY(common::choicesByTopic(context, request.schemas, request.programs));
     models::sql::Query query(context, options);
     const common::InterruptScope interrupts([&] {
         query.stop();

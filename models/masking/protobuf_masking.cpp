@@ -96,6 +96,9 @@ private:
             RuleNode* child = type.shape == Shape::Transparent ? &node : m_rules.member(&node, field.name);
             if (type.shape != Shape::Transparent && field.jsonName != field.name)
                 child = m_rules.merged(child, m_rules.member(&node, field.jsonName));
+            if (type.name ==
+                "io.cloudevents.v1.CloudEventBatch") // As in JSON, rules may leave out the step into a batch.
+                child = m_rules.merged(child, &node);
             bool good = true;
             if (child == nullptr) {
                 serdes::appendRange(m_to, m_bytes, found.begin, in.at());

@@ -58,10 +58,11 @@ public:
             method = m_substitutes.methodOfRepeat(digits.substr(0, point), Place::Number);
         if (!method && leaf.kind != Kind::Decimal)
             method = m_substitutes.methodOfRepeat(leaf.text, leaf.kind == Kind::Name ? Place::Number : m_place);
+        if (!method && !m_groups.empty() && !m_opener.walk(leaf, spot, *this))
+            if (const auto inner = m_opener.open(leaf.text))
+                method = m_substitutes.methodOfRepeat(inner->bytes, Place::Text);
         if (method)
             places.emplace_back(m_path, *method);
-        else if (!m_groups.empty())
-            m_opener.walk(leaf, spot, *this);
     }
 
 private:

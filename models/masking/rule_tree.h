@@ -38,12 +38,16 @@ public:
     void add(int rule, std::vector<PathStep> steps, Method method);
     [[nodiscard]] Node* root();
 
-    /// A rule for a CloudEvent's "data" also reaches the members that hold it in other forms.
+    /// A rule for a CloudEvent's data reaches it in each of its forms.
     Node* member(Node* node, std::string_view name) {
         if (node == nullptr)
             return nullptr;
-        Node* own = ownMember(*node, name);
-        return serdes::isEventData(name) ? merged(own, ownMember(*node, "data")) : own;
+        Node* found = ownMember(*node, name);
+        if (name == "data" || serdes::isEventData(name))
+            for (const auto& branch : node->m_members)
+                if (branch.name == "data" || serdes::isEventData(branch.name))
+                    found = merged(found, ownMember(*node, branch.name));
+        return found;
     }
     Node* element(Node* node, std::size_t index);
     /// For a place that has two names.

@@ -1,8 +1,10 @@
 #include "models/masking/substitutes.h"
 
+#include "models/serdes/decode.h"
 #include "models/serdes/json_text.h"
 #include "models/serdes/number_parse.h"
 #include "models/serdes/number_text.h"
+#include "models/serdes/wrapped_fields.h"
 #include "models/serdes/wrapping.h"
 
 #include <algorithm>
@@ -73,13 +75,17 @@ std::vector<std::string> spellingsOf(Moment kind, std::int64_t units, int digits
 } // namespace
 
 bool mayHoldFields(std::string_view text) {
-    const auto first = text.find_first_not_of(" \t\r\n");
-    if (first == std::string_view::npos)
+    text = serdes::withoutLeadingSpace(text);
+    if (text.empty())
         return false;
-    text.remove_prefix(first);
-    // A JSON object begins with the last two after it was quoted once more, or encoded as base64.
-    return text[0] == '{' || text[0] == '[' || text[0] == '<' || text.starts_with("\"{") || text.starts_with("eyJ") ||
-           serdes::mayBeWrapped(text);
+    if (text[0] == '{' || text[0] == '[' || text[0] == '<' || text.starts_with("\"{") || text.starts_with("\"[") ||
+        text.starts_with("eyJ") || text.starts_with("H4sI") || !serdes::unwrap(text).layers.empty())
+        return true;
+    // An ID is often valid base64, but hardly ever of a text.
+    constexpr std::size_t kShortest = 8;
+    const auto decoded = text.size() < kShortest ? std::nullopt : serdes::anyBase64Bytes(text);
+    return decoded && decoded->size() < text.size() && serdes::looksLikeText(serdes::asByteArray(*decoded), false) &&
+           mayHoldFields(*decoded);
 }
 
 void Substitutes::beginMessage() {
@@ -99,6 +105,20 @@ void Substitutes::remember(Method method, std::string_view original, std::string
     text.isMoment = isMoment;
     text.method = method == Method::Remove ? Method::Hide : method;
     m_momentCount += isMoment ? 1 : 0;
+    if (isMoment || !serdes::mayHoldJson(original))
+        return;
+    // The values inside a wrapped field are masked with it.
+    auto inner = serdes::JsonValue::string(std::string(original));
+    serdes::FieldOpener().unfold(inner);
+    for (std::vector<const serdes::JsonValue*> groups{&inner}; !groups.empty();) {
+        const auto* group = groups.back();
+        groups.pop_back();
+        for (const auto& child : group->children)
+            if (child.isGroup())
+                groups.push_back(&child);
+            else if (!serdes::mayHoldJson(child.text))
+                remember(Method::Hide, child.text, {});
+    }
 }
 
 bool Substitutes::Repeatable::isAt(std::string_view text, std::size_t at, bool isText) const {

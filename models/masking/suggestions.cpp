@@ -4,6 +4,7 @@
 #include "models/masking/personal_data.h"
 #include "models/masking/text.h"
 #include "models/serdes/editable.h"
+#include "models/serdes/wrapped_fields.h"
 
 #include <QMap>
 #include <set>
@@ -115,8 +116,10 @@ private:
     bool part(const QString& name, const serdes::Decoder& decoder, const serdes::Part& bytes) {
         const auto message = serdes::Editable::open(decoder, bytes, serdes::SchemaSource::Wait::Yes);
         QStringList path{name};
+        auto fields = message.value();
+        serdes::FieldOpener().unfold(fields);
         if (message.hasFields())
-            walk(message.value(), path);
+            walk(fields, path);
         else if (message.format() == serdes::Format::Xml ||
                  (message.format() == serdes::Format::Text && serdes::jsonBegin(bytes.bytes) < 0)) // not broken JSON
             scalar(path, bytes.bytes);

@@ -117,6 +117,9 @@ const JsonValue* RecordCells::child(const JsonValue& group, const QString& name)
     }
     if (const auto* member = group.find(name.toStdString()))
         return member;
+    for (const auto& member : group.children)
+        if (name == u"data" && serdes::isEventData(member.name))
+            return &member;
     if (!name.contains(u'\\'))
         return nullptr;
     for (const auto& member : group.children) { // The tree shows some characters as escapes.

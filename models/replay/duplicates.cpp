@@ -57,8 +57,10 @@ Result<void> Duplicates::note(const client::Record& record, bool isSelected) {
     const auto cell =
         isWhole ? messages::Cell{whole ? Kind::Text : Kind::Null} : messages::RecordCells(record, m_topic).at(m_column);
     m_undecoded += cell.kind == Kind::Unknown ? 1 : 0;
-    m_withoutField += cell.kind == Kind::Missing || cell.kind == Kind::Null ? 1 : 0;
-    entry.hasField = cell.kind != Kind::Unknown && cell.kind != Kind::Missing && cell.kind != Kind::Null;
+    const bool isAbsent = cell.kind == Kind::Missing || cell.kind == Kind::Null ||
+                          (cell.kind == Kind::Text && (isWhole ? whole->isEmpty() : cell.text.isEmpty()));
+    m_withoutField += isAbsent ? 1 : 0;
+    entry.hasField = cell.kind != Kind::Unknown && !isAbsent;
     if (entry.hasField) {
         const QByteArray bytes = isWhole ? *whole : QByteArray(static_cast<char>(cell.kind) + cell.text.toUtf8());
         std::copy_n(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).cbegin(), entry.digest.size(),
@@ -93,7 +95,7 @@ QStringList Duplicates::warnings() const {
     QStringList all;
     const QString field = m_column.path.join(u'.');
     if (m_withoutField > 0)
-        all << Text::tr("%1 is missing or null in %2 of the messages. They are all sent.")
+        all << Text::tr("%1 is missing, null or empty in %2 of the messages. They are all sent.")
                    .arg(field, format::count(m_withoutField));
     if (m_undecoded > 0)
         all << Text::tr("%1 of the messages could not be decoded to compare %2. They are all sent.")

@@ -144,19 +144,6 @@ Result<Rule> ruleOf(const Edit& edit) {
     return rule;
 }
 
-/// In all texts of it; whether there was one.
-bool replaceIn(JsonValue& value, const std::string& find, const std::string& with) {
-    bool any = false;
-    if (value.kind == Of::Text)
-        for (auto at = value.text.find(find); at != std::string::npos; at = value.text.find(find, at + with.size())) {
-            value.text.replace(at, find.size(), with);
-            any = true;
-        }
-    for (auto& child : value.children)
-        any = replaceIn(child, find, with) || any;
-    return any;
-}
-
 void put(JsonValue& where, JsonValue what) {
     where.kind = what.kind;
     where.truth = what.truth;
@@ -171,21 +158,31 @@ public:
     Change(const Rule& rule, Editor::Use& use)
         : m_rule(rule)
         , m_use(use) {}
-    void operator()(JsonValue& root) {
+    /// An error is a sentence.
+    std::expected<void, QString> operator()(JsonValue& root) {
         walk(root, 0);
+        if (const QString why = m_problem.isEmpty() ? m_opener.problem() : m_problem; !why.isEmpty())
+            return std::unexpected(why);
         m_use.hits += m_hit ? 1 : 0;
         m_use.added += m_added ? 1 : 0;
         m_use.retyped += m_retyped ? 1 : 0;
+        return {};
     }
 
 private:
     void walk(JsonValue& at, std::size_t step) {
         const auto& path = m_rule.place.path;
         if (step == path.size()) {
-            m_hit = m_rule.kind != Kind::Replace || replaceIn(at, m_rule.find, m_rule.with) || m_hit;
+            if (m_rule.kind == Kind::Replace)
+                return replaceIn(at);
+            m_hit = true;
             if (m_rule.kind != Kind::Set)
                 return;
             JsonValue value = m_rule.literal.over(&at);
+            if (serdes::isEventData(at.name) && at.name != path.back().name && at.kind == Of::Text) {
+                const QByteArray bytes = m_rule.literal.bytes().value_or(QByteArray());
+                value = JsonValue::string((at.name == "text_data" ? bytes : bytes.toBase64()).toStdString());
+            }
             m_retyped = m_retyped || (value.kind != at.kind && value.kind != Of::Null && at.kind != Of::Null);
             return put(at, std::move(value));
         }
@@ -197,7 +194,7 @@ private:
         if (next.kind == PathStep::Kind::Field && at.kind == Of::Object) {
             auto* child = at.find(next.name);
             for (auto& member : children)
-                if (child == nullptr && !last && serdes::answersTo(member.name, next.name))
+                if ((child == nullptr || child->kind == Of::Null) && serdes::answersTo(member.name, next.name))
                     child = &member;
             if (child == nullptr && last && m_rule.kind == Kind::Set) {
                 children.push_back(m_rule.literal.over(nullptr).named(next.name));
@@ -228,17 +225,46 @@ private:
     }
     /// The JSON inside a text is changed, and wrapped as it was.
     void walkInside(JsonValue& field, std::size_t step) {
-        const auto inner = m_opener.openJson(field.text);
-        if (!inner)
+        if (const auto inner = m_opener.open(field.text))
+            walkInside(field, *inner, step);
+    }
+    void walkInside(JsonValue& field, const serdes::Unwrapped& inner, std::size_t step) {
+        if (!serdes::isJsonGroup(inner.bytes)) {
+            m_problem = ReplayEditsText::tr("The text inside %1 has no fields to edit.").arg(inner.title());
             return;
-        const auto was = Editable::open(serdes::Decoder({.format = serdes::Format::Json}), {inner->bytes},
+        }
+        const auto was = Editable::open(serdes::Decoder({.format = serdes::Format::Json}), {inner.bytes},
                                         serdes::SchemaSource::Wait::No);
         JsonValue now = was.value();
         walk(now, step);
         if (const auto made = was.write(now); made && !same(was.value(), now))
-            field.text = *inner->wrapped(made->toStdString());
+            field.text = *inner.wrapped(made->toStdString());
+    }
+    /// In all texts of the value, also in those that are wrapped.
+    void replaceIn(JsonValue& value) {
+        for (auto& child : value.children)
+            replaceIn(child);
+        if (value.kind != Of::Text)
+            return;
+        auto inner = m_opener.open(value.text);
+        if (!inner || (inner->layers.empty() && !serdes::mayHaveEncodedField(value.text))) {
+            replaceText(value.text);
+        } else if (serdes::isJsonGroup(inner->bytes)) {
+            walkInside(value, *inner, m_rule.place.path.size());
+        } else if (replaceText(inner->bytes)) {
+            value.text = *inner->wrapped(inner->bytes);
+        }
+    }
+    bool replaceText(std::string& text) {
+        const bool isThere = text.contains(m_rule.find);
+        for (auto at = text.find(m_rule.find); at != std::string::npos;
+             at = text.find(m_rule.find, at + m_rule.with.size()))
+            text.replace(at, m_rule.find.size(), m_rule.with);
+        m_hit = m_hit || isThere;
+        return isThere;
     }
     serdes::FieldOpener m_opener;
+    QString m_problem;
     const Rule& m_rule;
     Editor::Use& m_use;
     bool m_hit = false, m_added = false, m_retyped = false;
@@ -411,7 +437,7 @@ struct Editor::Private {
                 now = was->value();
             }
             if (was && was->hasFields()) {
-                Change(rule, uses[i])(now);
+                TRY(Change(rule, uses[i])(now));
                 changed = true;
             } else if (!whole && !bytes) {
                 continue; // a tombstone has no fields

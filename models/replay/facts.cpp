@@ -491,7 +491,10 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     if (!cut.isEmpty())
         findings.append({prepared.offsetsLeft() == 0 ? Level::Blocker : Level::Warning, cut});
     for (const auto& warning : selection ? selection->warnings : QStringList())
-        findings.append({Level::Warning, warning});
+        findings.append({prepared.offsetsLeft() == 0 && order.options.allTopics.isEmpty() && !order.needsSelection
+                             ? Level::Blocker
+                             : Level::Warning,
+                         warning});
     findings += sampled.findings;
     if (order.edits)
         findings += checkEdits(*prepared.editPreview, *order.edits);

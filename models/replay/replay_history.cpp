@@ -90,14 +90,18 @@ std::optional<ImportOptions> readingOf(const StoredReplay& replay) {
 
 Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& order) {
     const auto newest = TRY(store.newest(kExaminedMax));
+    std::optional<SentBefore> before;
     for (const auto& replay : newest) {
         if (replay.id == order.id || replay.tally.sent == 0 || !isSimilar(replay, order))
             continue;
         const auto whole = TRY(store.find(replay.id));
-        if (const qint64 offsets = whole ? overlap(*whole, order) : 0; offsets > 0)
-            return SentBefore{replay.id, replay.updatedMs, offsets};
+        if (const qint64 offsets = whole ? overlap(*whole, order) : 0; offsets > 0) {
+            if (!before)
+                before = {replay.id, replay.updatedMs, 0};
+            before->offsets = std::min(before->offsets + offsets, std::max(offsets, order.offsetCount()));
+        }
     }
-    return std::optional<SentBefore>();
+    return before;
 }
 
 namespace {

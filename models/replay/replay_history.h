@@ -23,7 +23,8 @@ struct SentBefore {
     qint64 whenMs = 0;
     qint64 offsets = 0; ///< messages at most
 };
-/// The newest replay that sent some of these ranges; `order` has its ranges and its request.
+/// It names the newest replay that sent some of these ranges, and counts for all of them; `order` has its ranges and
+/// its request.
 Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& order);
 
 /// Dead letters that were sent back to where they had failed.

@@ -129,12 +129,6 @@ void describeImportedFile(const Prepared& prepared, operations::Plan& plan) {
         plan.lines.append({Text::tr("key schema"), {}, file.keyEncoding});
     if (file.alreadyEncoded > 0)
         plan.lines.append({Text::tr("already encoded"), {}, format::count(file.alreadyEncoded)});
-    if (const QString field = order.options.distinct; !field.isEmpty())
-        plan.lines.append({Text::tr("duplicates"),
-                           {},
-                           prepared.duplicates
-                               ? Text::tr("%1 left out, by %2").arg(format::count(*prepared.duplicates), field)
-                               : Text::tr("left out, by %1").arg(field)});
     plan.lines.append({Text::tr("size"), {}, format::bytes(file.bytes)});
     if (file.tombstones > 0)
         plan.lines.append({Text::tr("tombstones"), {}, format::count(file.tombstones)});
@@ -163,6 +157,12 @@ void describeSourceTopic(const Prepared& prepared, const QString& cluster, opera
         plan.lines.append({Text::tr("timestamps"), {}, timesText(times)});
     if (!order.options.filter.text.isEmpty())
         plan.lines.append({Text::tr("matching"), {}, shownFilter(order)});
+    if (const QString field = order.options.distinct; !field.isEmpty())
+        plan.lines.append({Text::tr("duplicates"),
+                           {},
+                           prepared.duplicates
+                               ? Text::tr("%1 left out, by %2").arg(format::count(*prepared.duplicates), field)
+                               : Text::tr("left out, by %1").arg(field)});
     plan.lines.append({Text::tr("size"), {}, sizeText(prepared)});
     plan.lines.append(
         {Text::tr("from"), {}, topicOnCluster(order.sourceTopic, cluster, order.source.bootstrapServers)});

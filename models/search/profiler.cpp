@@ -54,6 +54,9 @@ ProfiledPart profiledPart(const client::Record& record, bool ofKey, const serdes
         std::erase_if(made.json.children, [](const JsonValue& member) { return member.name == "schema"; });
     if (made.json.isGroup())
         serdes::FieldOpener().unfold(made.json);
+    for (auto& member : made.json.children) // The forms of a CloudEvent's data are counted together.
+        if (serdes::isEventData(member.name) && member.isGroup())
+            member.name = "data";
     made.format = out.format == serdes::Format::Wrapped ? out.wrappedName : serdes::formatName(out.format);
     if (out.id && out.schema)
         made.format = ProfileText::tr("%1, schema %2").arg(made.format, out.id.text());

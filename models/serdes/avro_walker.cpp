@@ -28,7 +28,7 @@ public:
             if (isBranchNamed && m_sink.field(kAvroBranchField))
                 m_sink.leaf({.kind = Leaf::Kind::Text, .text = type.name}, {begin, m_in.at(), "union branch"});
             for (const auto& [name, field] : type.fields)
-                if (!(m_sink.field(name) ? value(field, depth + 1, m_in.at()) : skip(field, depth + 1)))
+                if (!(m_sink.field(name) ? value(field, depth + 1, m_in.at()) : skipField(field, depth + 1)))
                     return false;
             m_sink.close(m_in.at());
             return true;
@@ -95,6 +95,14 @@ private:
             return false;
         m_sink.close(m_in.at());
         return true;
+    }
+    /// Most fields are strings, which are not worth a call.
+    [[gnu::always_inline]] bool skipField(int index, int depth) {
+        if (of(index).kind != Kind::String)
+            return skip(index, depth);
+        const auto size = m_in.zigzag();
+        m_in.take(size < 0 ? ~0ULL : static_cast<std::uint64_t>(size));
+        return !m_in.failed();
     }
     bool skip(int index, int depth) {
         if (depth > kDepthMax)

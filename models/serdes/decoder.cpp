@@ -98,6 +98,13 @@ bool emitEncoded(std::string_view encoding, std::string_view bytes, Sink& sink, 
     return true;
 }
 
+/// Threads that copied the same pointer for each message would fight over its count.
+Lookup withOwnCount(Lookup found) {
+    if (found.schema)
+        found.schema = SchemaPointer(std::make_shared<SchemaPointer>(found.schema), found.schema.get());
+    return found;
+}
+
 Fault walkWith(const Schema& schema, const Payload& payload, Sink& sink, Decoder::Outcome& out) {
     if (schema.kind() != SchemaKind::Protobuf)
         return schema.walk(payload, sink);
@@ -192,7 +199,7 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
         found = m_source->findForSubject(framing.id, part.isKey ? m_keySubject : m_valueSubject, wait);
     }
     if (memory != nullptr && (memory->id != framing.id || memory->found.pending))
-        *memory = {framing.id, found};
+        *memory = {framing.id, withOwnCount(found)};
     if (found.schema && found.schema->kind() == SchemaKind::Json) // it may be a single string or number, too
         json = json || checkJson(asByteArray(part.bytes.substr(static_cast<std::size_t>(framing.payload.begin))));
     if (found.schema) {
@@ -206,6 +213,10 @@ bool Decoder::byId(const Part& part, const Framing& framing, Sink& sink, SchemaS
             out.format = formatOf(found.schema->kind());
             out.begin = out.format == Format::Json ? framing.payload.begin : 0;
             out.guessed = verdict == IdEvidence::Verdict::Uncertain;
+            if (memory != nullptr && out.format == Format::Avro && m_choice.isAutomatic() && !framing.inHeaders &&
+                !framing.compressed && !m_isStreamsTopic && m_internalTopic.empty() &&
+                m_mirrorTopic == MirrorTopicKind::None)
+                memory->avroPrefix = part.bytes.substr(0, static_cast<std::size_t>(framing.payload.begin));
             return true;
         }
         sink.restart();
@@ -401,7 +412,25 @@ Decoder::Outcome Decoder::asEmpty(const Part& part, Sink& sink, SchemaSource::Wa
     return text;
 }
 
+/// Most messages of a topic have the framing of the one before, and finding that out costs as much as reading them.
+bool Decoder::likeLast(const Part& part, Sink& sink, const Memory& memory) {
+    if (memory.avroPrefix.empty() || part.bytes.size() <= sizeof(std::int64_t) ||
+        !part.bytes.starts_with(memory.avroPrefix) || (!part.headers.empty() && framingOf(part).inHeaders))
+        return false;
+    if (!memory.found.schema->walk({.bytes = part.bytes, .begin = std::ssize(memory.avroPrefix)}, sink))
+        return true;
+    sink.restart();
+    return false;
+}
+
 Decoder::Outcome Decoder::tell(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const {
+    if (memory != nullptr && likeLast(part, sink, *memory)) {
+        Outcome out;
+        out.format = Format::Avro;
+        out.schema = memory->found.schema;
+        out.id = memory->id;
+        return out;
+    }
     if (part.bytes.empty())
         return asEmpty(part, sink, wait, memory);
     if (const auto layout = m_program ? std::nullopt : windowLayout(part))

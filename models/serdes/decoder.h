@@ -87,7 +87,8 @@ struct Reading {
 /// What did not fit, with how many messages each: for searches, which say what they could not read. Any thread.
 class Unread {
 public:
-    void add(const QString& why);
+    /// It keeps only the first line. The rest is what a decoder program said, which may quote a masked original.
+    void add(const QString& problem);
     [[nodiscard]] qint64 count() const { return m_count; }
     [[nodiscard]] QList<std::pair<QString, qint64>> reasons() const; ///< the most frequent first; a few
 
@@ -118,6 +119,7 @@ public:
         SchemaId id;
         Lookup found;
         std::optional<IdEvidence> evidence = {};
+        std::string avroPrefix = {}; ///< The bytes before the last Avro message that has fitted this schema.
     };
     struct Outcome {
         Format format =
@@ -148,6 +150,7 @@ public:
     [[nodiscard]] Unwrapped unwrapped(const Part& part) const;
 
 private:
+    static bool likeLast(const Part& part, Sink& sink, const Memory& memory);
     Outcome asWrapped(const Part& part, const Unwrapped& inner, Sink& sink, SchemaSource::Wait wait,
                       Memory* memory) const;
     Outcome byContent(const Part& part, Format wish, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;

@@ -4,15 +4,21 @@
 #include "models/serdes/text.h"
 #include "models/store/state_paths.h"
 
+#include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QProcess>
+#include <QScopeGuard>
 #include <QSemaphore>
 #include <QStandardPaths>
 #include <QThread>
+#include <QThreadPool>
+#include <csignal>
 #include <mutex>
+#include <sys/prctl.h>
+#include <unistd.h>
 
 namespace models::serdes {
 namespace {
@@ -22,6 +28,7 @@ using namespace Qt::StringLiterals;
 constexpr qsizetype kAnswerBytesMax = kUnpackedMax / 3 * 4 + 1024;
 constexpr qsizetype kComplaintBytesMax = 300;
 constexpr int kProgramFailuresMax = 3;
+constexpr std::chrono::seconds kProgramPause{30};
 constexpr int kProgramExitMs = 500;
 
 QString approvedProgramsPath() {
@@ -36,6 +43,11 @@ bool isApproved(const QStringList& program) {
     QFile file(approvedProgramsPath());
     return file.open(QIODevice::ReadOnly | QIODevice::Text) &&
            file.readAll().split('\n').contains(approvalLine(program));
+}
+
+/// The program's own words get a line of their own, which Unread leaves out.
+QString withWords(const QString& sentence, const QString& words) {
+    return words.isEmpty() ? sentence : QString(sentence + u'\n' + words);
 }
 
 QJsonValue base64Of(std::string_view bytes) {
@@ -59,7 +71,8 @@ Result<QStringList> approveProgram(const QString& command) {
     program.first() = path;
     QFile file(approvedProgramsPath());
     if (!isApproved(program) &&
-        (!file.open(QIODevice::Append) || file.write(approvalLine(program) + '\n') < 0 || !file.flush()))
+        (!file.open(QIODevice::Append) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) ||
+         file.write(approvalLine(program) + '\n') < 0 || !file.flush()))
         return fail(ErrorCode::Invalid, file.fileName(), file.errorString());
     return program;
 }
@@ -80,9 +93,12 @@ public:
         : m_program(std::move(program))
         , m_name(QFileInfo(m_program.size() > 1 && QFileInfo(m_program[1]).isAbsolute() ? m_program[1] : m_program[0])
                      .fileName())
-        , m_patience(patience) {}
+        , m_patience(patience) {
+        if (qApp != nullptr)
+            connect(qApp, &QCoreApplication::aboutToQuit, this, [this] { m_isQuitting = true; }, Qt::DirectConnection);
+    }
     ~Child() override {
-        m_line.clear();
+        m_request = {};
         m_asked.release();
         wait();
     }
@@ -91,34 +107,49 @@ public:
 
     [[nodiscard]] const QString& name() const { return m_name; }
 
-    std::expected<QJsonObject, QString> exchange(QByteArray line) {
+    std::expected<QJsonObject, QString> exchange(const QJsonObject& request) {
+        // While this thread waits, the pool needs another one: Qt itself waits for the pool when it converts an image.
+        auto* pool = QThreadPool::globalInstance();
+        const bool isOfPool = pool != nullptr && pool->contains(QThread::currentThread());
+        if (isOfPool)
+            pool->releaseThread();
+        const auto rejoin = qScopeGuard([&] { isOfPool ? pool->reserveThread() : void(); });
         const std::lock_guard lock(m_turn);
         // Otherwise a program that hangs would cost its whole patience for each of a million messages.
-        if (m_hangs >= kProgramFailuresMax || m_failuresInARow >= kProgramFailuresMax)
+        if (!m_pause.hasExpired())
             return m_answer;
         start();
-        m_line = std::move(line);
+        m_request = request;
         m_asked.release();
         m_answered.acquire();
         m_failuresInARow = m_answer ? 0 : m_failuresInARow + 1;
+        if (m_failuresInARow >= kProgramFailuresMax)
+            m_pause.setRemainingTime(kProgramPause);
         return m_answer;
     }
 
 private:
     void run() override {
         QProcess process;
-        for (m_asked.acquire(); !m_line.isEmpty(); m_asked.acquire()) {
+        // Its own group holds what a script starts, and it ends with this thread, however that ends.
+        process.setChildProcessModifier([] {
+            ::setpgid(0, 0);
+            ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+        });
+        const auto end = [&process](int patienceMs) {
+            const auto group = static_cast<pid_t>(process.processId());
+            process.closeWriteChannel();
+            if (group > 0 && !process.waitForFinished(patienceMs))
+                ::kill(-group, SIGKILL);
+            process.close();
+        };
+        for (m_asked.acquire(); !m_request.isEmpty(); m_asked.acquire()) {
             m_answer = talk(process);
-            if (!m_answer) { // A late answer would be taken for that of the next message.
-                process.kill();
-                process.waitForFinished(kProgramExitMs);
-                process.close();
-            }
+            if (!m_answer)
+                end(0);
             m_answered.release();
         }
-        process.closeWriteChannel();
-        process.waitForFinished(kProgramExitMs);
-        process.close();
+        end(kProgramExitMs);
     }
 
     std::expected<QJsonObject, QString> talk(QProcess& process) {
@@ -132,7 +163,7 @@ private:
                 return std::unexpected(
                     DecoderText::tr("The program %1 did not start: %2").arg(m_name, process.errorString()));
         }
-        process.write(m_line);
+        process.write(QJsonDocument(m_request).toJson(QJsonDocument::Compact) + '\n');
         QByteArray answer, complaint;
         const QDeadlineTimer deadline(m_patience);
         constexpr int kSliceMs = 50; // Standard error is drained in between.
@@ -143,11 +174,10 @@ private:
             answer += more;
             complaint = (complaint + process.readAllStandardError()).right(kComplaintBytesMax);
             if (hasEnded && more.isEmpty())
-                return std::unexpected(DecoderText::tr("The program %1 ended without an answer. %2")
-                                           .arg(m_name, safeText(complaint.trimmed().split('\n').last()))
-                                           .trimmed());
-            if (deadline.hasExpired() && !answer.endsWith('\n')) {
-                ++m_hangs;
+                return std::unexpected(withWords(DecoderText::tr("The program %1 ended without an answer.").arg(m_name),
+                                                 safeText(complaint.trimmed().split('\n').last())));
+            if ((deadline.hasExpired() || m_isQuitting) && !answer.endsWith('\n')) {
+                m_pause.setRemainingTime(kProgramPause);
                 return std::unexpected(
                     DecoderText::tr("The program %1 did not answer in time. It must flush its output after each line.")
                         .arg(m_name));
@@ -157,10 +187,11 @@ private:
             return std::unexpected(
                 DecoderText::tr("The program %1 answered with more than %2 MB.").arg(m_name).arg(kUnpackedMax >> 20));
         QJsonObject object = QJsonDocument::fromJson(answer).object();
-        if (!object[u"data"].isString() && !object[u"error"].isString())
-            return std::unexpected(
-                DecoderText::tr("The program %1 must answer with one line of JSON that has \"data\" or \"error\".")
-                    .arg(m_name));
+        // Without the number, one line too many would give each later message the content of another.
+        if (object[u"id"] != m_request[u"id"] || (!object[u"data"].isString() && !object[u"error"].isString()))
+            return std::unexpected(DecoderText::tr("The program %1 must answer with one line of JSON that has the same "
+                                                   "\"id\", and \"data\" or \"error\".")
+                                       .arg(m_name));
         return object;
     }
 
@@ -169,9 +200,10 @@ private:
     const std::chrono::milliseconds m_patience;
     std::mutex m_turn;
     QSemaphore m_asked, m_answered; ///< They pass the members below between the asking thread and this one.
-    QByteArray m_line;              ///< An empty one ends the thread.
+    QJsonObject m_request;          ///< An empty one ends the thread.
     std::expected<QJsonObject, QString> m_answer;
-    int m_hangs = 0;
+    QDeadlineTimer m_pause{0}; ///< Until then, the last failure is the answer.
+    std::atomic<bool> m_isQuitting{false};
     int m_failuresInARow = 0;
 };
 
@@ -184,11 +216,11 @@ std::expected<std::string, QString> DecoderProgram::ask(QJsonObject request, con
                                                         std::string_view data) {
     request.insert(u"op", QLatin1String(operation));
     request.insert(u"data", base64Of(data));
-    const QJsonObject answer = TRY(m_child->exchange(QJsonDocument(request).toJson(QJsonDocument::Compact) + '\n'));
+    request.insert(u"id", ++m_requests);
+    const QJsonObject answer = TRY(m_child->exchange(request));
     if (answer[u"error"].isString())
-        return std::unexpected(
-            DecoderText::tr("The program %1 says: %2")
-                .arg(m_child->name(), safeText(answer[u"error"].toString().left(kComplaintBytesMax))));
+        return std::unexpected(withWords(DecoderText::tr("The program %1 reports an error.").arg(m_child->name()),
+                                         safeText(answer[u"error"].toString().left(kComplaintBytesMax))));
     const auto bytes =
         QByteArray::fromBase64Encoding(answer[u"data"].toString().toLatin1(), QByteArray::AbortOnBase64DecodingErrors);
     if (!bytes)
@@ -208,8 +240,14 @@ Unwrapped DecoderProgram::open(const Part& part, const QString& topic) {
     if (bytes && inner.layers.empty())
         inner.bytes = std::move(*bytes);
     inner.layers.insert(inner.layers.begin(), Wrapping::Program);
-    inner.encode = [self = shared_from_this(), request](std::string_view changed) {
-        return self->ask(request, "encode", changed);
+    inner.encode = [self = shared_from_this(),
+                    request](std::string_view changed) -> std::expected<std::string, QString> {
+        // A program that cannot encode must not put a decrypted message into the topic.
+        std::string encoded = TRY(self->ask(request, "encode", changed));
+        if (self->ask(request, "decode", encoded) != changed)
+            return std::unexpected(
+                DecoderText::tr("The program %1 does not decode what it has encoded.").arg(self->m_child->name()));
+        return encoded;
     };
     return inner;
 }

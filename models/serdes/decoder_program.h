@@ -7,6 +7,7 @@
 
 #include <QJsonObject>
 #include <QStringList>
+#include <atomic>
 #include <chrono>
 #include <memory>
 
@@ -33,6 +34,7 @@ private:
     std::expected<std::string, QString> ask(QJsonObject request, const char* operation, std::string_view data);
 
     class Child;
+    std::atomic<qint64> m_requests{0};
     std::unique_ptr<Child> m_child;
 };
 

@@ -70,7 +70,8 @@ QString Reading::title() const {
     return detail.isEmpty() ? text : QStringLiteral("%1 · %2").arg(text, detail);
 }
 
-void Unread::add(const QString& why) {
+void Unread::add(const QString& problem) {
+    const QString why = problem.section(u'\n', 0, 0);
     constexpr std::size_t kReasonsMax = 20;
     ++m_count;
     const std::lock_guard lock(m_mutex);

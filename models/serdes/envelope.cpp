@@ -47,10 +47,10 @@ constexpr char kProtobufEvent[] = R"(syntax = "proto3"; package io.cloudevents.v
 } // namespace
 
 SchemaPointer cloudEventSchemaOf(const Part& part) {
-    std::string_view type;
+    QByteArray type;
     for (const auto& header : part.headers)
         if (header.name == "content-type" && !part.isKey)
-            type = header.value.substr(0, header.value.find_first_of("; "));
+            type = asByteArray(header.value.substr(0, header.value.find_first_of("; "))).toLower();
     const auto protobuf = [](const char* message) {
         return parseProtobuf({{}, kProtobufEvent}, {}, QLatin1String(message)).value_or(nullptr);
     };

@@ -43,7 +43,7 @@ void TreeSink::unfoldJson(JsonNode& node, std::string_view message) {
     const auto token =
         message.substr(static_cast<std::size_t>(node.begin), static_cast<std::size_t>(node.end - node.begin));
     JsonValue text;
-    if (!mayHoldJson(token.substr(1)) || !readJson(asByteArray(token), &text))
+    if (!(mayHoldJson(token.substr(1)) || token[1] == '\\') || !readJson(asByteArray(token), &text))
         return;
     JsonNode holder;
     m_started = true;

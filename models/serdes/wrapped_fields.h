@@ -21,7 +21,8 @@ inline bool answersTo(std::string_view member, std::string_view step) {
 
 /// It looks at the first bytes only.
 inline bool mayHoldJson(std::string_view field) {
-    return field.size() >= 2 && (field[0] == '{' || field[0] == '[' || mayBeWrapped(field));
+    return field.size() >= 2 && (field[0] == '{' || field[0] == '[' || field[0] == ' ' || field[0] == '\n' ||
+                                 field[0] == '\r' || field[0] == '\t' || mayBeWrapped(field));
 }
 /// Whether JSON may have a field in base64 that hides its texts. It is fast enough for whole batches.
 bool mayHaveEncodedField(std::string_view json);

@@ -4,6 +4,7 @@
 #include "models/serdes/json_reader.h"
 #include "models/serdes/json_value.h"
 #include "models/serdes/text.h"
+#include "models/serdes/text_encoding.h"
 
 #include <QScopeGuard>
 #include <array>
@@ -60,12 +61,13 @@ bool unpackZstd(std::string_view packed, std::string& to) {
     return false;
 }
 
-Wrapping wrappingOf(char first) {
-    return first == '\x1f' ? Wrapping::Gzip
-           : first == 'x'  ? Wrapping::Zlib
-           : first == '('  ? Wrapping::Zstd
-           : first == '"'  ? Wrapping::JsonString
-                           : Wrapping::Base64;
+Wrapping wrappingOf(std::string_view bytes) {
+    return bytes[0] == '\x1f'                           ? Wrapping::Gzip
+           : bytes[0] == 'x'                            ? Wrapping::Zlib
+           : bytes[0] == '('                            ? Wrapping::Zstd
+           : bytes[0] == '"'                            ? Wrapping::JsonString
+           : bytes.contains('-') || bytes.contains('_') ? Wrapping::Base64Url
+                                                        : Wrapping::Base64;
 }
 
 bool openLayer(Wrapping layer, std::string_view bytes, std::string& to) {
@@ -80,10 +82,14 @@ bool openLayer(Wrapping layer, std::string_view bytes, std::string& to) {
             to = text.text;
         return isJsonGroup(to);
     }
-    const auto decoded = QByteArray::fromBase64Encoding(asByteArray(bytes).replace('\n', "").replace('\r', ""),
-                                                        QByteArray::AbortOnBase64DecodingErrors);
-    to = decoded ? decoded.decoded.toStdString() : std::string();
-    return isJsonGroup(to) || (mayBeWrapped(to) && (to[0] == '\x1f' || to[0] == '('));
+    to = anyBase64Bytes(bytes).value_or(std::string());
+    // JSON lines, and JSON that has a NaN, are worth searching, too.
+    const auto text = withoutLeadingSpace(to);
+    if (std::string unpacked; to.starts_with('x'))
+        return unpackDeflate(to, false, unpacked) || unpacked.size() > kUnpackedMax;
+    return ((text.starts_with('{') || text.starts_with('[')) && looksLikeText(asByteArray(to), false) &&
+            (isJsonGroup(to) || text.contains('"'))) ||
+           (mayBeWrapped(to) && (to[0] == '\x1f' || to[0] == '('));
 }
 
 std::string packDeflate(std::string_view bytes, bool isGzip) {
@@ -103,6 +109,18 @@ std::string packDeflate(std::string_view bytes, bool isGzip) {
 
 } // namespace
 
+std::optional<std::string> anyBase64Bytes(std::string_view text) {
+    const auto decoded = QByteArray::fromBase64Encoding(
+        asByteArray(text).replace('\n', "").replace('\r', "").replace('-', '+').replace('_', '/'),
+        QByteArray::AbortOnBase64DecodingErrors);
+    return decoded ? std::optional(decoded.decoded.toStdString()) : std::nullopt;
+}
+
+std::string_view withoutLeadingSpace(std::string_view text) {
+    text.remove_prefix(bomLength(text));
+    return text.substr(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
+}
+
 bool isJsonGroup(std::string_view bytes) {
     const auto first = bytes.find_first_not_of(" \t\r\n");
     return first != std::string_view::npos && (bytes[first] == '{' || bytes[first] == '[') &&
@@ -110,9 +128,13 @@ bool isJsonGroup(std::string_view bytes) {
 }
 
 QString Unwrapped::title() const {
-    const QStringList names{QStringLiteral("gzip"),           QStringLiteral("zlib"),
-                            QStringLiteral("zstd"),           QStringLiteral("base64"),
-                            DecoderText::tr("a JSON string"), DecoderText::tr("a private format")};
+    const QStringList names{QStringLiteral("gzip"),
+                            QStringLiteral("zlib"),
+                            QStringLiteral("zstd"),
+                            QStringLiteral("base64"),
+                            QStringLiteral("base64url"),
+                            DecoderText::tr("a JSON string"),
+                            DecoderText::tr("a private format")};
     QString title;
     for (const Wrapping layer : layers) {
         const QString& name = names.at(static_cast<int>(layer));
@@ -124,7 +146,7 @@ QString Unwrapped::title() const {
 Unwrapped unwrap(std::string_view bytes) {
     Unwrapped result;
     for (; mayBeWrapped(bytes); bytes = result.bytes) {
-        const Wrapping layer = wrappingOf(bytes[0]);
+        const Wrapping layer = wrappingOf(bytes);
         std::string inner;
         const bool isOpen = openLayer(layer, bytes, inner);
         const bool isTooLarge = inner.size() > kUnpackedMax;
@@ -150,6 +172,10 @@ std::expected<std::string, QString> Unwrapped::wrapped(std::string changed) cons
         std::string outer;
         if (*layer == Wrapping::Base64) {
             appendBase64(outer, changed);
+        } else if (*layer == Wrapping::Base64Url) {
+            outer = asByteArray(changed)
+                        .toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals)
+                        .toStdString();
         } else if (*layer == Wrapping::JsonString) {
             appendJsonText(outer, changed);
         } else if (*layer == Wrapping::Zstd) {

@@ -4,6 +4,7 @@
 #include <QString>
 #include <expected>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,7 +15,8 @@ enum class Wrapping {
     Gzip,
     Zlib,
     Zstd,
-    Base64,     ///< It counts only around JSON, gzip or zstd, because many ordinary words are valid base64.
+    Base64,     ///< It counts only around JSON or compressed bytes, because many ordinary words are valid base64.
+    Base64Url,  ///< The same with - and _, and without padding.
     JsonString, ///< JSON that was serialized twice.
     Program,    ///< Only the user's own program can open it. It is always the outermost layer.
 };
@@ -46,17 +48,26 @@ inline bool mayBeWrapped(std::string_view bytes) {
         return bytes.starts_with("(\xb5/\xfd");
     case '"':
         return bytes[1] == '{' || bytes[1] == '[';
-    case 'e': // These are "{", "[", gzip and zstd in base64.
-        return bytes[1] == 'y' || bytes[1] == 'w';
+    case 'e': // These are "{", zlib, "[", white space, a byte order mark, gzip and zstd in base64.
+        return bytes[1] == 'y' || bytes[1] == 'w' || bytes[1] == 'J' || bytes[1] == 'N';
     case 'W':
         return bytes[1] == 'w' || bytes[1] == 'y' || bytes[1] == 'z' || bytes[1] == '3';
+    case 'I':
+        return bytes[1] == 'H' || bytes[1] == 'C';
+    case 'C':
+        return bytes[1] == 'n' || bytes[1] == 'i';
     default:
-        return bytes.starts_with("H4sI") || bytes.starts_with("KLUv/");
+        return bytes.starts_with("DQp") || bytes.starts_with("77u") || bytes.starts_with("H4sI") ||
+               bytes.starts_with("KLUv");
     }
 }
 
 /// It gives up beyond kUnpackedMax bytes, or four layers.
 Unwrapped unwrap(std::string_view bytes);
+/// Reads base64 in either alphabet, with or without padding and line breaks.
+std::optional<std::string> anyBase64Bytes(std::string_view text);
+/// The text after a byte order mark and white space.
+std::string_view withoutLeadingSpace(std::string_view text);
 /// Whether the bytes are a JSON object or array.
 bool isJsonGroup(std::string_view bytes);
 

@@ -78,6 +78,7 @@ void bindJson(const Statement& statement, int parameter, const JsonValue& json, 
 struct Formula::Private {
     std::atomic<bool> isStopped = false;
     bool hasLongNumbers = false;
+    QString closedField = {};
     Fractions fractions;
     QList<bool> mustBeNumber; ///< For each input.
     bool isCopy = false;      ///< The expression is only a name, whose value keeps its JSON type.
@@ -159,7 +160,7 @@ Result<std::shared_ptr<Formula>> Formula::compile(const QString& expression) {
     auto state = std::make_unique<Private>();
     state->connection = TRY(Connection::open(state->isStopped));
     sqlite3* handle = state->connection.handle();
-    addFunctions(state->connection, state->hasLongNumbers);
+    addFunctions(state->connection, state->hasLongNumbers, state->closedField);
     const auto keep = [](sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
         auto* owner = static_cast<Private*>(sqlite3_user_data(context));
         owner->result = owner->toJson(*arguments);
@@ -201,6 +202,8 @@ Result<JsonValue> Formula::evaluate(const std::vector<JsonValue>& values) {
     sqlite3_reset(state.statement.get());
     if (!stepped && stepped.error().code == ErrorCode::Cancelled)
         return fail(ErrorCode::Invalid, {}, Text::tr("the expression takes too long"));
+    if (const QString why = std::exchange(state.closedField, {}); !why.isEmpty())
+        return fail(ErrorCode::Invalid, {}, Text::tr("a wrapped field could not be opened (%1)").arg(why));
     return stepped ? std::move(state.result) : std::unexpected(stepped.error());
 }
 

@@ -13,6 +13,7 @@ namespace {
 
 struct FunctionState {
     bool& hasLongNumbers;
+    QString& closedField;
     qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     JsonFields json = {};
 };
@@ -68,6 +69,8 @@ void arrowOperator(sqlite3_context* context, int /*count*/, sqlite3_value** argu
                 sqlite3_result_subtype(context, kJsonSubtype);
             break;
         }
+    if (QString problem = stateOf(context).json.takeProblem(); !problem.isEmpty())
+        stateOf(context).closedField = std::move(problem);
     if (parsed)
         sqlite3_set_auxdata(context, 1, parsed.release(), [](void* kept) { delete static_cast<JsonPaths*>(kept); });
 }
@@ -175,11 +178,11 @@ void sumResult(sqlite3_context* context) {
 
 } // namespace
 
-void addFunctions(const Connection& connection, bool& hasLongNumbers) {
+void addFunctions(const Connection& connection, bool& hasLongNumbers, QString& closedField) {
     constexpr int kFlags = SQLITE_UTF8 | SQLITE_DETERMINISTIC;
     constexpr int kResultSubtype = 0x1000000; // SQLITE_RESULT_SUBTYPE, which SQLite demands from 3.45 on.
     sqlite3* handle = connection.handle();
-    auto* state = new FunctionState{hasLongNumbers};
+    auto* state = new FunctionState{hasLongNumbers, closedField};
     sqlite3_create_function_v2(handle, "->", 2, kFlags | kResultSubtype, state, arrowOperator<true>, nullptr, nullptr,
                                [](void* owned) { delete static_cast<FunctionState*>(owned); });
     sqlite3_create_function(handle, "->>", 2, kFlags, state, arrowOperator<false>, nullptr, nullptr);

@@ -8,7 +8,8 @@
 
 namespace models::sql {
 
-/// `hasLongNumbers` is set when a function returns a number as text. It must outlive the connection.
-void addFunctions(const Connection& connection, bool& hasLongNumbers);
+/// `hasLongNumbers` is set when a function returns a number as text, and `closedField` to the reason
+/// why a wrapped field could not be opened. Both must outlive the connection.
+void addFunctions(const Connection& connection, bool& hasLongNumbers, QString& closedField);
 
 } // namespace models::sql

@@ -1,6 +1,7 @@
 #include "models/sql/json_fields.h"
 
 #include "models/search/json_document.h"
+#include "models/serdes/decode.h"
 #include "models/serdes/wrapped_fields.h"
 
 #include <charconv>
@@ -76,7 +77,7 @@ struct JsonFields::Private {
         return std::nullopt;
     }
 
-    static bool descend(ondemand::value& value, const JsonStep& step) {
+    static bool descend(ondemand::value& value, const JsonStep& step, bool isLast) {
         if (step.name) {
             ondemand::object object;
             if (value.get_object().get(object) != SUCCESS)
@@ -85,7 +86,9 @@ struct JsonFields::Private {
                 ondemand::field field;
                 if (std::move(member).get(field) != SUCCESS)
                     return false;
-                if (search::answersTo(field, *step.name)) {
+                // A CloudEvent may have a null for its data beside data_base64.
+                if (search::answersTo(field, *step.name) &&
+                    (*step.name != "data" || !field.value().raw_json_token().starts_with('n') || isLast)) {
                     value = field.value();
                     return true;
                 }
@@ -161,7 +164,11 @@ std::optional<JsonFields::Reached> JsonFields::at(std::string_view json, const s
     ondemand::value value;
     serdes::FieldOpener opener;
     const auto openInside = [&](std::string_view text) {
-        const auto inner = opener.openJson(text);
+        serdes::JsonValue quoted; // This is what -> makes of a text.
+        const auto inner = opener.openJson(
+            text.starts_with('"') && serdes::readJson(serdes::asByteArray(text), &quoted) ? quoted.text : text);
+        if (!opener.problem().isEmpty())
+            m_problem = opener.problem();
         return inner && m_private->open(inner->bytes, false, value);
     };
     if (search::mayHaveFields(json) ? !m_private->open(json, false, value) : !openInside(json))
@@ -170,7 +177,7 @@ std::optional<JsonFields::Reached> JsonFields::at(std::string_view json, const s
         if (std::string_view text;
             value.raw_json_token().starts_with('"') && (value.get_string().get(text) != SUCCESS || !openInside(text)))
             return std::nullopt;
-        if (!Private::descend(value, step))
+        if (!Private::descend(value, step, &step == &path.back()))
             return std::nullopt;
     }
     return wantsJson ? m_private->asJson(value) : m_private->read(value);

@@ -39,8 +39,11 @@ public:
     /// What is at the path, as an SQL value, or as JSON text if `wantsJson`. It is empty if nothing is there.
     /// The path also leads into JSON that a text holds.
     std::optional<Reached> at(std::string_view json, const std::vector<JsonStep>& path, bool wantsJson);
+    /// Why at() could not open a wrapped field since the last call of this.
+    QString takeProblem() { return std::exchange(m_problem, {}); }
 
 private:
+    QString m_problem;
     struct Private;
     std::unique_ptr<Private> m_private;
 };

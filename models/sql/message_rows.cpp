@@ -1,6 +1,7 @@
 #include "models/sql/message_rows.h"
 
 #include "models/search/decoded_fields.h"
+#include "models/search/text_finder.h"
 #include "models/serdes/connect_json.h"
 #include "models/sql/text.h"
 #include "models/wire/record_copy.h"
@@ -29,7 +30,9 @@ public:
     bool field(std::string_view name) override {
         if (m_names == nullptr || m_depth > 1)
             return JsonWriter::field(name);
-        const auto found = std::ranges::find(*m_names, name);
+        const auto found = std::ranges::find_if(*m_names, [name](std::string_view each) { // Most differ at once.
+            return each.size() == name.size() && (name.empty() || each[0] == name[0]) && each == name;
+        });
         m_waiting = found != m_names->end() ? &*found : nullptr;
         return m_waiting != nullptr;
     }
@@ -74,6 +77,14 @@ private:
     std::size_t m_depth = 0;
 };
 
+/// Whether the test demands a text that only a JSON string with the same bytes, or one with escapes, can equal. A
+/// text that looks like a number is left out, because the result has to say if it was compared with one.
+bool isPlainWord(const RowTest& test) {
+    return test.kind == Value::Kind::Text && !test.acceptsLess && !test.acceptsGreater && !test.text.empty() &&
+           QChar::isLetter(static_cast<unsigned char>(test.text[0])) &&
+           std::ranges::all_of(test.text, [](unsigned char c) { return c < 0x80; });
+}
+
 } // namespace
 
 /// SQLite may convert a text to compare it with a number, and does the reverse for the key. So only the same kinds
@@ -109,6 +120,8 @@ MessageRows::MessageRows(const TopicFormat& format, RowShape shape)
         needed.hasKey = needed.hasKey || test.column == kKey;
         if (test.column == kKey)
             continue;
+        if (isPlainWord(test) && format.value->choice().isAutomatic() && test.text.size() + 2 > m_neededText.size())
+            m_neededText = '"' + test.text + '"';
         const std::string& field = m_shape.fields.at(test.column - kFirstField);
         test.column =
             kFirstField + static_cast<std::size_t>(std::ranges::find(needed.fields, field) - needed.fields.begin());
@@ -119,7 +132,18 @@ MessageRows::MessageRows(const TopicFormat& format, RowShape shape)
     m_tester = std::make_unique<MessageRows>(format, needed);
 }
 
+/// This is much quicker than parsing the value.
+bool MessageRows::lacksNeededText(std::string_view value) const {
+    return !m_neededText.empty() && value.starts_with('{') &&
+           search::findText(value, 0, m_neededText) == std::string_view::npos && !value.contains('\\') &&
+           search::isPlainJson(value) && !serdes::isConnectEnvelope(value);
+}
+
 void MessageRows::add(const wire::ScanBatch& batch, const wire::RawRecord& record, Rows& rows) {
+    if (lacksNeededText(record.value)) {
+        ++rows.rejected;
+        return;
+    }
     if (m_tester) {
         m_tested.clear();
         m_tester->add(batch, record, m_tested);

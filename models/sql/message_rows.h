@@ -50,6 +50,7 @@ public:
     void add(const wire::ScanBatch& batch, const wire::RawRecord& record, Rows& rows);
 
 private:
+    [[nodiscard]] bool lacksNeededText(std::string_view value) const;
     void addContent(std::string_view key, std::string_view value, bool isInBatch, Rows& rows);
     /// Both return why the part cannot be decoded, or nothing.
     QString setPart(const serdes::Part& part, bool isInBatch, Rows& rows);
@@ -62,6 +63,7 @@ private:
     std::vector<RowTest> m_tests;          ///< They refer to the columns of m_tested.
     std::unique_ptr<MessageRows> m_tester; ///< It decodes only what the tests need.
     Rows m_tested;
+    std::string m_neededText; ///< A JSON string that a test demands of a field, with its quotes.
     std::optional<masking::Masker> m_masker;
     JsonFields m_json;
     std::vector<serdes::HeaderView> m_headers;

@@ -181,7 +181,7 @@ Result<QStringList> Query::prepare(const QString& sql) {
     sqlite3_db_config(d.connection.handle(), SQLITE_DBCONFIG_DEFENSIVE, 1, nullptr);
     sqlite3_limit(d.connection.handle(), SQLITE_LIMIT_LENGTH, kTextBytesMax);
     sqlite3_limit(d.connection.handle(), SQLITE_LIMIT_ATTACHED, 0);
-    addFunctions(d.connection, d.reads.hasLongNumbers);
+    addFunctions(d.connection, d.reads.hasLongNumbers, d.reads.closedField);
     TRY(d.compile(sql));
     TRY(d.bindParameters());
     QStringList columns;

@@ -71,6 +71,8 @@ Report Reads::report() const {
                                          nullptr, number(odd.withoutFields))
                                     .arg(topic));
     }
+    if (!closedField.isEmpty())
+        report.gaps.append(Text::tr("a wrapped field could not be opened (%1)").arg(closedField));
     if (hasLongNumbers)
         report.notes.append(Text::tr("Numbers with more digits than SQLite keeps are exact texts. To compare or sort "
                                      "them, write CAST(… AS REAL)."));

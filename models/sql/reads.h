@@ -26,6 +26,7 @@ public:
     const Options options;
     Report account;
     bool hasLongNumbers = false;
+    QString closedField; ///< Why a wrapped field could not be opened.
     std::atomic<bool> isStopped{false};
     std::atomic<qint64> messages{0}, bytes{0}, offsetsDone{0}, offsets{0}; ///< Any thread.
 

@@ -71,6 +71,9 @@ Result<void> RowStream::take(int worker, const wire::ScanBatch& batch) {
         maker = std::make_unique<MessageRows>(m_format, m_order.shape);
     const auto* only = m_order.only != nullptr ? &m_order.only->at(batch.partition) : nullptr;
     Rows rows(m_order.shape.width());
+    constexpr int kReservedRowsMax = 10'000; // A batch may claim any count.
+    if (m_order.shape.tests.empty() && only == nullptr)
+        rows.reserve(static_cast<std::size_t>(std::clamp(batch.recordCount, 0, kReservedRowsMax)));
     wire::RecordCursor cursor(batch);
     for (wire::RawRecord record; cursor.next(record);)
         if (m_order.times.contains(record.timestampMs) &&

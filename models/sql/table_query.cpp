@@ -29,7 +29,9 @@ TableResult TableQuery::run(const QString& sql, const TableLimits& limits) {
     for (qsizetype i = 0; i < result.table.columns.size(); ++i)
         if (const QString& id = result.table.columns[i].id; id == u"partition" || id == u"offset" || id == u"topic")
             origins.append(m_query.tableOf(i));
-    result.namesMessages = !origins.value(0).isEmpty() && origins.count(origins.first()) == origins.size();
+    result.namesMessages = std::ranges::count(result.table.columns, QStringLiteral("offset"), &Column::id) > 0 &&
+                           origins.size() > 1 && !origins.first().isEmpty() &&
+                           origins.count(origins.first()) == origins.size();
     result.errorPosition = m_query.errorPosition();
     result.report = m_query.report();
     result.report.gaps = gaps + result.report.gaps;

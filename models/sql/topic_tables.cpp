@@ -1,5 +1,6 @@
 #include "models/sql/topic_tables.h"
 
+#include "models/sql/grouped_rows.h"
 #include "models/sql/spool.h"
 #include "models/sql/text.h"
 
@@ -18,7 +19,8 @@ struct TablePlan {
         int comparison;
     };
     std::vector<Argument> arguments;
-    std::optional<Narrowing> streamed; ///< Set once the plan has read from the cluster.
+    std::vector<GroupedRows::Term> groups; ///< By SQLite's columns. If there are any, the rows must come in this order.
+    std::optional<Narrowing> streamed;     ///< Set once the plan has read from the cluster.
 };
 
 namespace {
@@ -35,6 +37,19 @@ bool isComparison(int op) {
 
 bool isTestable(int column) {
     return column == kKey || column > kTopicColumn;
+}
+
+/// The terms of GROUP BY, if they are fields and the query uses nothing else of the table.
+std::vector<GroupedRows::Term> groupsOf(sqlite3_index_info& info) {
+    std::vector<GroupedRows::Term> terms;
+    sqlite3_uint64 columns = 0;
+    for (const auto& [column, isDescending] : std::span(info.aOrderBy, static_cast<std::size_t>(info.nOrderBy))) {
+        if (column <= kTopicColumn || column >= kLastColumnBit)
+            return {};
+        columns |= sqlite3_uint64{1} << column;
+        terms.push_back({static_cast<std::size_t>(column), isDescending != 0});
+    }
+    return columns == info.colUsed && sqlite3_vtab_distinct(&info) == 1 ? terms : std::vector<GroupedRows::Term>();
 }
 
 RowTest testOf(std::size_t place, const QString& name, int op, const Value& with) {
@@ -98,13 +113,14 @@ struct TopicTables::Table : sqlite3_vtab {
         std::unique_ptr<RowStream> stream;
         const Spool* spool = nullptr;
         std::shared_ptr<Statement> selection;
+        std::unique_ptr<GroupedRows> grouped; ///< It has taken all rows of the stream or the selection.
         bool hasRow = false;
 
         [[nodiscard]] Value at(std::size_t column) const {
-            return stream ? stream->at(column) : columnOf(*selection, column);
+            return grouped ? grouped->at(column) : stream ? stream->at(column) : columnOf(*selection, column);
         }
         Result<void> advance() {
-            hasRow = TRY(stream ? stream->next() : spool->connection().step(*selection));
+            hasRow = TRY(grouped ? grouped->next() : stream ? stream->next() : spool->connection().step(*selection));
             return {};
         }
     };
@@ -180,6 +196,9 @@ struct TopicTables::Table : sqlite3_vtab {
         const bool probes = std::ranges::count(made.arguments, Use::Probe, &TablePlan::Argument::use) > 0;
         info.estimatedRows = std::llround(std::max(rows, 1.0));
         info.estimatedCost = probes ? 1000 : 1e6 * std::max(0.7, 1 - 0.1 * static_cast<double>(made.arguments.size()));
+        if (!probes)
+            made.groups = groupsOf(info);
+        info.orderByConsumed = made.groups.empty() ? 0 : 1;
         info.idxNum = static_cast<int>(plans.size());
         plans.push_back(std::move(made));
         return SQLITE_OK;
@@ -219,6 +238,23 @@ struct TopicTables::Table : sqlite3_vtab {
     }
 
     Result<void> start(Cursor& cursor, TablePlan& chosen, sqlite3_value** values) {
+        cursor.grouped.reset();
+        TRY(open(cursor, chosen, values));
+        if (!chosen.groups.empty()) {
+            auto terms = chosen.groups;
+            for (auto& term : terms)
+                term.column = places[term.column];
+            const auto next = [&cursor]() -> Result<bool> {
+                TRY(cursor.advance());
+                return cursor.hasRow;
+            };
+            cursor.grouped = TRY(GroupedRows::fill(
+                terms, next, [&cursor](std::size_t column) { return cursor.at(column); }, owner.m_reads.isStopped));
+        }
+        return cursor.advance();
+    }
+
+    Result<void> open(Cursor& cursor, TablePlan& chosen, sqlite3_value** values) {
         using Use = TablePlan::Use;
         cursor.stream.reset();
         cursor.selection.reset();
@@ -252,7 +288,7 @@ struct TopicTables::Table : sqlite3_vtab {
             RowShape tested = *shape;
             tested.tests = std::move(tests);
             cursor.stream = TRY(from->read(tested, narrowing, source == nullptr));
-            return cursor.advance();
+            return {};
         }
         Spool* spool = TRY(spoolFor(from, narrowing, chosen.streamed && chosen.streamed != narrowing));
         const bool wasModest = spool->rowsRepeated() <= kRowsRepeatedMax;
@@ -264,7 +300,7 @@ struct TopicTables::Table : sqlite3_vtab {
                     "The query goes through all of %1 again and again. It is faster to join on one of its columns, or "
                     "to make the expression a column with WITH … AS MATERIALIZED.")
                     .arg(from->topic()));
-        return cursor.advance();
+        return {};
     }
 };
 

@@ -48,6 +48,7 @@ public:
     [[nodiscard]] std::size_t memory() const { return m_cells.capacity() * sizeof(Cell) + m_bytes.capacity(); }
     [[nodiscard]] const std::vector<Remark>& remarks() const { return m_remarks; }
 
+    void reserve(std::size_t rows) { m_cells.reserve(rows * m_width); }
     /// Appends a row of nulls, which set() and remark() then refer to.
     void addRow() { m_cells.resize(++m_size * m_width); }
     void set(std::size_t column, const Value& value) {

@@ -1,6 +1,7 @@
 // The SQL page in the real window. tests/compatibility/clients/python/sql_check.py checks the answers themselves.
 #include "tests/app/workspace_rig.h"
 #include "tests/support/test_registry.h"
+#include "ui/shell/palette.h"
 #include "ui/sql/result_chart.h"
 #include "ui/sql/sql_words.h"
 #include "ui/widgets/table_view.h"
@@ -87,7 +88,7 @@ private slots:
             rig.trigger(u"sql.chart"_s);
             auto* chart = rig.find<ui::sql::ResultChart>(u"Chart of the result"_s);
             const QImage before = chart->grab().toImage();
-            chooseForCell(table(rig), u"Leave out this total"_s);
+            chooseForCell(table(rig), u"Leave out total = 9"_s);
             UNTIL(table(rig)->shownCount() == 3 && rig.text().contains(u"3 rows with total ≠ 9"));
             UNTIL(chart->grab().toImage() != before);
 
@@ -102,6 +103,18 @@ private slots:
         });
     }
 
+    void examplesAndThePaletteLeadToAnAnswer() {
+        Rig::attempt([](Rig& rig) {
+            openPage(rig);
+            for (const auto& [question, sql] : ui::sql::exampleQueries({u"orders"_s})) {
+                run(rig, sql);
+                table(rig);
+            }
+            rig.main().go(rig.main().palette().itemsFor(u"O-4711"_s, u"sql"_s).first().location);
+            UNTIL(rig.text().contains(u"Topics searched: 1 of 1"));
+        });
+    }
+
     void theListOfMessagesSumsAndFiltersFromACell() {
         Rig::attempt([](Rig& rig) {
             const QString key = openPage(rig);
@@ -113,7 +126,7 @@ private slots:
             rig.list()->chooseRow(1);
             REQUIRE(!rig.main().page()->status().join(u' ').contains(u"sum"));
             rig.list()->setCurrentColumn(ui::messages::MessageView::kFirstFieldColumn);
-            chooseForCell(rig.list(), u"Filter by this total"_s);
+            chooseForCell(rig.list(), u"Show only total = -2.5"_s);
             UNTIL(rig.main().place().view.value(u"where"_s) == u"value.total == -2.5");
         });
     }

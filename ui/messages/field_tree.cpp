@@ -97,6 +97,8 @@ QString shownOf(const serdes::JsonNode& node) {
 }
 
 QString FieldItem::shown() const {
+    if (!m_isPart && m_node->isGroup() && m_node->isUnwrapped)
+        return FieldTree::tr("%1, unwrapped").arg(shownOf(*m_node));
     return m_isPart ? FieldTree::tr("%Ln field(s)", nullptr, fieldCount()) : shownOf(*m_node);
 }
 

@@ -365,8 +365,8 @@ void MessageView::mousePressEvent(QMouseEvent* event) {
         take(rowAt(event->pos()), event->modifiers() & Qt::ShiftModifier     ? SelectAction::Range
                                   : event->modifiers() & Qt::ControlModifier ? SelectAction::Toggle
                                                                              : SelectAction::Only);
-    else if (const int row = rowAt(event->pos()); event->button() == Qt::RightButton && row >= 0 && !isSelected(row))
-        take(row, SelectAction::Only);
+    else if (const int row = rowAt(event->pos()); event->button() == Qt::RightButton && row >= 0)
+        isSelected(row) ? setCurrentRow(row) : take(row, SelectAction::Only);
 }
 
 void MessageView::mouseDoubleClickEvent(QMouseEvent* event) {

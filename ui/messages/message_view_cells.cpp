@@ -291,33 +291,35 @@ void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>
         theme::drawLine(&painter, mono, cell, (right ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter,
                         theme::elided(mono, text, Qt::ElideRight, cell.width()));
     };
-    // The note on a tombstone or a withheld message takes the room of the value's fields, too.
     QRect value = places[ValueColumn].isValid() ? places[ValueColumn].translated(0, y) : QRect();
+    // A mark stays in sight. Without room for the value it stands at the edge, and cuts short the cell that it meets.
     const QString mark = markText(row);
-    int lastLeft = 0;
+    const bool showsValue = value.isValid() && value.left() >= 0 && value.left() + 8 * kCellPad < line.width();
+    const QString pillText = mark.isEmpty() && !record.value && !showsValue ? tr("tombstone") : mark;
+    const int width =
+        pillText.isEmpty() ? 0 : theme::textWidth(theme.font(theme::Face::SmallMedium), pillText) + 3 * kCellPad;
+    const QRect pill(std::max(0, std::min(showsValue ? value.left() : line.width(), line.width() - width)), y, width,
+                     line.height());
     for (int column = 0; column < places.size(); ++column) {
         if (!places[column].isValid() || column == ValueColumn)
             continue;
-        const QRect cell = places[column].translated(0, y);
+        QRect cell = places[column].translated(0, y);
         const auto path = column >= kFirstFieldColumn ? m_fields[column - kFirstFieldColumn] : QStringList();
-        lastLeft = std::max(lastLeft, cell.left());
-        if (!record.value && path.value(0) == u"value" && m_fields.last().value(0) == u"value" && !value.isValid()) {
-            value = QRect(cell.topLeft(), QPoint(line.right() - kCellPad, cell.bottom()));
+        if (pill.intersects(cell))
+            cell.setRight(pill.left() - kCellPad);
+        if (!cell.isValid())
             continue;
-        }
         const bool faint = column == SizeColumn || (column == KeyColumn && !record.key) ||
                            (!path.isEmpty() && MaskedFields::isMasked(record, path));
         const bool second =
             column == TimeColumn || column == DateColumn || column == OffsetColumn || column == HeadersColumn;
         put(cell, cellText(row, column), faint ? theme.ink3 : second ? theme.ink2 : theme.ink, isRightAligned(column));
     }
-    // A mark stays in sight: without room for the value, it covers the last column that can be seen.
-    const int width = mark.isEmpty() ? 0 : theme::textWidth(theme.font(theme::Face::SmallMedium), mark) + 3 * kCellPad;
-    const QRect pill(std::max(0, std::min(value.isValid() ? value.left() : lastLeft, line.width() - width)), y, width,
-                     line.height());
-    if (!mark.isEmpty())
-        value.setLeft(std::max(
-            value.left(), pill.left() + widgets::drawPill(&painter, pill, mark, theme::Tone::Warn, theme) + kCellPad));
+    if (!pillText.isEmpty()) {
+        const int drawn = widgets::drawPill(&painter, pill, pillText,
+                                            mark.isEmpty() ? theme::Tone::Neutral : theme::Tone::Warn, theme);
+        value = showsValue ? value.adjusted(pill.left() + drawn + kCellPad - value.left(), 0, 0, 0) : QRect();
+    }
     if (value.isValid())
         put(value, valueText(row), record.value && mark.isEmpty() && m_fields.isEmpty() ? theme.ink2 : theme.ink3,
             false);

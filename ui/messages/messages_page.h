@@ -174,9 +174,10 @@ private:
     void withCurrent(
         const std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>& make,
         const std::function<void(const QString&)>& use);
-    void addCellEntries(QMenu* menu, const MessageView* view);
+    void addCellEntries(QMenu* menu, MessageView* view);
     void sumSelection();
-    void findValue(const QStringList& place);
+    enum class Filter { Replace, Keep, LeaveOut }; ///< The last two narrow the condition that is shown.
+    void findValue(const QStringList& place, Filter filter = Filter::Replace);
     void followValue(const QStringList& place);
     void showKeyHistory();
     [[nodiscard]] models::messages::CompareClipboard& comparing() {

@@ -1,5 +1,6 @@
 // How the page reads each topic's messages, and which of their fields are columns. Both are remembered per topic.
 #include "models/search/condition_for.h"
+#include "models/serdes/wrapped_fields.h"
 #include "models/session/cluster_session.h"
 #include "ui/messages/field_tree.h"
 #include "ui/messages/inspector.h"
@@ -31,11 +32,14 @@ void MessagesPage::makeDecoding() {
     connect(m_inspector, &Inspector::decoded, this, &MessagesPage::takeDecoded);
     const auto* fields = m_inspector->fields();
     connect(fields, &FieldTree::columnToggled, this, &MessagesPage::toggleFieldColumn);
-    connect(fields, &FieldTree::findRequested, this, &MessagesPage::findValue);
+    connect(fields, &FieldTree::findRequested, this, [this](const QStringList& place) { findValue(place); });
     connect(fields, &FieldTree::followRequested, this, &MessagesPage::followValue);
     connect(fields, &FieldTree::countRequested, this, [this](const QStringList& place) {
         QString field = place.first();
-        for (const auto& name : place.sliced(1))
+        QStringList steps = place.sliced(1);
+        if (steps.size() > 1 && models::serdes::isEventData(steps.first().toStdString()))
+            steps.first() = u"data"_s;
+        for (const auto& name : std::as_const(steps))
             field += place.first() != u"headers" && name == QString::number(name.toUInt())
                          ? u"[*]"_s
                          : models::search::memberStep(name);

@@ -59,11 +59,14 @@ void MessagesPage::followSelection(MessageView* view) {
     });
 }
 
-void MessagesPage::addCellEntries(QMenu* menu, const MessageView* view) {
+void MessagesPage::addCellEntries(QMenu* menu, MessageView* view) {
     const int column = view->currentColumn();
     if (view->current() == nullptr || column < 0)
         return;
-    const QString title = view->titles()[column].replace(u'&', u"&&"_s);
+    constexpr qsizetype kCharactersMax = 40;
+    const QString cell =
+        u"%1 = %2"_s.arg(view->titles()[column], view->cellText(view->currentRow(), column).left(kCharactersMax))
+            .replace(u'&', u"&&"_s);
     if (column == MessageView::PartitionColumn) {
         menu->addAction(tr("Show only this partition"), this, [this, partition = view->current()->partition] {
             auto query = m_query;
@@ -73,7 +76,8 @@ void MessagesPage::addCellEntries(QMenu* menu, const MessageView* view) {
         });
     } else if (column == MessageView::KeyColumn || column >= MessageView::kFirstFieldColumn) {
         const QStringList place = view->columnAt(column).path;
-        menu->addAction(tr("Filter by this %1").arg(title), this, [this, place] { findValue(place); });
+        menu->addAction(tr("Show only %1").arg(cell), this, [this, place] { findValue(place, Filter::Keep); });
+        menu->addAction(tr("Leave out %1").arg(cell), this, [this, place] { findValue(place, Filter::LeaveOut); });
         menu->addAction(tr("Follow this value"), this, [this, place] { followValue(place); });
     }
     menu->addSeparator();
@@ -90,7 +94,11 @@ void MessagesPage::sumSelection() {
     m_summing.drop();
     if (view->selectedCount() < 2)
         return show({});
-    const QStringList count{tr("%Ln selected message(s)", nullptr, widgets::many(view->selectedCount()))};
+    QStringList count{tr("%Ln selected message(s)", nullptr, widgets::many(view->selectedCount()))};
+    for (int row = 0; row < view->window()->rowCount() && count.size() == 1; ++row)
+        if (view->isSelected(row) && !models::messages::isWithheld(view->window()->row(row)) &&
+            !view->markText(row).isEmpty())
+            count << tr("some are aborted or not committed");
     show(count);
     QList<models::messages::Column> columns;
     for (int column = MessageView::kFirstFieldColumn; column < view->columnCount(); ++column)
@@ -153,7 +161,7 @@ void MessagesPage::withCurrent(
         use);
 }
 
-void MessagesPage::findValue(const QStringList& place) {
+void MessagesPage::findValue(const QStringList& place, Filter filter) {
     const auto* record = shownView()->current();
     if (record == nullptr || place.isEmpty())
         return context().notify({tr("Select a field or a header of a message first.")});
@@ -161,16 +169,24 @@ void MessagesPage::findValue(const QStringList& place) {
     if (MaskedFields::isMasked(*record, place) || (place == QStringList{u"key"_s} && MaskedFields::touchesKey(*record)))
         return refuseMasked(
             tr("This field is masked. Show the originals to find its value, or type the value into the query."));
-    withCurrent([place](const auto& message,
-                        const auto& topic) { return models::search::conditionForField(message, topic, place); },
-                [this](const QString& condition) {
-                    if (condition.isEmpty())
-                        context().notify(
-                            {tr("A condition cannot compare this value, because it is binary or too long."),
-                             theme::Tone::Warn});
-                    else
-                        searchFor(models::search::PatternKind::Condition, condition);
-                });
+    withCurrent(
+        [place](const auto& message, const auto& topic) {
+            return models::search::conditionForField(message, topic, place);
+        },
+        [this, filter](const QString& condition) {
+            const bool narrows = filter != Filter::Replace && m_query.kind == models::search::PatternKind::Condition &&
+                                 !m_query.text.isEmpty();
+            const QString before = !narrows ? QString()
+                                   : m_query.text.contains(u"||") || m_query.text.contains(u"or", Qt::CaseInsensitive)
+                                       ? u"(%1) && "_s.arg(m_query.text)
+                                       : QString(m_query.text + u" && "_s);
+            if (condition.isEmpty())
+                context().notify({tr("A condition cannot compare this value, because it is binary or too long."),
+                                  theme::Tone::Warn});
+            else
+                searchFor(models::search::PatternKind::Condition,
+                          before + (filter == Filter::LeaveOut ? u"!(%1)"_s.arg(condition) : condition));
+        });
 }
 
 void MessagesPage::followValue(const QStringList& place) {

@@ -44,7 +44,7 @@ CopySource::CopySource(ReplayTools tools, QWidget* parent)
     limitWidth(m_addTopic);
     m_distinct = new QLineEdit(m_extras);
     m_distinct->setAccessibleName(tr("Leave out duplicates by"));
-    m_distinct->setPlaceholderText(tr("Duplicates by…"));
+    m_distinct->setPlaceholderText(tr("No duplicates of a field…"));
     m_distinct->setToolTip(
         tr("Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent."));
     m_distinct->setMinimumWidth(m_distinct->fontMetrics().horizontalAdvance(m_distinct->placeholderText()) +

@@ -12,7 +12,7 @@ QueryCard::QueryCard(QWidget* parent)
     : Card(tr("Query"), {}, parent)
     , m_editor(new widgets::CodeEditor(widgets::Syntax::Sql, this)) {
     m_editor->setAccessibleName(tr("Query"));
-    m_editor->setPlaceholderText(QStringLiteral("SELECT status, count(*) FROM orders GROUP BY status"));
+    m_editor->setPlaceholderText(QStringLiteral("SELECT key, count(*) FROM orders GROUP BY key"));
     fill(m_editor);
     connect(m_editor, &QPlainTextEdit::textChanged, this, [this] {
         if (parametersIn(m_editor->text()) != m_names)

@@ -54,6 +54,8 @@ void ResultChart::setRows(const models::PlainTable& table) {
     m_table.rows = table.rows.mid(0, kChartRowsMax);
     m_allRows = table.rows.size();
     m_series = seriesOf(table.columns);
+    if (table.rows.size() == 1 && isAmount(table.columns.first()) && !m_series.contains(0)) // One row needs no name.
+        m_series = (QList<qsizetype>{0} + m_series).mid(0, kSeriesMax);
     m_low = m_high = 0;
     bool isWhole = true;
     for (const auto& row : std::as_const(m_table.rows))
@@ -81,11 +83,17 @@ QRect ResultChart::plot() const {
 }
 
 QString ResultChart::nameOf(qsizetype row) const {
+    // What the rows are grouped by comes before their amounts. Of a message, the key says the most.
     QStringList parts;
-    for (qsizetype i = 0; i < m_table.columns.size(); ++i)
+    for (qsizetype i = 0; i < m_table.columns.size() && parts.size() < 2; ++i) {
+        const auto& id = m_table.columns[i].id;
+        const QString text = models::serdes::safeText(m_table.rows[row].cells[i].text.left(kNameCharactersMax));
+        if (id == u"key")
+            return text;
         if (!m_series.contains(i) && (parts.isEmpty() || i < m_series.value(0)))
-            parts << models::serdes::safeText(m_table.rows[row].cells[i].text.left(kNameCharactersMax));
-    return parts.isEmpty() ? QString::number(row + 1) : parts.join(u", ");
+            parts << text;
+    }
+    return parts.isEmpty() ? QString::number(row + 1) : parts.join(u" · ");
 }
 
 void ResultChart::paintLegend(QPainter& painter) const {
@@ -147,7 +155,7 @@ void ResultChart::paintEvent(QPaintEvent* /*event*/) {
         if (place.left() < namedUpTo || place.right() > width())
             continue;
         theme::drawLine(&painter, font, place, Qt::AlignLeft | Qt::AlignVCenter, name);
-        namedUpTo = place.right() + theme::kGap;
+        namedUpTo = place.right() + theme::kPad;
     }
 }
 

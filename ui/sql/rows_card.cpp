@@ -169,10 +169,14 @@ void RowsCard::showChart() {
 }
 
 void RowsCard::fillRowMenu(QMenu* menu) {
-    const QString title =
-        m_rows.columns.value(m_table->currentIndex().column()).title.left(kFilterCharactersMax).replace(u'&', u"&&"_s);
-    menu->addAction(tr("Filter by this %1").arg(title), this, [this] { filterByCurrentCell(true); });
-    menu->addAction(tr("Leave out this %1").arg(title), this, [this] { filterByCurrentCell(false); });
+    const int column = m_table->currentIndex().column();
+    const QString cell =
+        u"%1 = %2"_s
+            .arg(m_rows.columns.value(column).title.left(kFilterCharactersMax),
+                 models::serdes::safeText(m_table->currentIndex().data().toString().left(kFilterCharactersMax)))
+            .replace(u'&', u"&&"_s);
+    menu->addAction(tr("Show only %1").arg(cell), this, [this] { filterByCurrentCell(true); });
+    menu->addAction(tr("Leave out %1").arg(cell), this, [this] { filterByCurrentCell(false); });
     menu->addSeparator();
     menu->addActions(m_rowActions);
 }
@@ -204,10 +208,10 @@ void RowsCard::applyFilters() {
     m_filterLine->setVisible(!m_filters.isEmpty());
 }
 
-std::optional<models::replay::Selection> RowsCard::messages() const {
+std::optional<models::replay::Selection> RowsCard::messages(bool selectedOnly) const {
     const QStringList selected = m_table != nullptr ? m_table->selectedKeys() : QStringList();
     models::replay::Selection selection;
-    for (const auto& key : selected.size() > 1 ? selected : shownKeys()) {
+    for (const auto& key : selectedOnly ? selected : shownKeys()) {
         const auto place = messageOf(key);
         if (place.isEmpty() || (!selection.topic.isEmpty() && selection.topic != place.name))
             return std::nullopt;
@@ -219,9 +223,9 @@ std::optional<models::replay::Selection> RowsCard::messages() const {
     for (const auto& range : std::as_const(selection.ranges))
         selection.messages += range.until - range.first;
     const auto count = static_cast<int>(selection.messages);
-    selection.what = selected.size() > 1 ? tr("%Ln selected message(s)", nullptr, count)
-                     : m_isComplete      ? tr("%Ln message(s) of a query", nullptr, count)
-                                         : tr("%Ln message(s) of an incomplete query", nullptr, count);
+    selection.what = selectedOnly   ? tr("%Ln selected message(s)", nullptr, count)
+                     : m_isComplete ? tr("%Ln message(s) of a query", nullptr, count)
+                                    : tr("%Ln message(s) of an incomplete query", nullptr, count);
     return count > 0 ? std::optional(selection) : std::nullopt;
 }
 

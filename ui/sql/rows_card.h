@@ -31,9 +31,9 @@ public:
     [[nodiscard]] widgets::TableView* table() const { return m_table; } ///< It is null without a result.
     /// The message that the current row stands for, without a cluster. It is empty if the row names none.
     [[nodiscard]] shell::Location currentMessage() const;
-    /// The messages of the selected rows, or of all that are shown if at most one is selected. It is empty unless each
-    /// of them names a message of the same topic.
-    [[nodiscard]] std::optional<models::replay::Selection> messages() const;
+    /// The messages of the selected rows, or of all that are shown. It is empty unless each of them names a message of
+    /// the same topic.
+    [[nodiscard]] std::optional<models::replay::Selection> messages(bool selectedOnly) const;
     [[nodiscard]] bool namesMessages() const { return m_table != nullptr && m_namesMessages && !m_rows.rows.isEmpty(); }
     [[nodiscard]] bool canChart() const;
     /// It stays chosen for later results.

@@ -63,11 +63,11 @@ SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSess
     splitter->setSizes({600, 1400});
     widgets::pageLayout(this)->addWidget(splitter);
     addCommands();
-    for (const auto& id : {u"history"_s, u"saved"_s})
+    for (const auto& id : {u"examples"_s, u"history"_s, u"saved"_s})
         m_query->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_query))->small());
     for (const auto& id : {u"chart"_s, u"replay"_s})
         m_rows->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_rows))->small());
-    m_rows->setRowActions({m_actions[u"open"_s], m_actions[u"replay"_s]});
+    m_rows->setRowActions({m_actions[u"open"_s], m_actions[u"replaySelected"_s]});
 
     m_query->editor()->setCompleter([this](const QString& text, int position) {
         QStringList columns;
@@ -106,7 +106,7 @@ SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSess
         tr("Ask your topics with SQL"),
         tr("Each topic is a table with partition, offset, timestamp, key, value, headers and its "
            "top-level fields. latest('topic') has the newest value of each key. Press Ctrl+Enter to run."),
-        m_actions[u"example"_s], u"columns"_s);
+        m_actions[u"examples"_s], u"columns"_s);
     updateActions();
 }
 
@@ -142,14 +142,10 @@ void SqlPage::addCommands() {
     add(u"chart"_s, tr("Chart"), tr("Draw the numbers of the rows as bars"),
         [this] { m_rows->setChartWanted(m_actions[u"chart"_s]->isChecked()); });
     m_actions[u"chart"_s]->setCheckable(true);
-    add(u"replay"_s, tr("Replay…"), tr("Send the messages of the selected rows again, or those of all rows"),
-        [this] { replayRows(); });
-    add(u"example"_s, tr("Try an example"), tr("Run a query on one of the cluster's topics"), [this] {
-        m_query->setQuery(topics().isEmpty() ? u"SELECT * FROM topics"_s
-                                             : u"SELECT * FROM %1 LIMIT 100"_s.arg(nameInQuery(topics().first())),
-                          {});
-        run();
-    });
+    add(u"replay"_s, tr("Replay all…"), tr("Send the messages of all shown rows again"), [this] { replayRows(false); });
+    add(u"replaySelected"_s, tr("Replay selected…"), tr("Send the messages of the selected rows again"),
+        [this] { replayRows(true); });
+    add(u"examples"_s, tr("Examples"), tr("Start from a query for a common question"), [this] { showExamples(); });
 }
 
 void SqlPage::updateActions() {
@@ -165,11 +161,22 @@ void SqlPage::updateActions() {
           tr("Select a row that has the columns partition and offset, and topic if the query reads several"));
     allow("chart", m_rows->canChart(), tr("Run a query that has a column of numbers"));
     allow("replay", m_rows->namesMessages(), tr("Run a query that has the columns partition and offset"));
+    allow("replaySelected", m_rows->namesMessages() && !m_rows->table()->selectedKeys().isEmpty(),
+          tr("Select rows that have the columns partition and offset"));
     emit headerChanged();
 }
 
-void SqlPage::replayRows() {
-    const auto selection = m_rows->messages();
+void SqlPage::showExamples() {
+    auto* menu = menuBelow(m_query);
+    for (const auto& [question, sql] : exampleQueries(topics()))
+        menu->addAction(QString(question).replace(u'&', u"&&"_s), this, [this, sql = sql] {
+            m_query->editor()->replaceText(sql);
+            run();
+        });
+}
+
+void SqlPage::replayRows(bool selectedOnly) {
+    const auto selection = m_rows->messages(selectedOnly);
     if (!selection)
         return context().notify(
             {tr("Each row must be a message of the same topic. If the query reads several, it needs the column topic."),

@@ -51,7 +51,8 @@ private:
     void run();
     void showResult(const models::sql::TableResult& result, int firstCharacter, bool isAsWritten);
     void dropResult();
-    void replayRows();
+    void replayRows(bool selectedOnly);
+    void showExamples();
     void showHistory();
     void showSaved();
     void remember(const QString& sql);

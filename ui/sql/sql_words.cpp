@@ -2,6 +2,7 @@
 
 #include "models/sql/query.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 #include <QSet>
 
@@ -32,6 +33,37 @@ QStringList topicsIn(const QString& sql, const QStringList& topics) {
     QStringList named = topics;
     named.removeIf([&known](const QString& topic) { return !known.contains(topic); });
     return named;
+}
+
+namespace {
+struct ExampleText {
+    Q_DECLARE_TR_FUNCTIONS(SqlExamples)
+};
+} // namespace
+
+QList<std::pair<QString, QString>> exampleQueries(const QStringList& topics) {
+    QList<std::pair<QString, QString>> all;
+    const auto has = [&topics](const char* topic) { return topics.contains(QLatin1String(topic)); };
+    if (has("payments") && has("orders") && has("shipments"))
+        all = {
+            {ExampleText::tr("How many payments failed, by reason?"),
+             u"SELECT reason, count(*) FROM payments WHERE status = 'declined' GROUP BY reason"_s},
+            {ExampleText::tr("Which orders have no shipment?"),
+             u"SELECT orderId, customerId, total FROM orders o\nWHERE NOT EXISTS (SELECT 1 FROM shipments s WHERE s.orderId = o.orderId)"_s},
+            {ExampleText::tr("What is each customer's latest order?"),
+             u"SELECT key, value->>'orderId' AS orderId, value->>'total' AS total FROM latest('orders') ORDER BY key"_s}};
+    if (!topics.isEmpty()) {
+        const QString topic = has("payments") ? u"payments"_s : topics.first();
+        all +=
+            {{ExampleText::tr("Which messages of %1 were sent twice?").arg(topic),
+              u"SELECT key, count(*), value FROM %1 GROUP BY key, value HAVING count(*) > 1"_s.arg(nameInQuery(topic))},
+             {ExampleText::tr("What is the latest value of each key in %1?").arg(topic),
+              u"SELECT key, value FROM latest('%1')"_s.arg(topic)},
+             {ExampleText::tr("What do the messages of %1 look like?").arg(topic),
+              u"SELECT * FROM %1 LIMIT 100"_s.arg(nameInQuery(topic))}};
+    }
+    return all << std::pair(ExampleText::tr("Which groups are behind?"),
+                            u"SELECT \"group\", lag FROM groups WHERE lag > 0"_s);
 }
 
 QList<widgets::Completion> completions(const QString& sql, int position, const QStringList& topics,

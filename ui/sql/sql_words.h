@@ -11,6 +11,8 @@ QString nameInQuery(const QString& name);
 QStringList parametersIn(const QString& sql);
 /// Those of `topics` that the query names.
 QStringList topicsIn(const QString& sql, const QStringList& topics);
+/// Common questions with their queries, as far as these topics allow. Those of the demo get more.
+QList<std::pair<QString, QString>> exampleQueries(const QStringList& topics);
 /// Offers tables after FROM and JOIN, and columns elsewhere.
 QList<widgets::Completion> completions(const QString& sql, int position, const QStringList& topics,
                                        const QStringList& columns);

@@ -68,6 +68,20 @@ TracePage::TracePage(shell::PageContext& context, const models::session::Cluster
     m_card->body()->addLayout(line);
     m_stack->state()->asSecond();
     m_card->fill(m_stack);
+    m_value = new widgets::PlainLabel({}, m_card, theme::Face::Mono, theme::Ink::Secondary);
+    m_value->setWordWrap(true);
+    m_value->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_value->setContentsMargins(theme::kPad, theme::kGap, theme::kPad, theme::kGap);
+    m_card->body()->addWidget(m_value);
+    connect(m_steps, &widgets::TableView::currentKeyChanged, this, [this] {
+        const QModelIndex current = m_steps->currentIndex();
+        // JSON has no blanks at which a line could break.
+        m_value->setText(current.siblingAtColumn(m_steps->model()->columnCount() - 1)
+                             .data()
+                             .toString()
+                             .replace(u",\""_s, u", \""_s));
+        m_value->setVisible(current.isValid());
+    });
     auto* page = widgets::pageLayout(this);
     page->addLayout(makeForm());
     page->addWidget(m_card, 1);
@@ -128,6 +142,8 @@ QWidget* TracePage::firstFocus() {
 }
 
 void TracePage::clear() {
+    m_value->clear();
+    m_value->hide();
     if (const auto running = std::exchange(m_running, nullptr))
         running->stop();
     m_stop->setRefusal(tr("No search is running"));

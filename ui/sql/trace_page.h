@@ -52,6 +52,7 @@ private:
     QMap<QString, QLineEdit*> m_fields; ///< By their keys in the view.
     widgets::Card* m_card;
     widgets::PlainLabel* m_gaps;
+    widgets::PlainLabel* m_value = nullptr; ///< Of the current step.
     QWidget* m_further = nullptr;
     widgets::PlainTableView* m_steps;
     widgets::StateStack* m_stack;

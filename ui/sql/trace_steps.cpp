@@ -70,7 +70,7 @@ void collectIds(const models::serdes::JsonValue& value, const QStringList& path,
 } // namespace
 
 models::PlainTable stepsOf(const QList<TraceHit>& hits, const models::session::GroupsSnapshot* groups) {
-    constexpr int kCharactersMax = 200;
+    constexpr int kCharactersMax = 500;
     models::PlainTable table{{{u"time"_s, StepText::tr("Time")},
                               {u"delay"_s, StepText::tr("Delay"), true},
                               {u"topic"_s, StepText::tr("Topic")},

@@ -2,6 +2,7 @@
 // The sum of the selected cells of a column, as the status bar words it for messages and for the rows of a query.
 
 #include <QCoreApplication>
+#include <QLocale>
 #include <QString>
 
 namespace ui::widgets {
@@ -23,8 +24,8 @@ public:
     [[nodiscard]] QString text(const QString& title) const {
         constexpr int kDigits = 15; // More would show the noise of adding doubles.
         return tr("sum of %1: %2")
-            .arg(title, m_rest == 0 ? QString::number(m_whole)
-                                    : QString::number(static_cast<double>(m_rest + m_whole), 'g', kDigits));
+            .arg(title, m_rest == 0 ? QLocale().toString(m_whole)
+                                    : QLocale().toString(static_cast<double>(m_rest + m_whole), 'g', kDigits));
     }
 
 private:

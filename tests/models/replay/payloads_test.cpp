@@ -81,6 +81,10 @@ private slots:
                 QByteArray(99, 'x') + "\"}",
             "value.body");
         row("Gson's base64", "{\"body\":\"" + wrapped({Base64}).replace("=", "\\u003d") + "\"}", "value.body");
+        row("base64 of indented JSON", "{\"body\":\"" + wrapped({Base64}, std::string("\n ") + kOrder) + "\"}",
+            "value.body");
+        row("zlib in a field", "{\"body\":\"" + wrapped({Base64, Zlib}) + "\"}", "value.body");
+        row("base64url", "{\"body\":\"" + wrapped({Base64Url, Gzip}) + "\"}", "value.body");
         row("gzip in a field", "{\"body\":\"" + wrapped({Base64, Gzip}) + "\"}", "value.body");
         row("zstd in a field of gzip", wrapped({Gzip}, "{\"body\":\"" + wrapped({Base64, Zstd}).toStdString() + "\"}"),
             "value.body");
@@ -111,7 +115,8 @@ private slots:
                    "    data = base64.b64decode(request[\"data\"])\n"
                    "    data = bytes.fromhex(json.loads(data)[\"hex\"]) if request[\"op\"] == \"decode\" else "
                    "json.dumps({\"hex\": data.hex()}).encode()\n"
-                   "    print(json.dumps({\"data\": base64.b64encode(data).decode()}), flush=True)\n"));
+                   "    print(json.dumps({\"id\": request[\"id\"], \"data\": base64.b64encode(data).decode()}), "
+                   "flush=True)\n"));
     }
     void everyFormIsReadSearchedMaskedAndEdited() {
         QFETCH(QByteArray, value);
@@ -158,6 +163,24 @@ private slots:
         QCOMPARE(cell(edited, place + u".id"_s, decoder) + cell(edited, place + u".email"_s, decoder),
                  u"B-7buyer@example.org"_s);
         QCOMPARE(edited.value->left(2), value.left(2));
+        auto replacing = edits;
+        replacing.list = {{models::replay::Edit::Kind::Replace, u"value"_s, u"buyer"_s, u"seller"_s}};
+        const auto replaced = models::replay::Editor::open(replacing, {}).value()->edit(record).value().record;
+        QCOMPARE(cell(replaced, typed + u".email"_s, decoder), u"seller@example.org"_s);
+    }
+
+    void anEncodedFieldIsNoticedAtEveryPlace() {
+        QList<QByteArray> fields{wrapped({Base64, Gzip}), wrapped({Base64, Zlib}), wrapped({Base64, Zstd}),
+                                 "data_base64\""};
+        for (const char* start : {"", " ", "  ", "\n", "\n ", "\r\n", "\xef\xbb\xbf", "[", "[ ", "[\n", "[1,"})
+            fields << wrapped({Base64}, std::string(start) + kOrder);
+        for (const auto& field : std::as_const(fields))
+            for (std::size_t at = 0; at < 70; ++at)
+                QVERIFY2(models::serdes::mayHaveEncodedField(std::string(at, ' ') + '"' + field.toStdString() + '"' +
+                                                             std::string(70, ' ')),
+                         field.data());
+        QVERIFY(!models::serdes::mayHaveEncodedField(
+            "{\"City\":\"Wyoming, USA\",\"eye\":\"77001234-aaaa\",\"ICAO\":\"KLAX\",\"n\":\"e64\"}"));
     }
 
     void aMaskedValueIsAlsoMaskedInsideAPackedField() {
@@ -165,6 +188,46 @@ private slots:
             tests::withValue("{\"mail\":\"buyer@example.org\",\"copy\":\"" + wrapped({Base64, Gzip}) + "\"}");
         tests::MaskingRig rig(u"value.mail=hide"_s);
         QCOMPARE(cell(rig.masker.maskOrWithhold(record), u"value.copy.email"_s, rig.decoder), u"********"_s);
+    }
+
+    void whatCannotBeMaskedInsideIsWithheld() {
+        for (const QByteArray& body :
+             {QByteArray("\xef\xbb\xbf" + QByteArray(kOrder)).toBase64(), wrapped({Base64, Base64}),
+              wrapped({Base64, JsonString}), "<email>buyer@example.org</email>"_ba.toBase64(),
+              "{\"email\": NaN}"_ba.toBase64()})
+            QCOMPARE(tests::MaskingRig(u"value.body.email"_s).bytes("{\"body\":\"" + body + "\"}"), "withheld");
+        const QByteArray repeated = "{\"body\":\"" + wrapped({Base64}) + "\",\"to\":\"buyer@example.org\"}";
+        QCOMPARE(tests::MaskingRig(u"value.body=hide"_s).fields(repeated), "{`body`:`********`,`to`:`********`}");
+        QCOMPARE(tests::MaskingRig(u"value.text_data.a=hide"_s).fields("{\"data\":{\"a\":1}}"), "{`data`:{`a`:0}}");
+    }
+
+    void anEventKeepsItsFormAndADamagedFieldStopsAnEdit() {
+        const auto edited = [](const models::replay::Edit& edit, const QByteArray& value) {
+            models::replay::Edits edits;
+            edits.list = {edit};
+            const auto made = models::replay::Editor::open(edits, {}).value()->edit(tests::withValue(value));
+            return made ? *made->record.value : made.error().toUtf8();
+        };
+        using Edit = models::replay::Edit;
+        const QByteArray event = "{\"data_base64\":\"" + wrapped({Base64}) + "\"}";
+        QCOMPARE(edited({Edit::Kind::Set, u"value.data"_s, u"[1]"_s, {}}, event), "{\"data_base64\":\"WzFd\"}");
+        QCOMPARE(edited({Edit::Kind::Remove, u"value.data"_s, {}, {}}, event), "{}");
+        QVERIFY(
+            edited({Edit::Kind::Remove, u"value.a.email"_s, {}, {}}, "{\"a\":\"H4sIAAAAAAAA\"}").contains("damaged"));
+    }
+
+    void aProgramCannotMixUpMessagesOrStorePlainText() {
+        const QByteArray echo = "import sys\nfor line in sys.stdin: print(line.strip(), flush=True)";
+        const auto twice = std::make_shared<models::serdes::DecoderProgram>(
+            python("import time\nline = input()\nwhile True: print(line, flush=True); time.sleep(0.3)"));
+        twice->open({"first"}, {});
+        QVERIFY(twice->open({"second"}, {}).bytes != "first");
+        QCOMPARE(
+            std::make_shared<models::serdes::DecoderProgram>(python(echo))->open({"x"}, {}).wrapped("y").value_or(""),
+            "y");
+        const auto oneWay = std::make_shared<models::serdes::DecoderProgram>(
+            python(exampleOfTheManual().replace("b\"ACME\" + bz2.compress(data)", "data")));
+        QVERIFY(!oneWay->open({"x"}, {}).encode(kOrder));
     }
 
     void aFieldThatCannotBeOpenedIsReported() {
@@ -184,10 +247,10 @@ private slots:
         QTest::addColumn<QByteArray>("source");
         QTest::addColumn<QString>("reason");
         QTest::newRow("a crash") << "input(); raise KeyError('no key 7')"_ba
-                                 << u"ended without an answer. KeyError: 'no key 7'"_s;
+                                 << u"ended without an answer.\nKeyError: 'no key 7'"_s;
         QTest::newRow("other output") << "input(); print('hello', flush=True); input()"_ba << u"one line of JSON"_s;
-        QTest::newRow("an error") << "while input(): print('{\"error\": \"wrong key\"}', flush=True)"_ba
-                                  << u"says: wrong key"_s;
+        QTest::newRow("an error") << "while input(): print('{\"id\": 1, \"error\": \"wrong key\"}', flush=True)"_ba
+                                  << u"an error.\nwrong key"_s;
         QTest::newRow("a flood") << "while True: print('x' * 999999, end='')"_ba << u"more than 64 MB"_s;
     }
     void aProgramThatFailsGivesAReason() {
@@ -196,6 +259,9 @@ private slots:
         const auto decoder = std::make_shared<const Decoder>(models::serdes::Choice{.program = python(source)});
         const QString problem = decoder->read({"secret"}).problem;
         QVERIFY2(problem.contains(reason), qPrintable(problem));
+        models::serdes::Unread unread;
+        unread.add(problem);
+        QVERIFY(!unread.reasons().first().first.contains(u"key"));
         QCOMPARE(search(Kind::Text, u"x"_s, tests::withValue("{}"), decoder), u"0 found, 1 unread"_s);
         const auto masked = models::masking::Masker(tests::masksOf(u"value.a"_s), u"orders"_s, {}, decoder)
                                 .mask(tests::withValue("{}"));

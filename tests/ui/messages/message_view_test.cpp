@@ -163,6 +163,16 @@ private slots:
         QCOMPARE(m_view->selectedCount(), 0);
     }
 
+    void aRightClickMeansItsOwnCellAndKeepsTheSelection() {
+        m_window.append(records(4));
+        m_view->chooseRow(0);
+        m_view->selectAll();
+        QTest::mousePress(m_view->viewport(), Qt::RightButton, {}, middle(*m_view, 2));
+        QVERIFY(m_view->currentRow() == 2 && m_view->currentColumn() == MessageView::ValueColumn &&
+                m_view->selectedCount() == 4);
+        QTest::mouseRelease(m_view->viewport(), Qt::RightButton, {}, middle(*m_view, 2));
+    }
+
     void noColumnIsDroppedFromANarrowList() {
         m_window.append(records(3));
         m_view->setColumnShown(MessageView::SizeColumn, true);

@@ -263,6 +263,15 @@ class UntidyTopics(unittest.TestCase):
         print(f"{refused} of {count} queries were refused")
         self.assertLessEqual(refused, count // 50)
 
+    def test_counts_and_plain_words_take_shortcuts_that_change_nothing(self):
+        for query in (
+            'SELECT status, count(*) FROM "sql.orders" GROUP BY 1',
+            'SELECT total, id, count(*) FROM "sql.orders" WHERE id > 30 GROUP BY 1, 2 ORDER BY 1 DESC, 2',
+            'SELECT status, (SELECT count(*) FROM (SELECT 1 FROM "sql.orders" b WHERE b.id < length(a.status) GROUP BY b.id)) FROM "sql.orders" a WHERE id = 7',
+            "SELECT partition, offset FROM \"sql.orders\" WHERE status = 'paid'",
+        ):
+            self.assertEqual(comparable(rows_of(sql(query))), comparable(self.plain.execute(query).fetchall()), query)
+
     def test_search_has_the_same_latest_messages(self):
         done = samsa("search", "-t", "sql.orders", "--latest")
         found = [(each["partition"], each["offset"]) for each in map(json.loads, done.stdout.splitlines())]
@@ -403,7 +412,7 @@ class OwnTopics(unittest.TestCase):
         command = ("replay", "-t", "sql.twice", "--to-topic", "sql.once", "--distinct", "value.order")
         plan = samsa(*command, "--plan")
         self.assertIn("2 left out", plan.stdout + plan.stderr)
-        self.assertIn("missing or null in 1", plan.stdout + plan.stderr)
+        self.assertIn("null or empty in 1", plan.stdout + plan.stderr)
         self.assertEqual(samsa(*command, "--yes").returncode, 0)
         self.assertEqual(rows_of(sql('SELECT key FROM "sql.once" ORDER BY 1')), [["0/6"], ["0/7"], ["0/9"], ["1/1"], ["other"]])
         self.assertEqual(samsa(*command[:-1], "value.lines[*]", "--plan").returncode, 2)
@@ -411,6 +420,9 @@ class OwnTopics(unittest.TestCase):
     def test_a_value_that_cannot_be_opened_is_reported(self):
         fill("sql.damaged", [b"{}", gzip.compress(b"A-1042" * 9)[:-6], gzip.compress(bytes(70 << 20))])
         done = samsa("search", "-t", "sql.damaged", "--text", "A-1042")
+        fill("sql.field", ['{"body": "H4sIAAAAAAAA"}'])
+        self.assertEqual(sql("SELECT body->>'id' FROM \"sql.field\"").returncode, 3)
+        self.assertEqual(sql("SELECT 1", "--decoder", "sql.mistyped=cat").returncode, 2)
         self.assertTrue(done.returncode == 3 and "cut off" in done.stderr and "64 MB" in done.stderr, done.stderr)
 
     def test_a_trace_is_in_time_order_and_names_its_places(self):
