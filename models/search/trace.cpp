@@ -229,7 +229,7 @@ struct Trace::Private {
             SearchOptions options;
             options.times = order.times;
             options.remote = order.readsRemote ? RemoteData::Unchecked : RemoteData::Skip;
-            options.scan.readCommitted = true;
+            options.scan.readCommitted = options.scan.keepsConnections = true;
             options.scan.bytesPerSecond = (static_cast<qint64>(order.bytesPerSecond) + share - 1) / share;
             options.scan.bytesMax = static_cast<qint64>(order.bytesMax); // A scan counts the bytes of all its runs.
             SearchRun search(scan, own, sink);
@@ -289,6 +289,7 @@ Result<TraceResult> Trace::run(operations::Context& context) {
         }
     }
     const std::lock_guard lock(d.mutex);
+    d.scans.clear();
     std::ranges::sort(d.result.hits, {}, [](const TraceHit& hit) {
         return std::tie(hit.record.timestampMs, hit.topic, hit.record.partition, hit.record.offset);
     });

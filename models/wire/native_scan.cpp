@@ -401,7 +401,8 @@ Result<ScanEnd> NativeScan::run(const QString& topic, const QList<ScanRange>& ra
                               Error{ErrorCode::ChangedMeanwhile, topic,
                                     Reason::tr("the topic was deleted and created again while it was read")}});
     const std::lock_guard lock(m_mutex);
-    m_idleWorkers.clear();
+    if (!options.keepsConnections)
+        m_idleWorkers.clear();
     return m_end;
 }
 
