@@ -38,7 +38,7 @@ struct ScanOptions {
     qint64 bytesPerSecond = 0;         ///< 0 = no cap
     int fetchBytesMax = 2 << 20;
     std::chrono::milliseconds patience{30'000}; ///< a partition that brings nothing for so long is given up
-    bool keepsConnections = false; ///< Another run follows at once, and need not connect and log in again.
+    bool keepsConnections = false;              ///< Another run follows at once, and need not connect and log in again.
 };
 
 struct ScanProblem {
