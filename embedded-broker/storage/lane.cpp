@@ -67,7 +67,7 @@ Result<void> LogRoot::forgetProgress(const TopicPartition& tp) {
     return result;
 }
 
-Result<std::shared_ptr<File>> SegmentFile::open() {
+Result<std::shared_ptr<File>> SegmentFile::open(OpenMode mode) {
     const std::lock_guard lock(m_mutex);
     if (m_file)
         return m_file;
@@ -76,7 +76,7 @@ Result<std::shared_ptr<File>> SegmentFile::open() {
             m_file = shared;
         return shared;
     }
-    auto opened = m_disk.open(m_path, OpenMode::Create);
+    auto opened = m_disk.open(m_path, mode);
     if (!opened)
         return opened;
     if (m_relaxed || (!m_pinned && !mayStayOpen(**opened)))

@@ -22,7 +22,8 @@ namespace broker::storage {
 class SegmentFile {
 public:
     SegmentFile(Disk& disk, std::string path, bool isNew) : m_disk(disk), m_path(std::move(path)), m_new(isNew) {}
-    Result<std::shared_ptr<File>> open();
+    /// A reader on another thread passes ReadWrite, so that it cannot bring back a file that was removed meanwhile.
+    Result<std::shared_ptr<File>> open(OpenMode mode = OpenMode::Create);
     [[nodiscard]] const std::string& path() const { return m_path; }
     /// The segment is closed and synced: the handle stays only as long as somebody reads through it. False when it was so already.
     bool relax();

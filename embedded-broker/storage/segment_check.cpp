@@ -25,7 +25,7 @@ public:
     Result<Bytes> at(std::uint64_t position, std::uint64_t length) {
         if (position < m_at || position + length > m_at + m_bytes.size()) {
             if (!m_file) {
-                auto file = TRY(m_range.file->open());
+                auto file = TRY(m_range.file->open(OpenMode::ReadWrite));
                 m_file = std::move(file);
             }
             m_bytes.resize(std::min(std::max(length, kChunkBytes), m_range.to - position));

@@ -126,11 +126,20 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
                 lost.insert({name, topic->id, index});
         }
     }
-    m_lossIsDue = m_lossIsDue || std::ranges::any_of(m_stage.history.writes, [&](const auto& each) {
-                      return each.second.outcome == Outcome::Done && lost.contains(each.second.place);
-                  });
+    for (const auto& [id, write] : m_stage.history.writes)
+        if (write.outcome == Outcome::Done && lost.contains(write.place))
+            m_topicsWithLoss.insert(write.place.topicId);
     m_stage.history.destroyed.merge(lost);
     return true;
+}
+
+bool Damage::lossIsDue() {
+    return std::ranges::any_of(m_topicsWithLoss, [this](const auto& id) { return m_lab.image().topic(id) != nullptr; });
+}
+
+bool Damage::isUnnoticedOn(int node) {
+    const auto* registration = m_lab.image().broker(node);
+    return node == m_victim && registration != nullptr && registration->epoch == m_victimEpoch;
 }
 
 bool Damage::votersAgree() {
@@ -163,6 +172,7 @@ std::optional<std::string> Damage::inflict(const std::string& verb, int node, br
         return {};
     m_any = true;
     m_victim = node;
+    m_victimEpoch = m_lab.image().broker(node)->epoch;
     m_victimStarted = kNever;
     nodes.kill(node);
     auto& disk = nodes.disk(node);
@@ -214,7 +224,7 @@ bool Damage::followAdvice(int node, std::string_view failure) {
 
 void Damage::forget() {
     m_victim = 0;
-    m_lossIsDue = false;
+    m_topicsWithLoss.clear();
     m_copies.clear();
 }
 

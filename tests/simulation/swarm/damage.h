@@ -25,7 +25,10 @@ public:
     void forget();
     [[nodiscard]] bool any() const { return m_any; }
     /// A partition has lost its only replica, so the cluster must say so.
-    [[nodiscard]] bool lossIsDue() const { return m_lossIsDue; }
+    [[nodiscard]] bool lossIsDue();
+    /// The controller still has the registration from before the damage. Fetches that the node sent before may yet
+    /// arrive, and make it the only in-sync replica of a partition that is moved to it alone.
+    [[nodiscard]] bool isUnnoticedOn(int node);
 
 private:
     [[nodiscard]] bool hasRecovered(int node);
@@ -38,7 +41,8 @@ private:
     Instant m_victimStarted = kNever;
     bool m_needsEmptyDisk = false;
     bool m_any = false;
-    bool m_lossIsDue = false;
+    broker::BrokerEpoch m_victimEpoch = -1;
+    std::set<broker::Uuid> m_topicsWithLoss;
     std::map<int, std::map<std::string, std::string>> m_copies;
 };
 

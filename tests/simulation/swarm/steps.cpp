@@ -263,6 +263,8 @@ Steps::Taken Steps::onAssignments(const Target& target) {
             if (const auto node = target.random->between(1, m_nodes.nodeCount());
                 std::ranges::count(replicas, node) == 0)
                 replicas.push_back(static_cast<int>(node));
+        if (replicas.size() == 1 && damage.isUnnoticedOn(replicas.front()))
+            return false;
         m_stage.print(0, fmt::format("to {}", replicas));
         admin->spawn(admin->reassign(target.topic, target.partition, replicas));
     } else if (verb == "cancel-reassignment") {
