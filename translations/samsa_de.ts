@@ -4192,6 +4192,8 @@
     <translation>%1 ist beigetreten</translation></message>
   <message><source>%1 keeps creating producers</source>
     <translation>%1 erstellt ständig neue Producer</translation></message>
+  <message><source>%1 keeps retrying the same message</source>
+    <translation>%1 versucht immer wieder dieselbe Nachricht</translation></message>
   <message><source>%1 lacks its records below offset %2</source>
     <translation>in %1 fehlen die Records vor Offset %2</translation></message>
   <message><source>%1 left</source><comment>a member of a group</comment>
@@ -4622,6 +4624,8 @@
     <translation>Greift mit dieser Wahrscheinlichkeit, etwa 0.02, 2% oder 1/50.</translation></message>
   <message><source>Freezes a broker's process. Healing resumes it.</source>
     <translation>Friert den Prozess eines Brokers ein. Das Beheben setzt ihn fort.</translation></message>
+  <message><source>Give up on a message after a few attempts, and send it to a dead-letter topic</source>
+    <translation>Geben Sie eine Nachricht nach einigen Versuchen auf und senden Sie sie an ein Dead-Letter-Topic</translation></message>
   <message><source>Heal the script's faults</source>
     <translation>Störungen des Skripts beheben</translation></message>
   <message><source>Healed: %1</source>
@@ -4632,8 +4636,12 @@
     <translation>%1-Anfragen %2 lang zurückhalten</translation></message>
   <message><source>It committed past messages that were never delivered to it.</source>
     <translation>Die Gruppe hat über Nachrichten hinaus committet, die ihr nie zugestellt wurden.</translation></message>
+  <message><source>It goes back to the same offset again and again, and commits nothing new.</source>
+    <translation>Die Gruppe springt immer wieder zum selben Offset zurück und committet nichts Neues.</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
     <translation>Es ist unbekannt, ob %1 Nachrichten übersprungen hat</translation></message>
+  <message><source>It is too early to tell whether %1 is stuck</source>
+    <translation>Es ist noch zu früh, um zu sagen, ob %1 festhängt</translation></message>
   <message><source>It never learns whether a message was stored.</source>
     <translation>Der Client erfährt nie, ob eine Nachricht gespeichert wurde.</translation></message>
   <message><source>It reads with read_uncommitted, and a transaction's outcome is not known yet.</source>
@@ -4646,6 +4654,8 @@
     <translation>Der Client verwendet Kafka Streams, dessen lokaler Zustand neuer ist als der Snapshot. Löschen Sie zuerst sein Zustandsverzeichnis.</translation></message>
   <message><source>It uses the transactional ID %1, and the rewind ends its producer's session.</source>
     <translation>Der Client verwendet die Transaktions-ID %1, und das Zurückspulen beendet die Session seines Producers.</translation></message>
+  <message><source>It went back %1 times in %2 s to offset %3 of %4</source>
+    <translation>Sie sprang %1-mal in %2 s zu Offset %3 von %4 zurück</translation></message>
   <message><source>It wrote %1 that way</source>
     <translation>Der Client hat %1 so geschrieben</translation></message>
   <message><source>It wrote %1 without a producer ID</source>
@@ -4942,6 +4952,10 @@
     <translation>Der Prozess dieser Producer ist unbekannt.</translation></message>
   <message><source>There are too many gaps between its fetches to check them all.</source>
     <translation>Zwischen den Abrufen der Gruppe gibt es zu viele Lücken, um alle zu prüfen.</translation></message>
+  <message><source>These findings are from the run that failed</source>
+    <translation>Diese Befunde stammen aus dem fehlgeschlagenen Lauf</translation></message>
+  <message><source>They are replaced once there is something new to judge.</source>
+    <translation>Sie werden ersetzt, sobald es Neues zu beurteilen gibt.</translation></message>
   <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but its response was lost. %3.</source>
     <translation>Dieser Batch wurde doppelt gespeichert, an den Offsets %1 und %2. Der erste Schreibvorgang gelang, aber die Antwort ging verloren. %3.</translation></message>
   <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but the client was not told so. %3.</source>

@@ -4192,6 +4192,8 @@
     <translation>%1 已加入</translation></message>
   <message><source>%1 keeps creating producers</source>
     <translation>%1 不断创建生产者</translation></message>
+  <message><source>%1 keeps retrying the same message</source>
+    <translation>%1 一直在重试同一条消息</translation></message>
   <message><source>%1 lacks its records below offset %2</source>
     <translation>%1 缺少偏移量 %2 之前的记录</translation></message>
   <message><source>%1 left</source><comment>a member of a group</comment>
@@ -4622,6 +4624,8 @@
     <translation>以此概率触发，例如 0.02、2% 或 1/50。</translation></message>
   <message><source>Freezes a broker's process. Healing resumes it.</source>
     <translation>冻结 Broker 的进程。修复后会恢复运行。</translation></message>
+  <message><source>Give up on a message after a few attempts, and send it to a dead-letter topic</source>
+    <translation>尝试几次后放弃该消息，并将其发送到死信主题</translation></message>
   <message><source>Heal the script's faults</source>
     <translation>修复脚本的故障</translation></message>
   <message><source>Healed: %1</source>
@@ -4632,8 +4636,12 @@
     <translation>将 %1 请求扣留 %2</translation></message>
   <message><source>It committed past messages that were never delivered to it.</source>
     <translation>该组提交的偏移量越过了从未投递给它的消息。</translation></message>
+  <message><source>It goes back to the same offset again and again, and commits nothing new.</source>
+    <translation>它反复回到同一个偏移量，且没有提交新的进度。</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
     <translation>无法确定 %1 是否跳过了消息</translation></message>
+  <message><source>It is too early to tell whether %1 is stuck</source>
+    <translation>现在判断 %1 是否卡住还为时过早</translation></message>
   <message><source>It never learns whether a message was stored.</source>
     <translation>该客户端无从得知消息是否已存储。</translation></message>
   <message><source>It reads with read_uncommitted, and a transaction's outcome is not known yet.</source>
@@ -4646,6 +4654,8 @@
     <translation>该客户端运行 Kafka Streams，其本地状态比快照更新。请先删除其状态目录。</translation></message>
   <message><source>It uses the transactional ID %1, and the rewind ends its producer's session.</source>
     <translation>该客户端使用事务 ID %1，回退会结束其生产者的会话。</translation></message>
+  <message><source>It went back %1 times in %2 s to offset %3 of %4</source>
+    <translation>它在 %2 秒内 %1 次回到 %4 的偏移量 %3</translation></message>
   <message><source>It wrote %1 that way</source>
     <translation>该客户端以这种方式写入了 %1</translation></message>
   <message><source>It wrote %1 without a producer ID</source>
@@ -4942,6 +4952,10 @@
     <translation>这些生产者所在的进程未知。</translation></message>
   <message><source>There are too many gaps between its fetches to check them all.</source>
     <translation>该组各次拉取之间的间隙太多，无法全部检查。</translation></message>
+  <message><source>These findings are from the run that failed</source>
+    <translation>这些结果来自失败的那次运行</translation></message>
+  <message><source>They are replaced once there is something new to judge.</source>
+    <translation>一旦有新的内容可供评估，它们就会被替换。</translation></message>
   <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but its response was lost. %3.</source>
     <translation>此批次存储了两次，位于偏移量 %1 和 %2。第一次写入已成功，但响应丢失了。%3。</translation></message>
   <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but the client was not told so. %3.</source>

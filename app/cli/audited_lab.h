@@ -13,6 +13,7 @@ public:
     AuditedLab(const std::string& cluster, std::string command);
 
     [[nodiscard]] const std::string& cluster() const { return m_lab.cluster(); }
+    [[nodiscard]] const std::string& command() const { return m_command; }
     /// control/README.md lists the calls.
     broker::Result<nlohmann::json> call(const std::string& name,
                                         const nlohmann::json& arguments = nlohmann::json::object());

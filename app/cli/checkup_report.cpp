@@ -31,6 +31,8 @@ CheckupReport::CheckupReport(const nlohmann::json& checkup) {
     for (const auto& one : fieldList(checkup, "findings")) {
         const auto field = [&one](const char* name) { return printable(fieldText(one, name)); };
         Finding finding{field("rule"), field("level"), field("title"), field("clientName"), {field("detail")}};
+        if (field("waived") == "true")
+            finding.level = "waived";
         for (const auto& evidence : fieldList(one, "evidence"))
             finding.lines.push_back("- " + printable(fieldText(evidence, "text")));
         if (!field("fix").empty())
@@ -61,6 +63,14 @@ CheckupReport CheckupReport::failed(const std::string& reason) {
 
 std::ptrdiff_t CheckupReport::count(std::string_view level) const {
     return std::ranges::count(m_findings, level, &Finding::level);
+}
+
+std::set<std::string> CheckupReport::failedRules() const {
+    std::set<std::string> rules;
+    for (const auto& finding : m_findings)
+        if (finding.level == "error")
+            rules.insert(finding.rule);
+    return rules;
 }
 
 std::string CheckupReport::text() const {

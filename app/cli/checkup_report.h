@@ -2,6 +2,7 @@
 // The check-up of `samsa cluster run`, for the terminal and as JUnit XML.
 
 #include <nlohmann/json_fwd.hpp>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,8 @@ public:
     static CheckupReport failed(const std::string& reason);
 
     [[nodiscard]] bool hasErrors() const { return count("error") > 0; }
+    /// The rules that found an error.
+    [[nodiscard]] std::set<std::string> failedRules() const;
     [[nodiscard]] std::string text() const;
     /// Each finding is a test case. Errors fail, and unknown results are skipped.
     [[nodiscard]] std::string junit() const;

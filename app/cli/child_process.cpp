@@ -16,11 +16,13 @@ namespace app::cli {
 namespace {
 
 volatile pid_t runningChild = 0; // only the handler below and runCommand use it
+volatile std::sig_atomic_t lastSignal = 0;
 
 /// What a terminal sends goes to its whole foreground group: the child has it already, and to many programs a second
 /// Ctrl+C means that they shall not clean up.
 void passOn(int signal, siginfo_t* info, void*) {
     const int before = errno;
+    lastSignal = signal;
     const bool hasIt = info->si_code == SI_KERNEL && ::getpgid(runningChild) == ::getpgrp();
     if (runningChild > 0 && !hasIt)
         ::kill(runningChild, signal);
@@ -69,8 +71,10 @@ int runCommand(const std::vector<std::string>& command, const std::vector<std::s
     action.sa_flags = SA_SIGINFO;
     for (const int signal : {SIGTERM, SIGINT, SIGHUP})
         ::sigaction(signal, &action, nullptr);
-    for (const int signal : early)
+    for (const int signal : early) {
+        lastSignal = signal;
         ::kill(pid, signal);
+    }
     ::sigprocmask(SIG_SETMASK, &before, nullptr);
 
     int status = 0;
@@ -78,6 +82,10 @@ int runCommand(const std::vector<std::string>& command, const std::vector<std::s
         ;
     runningChild = 0;
     return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
+
+int receivedSignal() {
+    return lastSignal;
 }
 
 } // namespace app::cli

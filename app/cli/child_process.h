@@ -12,5 +12,7 @@ namespace app::cli {
 /// it, and waits. Its exit code, 128 + N when signal N ended it, 127 when there is no such program, 126 when it cannot
 /// run.
 int runCommand(const std::vector<std::string>& command, const std::vector<std::string>& environment);
+/// The last of those signals that has arrived since the first command began, or zero.
+int receivedSignal();
 
 } // namespace app::cli

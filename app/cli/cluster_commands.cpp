@@ -90,6 +90,15 @@ void addLabOptions(CLI::App* command, Options& options) {
         ->expected(0, 1)
         ->type_name("FILE");
     command->add_option("--seed", options.seed, "the seed of --chaos; the same seed gives the same schedule");
+    command->add_option("--seeds", options.seeds, "try this many seeds, each on a new cluster, until one fails")
+        ->check(CLI::Range(1, 1'000'000).description(""))
+        ->type_name("N");
+    command
+        ->add_option(
+            "--shrink", options.shrunkFile,
+            "if the run fails, reduce its faults to the few that matter; --shrink=FILE says where to save them")
+        ->expected(0, 1)
+        ->type_name("FILE");
     command
         ->add_option("--fired", options.firedFile,
                      "where --chaos writes the faults that fired (default: a file in Samsa's folder chaos/)")
@@ -98,6 +107,12 @@ void addLabOptions(CLI::App* command, Options& options) {
                       "fail over, rebalance and treat a full disk as slowly and strictly as Apache Kafka does");
     command->add_flag("--checkup", options.checkup,
                       "watch the command's clients for mistakes, and exit with 3 if the check-up finds an error");
+    command
+        ->add_option("--waive", options.waivers,
+                     "a rule that does not fail the run, for all or for one client ID or group; implies --checkup")
+        ->allow_extra_args(false)
+        ->type_name("RULE[:NAME]");
+    command->add_flag("--strict", options.strict, "count the check-up's warnings as errors; implies --checkup");
     command->add_option("--junit", options.junitFile, "write the check-up as JUnit XML; implies --checkup")
         ->type_name("FILE");
 }
@@ -218,7 +233,9 @@ int runCluster(int argc, char** argv) {
         add("run", "run COMMAND with a new cluster (see BOOTSTRAP_SERVERS in its environment), then delete the cluster",
             [&](const Options&) {
                 options.chaos = app.get_subcommand("run")->count("--chaos") > 0;
-                options.checkup = options.checkup || !options.junitFile.empty();
+                options.shrink = app.get_subcommand("run")->count("--shrink") > 0;
+                options.checkup =
+                    options.checkup || options.strict || !options.waivers.empty() || !options.junitFile.empty();
                 return run(options);
             });
     addShape(command, options);

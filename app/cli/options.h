@@ -38,9 +38,14 @@ struct Options {
     bool chaos = false;
     std::string chaosFile; ///< Empty for the default chaos.
     std::optional<std::uint32_t> seed;
+    std::optional<std::uint32_t> seeds;
+    bool shrink = false;
+    std::string shrunkFile; ///< Empty for a file in Samsa's folder.
     std::string firedFile;
     bool likeKafka = false;
     bool checkup = false;
+    std::vector<std::string> waivers;
+    bool strict = false;
     std::string junitFile;
     std::vector<std::string> words;   ///< As they were typed, after "samsa cluster".
     std::vector<std::string> command; ///< The words after "--".

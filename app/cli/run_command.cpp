@@ -5,18 +5,18 @@
 #include "app/cli/checkup_report.h"
 #include "app/cli/child_process.h"
 #include "app/cli/output.h"
+#include "app/cli/run_remains.h"
+#include "app/cli/shrink.h"
 #include "app/cli/temporary_cluster.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/cluster/files.h"
 #include "embedded-broker/faults/script.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <chrono>
 #include <cstdio>
 #include <filesystem>
-#include <fmt/chrono.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <random>
 
 namespace app::cli {
@@ -28,25 +28,13 @@ using Json = nlohmann::json;
 
 namespace {
 
-constexpr std::size_t kFiredFilesKept = 100;
 constexpr int kCannotExecute = 126;
 constexpr int kCommandNotFound = 127;
+constexpr int kSignalBase = 128;
+constexpr int kConfirmingRuns = 5;
 
 void say(const std::string& sentence) {
     fmt::print(stderr, "samsa: {}\n", sentence);
-}
-
-/// Writes in place, because the user may name a pipe or /dev/stdout.
-Result<void> writeOutput(const std::string& path, const std::string& text) {
-    std::error_code ignored; // Opening the file reports what is wrong.
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-    std::FILE* const file = std::fopen(path.c_str(), "we");
-    if (!file)
-        return std::unexpected(broker::systemError("write", path, errno));
-    const bool written = std::fwrite(text.data(), 1, text.size(), file) == text.size();
-    if (std::fclose(file) != 0 || !written)
-        return std::unexpected(broker::systemError("write", path, errno));
-    return {};
 }
 
 /// Refuses options that cannot work, before anything starts.
@@ -54,11 +42,17 @@ Result<void> checkRunOptions(const Options& options) {
     const auto refuse = [](const std::string& message) { return broker::fail(ErrorCode::InvalidArgument, message); };
     if (options.command.empty())
         return refuse("specify a command: samsa cluster run [OPTIONS] -- COMMAND [ARGUMENTS]");
-    if (!options.chaos && (options.seed || !options.firedFile.empty()))
-        return refuse(fmt::format("{} requires --chaos", options.seed ? "--seed" : "--fired"));
+    for (const auto& [isGiven, option] : {std::pair{options.seed.has_value(), "--seed"},
+                                          {options.seeds.has_value(), "--seeds"},
+                                          {options.shrink, "--shrink"},
+                                          {!options.firedFile.empty(), "--fired"}})
+        if (isGiven && !options.chaos)
+            return refuse(fmt::format("{} requires --chaos", option));
+    if ((options.seeds || options.shrink) && options.stateFile == "-")
+        return refuse("--seeds and --shrink read --state for each run, so give a file instead of standard input");
     if (std::ranges::count(options.words, "--chaos=") > 0)
         return refuse("--chaos= names no file; use --chaos=FILE, or --chaos alone for the default faults");
-    for (const auto& output : {options.firedFile, options.junitFile})
+    for (const auto& output : {options.firedFile, options.junitFile, options.shrunkFile})
         if (std::error_code ignored; std::filesystem::equivalent(output, options.chaosFile, ignored))
             return refuse(fmt::format("{} is the file of --chaos; name another file for the output", output));
     return {};
@@ -78,30 +72,54 @@ Result<Json> scriptOf(const Options& options) {
     return script;
 }
 
-/// A new file in Samsa's own folder, from which the oldest files are removed.
-std::string newFiredFile(const std::string& runId) {
-    const std::string folder = stateDirectory() + "/chaos";
-    std::error_code error;
-    std::vector<std::filesystem::path> files;
-    for (std::filesystem::directory_iterator it(folder, error), end; !error && it != end; it.increment(error))
-        if (it->path().extension() == ".faults" && it->path().filename().string().starts_with("fired-"))
-            files.push_back(it->path());
-    std::ranges::sort(files); // Their names begin with the time.
-    for (std::size_t i = 0; i + kFiredFilesKept <= files.size(); ++i)
-        std::filesystem::remove(files[i], error);
-    return fmt::format("{}/fired-{}.faults", folder, runId);
+/// `options`' command line for one run with this seed, and with another file for --chaos.
+std::string rerunLine(const Options& options, const std::string& chaosFile, const std::string& seed) {
+    std::vector<std::string> words;
+    for (std::size_t i = 0; i < options.words.size(); ++i) {
+        const std::string& word = options.words[i];
+        const std::string option = word.substr(0, word.find('='));
+        const bool isBare =
+            (option == "--chaos" && options.chaosFile.empty()) || (option == "--shrink" && options.shrunkFile.empty());
+        if (option != "--chaos" && option != "--seed" && option != "--fired" && option != "--seeds" &&
+            option != "--shrink")
+            words.push_back(word);
+        else if (word == option && !isBare)
+            ++i; // The next word is its value.
+    }
+    words.insert(words.end(), {chaosFile.empty() ? "--chaos" : "--chaos=" + chaosFile, "--seed", seed, "--"});
+    words.insert(words.end(), options.command.begin(), options.command.end());
+    return commandLine(words);
 }
+
+struct RunOutcome {
+    int code = kOk;
+    bool isJudged = false; ///< The command ran to its end, and the cluster reported on it.
+    int commandCode = kOk;
+    std::set<std::string> failedRules = {};
+    std::string firedText = {};
+    std::string id = {};
+
+    [[nodiscard]] bool failsLike(const RunOutcome& first) const {
+        return first.commandCode != kOk ? commandCode == first.commandCode
+                                        : std::ranges::includes(failedRules, first.failedRules);
+    }
+};
+
+/// A trial of --shrink prints no report and leaves nothing behind.
+enum class Purpose { Run, Trial };
 
 /// One run of the command on a cluster that serves.
 class LabRun {
 public:
-    LabRun(const Options& options, const ClusterStatus& cluster, const Json& script)
+    LabRun(const Options& options, const ClusterStatus& cluster, const Json& script, Purpose purpose)
         : m_options(options)
         , m_cluster(cluster)
         , m_script(script)
+        , m_isTrial(purpose == Purpose::Trial)
         , m_lab(cluster.name, commandLine(options.words))
-        , m_id(fmt::format("{:%Y%m%d-%H%M%S}-{}", fmt::gmtime(std::time(nullptr)),
-                           cluster.name.substr(cluster.name.size() - 4))) {}
+        , m_outcome{.id = newRunId(cluster.name)} {}
+
+    [[nodiscard]] const RunOutcome& outcome() const { return m_outcome; }
 
     int run() {
         const auto environment = clientEnvironment(m_cluster);
@@ -111,27 +129,38 @@ public:
             const auto& error = prepared.error();
             return error.code == ErrorCode::InvalidArgument ? reportUsage(error.message) : report(error);
         }
-        const int commandCode = runCommand(m_options.command, *environment);
+        if (receivedSignal() != 0)
+            return kSignalBase + receivedSignal();
+        const int commandCode = m_outcome.commandCode = runCommand(m_options.command, *environment);
         const int chaosCode = m_options.chaos ? finishChaos() : kOk;
         const int checkupCode = m_options.checkup ? finishCheckup() : kOk;
         const int code = commandCode != kOk ? commandCode : checkupCode;
         const bool ranToItsEnd = code != kCannotExecute && code != kCommandNotFound && code != kInterrupted;
-        if (code != kOk && ranToItsEnd && (m_options.chaos || m_options.checkup))
+        m_outcome.isJudged = ranToItsEnd && receivedSignal() == 0 && chaosCode == kOk && checkupCode != kFailure;
+        if (code != kOk && ranToItsEnd && (m_options.chaos || m_options.checkup) && !m_isTrial)
             explainFailure();
         return code != kOk ? code : chaosCode;
     }
 
 private:
+    Result<Json> askCheckup() {
+        return m_lab.call("checkup", {{"waive", m_options.waivers}, {"strict", m_options.strict}});
+    }
+
     Result<void> prepare() {
         if (m_script.contains("text"))
             TRY(m_lab.call("check-script", m_script));
         if (m_options.checkup)
             TRY(m_lab.call("observe", {{"on", true}}));
+        if (!m_options.waivers.empty())
+            TRY(askCheckup()); // It refuses a misspelled rule.
         if ((m_options.likeKafka || m_options.chaos) && m_cluster.engine == Engine::Samsa)
             TRY(m_lab.call("like-kafka", {{"on", true}}));
         if (m_options.chaos) {
             TRY(m_lab.call("script", m_script));
-            say(fmt::format("chaos with seed {}; it begins at the first client request", fieldText(m_script, "seed")));
+            if (!m_isTrial)
+                say(fmt::format("chaos with seed {}; it begins at the first client request",
+                                fieldText(m_script, "seed")));
         }
         return {};
     }
@@ -140,12 +169,15 @@ private:
         const auto fired = m_lab.call("stop-script");
         if (!fired)
             return report(fired.error());
+        m_outcome.firedText = fieldText(*fired, "text");
+        if (m_isTrial)
+            return kOk;
         if (const auto problem = fieldText(*fired, "problem"); !problem.empty())
             say(printable(problem));
         for (const auto& line : fieldList(*fired, "neverFired"))
             say("never fired: " + printable(line.is_string() ? line.get<std::string>() : line.dump()));
-        const std::string path = m_options.firedFile.empty() ? newFiredFile(m_id) : m_options.firedFile;
-        if (const auto written = writeOutput(path, fieldText(*fired, "text")); !written)
+        const std::string path = m_options.firedFile.empty() ? newFiredFile(m_outcome.id) : m_options.firedFile;
+        if (const auto written = writeOutput(path, m_outcome.firedText); !written)
             return report(written.error());
         m_firedFile = path;
         say("the faults that fired are in " + path);
@@ -153,10 +185,12 @@ private:
     }
 
     int finishCheckup() {
-        const auto checkup = m_lab.call("checkup");
+        const auto checkup = askCheckup();
         const auto findings = checkup ? CheckupReport(*checkup) : CheckupReport::failed(checkup.error().message);
-        fmt::print(stderr, "{}", findings.text());
-        if (!m_options.junitFile.empty())
+        m_outcome.failedRules = findings.failedRules();
+        if (!m_isTrial || !checkup)
+            fmt::print(stderr, "{}", findings.text());
+        if (!m_isTrial && !m_options.junitFile.empty())
             if (const auto written = writeOutput(m_options.junitFile, findings.junit()); !written)
                 return report(written.error());
         if (!checkup)
@@ -164,76 +198,109 @@ private:
         return findings.hasErrors() ? kNotOk : kOk;
     }
 
-    /// Copies the cluster to a stopped one, which outlives this process.
-    Result<void> keepAs(const std::string& name) {
-        TRY(m_lab.call("snapshot", {{"tag", name}}));
-        ClusterSpec spec;
-        spec.name = name;
-        spec.from = m_cluster.name + '@' + name;
-        const auto note =
-            beginNote({"ForkCluster", name, -1, {}, "a fork of " + spec.from, commandLine(m_options.words)});
-        auto client = ClusterClient::start(spec);
-        endNote(note, client.has_value(), client ? std::string() : client.error().message);
-        if (!client)
-            return std::unexpected(client.error());
-        TRY(client->call({.action = Action::Stop}, kStopTimeout));
-        return client->waitForEnd(kStopTimeout);
-    }
-
-    /// This run's command line, with another file for --chaos and with the seed spelled out.
-    [[nodiscard]] std::string rerunLine(const std::string& chaosFile) const {
-        std::vector<std::string> words;
-        for (std::size_t i = 0; i < m_options.words.size(); ++i) {
-            const std::string& word = m_options.words[i];
-            const std::string option = word.substr(0, word.find('='));
-            if (option != "--chaos" && option != "--seed" && option != "--fired")
-                words.push_back(word);
-            else if (word == option && (option != "--chaos" || !m_options.chaosFile.empty()))
-                ++i; // The next word is its value.
-        }
-        words.insert(words.end(), {chaosFile.empty() ? "--chaos" : "--chaos=" + chaosFile, "--seed",
-                                   fieldText(m_script, "seed"), "--"});
-        words.insert(words.end(), m_options.command.begin(), m_options.command.end());
-        return commandLine(words);
-    }
-
     void explainFailure() {
-        const std::string name = "failed-" + m_id;
-        if (const auto kept = keepAs(name); kept)
-            say(fmt::format("the run failed, so its data was kept as the stopped cluster '{0}'\n"
-                            "  open it:           samsa cluster up {0}\n"
-                            "  delete it:         samsa cluster down {0} --delete",
-                            name));
-        else
-            say("the run failed, and its data could not be kept: " + kept.error().message);
+        const auto checkup = askCheckup(); // Chaos is observed even without --checkup.
+        say(keepCluster(m_lab, m_outcome.id, checkup ? fieldList(*checkup, "findings") : Json::array()));
+        const std::string seed = fieldText(m_script, "seed");
         if (m_options.chaos)
-            fmt::print(stderr, "  repeat the seed:   {}\n", rerunLine(m_options.chaosFile));
+            fmt::print(stderr, "  repeat the seed:   {}\n", rerunLine(m_options, m_options.chaosFile, seed));
         if (!m_firedFile.empty())
-            fmt::print(stderr, "  replay the faults: {}\n", rerunLine(m_firedFile));
+            fmt::print(stderr, "  replay the faults: {}\n", rerunLine(m_options, m_firedFile, seed));
     }
 
     const Options& m_options;
     const ClusterStatus& m_cluster;
     const Json& m_script;
+    bool m_isTrial;
     AuditedLab m_lab;
-    std::string m_id; ///< Names what the run leaves behind: the time in UTC and four random digits.
+    RunOutcome m_outcome;
     std::string m_firedFile;
 };
+
+RunOutcome runOnce(const Options& options, const Json& script, Purpose purpose) {
+    RunOutcome outcome;
+    const int code = withTemporaryCluster(options, "run", [&](const ClusterStatus& cluster) {
+        LabRun run(options, cluster, script, purpose);
+        const int runCode = run.run();
+        outcome = run.outcome();
+        return outcome.code = runCode;
+    });
+    outcome.isJudged = outcome.isJudged && code == outcome.code;
+    outcome.code = code;
+    return outcome;
+}
+
+/// Looks for the fewest faults with which the command fails as it did in `first`, and saves them.
+void shrinkFailure(const Options& options, Json script, const RunOutcome& first) {
+    const auto textOf = [](const Steps& steps) { return fmt::format("like-kafka\n{}\n", fmt::join(steps, "\n")); };
+    const Steps all = stepsOf(first.firedText);
+    bool isCutShort = false;
+    const auto fails = [&](const Steps& steps) -> std::optional<bool> {
+        script["text"] = textOf(steps);
+        const RunOutcome trial = runOnce(options, script, Purpose::Trial);
+        isCutShort = !trial.isJudged;
+        if (isCutShort)
+            return std::nullopt;
+        say(fmt::format("shrinking: with {} of {} faults, the run {}", steps.size(), all.size(),
+                        trial.failsLike(first) ? "failed"
+                        : trial.code == kOk    ? "passed"
+                                               : "failed in another way"));
+        return trial.failsLike(first);
+    };
+    script["name"] = "a trial of --shrink";
+    const Steps fewest = shrink(all, fails);
+    if (fewest.empty())
+        return say("the run also fails without any fault, so there is nothing to shrink");
+    int failures = 0;
+    for (int run = 0; run < kConfirmingRuns && !isCutShort; ++run)
+        failures += fails(fewest).value_or(false) ? 1 : 0;
+    const std::string how = isCutShort ? "The search was cut short, so fewer may do."
+                                       : fmt::format("They made {} of {} more runs fail.", failures, kConfirmingRuns);
+    const std::string path = !options.shrunkFile.empty()
+                                 ? options.shrunkFile
+                                 : fmt::format("{}/chaos/shrunk-{}.faults", stateDirectory(), first.id);
+    const std::string seed = fieldText(script, "seed");
+    const std::string summary = fmt::format("{} of the {} faults of seed {}", fewest.size(), all.size(), seed);
+    const auto written = writeOutput(path, fmt::format("# These are {}. {}\n{}", summary, how, textOf(fewest)));
+    if (!written)
+        report(written.error());
+    say(fmt::format("shrunk to {}. {}", summary, how));
+    for (const auto& step : fewest)
+        fmt::print(stderr, "    {}\n", printable(step));
+    if (written)
+        fmt::print(stderr, "  regression test:   {}\n", rerunLine(options, path, seed));
+}
 
 } // namespace
 
 int run(const Options& options) {
     if (const auto checked = checkRunOptions(options); !checked)
         return reportUsage(checked.error().message);
-    const auto script = scriptOf(options);
+    auto script = scriptOf(options);
     if (!script)
         return reportUsage(script.error().message);
     // An old report must not pass for this run's, and a path that cannot be written must not waste a long run.
     for (const auto& path : {options.junitFile, options.firedFile})
         if (const auto emptied = path.empty() ? Result<void>() : writeOutput(path, {}); !emptied)
             return report(emptied.error());
-    return withTemporaryCluster(options, "run",
-                                [&](const ClusterStatus& cluster) { return LabRun(options, cluster, *script).run(); });
+    const std::uint32_t firstSeed = script->at("seed");
+    const std::uint32_t count = options.seeds.value_or(1);
+    for (std::uint32_t tried = 0; tried < count; ++tried) {
+        (*script)["seed"] = firstSeed + tried;
+        const RunOutcome outcome = runOnce(options, *script, Purpose::Run);
+        if (outcome.code == kOk && options.seeds && receivedSignal() != 0)
+            return kSignalBase + receivedSignal(); // The command has handled it, but seeds remain.
+        if (outcome.code == kOk)
+            continue;
+        if (options.seeds && outcome.isJudged)
+            say(fmt::format("seed {} failed, after {} had passed", firstSeed + tried, tried));
+        if (options.shrink && outcome.isJudged)
+            shrinkFailure(options, *script, outcome);
+        return outcome.code;
+    }
+    if (options.seeds)
+        say(fmt::format("the seeds from {} to {} passed", firstSeed, firstSeed + count - 1));
+    return kOk;
 }
 
 } // namespace app::cli

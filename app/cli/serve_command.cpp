@@ -4,6 +4,7 @@
 #include "app/cli/audited_lab.h"
 #include "app/cli/output.h"
 #include "app/cli/temporary_cluster.h"
+#include "app/cli/test_record.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/control/channel.h"
 #include "embedded-broker/faults/rule.h"
@@ -54,12 +55,14 @@ Result<Json> parseCall(const std::string& line) {
     return call;
 }
 
-Result<Json> answerLine(AuditedLab& lab, const std::string& line) {
+Result<Json> answerLine(AuditedLab& lab, TestRecord& record, const std::string& line) {
     Json arguments = TRY(parseCall(line));
     const std::string name = fieldText(arguments, "call");
     arguments.erase("call");
     if (name == "status")
         return statusAnswer(TRY(clusterStatus(lab.cluster())));
+    if (name == "finish")
+        return record.finish(arguments);
     if ((name == "fault" || name == "check-fault") && arguments.contains("rule")) {
         if (arguments.contains("words"))
             return fail(ErrorCode::InvalidArgument, "give a fault either as \"rule\" or as \"words\", not as both");
@@ -69,18 +72,21 @@ Result<Json> answerLine(AuditedLab& lab, const std::string& line) {
         arguments["ms"] = broker::toMs(TRY(broker::faults::parseDuration(fieldText(arguments, "by"))));
     if (name == "fault" || name == "script")
         arguments.emplace("lease", true);
-    return lab.call(name, arguments);
+    Json answer = TRY(lab.call(name, arguments));
+    record.note(name, answer);
+    return answer;
 }
 
-int answerCalls(const Options& options, const ClusterStatus& cluster) {
+int answerCalls(const Options& options, const ClusterStatus& cluster, bool isTemporary) {
     const auto greeting = statusAnswer(cluster);
     printAnswer(greeting);
     if (!greeting)
         return report(greeting.error());
     AuditedLab lab(cluster.name, commandLine(options.words));
+    TestRecord record(lab, isTemporary);
     for (std::string line; std::getline(std::cin, line);)
         if (line.find_first_not_of(" \t\r") != std::string::npos)
-            printAnswer(answerLine(lab, line));
+            printAnswer(answerLine(lab, record, line));
     return kOk;
 }
 
@@ -98,7 +104,7 @@ int serveNew(const Options& options) {
     bool started = false;
     const int code = withTemporaryCluster(options, "serve", [&](const ClusterStatus& cluster) {
         started = true;
-        return answerCalls(options, cluster);
+        return answerCalls(options, cluster, true);
     });
     return started ? code : greetWithFailure(code);
 }
@@ -108,7 +114,7 @@ int serveRunning(const Options& options) {
     if (!client)
         return greetWithFailure(report(client.error()));
     const auto cluster = client->call({.action = Action::Status}, kAnswerTimeout);
-    return cluster ? answerCalls(options, *cluster) : greetWithFailure(report(cluster.error()));
+    return cluster ? answerCalls(options, *cluster, false) : greetWithFailure(report(cluster.error()));
 }
 
 } // namespace app::cli

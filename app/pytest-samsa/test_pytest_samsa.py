@@ -92,4 +92,30 @@ def test_the_checkup_fails_the_test_that_stores_a_duplicate(pytester: pytest.Pyt
     """)
     result = pytester.run(sys.executable, "-m", "pytest")
     result.assert_outcomes(passed=1, failed=1)
-    result.stdout.fnmatch_lines(["*no-idempotence*", "FAILED*test_orders?false?*"])
+    result.stdout.fnmatch_lines(["*no-idempotence*", "*fired: lose-response Produce --nth 1", "*samsa cluster up failed-*",
+                                 "FAILED*test_orders?false?*"])
+
+
+def test_a_failure_names_its_seed_and_an_unmet_fault_warns(pytester: pytest.Pytester) -> None:
+    pytester.makepyfile("""
+        import subprocess, pytest
+
+        @pytest.mark.samsa("--brokers", "1")
+        def test_chaos(samsa):
+            samsa.chaos(seed=41)
+            assert False
+
+        @pytest.mark.samsa("--brokers", "1")
+        def test_misspelled(samsa):
+            samsa.fault("delay 1s --client chekout")
+
+        @pytest.mark.samsa("--brokers", "1", strict=True, waive="no-idempotence:shop")
+        @pytest.mark.parametrize("client", ["shop", "billing"])
+        def test_strict(samsa, client):
+            subprocess.run(["kcat", "-P", "-b", samsa.bootstrap_servers, "-t", "orders", "-X", "client.id=" + client],
+                           input=b"one", check=True)
+    """)
+    result = pytester.run(sys.executable, "-m", "pytest")
+    result.assert_outcomes(passed=2, failed=2)
+    result.stdout.fnmatch_lines(["*chaos had the seed 41*", "*FaultWarning: never fired: delay 1s --client chekout*",
+                                 "FAILED*test_strict?billing?*"])

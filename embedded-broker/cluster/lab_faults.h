@@ -42,6 +42,10 @@ struct Fault {
     std::vector<std::function<void()>> whenBegun = {};
 
     [[nodiscard]] bool isOver() const { return phase >= Phase::Spent; }
+    /// A fault of brokers or coordinators has fired once it is in force. One of clients needs a hit.
+    [[nodiscard]] bool hasFired() const {
+        return hits > 0 || !rule.nodes.empty() || rule.verb == faults::Verb::Loading;
+    }
 };
 using FaultPtr = std::shared_ptr<Fault>;
 

@@ -105,6 +105,7 @@ Json Faults::toJson(const Fault& fault) const {
                 {"lasting", lasting},
                 {"destroys", rule.verb == faults::Verb::LoseUnreplicated},
                 {"hits", fault.hits},
+                {"fired", fault.hasFired()},
                 {"sinceMs", fault.sinceMs},
                 {"brokers", rule.nodes.empty() ? rule.selector.brokers : rule.nodes},
                 {"peers", named.peers},

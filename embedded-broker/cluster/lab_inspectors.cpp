@@ -1,5 +1,8 @@
 // The calls observe, clients, checkup, traffic and exchange. lab/client_tap.cpp describes the brokers' messages.
+#include "embedded-broker/base/log.h"
+#include "embedded-broker/cluster/checkup_verdict.h"
 #include "embedded-broker/cluster/clocks.h"
+#include "embedded-broker/cluster/kept_run.h"
 #include "embedded-broker/cluster/lab_hub.h"
 #include "embedded-broker/faults/rule.h"
 #include "embedded-broker/inspect/checkup.h"
@@ -98,6 +101,7 @@ class Inspectors {
 public:
     explicit Inspectors(LabHub& hub)
         : m_hub(hub) {
+        restoreKeptRun(); // Its entries are history, which noteEntry() must not hear of.
         offer("observe", &Inspectors::observe);
         offer("clients", &Inspectors::clients);
         offer("checkup", &Inspectors::checkup);
@@ -125,6 +129,21 @@ private:
                                                "this needs Samsa's engine, and the cluster runs Apache Kafka"));
                          (this->*call)(arguments, reply);
                      });
+    }
+
+    void restoreKeptRun() {
+        auto kept = loadKeptRun(m_hub.host().paths);
+        if (!kept)
+            return log::warning("lab", "{}", kept.error().message);
+        for (auto& entry : kept->timeline)
+            m_hub.record(std::move(entry));
+        m_keptFindings = std::move(kept->findings);
+        if (!m_keptFindings.empty())
+            m_keptFindings.push_back(
+                toJson(inspect::Finding{.rule = "failed-run",
+                                        .level = inspect::Level::Info,
+                                        .title = "These findings are from the run that failed",
+                                        .detail = "They are replaced once there is something new to judge."}));
     }
 
     [[nodiscard]] Json tapSettings() const {
@@ -265,18 +284,26 @@ private:
         const bool on = arguments.value("on", true);
         if (!arguments.value("reset", false) && on == (m_sinceMs != 0))
             return reply(Json{{"sinceMs", m_sinceMs}});
+        if (arguments.value("reset", false))
+            m_keptFindings.clear();
         setObserving(on);
         m_hub.askAll("flush-tap", {}, kGlanceTimeout,
                      [reply, sinceMs = m_sinceMs](const LabHub::Answers&) { reply(Json{{"sinceMs", sinceMs}}); });
     }
 
-    void checkup(const Json&, const control::Reply& reply) {
+    void checkup(const Json& arguments, const control::Reply& reply) {
+        const auto verdict = CheckupVerdict::from(arguments.is_object() ? arguments : Json::object());
+        if (!verdict)
+            return reply(std::unexpected(verdict.error()));
         if (m_sinceMs == 0)
             setObserving(true);
-        catchUp(kCheckupTimeout, [this, reply](const Json& unheard) {
+        catchUp(kCheckupTimeout, [this, reply, verdict = *verdict](const Json& unheard) {
             Json findings = Json::array();
             for (const auto& finding : m_checkup.findings(unheard.empty()))
                 findings.push_back(toJson(finding));
+            if (findings.empty())
+                findings = m_keptFindings;
+            verdict.apply(findings);
             reply(Json{{"sinceMs", m_sinceMs},
                        {"findings", std::move(findings)},
                        {"dropped", m_checkup.dropped()},
@@ -400,6 +427,7 @@ private:
 
     LabHub& m_hub;
     inspect::Checkup m_checkup{0};
+    Json m_keptFindings = Json::array();
     inspect::Traffic m_traffic;
     WallMs m_sinceMs = 0;       ///< Zero while the lab is not observing.
     std::int64_t m_history = 0; ///< Rises when answers that are on their way become meaningless.

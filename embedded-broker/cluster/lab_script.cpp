@@ -108,10 +108,10 @@ public:
 
     [[nodiscard]] std::string firedText() const {
         std::string text = fmt::format("# What fired with seed {}.\n", m_setup.seed);
-        if (m_wasLikeKafka && (m_log.empty() || m_log.front() != "like-kafka"))
+        if (m_wasLikeKafka && (m_log.empty() || m_log.front().text != "like-kafka"))
             text += "like-kafka\n";
-        for (const auto& line : m_log)
-            text += line + '\n';
+        for (const auto& [line, fault] : m_log)
+            text += fault && !fault->hasFired() ? "# " + line + " (hit nothing)\n" : line + '\n';
         if (m_unlogged > 0)
             text += fmt::format("# {} later steps are left out.\n", m_unlogged);
         return text;
@@ -147,11 +147,12 @@ private:
         bool busy = false;
         std::string failure = {};
 
-        /// A fault of brokers or coordinators has fired once it is in force. One of clients needs a hit.
-        [[nodiscard]] bool hasFired() const {
-            return fired || (fault && (fault->hits > 0 || !fault->rule.nodes.empty() ||
-                                       fault->rule.verb == faults::Verb::Loading));
-        }
+        [[nodiscard]] bool hasFired() const { return fired || (fault && fault->hasFired()); }
+    };
+
+    struct Logged {
+        std::string text = {};
+        FaultPtr fault = {};
     };
 
     void onPrepared(const std::vector<std::size_t>& preparations, const FaultDone& done) {
@@ -264,9 +265,12 @@ private:
         --m_underWay;
         if (result && *result)
             ++m_fired;
-        if (!result && entry < m_log.size()) {
+        if (result && entry < m_log.size()) {
+            m_log[entry].fault = *result;
+        } else if (entry < m_log.size()) {
             const std::string& why = result.error().message;
-            m_log[entry] = fmt::format("# {} (failed: {})", m_log[entry], why.substr(0, why.find_first_of("\r\n")));
+            m_log[entry].text =
+                fmt::format("# {} (failed: {})", m_log[entry].text, why.substr(0, why.find_first_of("\r\n")));
         }
         done(result);
         if (m_underWay == 0)
@@ -286,7 +290,7 @@ private:
         else if (!faults::isPreparation(step))
             line = {"at", faults::durationWord(at)};
         line.insert(line.end(), words.begin(), words.end());
-        m_log.push_back(faults::joinWords(line));
+        m_log.push_back({faults::joinWords(line)});
         return m_log.size() - 1;
     }
 
@@ -312,7 +316,7 @@ private:
     int m_underWay = 0;
     std::vector<FaultDone> m_whenIdle;
     std::int64_t m_fired = 0;
-    std::vector<std::string> m_log;
+    std::vector<Logged> m_log;
     std::int64_t m_unlogged = 0;
 };
 

@@ -158,6 +158,8 @@ nlohmann::json toJson(const Finding& finding) {
                         {"evidence", nlohmann::json::array()}};
     if (!finding.fix.empty())
         json["fix"] = finding.fix;
+    if (!finding.group.empty())
+        json["group"] = finding.group;
     if (!finding.client.empty())
         json["client"] = finding.client;
     if (!finding.client.empty() || !finding.clientName.empty())

@@ -3,6 +3,7 @@
 #include "embedded-broker/inspect/wording.h"
 
 #include <fmt/format.h>
+#include <span>
 
 namespace broker::inspect {
 
@@ -11,6 +12,9 @@ namespace {
 constexpr std::size_t kGapsAskedMax = 8;
 constexpr std::int64_t kSingleCommits = 100;
 constexpr WallMs kStuckMs = 60'000;
+/// A group that has not fetched for this long may be about to get stuck, so it has not passed.
+constexpr WallMs kQuietMs = 5000;
+constexpr std::int64_t kLoopReturnsMin = 3;
 
 class DeliveryRules final : public CheckupRules {
 public:
@@ -34,10 +38,14 @@ public:
 
     void report(std::vector<Finding>& findings) override {
         for (const auto& [name, group] : m_ledger.groups()) {
+            const std::size_t before = findings.size();
             reportSkips(name, group, findings);
             reportRepeats(name, group, findings);
             reportStreaks(name, group, findings);
             reportStuck(name, group, findings);
+            reportLoops(name, group, findings);
+            for (auto& finding : std::span(findings).subspan(before))
+                finding.group = name;
         }
         reportAborted(findings);
         if (m_sawCompleteCommit)
@@ -232,16 +240,16 @@ private:
         const Disturbance* fault = m_context.disturbanceIn(activeMs, group.memberMs);
         if (fault != nullptr)
             activeMs = fault->toMs;
-        if (group.memberMs - activeMs < kStuckMs) {
-            m_sawActiveGroup = m_sawActiveGroup || (fetchMs > 0 && fault == nullptr);
+        const WallMs quietMs = group.memberMs - activeMs;
+        const bool isTooEarly = quietMs < kStuckMs;
+        m_sawActiveGroup = m_sawActiveGroup || (isTooEarly && fetchMs > 0 && fault == nullptr);
+        if (quietMs < kQuietMs)
             return;
-        }
         Finding finding{.rule = "stuck",
                         .level = Level::Unknown,
-                        .title = fmt::format("{} has stopped fetching", name),
+                        .title = isTooEarly ? tooEarlyFor(name) : fmt::format("{} has stopped fetching", name),
                         .detail = fmt::format("Its members send heartbeats, but fetched nothing for {} s{}.",
-                                              (group.memberMs - activeMs) / 1000,
-                                              fault != nullptr ? " after " + fault->name : "")};
+                                              quietMs / 1000, fault != nullptr ? " after " + fault->name : "")};
         bool unanswered = false;
         for (const auto& [partition, progress] : group.partitions) {
             const Offset position = positionOf(group, partition, progress);
@@ -257,10 +265,50 @@ private:
                                                partition,
                                                {answer->first}});
         }
-        if (!finding.evidence.empty() && m_context.blindnessIn(activeMs + 1, group.memberMs) == Blindness::None)
+        if (!finding.evidence.empty() && !isTooEarly &&
+            m_context.blindnessIn(activeMs + 1, group.memberMs) == Blindness::None)
             finding.level = Level::Error;
         if (!finding.evidence.empty() || unanswered)
             findings.push_back(about(group.member->info, Remedy::Resume, std::move(finding)));
+    }
+
+    static std::string tooEarlyFor(const std::string& group) {
+        return fmt::format("It is too early to tell whether {} is stuck", group);
+    }
+
+    void reportLoops(const std::string& name, const ConsumingGroup& group, std::vector<Finding>& findings) const {
+        Finding finding{.rule = "stuck",
+                        .level = Level::Unknown,
+                        .title = tooEarlyFor(name),
+                        .detail = "It goes back to the same offset again and again, and commits nothing new."};
+        for (const auto& [partition, progress] : group.partitions) {
+            const RetryLoop& loop = progress.loop;
+            // An automatic commit may cover the message that fails. One that covers all of them ends a rereading.
+            const bool rereads = progress.committed >= std::max(loop.end, loop.offset + 2);
+            if (loop.returns < kLoopReturnsMin || rereads || group.memberMs - loop.lastMs >= kStuckMs)
+                continue;
+            const Disturbance* fault = m_context.disturbanceIn(loop.sinceMs, loop.lastMs);
+            const WallMs sinceMs = fault != nullptr ? fault->toMs : loop.sinceMs;
+            if (sinceMs > loop.lastMs)
+                continue;
+            if (loop.lastMs - sinceMs >= kStuckMs &&
+                m_context.blindnessIn(sinceMs + 1, loop.lastMs) == Blindness::None) {
+                finding.level = Level::Error;
+                finding.title = fmt::format("{} keeps retrying the same message", name);
+                finding.fix = "Give up on a message after a few attempts, and send it to a dead-letter topic";
+            }
+            addEvidence(finding.evidence,
+                        {fmt::format("It went back {} times in {} s to offset {} of {}", grouped(loop.returns),
+                                     (loop.lastMs - loop.sinceMs) / 1000, grouped(loop.offset), nameOf(partition)),
+                         loop.lastMs,
+                         partition,
+                         {loop.offset}});
+        }
+        if (finding.evidence.empty() || group.member == nullptr)
+            return;
+        finding.client = group.member->key;
+        finding.clientName = group.member->info.name;
+        findings.push_back(std::move(finding));
     }
 
     /// The committed offset or, for a group that does not commit, how far it has fetched.

@@ -54,8 +54,10 @@ public:
 
     void report(std::vector<Finding>& findings) override {
         for (const auto& [group, history] : m_groups)
-            for (auto& [rule, finding] : judge(group, history))
+            for (auto& [rule, finding] : judge(group, history)) {
+                finding.group = group;
                 findings.push_back(std::move(finding));
+            }
         if (m_sawRebalance) {
             findings.push_back({.rule = "rebalance-storm",
                                 .title = "No group rebalances too often",

@@ -68,6 +68,7 @@ void DeliveryLedger::dropFirstIfFull(OffsetRanges& ranges, WallMs atMs) {
 
 void DeliveryLedger::noteDelivery(const ObservedClient& client, PartitionReader& reader, const Observation& seen) {
     m_sawDelivery = m_sawDelivery || seen.next > seen.from;
+    const bool wentBack = seen.from < reader.next && seen.atMs >= reader.lastMs;
     if (seen.from > reader.next)
         reader.jumps.push_back({reader.next, seen.from, reader.lastMs, seen.atMs});
     reader.delivered.add(seen.from, seen.next);
@@ -94,13 +95,21 @@ void DeliveryLedger::noteDelivery(const ObservedClient& client, PartitionReader&
     }
     if (client.info.pid != 0 && client.groups.size() == 1 && seen.next > seen.from)
         if (const auto group = m_groups.find(*client.groups.begin()); group != m_groups.end())
-            noteRepeats(group->second, seen);
+            noteRepeats(group->second, seen, wentBack);
 }
 
-void DeliveryLedger::noteRepeats(ConsumingGroup& group, const Observation& seen) {
+void DeliveryLedger::noteRepeats(ConsumingGroup& group, const Observation& seen, bool wentBack) {
     auto* progress = entryOf(group.partitions, seen.partition, seen);
     if (progress == nullptr)
         return;
+    RetryLoop& loop = progress->loop;
+    if (wentBack) {
+        if (loop.offset != seen.from)
+            loop = {.offset = seen.from, .sinceMs = seen.atMs};
+        ++loop.returns;
+        loop.lastMs = seen.atMs;
+    }
+    loop.end = std::max(loop.end, seen.next);
     const std::int64_t repeated = progress->delivered.countIn(seen.from, seen.next);
     progress->delivered.add(seen.from, seen.next);
     if (progress->delivered.size() > kRangesMax)
@@ -139,6 +148,10 @@ void DeliveryLedger::noteCommit(const ObservedClient& client, ConsumingGroup& gr
     progress.inTransaction = progress.inTransaction || seen.inTransaction;
     if (seen.next != seen.from)
         group.progressMs = std::max(group.progressMs, seen.atMs);
+    if (seen.next > progress.highestCommit) {
+        progress.highestCommit = seen.next;
+        progress.loop = {};
+    }
     // The coordinator's offset lags behind commits that overlap.
     const Offset advance = seen.next - std::max(progress.committed, seen.from);
     if (seen.inTransaction || advance == 0)

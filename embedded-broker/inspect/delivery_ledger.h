@@ -29,6 +29,15 @@ struct PartitionReader {
     std::optional<LogQuestion> abortedQuestion;
 };
 
+/// A group goes back to one offset again and again, and commits nothing new meanwhile.
+struct RetryLoop {
+    Offset offset = kNoOffset;
+    Offset end = 0; ///< Of what is delivered each time.
+    std::int64_t returns = 0;
+    WallMs sinceMs = 0;
+    WallMs lastMs = 0;
+};
+
 /// What one group has done in one partition.
 struct GroupProgress {
     OffsetRanges passed;            ///< From each committed offset to the next.
@@ -39,6 +48,8 @@ struct GroupProgress {
     bool inTransaction = false;
     bool isAmbiguous = false; ///< A commit may have come from a consumer whose process is unknown.
     OffsetRanges delivered;
+    Offset highestCommit = kNoOffset;
+    RetryLoop loop;
 };
 
 struct CommitStreak {
@@ -92,7 +103,7 @@ private:
     typename Map::mapped_type* entryOf(Map& map, const typename Map::key_type& key, const Observation& seen);
     void dropFirstIfFull(OffsetRanges& ranges, WallMs atMs);
     void noteDelivery(const ObservedClient& client, PartitionReader& reader, const Observation& seen);
-    void noteRepeats(ConsumingGroup& group, const Observation& seen);
+    void noteRepeats(ConsumingGroup& group, const Observation& seen, bool wentBack);
     void noteCommit(const ObservedClient& client, ConsumingGroup& group, GroupProgress& progress,
                     const Observation& seen);
 

@@ -26,6 +26,7 @@ struct Finding {
     std::string client = {}; ///< A key.
     std::string clientName = {};
     std::vector<Evidence> evidence = {};
+    std::string group = {};
 };
 
 /// The request that stored one copy of a batch.

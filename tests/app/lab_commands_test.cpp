@@ -1,5 +1,6 @@
 // `samsa cluster run` and `samsa cluster serve` with the lab, on real brokers. tests/compatibility/lab adds clients.
 #include "app/cli/checkup_report.h"
+#include "app/cli/shrink.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/test_registry.h"
@@ -50,6 +51,9 @@ tests::Outcome runShell(const QStringList& options, const QString& script) {
                         QStringList{u"--"_s, u"sh"_s, u"-c"_s, script, QStringLiteral(SAMSA_TEST_PROGRAM)});
 }
 
+/// A shell command that writes one message without idempotence, as the client "shop".
+const QString kWrite = u"echo one | kcat -P -E -b $BOOTSTRAP_SERVERS -t orders -X client.id=shop"_s;
+
 /// A home whose clusters have real brokers.
 struct RealBrokerHome : tests::ClusterHome {
     RealBrokerHome() { qputenv("SAMSA_BROKER", SAMSA_TEST_PROGRAM "-broker"); }
@@ -64,6 +68,10 @@ private slots:
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<QByteArray>("says");
         QTest::newRow("seed alone") << u"run --seed 3 -- true"_s << QByteArray("requires --chaos");
+        QTest::newRow("seeds alone") << u"run --seeds 3 -- true"_s << QByteArray("--seeds requires --chaos");
+        QTest::newRow("shrink alone") << u"run --shrink -- true"_s << QByteArray("--shrink requires --chaos");
+        QTest::newRow("no seeds") << u"run --chaos --seeds 0 -- true"_s << QByteArray("--seeds");
+        QTest::newRow("unknown rule") << u"run --brokers 1 --waive skiped -- false"_s << QByteArray("no rule 'skiped'");
         QTest::newRow("negative seed") << u"run --chaos --seed=-1 -- true"_s << QByteArray("--seed");
         QTest::newRow("empty file name") << u"run --chaos= -- true"_s << QByteArray("names no file");
         QTest::newRow("missing file") << u"run --chaos=missing.faults -- true"_s << QByteArray("missing.faults");
@@ -107,6 +115,91 @@ private slots:
         QVERIFY2(outcome.err.contains("samsa cluster up " + kept.toUtf8()), outcome.err);
         QVERIFY(!broker::cluster::clusterStatus(names.front())->up());
         QCOMPARE(tests::samsa({u"cluster"_s, u"up"_s, kept}).code, 0);
+    }
+
+    void theKeptClusterHasTheTimelineAndTheFindings() {
+        const RealBrokerHome home;
+        const auto outcome =
+            runShell({u"--checkup"_s, u"--chaos="_s + writeScript("lose-response Produce --nth 1\n")}, kWrite);
+        QVERIFY2(outcome.code == 3, outcome.err);
+        const QString kept = QString::fromStdString(broker::cluster::clusterNames().at(0));
+        QCOMPARE(tests::samsa({u"cluster"_s, u"up"_s, kept}).code, 0);
+        const auto answers = serveLines({kept}, {"{'call':'timeline'}", "{'call':'checkup'}",
+                                                 "{'call':'observe','reset':true}", "{'call':'checkup'}"});
+        QVERIFY(QJsonDocument(answers.at(1)).toJson().contains("\"phase\": \"hit\""));
+        QCOMPARE(answers.at(2)[u"findings"][0][u"rule"].toString(), u"no-idempotence"_s);
+        QVERIFY(QJsonDocument(answers.at(2)).toJson().contains("from the run that failed"));
+        QCOMPARE(answers.at(4)[u"findings"].toArray().size(), 0);
+    }
+
+    void theUserDecidesWhatFails_data() {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<int>("code");
+        QTest::newRow("a warning") << u"--checkup"_s << 0;
+        QTest::newRow("strict") << u"--strict"_s << 3;
+        QTest::newRow("waived") << u"--strict --waive stuck --waive no-idempotence:sh*"_s << 0;
+        QTest::newRow("waived for another") << u"--strict --waive no-idempotence:billing"_s << 3;
+    }
+    void theUserDecidesWhatFails() {
+        QFETCH(QString, options);
+        QFETCH(int, code);
+        const RealBrokerHome home;
+        const auto outcome = runShell(options.split(u' '), kWrite);
+        QVERIFY2(outcome.code == code && outcome.err.contains("[no-idempotence]"), outcome.err);
+    }
+
+    void seedsAreTriedUntilOneFails() {
+        const RealBrokerHome home;
+        const QStringList options{u"--chaos"_s, u"--seed"_s, u"7"_s, u"--seeds"_s, u"2"_s};
+        auto outcome = runShell(options, u"echo ran"_s);
+        QVERIFY2(outcome.code == 0 && outcome.out == "ran\nran\n" && outcome.err.contains("from 7 to 8 passed"),
+                 outcome.err);
+        outcome = runShell(options, u"mkdir \"%1\" || exit 9"_s.arg(inHome(u"once"_s)));
+        QVERIFY2(outcome.code == 9 && outcome.err.contains("seed 8 failed"), outcome.err);
+        QVERIFY2(outcome.err.contains("run --brokers 1 --chaos --seed 8 -- sh"), outcome.err);
+        outcome = runShell(options, u"trap 'exit 0' TERM; echo ran; kill $PPID; while :; do sleep 0.1; done"_s);
+        QVERIFY2(outcome.code == 143 && outcome.out == "ran\n", outcome.err);
+    }
+
+    void shrinkingFindsFaultsThatOnlyFailTogether() {
+        app::cli::Steps steps;
+        for (int i = 0; i < 30; ++i)
+            steps.push_back(std::to_string(i));
+        const auto fails = [](const app::cli::Steps& some) {
+            return std::ranges::count(some, "3") + std::ranges::count(some, "28") == 2;
+        };
+        QCOMPARE(app::cli::shrink(steps, fails), (app::cli::Steps{"3", "28"}));
+        QCOMPARE(app::cli::shrink(steps, [](const auto&) { return true; }), app::cli::Steps());
+        QCOMPARE(app::cli::shrink(steps, [](const auto&) { return std::nullopt; }), steps);
+    }
+
+    void aFailingScriptShrinksToARegressionTest() {
+        const RealBrokerHome home;
+        const QString script = writeScript("delay 1ms\nlose-response Produce --nth 1\nlose-response EndTxn\n");
+        const QString shrunk = inHome(u"shrunk.faults"_s);
+        const auto outcome = runShell({u"--checkup"_s, u"--chaos="_s + script, u"--shrink="_s + shrunk}, kWrite);
+        QVERIFY2(outcome.code == 3 && outcome.err.contains("--checkup --chaos=" + shrunk.toUtf8()), outcome.err);
+        QVERIFY2(contentsOf(shrunk).contains("1 of the 2 faults") &&
+                     contentsOf(shrunk).endsWith("5 of 5 more runs fail.\nlike-kafka\nlose-response Produce --nth 1\n"),
+                 contentsOf(shrunk));
+        QCOMPARE(broker::cluster::clusterNames().size(), std::size_t{1});
+    }
+
+    void finishNamesFaultsThatNeverFiredAndExplainsAFailure() {
+        const RealBrokerHome home;
+        const auto answers =
+            serveLines({u"--brokers"_s, u"1"_s},
+                       {"{'call':'fault','rule':'delay 1ms --client chekout'}",
+                        "{'call':'fault','rule':'disk 1 slow 1ms'}", "{'call':'heal'}", "{'call':'finish'}",
+                        "{'call':'script','seed':12,'waitForClient':true}", "{'call':'finish','failed':true}"});
+        QCOMPARE(answers.at(4)[u"neverFired"].toArray(),
+                 QJsonArray{u"delay 1ms --client chekout (nothing matched it)"_s});
+        const QString report = answers.at(6)[u"report"].toString();
+        QVERIFY2(report.contains(u"seed 12") && report.contains(u"fired: disk 1 slow 1ms") &&
+                     !report.contains(u"chekout"),
+                 qPrintable(report));
+        QVERIFY(
+            report.contains(u"samsa cluster up "_s + QString::fromStdString(broker::cluster::clusterNames().at(0))));
     }
 
     void aRunThatPassesKeepsNoCluster() {

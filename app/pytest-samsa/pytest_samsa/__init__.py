@@ -1,4 +1,4 @@
 """Kafka clusters for tests. `Cluster` also works without pytest."""
-from .cluster import CheckupWarning, Cluster, SamsaError
+from .cluster import CheckupWarning, Cluster, FaultWarning, SamsaError
 
-__all__ = ["CheckupWarning", "Cluster", "SamsaError"]
+__all__ = ["CheckupWarning", "Cluster", "FaultWarning", "SamsaError"]

@@ -8,6 +8,7 @@ import os
 import subprocess
 import threading
 import warnings
+from collections.abc import Sequence
 from typing import Any
 
 Json = dict[str, Any]
@@ -19,6 +20,10 @@ class SamsaError(Exception):
 
 class CheckupWarning(UserWarning):
     """A warning of the check-up, or a rule whose result is unknown."""
+
+
+class FaultWarning(UserWarning):
+    """A fault that never fired, so the test did not meet it."""
 
 
 class Cluster:
@@ -133,14 +138,17 @@ class Cluster:
         """Starts watching the clients. The check-up knows only what happened afterwards."""
         self.call("observe", on=True)
 
-    def checkup(self) -> list[Json]:
-        """The findings, each with its `rule`, `level`, `title` and `evidence`."""
-        return list(self.call("checkup")["findings"])
+    def checkup(self, waive: Sequence[str] = (), strict: bool = False) -> list[Json]:
+        """The findings, each with its `rule`, `level`, `title` and `evidence`.
 
-    def assert_checkup_passes(self) -> None:
+        `waive` lists rules that must not count, such as "skipped" or "skipped:billing". `strict` makes warnings errors.
+        """
+        return list(self.call("checkup", waive=waive, strict=strict)["findings"])
+
+    def assert_checkup_passes(self, waive: Sequence[str] = (), strict: bool = False) -> None:
         """Fails if the check-up finds an error. Warnings and unknown results become a CheckupWarning each."""
         __tracebackhide__ = True
-        findings = self.checkup()
+        findings = self.checkup(waive, strict)
         for finding in findings:
             if finding["level"] in ("warning", "unknown"):
                 warnings.warn(_describe(finding), CheckupWarning, stacklevel=2)

@@ -1,11 +1,22 @@
 """The fixtures and the marker."""
+import contextlib
+import warnings
 from collections.abc import Generator, Iterator, Sequence
+from typing import NamedTuple
 
 import pytest
 
-from .cluster import Cluster
+from .cluster import Cluster, FaultWarning, SamsaError
 
-_CHECKED = pytest.StashKey[Cluster]()
+
+class _Test(NamedTuple):
+    cluster: Cluster
+    checkup: bool
+    waive: Sequence[str]
+    strict: bool
+
+
+_TEST = pytest.StashKey[_Test]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -14,8 +25,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "samsa(*arguments, checkup=False): the arguments of `samsa cluster serve` for "
-                                       "this test's cluster, and whether an error in the check-up fails the test")
+    config.addinivalue_line("markers", "samsa(*arguments, checkup=False, waive=(), strict=False): the arguments of "
+                                       "`samsa cluster serve` for this test's cluster, whether an error in the "
+                                       "check-up fails the test, rules that do not, and whether warnings do")
 
 
 @pytest.fixture(scope="session")
@@ -28,22 +40,44 @@ def samsa_arguments() -> Sequence[str]:
 def samsa(request: pytest.FixtureRequest, samsa_arguments: Sequence[str]) -> Iterator[Cluster]:
     """A Kafka cluster that only this test uses."""
     markers = list(request.node.iter_markers("samsa"))  # The closest one comes first.
-    if unknown := {key for marker in markers for key in marker.kwargs} - {"checkup"}:
-        raise TypeError(f"the samsa marker takes words such as '--brokers', '1' and checkup=, not {sorted(unknown)}")
+    settings = {key: value for marker in reversed(markers) for key, value in marker.kwargs.items()}
+    if unknown := settings.keys() - {"checkup", "waive", "strict"}:
+        raise TypeError("the samsa marker takes words such as '--brokers', '1', and checkup=, waive= and strict=, "
+                        f"not {sorted(unknown)}")
     arguments = next((marker.args for marker in markers if marker.args), samsa_arguments)
-    checkup = next((marker.kwargs["checkup"] for marker in markers if marker.kwargs),
-                   request.config.getoption("--samsa-checkup"))
+    waive, strict = settings.get("waive", ()), bool(settings.get("strict"))
+    checkup = settings.get("checkup", strict or bool(waive) or request.config.getoption("--samsa-checkup"))
     with Cluster(*map(str, arguments)) as cluster:
         if cluster.call("status")["engine"] == "samsa":  # Apache Kafka has no check-up.
             cluster.observe()
-        if checkup:
-            request.node.stash[_CHECKED] = cluster
+        request.node.stash[_TEST] = _Test(cluster, checkup, [waive] if isinstance(waive, str) else waive, strict)
         yield cluster
+
+
+def _finish(item: pytest.Item, test: _Test, failed: bool) -> None:
+    # The test may have closed its cluster, and its own result matters more than this report.
+    with contextlib.suppress(SamsaError):
+        answer = test.cluster.call("finish", failed=failed, waive=test.waive, strict=test.strict)
+        unfired = [f"never fired: {line}" for line in answer["neverFired"]]
+        if failed:
+            item.add_report_section("call", "samsa", "".join(f"samsa: {line}\n" for line in unfired) + answer["report"])
+        else:
+            for line in unfired:
+                warnings.warn(line, FaultWarning, stacklevel=1)
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
     """Runs the check-up as part of the test, so that it counts as a failure and not as an error in teardown."""
-    yield
-    if _CHECKED in item.stash:
-        item.stash[_CHECKED].assert_checkup_passes()
+    __tracebackhide__ = True
+    try:
+        yield
+        if (test := item.stash.get(_TEST, None)) and test.checkup:
+            test.cluster.assert_checkup_passes(test.waive, test.strict)
+    except (Exception, pytest.fail.Exception) as error:
+        expected = isinstance(error, pytest.xfail.Exception) or item.get_closest_marker("xfail")
+        if _TEST in item.stash and not expected:
+            _finish(item, item.stash[_TEST], failed=True)
+        raise
+    if test:
+        _finish(item, test, failed=False)

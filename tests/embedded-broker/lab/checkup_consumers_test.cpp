@@ -255,12 +255,62 @@ private slots:
             QCOMPARE(rig.level("stuck"), "absent");
             rig.fault("end");
             idle(55);
-            QCOMPARE(rig.level("stuck"), "absent");
+            QCOMPARE(rig.level("stuck"), lag ? "unknown" : "absent");
             idle(10);
             QCOMPARE(rig.level("stuck"), lag ? "error" : "absent");
             rig.see(client, {.kind = Kind::Polled});
             QCOMPARE(rig.level("stuck"), "passed");
         }
+    }
+
+    void aShortPauseWithLagHasNotPassed() {
+        for (const bool lag : {false, true}) {
+            Rig rig;
+            rig.logEnd = lag ? 100 : 10;
+            const auto client = rig.client("worker");
+            fetch(rig, client, 0, 10);
+            commit(rig, client, -1, 10);
+            for (int i = 0; i < 20; ++i, rig.now += 1000)
+                join(rig, client);
+            QCOMPARE(rig.level("stuck"), lag ? "unknown" : "passed");
+        }
+    }
+
+    void retryingOneMessageForEverIsStuck() {
+        Rig rig;
+        const auto client = rig.client("worker");
+        const auto retry = [&](int seconds) {
+            for (int i = 0; i < seconds; ++i, rig.now += 1000) {
+                join(rig, client);
+                fetch(rig, client, 10, 50);
+                fetch(rig, client, 50, 100);
+                commit(rig, client, 11, 11);
+            }
+        };
+        retry(2);
+        QCOMPARE(rig.level("stuck"), "passed");
+        retry(20);
+        QCOMPARE(rig.level("stuck"), "unknown");
+        rig.fault("once");
+        retry(50);
+        QCOMPARE(rig.level("stuck"), "unknown");
+        retry(15);
+        QCOMPARE(rig.level("stuck"), "error");
+        QCOMPARE(rig.finding("stuck").group, "billing");
+        QCOMPARE(rig.finding("stuck").evidence.at(0).offsets, std::vector<Offset>{10});
+        commit(rig, client, 11, 12);
+        QCOMPARE(rig.level("stuck"), "passed");
+    }
+
+    void rereadingATopicIsNotStuck() {
+        Rig rig;
+        const auto client = rig.client("worker");
+        for (int i = 0; i < 100; ++i, rig.now += 1000) {
+            join(rig, client);
+            fetch(rig, client, 0, 100);
+            commit(rig, client, 100, 100);
+        }
+        QCOMPARE(rig.level("stuck"), "passed");
     }
 
     void aStormIsNeitherAStartNorAFault() {

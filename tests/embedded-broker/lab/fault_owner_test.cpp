@@ -165,10 +165,10 @@ private slots:
         const Json report = LAB_VALUE(m_rig->call("stop-script"));
         const auto text = report.at("text").get<std::string>();
         QVERIFY2(text.starts_with("# What fired with seed 5.\nerror Produce MESSAGE_TOO_LARGE --nth 1\n"
-                                  "lose-response EndTxn\n# at 10ms rebalance nobody (failed: ") &&
+                                  "# lose-response EndTxn (hit nothing)\n# at 10ms rebalance nobody (failed: ") &&
                      text.ends_with(")\nat 10ms disk 1 slow 1ms\nwhen group late stable loading late 1ms\n"),
                  text.c_str());
-        QCOMPARE(LAB_VALUE(m_rig->call("check-script", {{"text", text}})).at("lines").size(), 4U);
+        QCOMPARE(LAB_VALUE(m_rig->call("check-script", {{"text", text}})).at("lines").size(), 3U);
         const Json& never = report.at("neverFired");
         QCOMPARE(never.size(), 3U);
         QVERIFY(never.at(0) == "line 2: lose-response EndTxn (nothing matched it)");
@@ -187,7 +187,7 @@ private slots:
         LAB_OK(m_rig->heal());
         const Json state = LAB_VALUE(m_rig->call("faults"));
         QVERIFY(state.at("faults").empty() && state.at("likeKafka") == false && !state.contains("script"));
-        QVERIFY(firedText().starts_with("# What fired with seed 3.\nlike-kafka\nat 0s "));
+        QVERIFY(firedText().starts_with("# What fired with seed 3.\nlike-kafka\n# at 0s "));
         LAB_OK(m_rig->call("check-script", {{"text", firedText()}}));
     }
 

@@ -24,4 +24,10 @@ public @interface Samsa {
 
     /** Whether an error in the check-up fails the test. */
     boolean checkup() default false;
+
+    /** Rules that do not fail the test, such as {@code "skipped"} or {@code "skipped:billing"}. Implies checkup. */
+    String[] waive() default {};
+
+    /** Whether the check-up's warnings count as errors. Implies checkup. */
+    boolean strict() default false;
 }

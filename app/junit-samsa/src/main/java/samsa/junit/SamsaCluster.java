@@ -151,8 +151,13 @@ public final class SamsaCluster implements AutoCloseable {
 
     /** Fails if the check-up finds an error. Warnings and unknown results are logged. */
     public void assertCheckupPasses() {
+        assertCheckupPasses(List.of(), false);
+    }
+
+    /** The same with rules that must not count, such as "skipped:billing". {@code strict} makes warnings errors. */
+    public void assertCheckupPasses(List<String> waive, boolean strict) {
         StringBuilder errors = new StringBuilder();
-        for (JsonNode finding : checkup()) {
+        for (JsonNode finding : call("checkup", Map.of("waive", waive, "strict", strict)).get("findings")) {
             String level = finding.path("level").asText();
             if (level.equals("error")) errors.append('\n').append(describe(finding));
             else if (level.equals("warning") || level.equals("unknown"))

@@ -1,5 +1,7 @@
 package samsa.junit;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -8,6 +10,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
 /** Implements {@link Samsa}. JUnit closes the clusters together with the contexts whose stores hold them. */
 final class SamsaExtension implements ParameterResolver, AfterTestExecutionCallback {
@@ -49,12 +52,38 @@ final class SamsaExtension implements ParameterResolver, AfterTestExecutionCallb
     @Override
     public void afterTestExecution(ExtensionContext context) {
         Held held = context.getStore(NAMESPACE).get(context.getUniqueId(), Held.class);
-        if (held == null || context.getExecutionException().isPresent()) return;
-        for (ExtensionContext at = context; at != null; at = at.getParent().orElse(null)) {
-            Optional<Samsa> annotation = annotationOf(at);
-            if (annotation.isEmpty()) continue;
-            if (annotation.get().checkup()) held.cluster.assertCheckupPasses();
-            return;
+        if (held == null) return;
+        Optional<Samsa> annotation = Optional.empty();
+        for (ExtensionContext at = context; at != null && annotation.isEmpty(); at = at.getParent().orElse(null))
+            annotation = annotationOf(at);
+        List<String> waive = annotation.map(found -> List.of(found.waive())).orElse(List.of());
+        boolean strict = annotation.map(Samsa::strict).orElse(false);
+        Throwable failure = context.getExecutionException().orElse(null);
+        if (failure instanceof TestAbortedException) return;
+        try {
+            if (failure == null && (annotation.map(Samsa::checkup).orElse(false) || strict || !waive.isEmpty()))
+                held.cluster.assertCheckupPasses(waive, strict);
+        } catch (AssertionError error) {
+            failure = error;
+            throw error;
+        } finally {
+            finish(held.cluster, failure, Map.of("failed", failure != null, "waive", waive, "strict", strict));
+        }
+    }
+
+    /** Warns of faults that never fired, and adds the seed, the faults and the findings to a failure. */
+    private static void finish(SamsaCluster cluster, Throwable failure, Map<String, ?> arguments) {
+        System.Logger log = System.getLogger("samsa");
+        try {
+            JsonNode answer = cluster.call("finish", arguments);
+            for (JsonNode line : answer.path("neverFired"))
+                log.log(System.Logger.Level.WARNING, "never fired: " + line.asText());
+            if (failure == null) return;
+            SamsaException report = new SamsaException("\n" + answer.path("report").asText(), null);
+            report.setStackTrace(new StackTraceElement[0]);
+            failure.addSuppressed(report);
+        } catch (SamsaException error) { // The test may have closed its cluster, and its own result matters more.
+            log.log(System.Logger.Level.DEBUG, error.getMessage());
         }
     }
 

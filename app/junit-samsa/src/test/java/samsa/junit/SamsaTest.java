@@ -115,5 +115,7 @@ class SamsaTest {
         tests.assertStatistics(counts -> counts.succeeded(1).failed(1));
         var result = tests.failed().list().get(0).getRequiredPayload(TestExecutionResult.class);
         assertTrue(result.getThrowable().orElseThrow().getMessage().contains("no-idempotence"));
+        String report = result.getThrowable().orElseThrow().getSuppressed()[0].getMessage();
+        assertTrue(report.contains("fired: lose-response Produce") && report.contains("cluster up failed-"), report);
     }
 }

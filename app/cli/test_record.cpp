@@ -1,0 +1,77 @@
+#include "app/cli/test_record.h"
+
+#include "app/cli/checkup_report.h"
+#include "app/cli/output.h"
+#include "app/cli/run_remains.h"
+#include "app/cli/shrink.h"
+#include "embedded-broker/faults/words.h"
+
+#include <fmt/format.h>
+
+namespace app::cli {
+
+using Json = nlohmann::json;
+
+namespace {
+
+std::string ruleOf(const Json& fault) {
+    return printable(broker::faults::joinWords(fault.at("words").get<broker::faults::Words>()));
+}
+
+} // namespace
+
+void TestRecord::note(const std::string& call, const Json& answer) {
+    if (call == "fault")
+        m_faults[answer.at("id")] = answer;
+    else if (call == "heal")
+        update(fieldList(answer, "healed"));
+    else if (call == "script")
+        m_seed = fieldText(answer, "seed");
+}
+
+void TestRecord::update(const Json& faults) {
+    for (const auto& fault : faults)
+        if (const auto own = m_faults.find(fault.at("id")); own != m_faults.end())
+            own->second = fault;
+}
+
+broker::Result<Json> TestRecord::finish(const Json& arguments) {
+    const bool failed = fieldText(arguments, "failed") == "true";
+    if (!m_faults.empty())
+        update(fieldList(TRY(m_lab.call("faults")), "faults"));
+    const Json fired = m_seed.empty() ? Json::object() : TRY(m_lab.call(failed ? "stop-script" : "fired"));
+    Json answer{{"neverFired", fieldList(fired, "neverFired")}};
+    for (const auto& [id, fault] : m_faults)
+        if (fieldText(fault, "fired") == "false")
+            answer["neverFired"].push_back(ruleOf(fault) + " (nothing matched it)");
+    if (failed)
+        answer["report"] = explain(fieldText(fired, "text"), arguments);
+    return answer;
+}
+
+std::string TestRecord::explain(const std::string& firedText, const Json& arguments) {
+    const std::string id = newRunId(m_lab.cluster());
+    std::string text;
+    if (!m_seed.empty()) {
+        text += fmt::format("samsa: chaos had the seed {}; pass it to chaos() to repeat the schedule\n", m_seed);
+        const std::string path = newFiredFile(id);
+        if (writeOutput(path, firedText))
+            text += fmt::format("samsa: the faults that fired are in {}\n", path);
+    }
+    for (const auto& step : stepsOf(firedText))
+        text += fmt::format("samsa: fired: {}\n", printable(step));
+    for (const auto& [number, fault] : m_faults)
+        if (fieldText(fault, "fired") == "true")
+            text += fmt::format("samsa: fired: {}\n", ruleOf(fault));
+    const auto checkup = m_lab.call("checkup", arguments);
+    if (!checkup && checkup.error().code == broker::ErrorCode::Unsupported) // Apache Kafka has none.
+        return text;
+    const auto findings = checkup ? CheckupReport(*checkup) : CheckupReport::failed(checkup.error().message);
+    text += findings.text();
+    if (m_isTemporary && (!m_seed.empty() || !m_faults.empty() || (checkup && findings.hasErrors())))
+        text += fmt::format("samsa: {}\n",
+                            keepCluster(m_lab, id, checkup ? fieldList(*checkup, "findings") : Json::array()));
+    return text;
+}
+
+} // namespace app::cli

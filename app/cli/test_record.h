@@ -1,0 +1,31 @@
+#pragma once
+// What a test has done to its cluster through `samsa cluster serve`, for the call `finish`.
+
+#include "app/cli/audited_lab.h"
+
+#include <map>
+
+namespace app::cli {
+
+class TestRecord {
+public:
+    /// Only a temporary cluster is copied when its test fails.
+    TestRecord(AuditedLab& lab, bool isTemporary)
+        : m_lab(lab)
+        , m_isTemporary(isTemporary) {}
+
+    /// Takes every call that has succeeded.
+    void note(const std::string& call, const nlohmann::json& answer);
+    broker::Result<nlohmann::json> finish(const nlohmann::json& arguments);
+
+private:
+    void update(const nlohmann::json& faults);
+    std::string explain(const std::string& firedText, const nlohmann::json& arguments);
+
+    AuditedLab& m_lab;
+    bool m_isTemporary;
+    std::map<std::int64_t, nlohmann::json> m_faults; ///< Those that the test has set itself, as they were last seen.
+    std::string m_seed;                              ///< Of its last script.
+};
+
+} // namespace app::cli
