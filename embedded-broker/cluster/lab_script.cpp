@@ -111,7 +111,7 @@ public:
         if (m_wasLikeKafka && (m_log.empty() || m_log.front().text != "like-kafka"))
             text += "like-kafka\n";
         for (const auto& [line, fault] : m_log)
-            text += fault && !fault->hasFired() ? "# " + line + " (hit nothing)\n" : line + '\n';
+            text += fault && !fault->hasFired() ? fmt::format("# {} (hit nothing)\n", line) : line + '\n';
         if (m_unlogged > 0)
             text += fmt::format("# {} later steps are left out.\n", m_unlogged);
         return text;

@@ -142,6 +142,8 @@ public:
     };
     /// Tells the sink what is in it. `memory` may be null.
     Outcome tell(const Part& part, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;
+    /// Does the same for Avro with the framing that `memory` has last seen, and returns false for anything else.
+    static bool likeLast(const Part& part, Sink& sink, const Memory& memory);
     /// Whether the part is read as a key of Kafka Streams with its window. Such bytes may begin like JSON.
     [[nodiscard]] bool isWindowKey(const Part& part) const;
     /// Whether a program opens the parts, so that their bytes say nothing about them.
@@ -150,7 +152,6 @@ public:
     [[nodiscard]] Unwrapped unwrapped(const Part& part) const;
 
 private:
-    static bool likeLast(const Part& part, Sink& sink, const Memory& memory);
     Outcome asWrapped(const Part& part, const Unwrapped& inner, Sink& sink, SchemaSource::Wait wait,
                       Memory* memory) const;
     Outcome byContent(const Part& part, Format wish, Sink& sink, SchemaSource::Wait wait, Memory* memory) const;

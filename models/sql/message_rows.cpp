@@ -205,7 +205,19 @@ QString MessageRows::setPart(const serdes::Part& part, bool isInBatch, Rows& row
     if (decoder.choice().isAutomatic() && search::isPlainJson(part.bytes) && !serdes::isConnectEnvelope(part.bytes) &&
         setJson(part.bytes, part.isKey, isInBatch, rows))
         return {};
-    return setDecoded(part, rows);
+    return setAvroFields(part, rows) ? QString() : setDecoded(part, rows);
+}
+
+/// A short cut for the usual query over Avro, which wants a few fields of records that share their schema.
+bool MessageRows::setAvroFields(const serdes::Part& part, Rows& rows) {
+    if (part.isKey || m_shape.hasValue || m_valueMemory.avroPrefix.empty())
+        return false;
+    m_text.clear();
+    PickingWriter writer(m_text, &m_shape.fields, rows);
+    if (!serdes::Decoder::likeLast(part, writer, m_valueMemory))
+        return false;
+    const std::string_view text = m_text;
+    return text == "{}" || (text.starts_with('{') && setJson(text, false, false, rows));
 }
 
 bool MessageRows::setJson(std::string_view json, bool isKey, bool isInBatch, Rows& rows) {

@@ -54,6 +54,7 @@ private:
     void addContent(std::string_view key, std::string_view value, bool isInBatch, Rows& rows);
     /// Both return why the part cannot be decoded, or nothing.
     QString setPart(const serdes::Part& part, bool isInBatch, Rows& rows);
+    bool setAvroFields(const serdes::Part& part, Rows& rows);
     QString setDecoded(const serdes::Part& part, Rows& rows);
     bool setJson(std::string_view json, bool isKey, bool isInBatch, Rows& rows);
     void setHeaders(Rows& rows);

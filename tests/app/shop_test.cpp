@@ -53,7 +53,8 @@ private slots:
             }
         }
         QVERIFY(paidTwice > 50 && paidTwice < 200);
-        QVERIFY(paid.contains(QStringLiteral("O-100089")) && !shipped.contains(QStringLiteral("O-100089")));
+        const auto neverShips = [](const QString& order) { return order.mid(2).toInt() % 89 == 0; };
+        QVERIFY(std::ranges::any_of(paid, neverShips) && std::ranges::none_of(shipped, neverShips));
         QVERIFY(topics[kOrders] > 5000 && topics[kPayments] > 5000 && topics[kShipments] > 5000);
     }
 };

@@ -164,19 +164,18 @@ private slots:
     }
 
     void aRightClickMeansItsOwnCellAndKeepsTheSelection() {
-        m_window.append(records(4));
         m_view->chooseRow(0);
         m_view->selectAll();
         QTest::mousePress(m_view->viewport(), Qt::RightButton, {}, middle(*m_view, 2));
-        QVERIFY(m_view->currentRow() == 2 && m_view->currentColumn() == MessageView::ValueColumn &&
-                m_view->selectedCount() == 4);
+        QCOMPARE(m_view->currentRow(), 2);
+        QCOMPARE(m_view->currentColumn(), MessageView::ValueColumn);
+        QCOMPARE(m_view->selectedCount(), 10);
         QTest::mouseRelease(m_view->viewport(), Qt::RightButton, {}, middle(*m_view, 2));
     }
 
     void noColumnIsDroppedFromANarrowList() {
-        m_window.append(records(3));
         m_view->setColumnShown(MessageView::SizeColumn, true);
-        m_view->resize(300, 300);
+        m_view->resize(300, 500);
         const auto isInSight = [this](int column) {
             m_view->grab();
             return m_view->viewport()->rect().contains(m_view->cellRect(0, column));
@@ -187,7 +186,7 @@ private slots:
             QVERIFY(m_view->currentColumn() == column && isInSight(column));
         }
         QVERIFY(m_view->horizontalScrollBar()->isVisible() && !isInSight(MessageView::TimeColumn));
-        m_view->resize(1000, 300);
+        m_view->resize(1000, 500);
         QVERIFY(isInSight(MessageView::TimeColumn) && isInSight(MessageView::SizeColumn));
     }
 
