@@ -185,7 +185,8 @@ private slots:
             QTest::keyClick(m_view.get(), Qt::Key_Right);
             QVERIFY(m_view->currentColumn() == column && isInSight(column));
         }
-        QVERIFY(m_view->horizontalScrollBar()->isVisible() && !isInSight(MessageView::TimeColumn));
+        QVERIFY(!isInSight(MessageView::TimeColumn));
+        QTRY_VERIFY(m_view->horizontalScrollBar()->isVisible());
         m_view->resize(1000, 500);
         QVERIFY(isInSight(MessageView::TimeColumn) && isInSight(MessageView::SizeColumn));
     }
