@@ -4,6 +4,7 @@
 #include "embedded-broker/control/channel.h"
 #include "embedded-broker/metadata/bootstrap.h"
 #include "embedded-broker/metadata/image_records.h"
+#include "embedded-broker/metadata/metadata_delta.h"
 #include "embedded-broker/raft/election_store.h"
 #include "embedded-broker/raft/storage_raft_log.h"
 #include "embedded-broker/raft/wire.h"
