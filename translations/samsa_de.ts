@@ -4638,6 +4638,8 @@
     <translation>Die Gruppe hat über Nachrichten hinaus committet, die ihr nie zugestellt wurden.</translation></message>
   <message><source>It goes back to the same offset again and again, and commits nothing new.</source>
     <translation>Die Gruppe springt immer wieder zum selben Offset zurück und committet nichts Neues.</translation></message>
+  <message><source>It is not known whether %1 is stuck</source>
+    <translation>Es ist nicht bekannt, ob %1 festhängt</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
     <translation>Es ist unbekannt, ob %1 Nachrichten übersprungen hat</translation></message>
   <message><source>It is too early to tell whether %1 is stuck</source>

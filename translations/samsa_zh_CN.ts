@@ -4638,6 +4638,8 @@
     <translation>该组提交的偏移量越过了从未投递给它的消息。</translation></message>
   <message><source>It goes back to the same offset again and again, and commits nothing new.</source>
     <translation>它反复回到同一个偏移量，且没有提交新的进度。</translation></message>
+  <message><source>It is not known whether %1 is stuck</source>
+    <translation>无法确定 %1 是否卡住</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
     <translation>无法确定 %1 是否跳过了消息</translation></message>
   <message><source>It is too early to tell whether %1 is stuck</source>

@@ -21,12 +21,16 @@ std::string ruleOf(const Json& fault) {
 } // namespace
 
 void TestRecord::note(const std::string& call, const Json& answer) {
-    if (call == "fault")
-        m_faults[answer.at("id")] = answer;
-    else if (call == "heal")
+    if (call == "fault") {
+        Json& fault = m_faults[answer.at("id")] = answer;
+        // It may yet fire, and leave the lab's list before the test ends.
+        if (fieldText(fault, "lasting") == "true" && fieldText(fault, "fired") == "false")
+            fault.erase("fired");
+    } else if (call == "heal") {
         update(fieldList(answer, "healed"));
-    else if (call == "script")
+    } else if (call == "script") {
         m_seed = fieldText(answer, "seed");
+    }
 }
 
 void TestRecord::update(const Json& faults) {
@@ -61,8 +65,8 @@ std::string TestRecord::explain(const std::string& firedText, const Json& argume
     for (const auto& step : stepsOf(firedText))
         text += fmt::format("samsa: fired: {}\n", printable(step));
     for (const auto& [number, fault] : m_faults)
-        if (fieldText(fault, "fired") == "true")
-            text += fmt::format("samsa: fired: {}\n", ruleOf(fault));
+        if (const auto fired = fieldText(fault, "fired"); fired != "false")
+            text += fmt::format("samsa: {}: {}\n", fired.empty() ? "may have fired" : "fired", ruleOf(fault));
     const auto checkup = m_lab.call("checkup", arguments);
     if (!checkup && checkup.error().code == broker::ErrorCode::Unsupported) // Apache Kafka has none.
         return text;

@@ -100,7 +100,10 @@ def test_a_failure_names_its_seed_and_an_unmet_fault_warns(pytester: pytest.Pyte
     pytester.makepyfile("""
         import subprocess, pytest
 
-        @pytest.mark.samsa("--brokers", "1")
+        pytestmark = pytest.mark.samsa(checkup=False)
+
+        @pytest.mark.xfail(False, reason="elsewhere")
+        @pytest.mark.samsa("--brokers", "1", waive={"stuck"})
         def test_chaos(samsa):
             samsa.chaos(seed=41)
             assert False

@@ -247,7 +247,8 @@ private:
             return;
         Finding finding{.rule = "stuck",
                         .level = Level::Unknown,
-                        .title = isTooEarly ? tooEarlyFor(name) : fmt::format("{} has stopped fetching", name),
+                        .title = isTooEarly ? fmt::format("It is too early to tell whether {} is stuck", name)
+                                            : fmt::format("{} has stopped fetching", name),
                         .detail = fmt::format("Its members send heartbeats, but fetched nothing for {} s{}.",
                                               quietMs / 1000, fault != nullptr ? " after " + fault->name : "")};
         bool unanswered = false;
@@ -272,26 +273,22 @@ private:
             findings.push_back(about(group.member->info, Remedy::Resume, std::move(finding)));
     }
 
-    static std::string tooEarlyFor(const std::string& group) {
-        return fmt::format("It is too early to tell whether {} is stuck", group);
-    }
-
     void reportLoops(const std::string& name, const ConsumingGroup& group, std::vector<Finding>& findings) const {
         Finding finding{.rule = "stuck",
                         .level = Level::Unknown,
-                        .title = tooEarlyFor(name),
+                        .title = fmt::format("It is not known whether {} is stuck", name),
                         .detail = "It goes back to the same offset again and again, and commits nothing new."};
         for (const auto& [partition, progress] : group.partitions) {
             const RetryLoop& loop = progress.loop;
-            // An automatic commit may cover the message that fails. One that covers all of them ends a rereading.
-            const bool rereads = progress.committed >= std::max(loop.end, loop.offset + 2);
-            if (loop.returns < kLoopReturnsMin || rereads || group.memberMs - loop.lastMs >= kStuckMs)
+            // An automatic commit may cover the message that fails. If it covers all, this may be on purpose.
+            const bool mayReread = progress.committed >= std::max(loop.end, loop.offset + 2);
+            if (loop.returns < kLoopReturnsMin || !progress.isOwn || group.memberMs - loop.lastMs >= kStuckMs)
                 continue;
             const Disturbance* fault = m_context.disturbanceIn(loop.sinceMs, loop.lastMs);
             const WallMs sinceMs = fault != nullptr ? fault->toMs : loop.sinceMs;
             if (sinceMs > loop.lastMs)
                 continue;
-            if (loop.lastMs - sinceMs >= kStuckMs &&
+            if (!mayReread && loop.lastMs - sinceMs >= kStuckMs &&
                 m_context.blindnessIn(sinceMs + 1, loop.lastMs) == Blindness::None) {
                 finding.level = Level::Error;
                 finding.title = fmt::format("{} keeps retrying the same message", name);

@@ -50,6 +50,7 @@ void DeliveryLedger::observe(const ObservedClient& client, const Observation& se
         if (!resumes)
             noteCommit(client, *group, *progress, seen);
         progress->committed = seen.next;
+        progress->isOwn = true;
     }
 }
 

@@ -48,6 +48,7 @@ struct GroupProgress {
     bool inTransaction = false;
     bool isAmbiguous = false; ///< A commit may have come from a consumer whose process is unknown.
     OffsetRanges delivered;
+    bool isOwn = false; ///< The group has read or written its offset here, unlike other consumers with its client ID.
     Offset highestCommit = kNoOffset;
     RetryLoop loop;
 };

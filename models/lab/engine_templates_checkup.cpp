@@ -44,6 +44,7 @@ std::span<const EngineTemplate> checkupTemplates() {
         {Finding, {QT_TRANSLATE_NOOP("Engine", "Each commit is a replicated write, which limits its throughput.")}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "%1 has stopped fetching")}, {Name}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "It is too early to tell whether %1 is stuck")}, {Name}},
+        {Finding, {QT_TRANSLATE_NOOP("Engine", "It is not known whether %1 is stuck")}, {Name}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "%1 keeps retrying the same message")}, {Name}},
         {Finding,
          {QT_TRANSLATE_NOOP("Engine", "It goes back to the same offset again and again, and commits nothing new.")}},

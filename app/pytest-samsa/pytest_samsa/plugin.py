@@ -1,5 +1,4 @@
 """The fixtures and the marker."""
-import contextlib
 import warnings
 from collections.abc import Generator, Iterator, Sequence
 from typing import NamedTuple
@@ -46,38 +45,42 @@ def samsa(request: pytest.FixtureRequest, samsa_arguments: Sequence[str]) -> Ite
                         f"not {sorted(unknown)}")
     arguments = next((marker.args for marker in markers if marker.args), samsa_arguments)
     waive, strict = settings.get("waive", ()), bool(settings.get("strict"))
-    checkup = settings.get("checkup", strict or bool(waive) or request.config.getoption("--samsa-checkup"))
+    wishes = (marker.kwargs.get("checkup", True) for marker in markers
+              if "checkup" in marker.kwargs or any(marker.kwargs.values()))
+    checkup = next(wishes, request.config.getoption("--samsa-checkup"))
     with Cluster(*map(str, arguments)) as cluster:
         if cluster.call("status")["engine"] == "samsa":  # Apache Kafka has no check-up.
             cluster.observe()
-        request.node.stash[_TEST] = _Test(cluster, checkup, [waive] if isinstance(waive, str) else waive, strict)
+        request.node.stash[_TEST] = _Test(cluster, checkup, [waive] if isinstance(waive, str) else list(waive), strict)
         yield cluster
 
 
-def _finish(item: pytest.Item, test: _Test, failed: bool) -> None:
-    # The test may have closed its cluster, and its own result matters more than this report.
-    with contextlib.suppress(SamsaError):
+def _finish(test: _Test, failed: bool) -> tuple[list[str], str]:
+    """Returns the faults that never fired, and the report of a failure."""
+    try:
         answer = test.cluster.call("finish", failed=failed, waive=test.waive, strict=test.strict)
-        unfired = [f"never fired: {line}" for line in answer["neverFired"]]
-        if failed:
-            item.add_report_section("call", "samsa", "".join(f"samsa: {line}\n" for line in unfired) + answer["report"])
-        else:
-            for line in unfired:
-                warnings.warn(line, FaultWarning, stacklevel=1)
+    except SamsaError:  # The test may have closed its cluster, and its own result matters more.
+        return [], ""
+    return [f"never fired: {line}" for line in answer["neverFired"]], answer.get("report", "")
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
     """Runs the check-up as part of the test, so that it counts as a failure and not as an error in teardown."""
     __tracebackhide__ = True
-    try:
-        yield
-        if (test := item.stash.get(_TEST, None)) and test.checkup:
+    yield
+    if test := item.stash.get(_TEST, None):
+        if test.checkup:
             test.cluster.assert_checkup_passes(test.waive, test.strict)
-    except (Exception, pytest.fail.Exception) as error:
-        expected = isinstance(error, pytest.xfail.Exception) or item.get_closest_marker("xfail")
-        if _TEST in item.stash and not expected:
-            _finish(item, item.stash[_TEST], failed=True)
-        raise
-    if test:
-        _finish(item, test, failed=False)
+        for line in _finish(test, failed=False)[0]:
+            warnings.warn(line, FaultWarning, stacklevel=1)
+
+
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """Adds the seed, the faults and the findings to a failure, once xfail and unittest have had their say."""
+    report = yield
+    if report.when == "call" and report.failed and _TEST in item.stash:
+        unfired, text = _finish(item.stash[_TEST], failed=True)
+        report.sections.append(("Samsa", "".join(f"samsa: {line}\n" for line in unfired) + text))
+    return report

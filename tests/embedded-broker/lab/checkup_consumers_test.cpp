@@ -302,15 +302,18 @@ private slots:
         QCOMPARE(rig.level("stuck"), "passed");
     }
 
-    void rereadingATopicIsNotStuck() {
-        Rig rig;
-        const auto client = rig.client("worker");
-        for (int i = 0; i < 100; ++i, rig.now += 1000) {
-            join(rig, client);
-            fetch(rig, client, 0, 100);
-            commit(rig, client, 100, 100);
+    void rereadingATopicIsNoError() {
+        for (const bool forTheGroup : {false, true}) {
+            Rig rig;
+            const auto client = rig.client("worker");
+            for (int i = 0; i < 100; ++i, rig.now += 1000) {
+                join(rig, client);
+                fetch(rig, client, 0, 100);
+                if (forTheGroup)
+                    commit(rig, client, 100, 100);
+            }
+            QCOMPARE(rig.level("stuck"), forTheGroup ? "unknown" : "passed");
         }
-        QCOMPARE(rig.level("stuck"), "passed");
     }
 
     void aStormIsNeitherAStartNorAFault() {
