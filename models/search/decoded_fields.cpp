@@ -190,7 +190,7 @@ void FieldFinder::leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) 
     if (m_inside > 0)
         return;
     Scalar scalar;
-    if (!isPresent()) { // The path goes on, so it needs JSON inside this field.
+    if (!isPresent()) { // The rest of the path can only match JSON inside this field.
         if (!m_opener.walk(leaf, spot, *this))
             take(scalar);
         return;

@@ -16,7 +16,7 @@ namespace {
 
 constexpr int kNestedFieldsMax = 4;
 
-/// Many words begin like base64, but few go on like it.
+/// Ordinary words can look like base64, so this decodes the start and checks for JSON or a compression header.
 bool beginsEncodedField(std::string_view text) {
     constexpr std::size_t kLookedAt = 12;
     if (!mayBeWrapped(text))
