@@ -22,7 +22,7 @@ struct Decoders {
 };
 
 struct ExportedTopic {
-    QString name;
+    QString name = {};
     Decoders decoders = {};
 };
 /// Messages of several topics: `sources` has an index into `topics` for each record.
