@@ -159,7 +159,10 @@ void GroupCoordinator::sync(SyncRequest request, SyncReply reply) {
     const auto [shard, error] = shardServing(request.groupId, {}, request.memberId);
     if (shard)
         return shard->sync(std::move(request), std::move(reply));
-    reply(SyncResult{request.groupId.empty() ? GroupError::InvalidGroupId : error, {}, {}, {}});
+    // A coordinator that loads has lost the rebalance, so the member must join again. Java's consumer would take the
+    // error of loading as fatal here.
+    const GroupError told = error == GroupError::CoordinatorLoadInProgress ? GroupError::RebalanceInProgress : error;
+    reply(SyncResult{request.groupId.empty() ? GroupError::InvalidGroupId : told, {}, {}, {}});
 }
 
 GroupError GroupCoordinator::heartbeat(const std::string& groupId, std::int32_t generationId, const std::string& memberId,

@@ -124,6 +124,14 @@ private slots:
         QVERIFY(f.errorOf(f.request("a", epoch)) == GroupError::None);
     }
 
+    void aCoordinatorThatLoadsSendsASyncBackToJoin() {
+        ConsumerFixture f;
+        f.coordinator.setSeemsLoading([](const std::string&, std::string_view) { return true; });
+        GroupError error = GroupError::None;
+        f.coordinator.sync({"g", 1, "a", {}, {}, {}, {}}, [&error](const auto& result) { error = result.error; });
+        QVERIFY(error == GroupError::RebalanceInProgress);
+    }
+
     void likeKafkaANewGroupWaits() {
         ConsumerFixture f;
         f.coordinator.setLikeKafka(true);
