@@ -6,8 +6,9 @@ samsa_library(app_cli
   SOURCES cli/audit_note.cpp cli/audited_lab.cpp cli/checkup_report.cpp cli/child_process.cpp cli/cluster_commands.cpp
           cli/lifecycle.cpp cli/log_command.cpp cli/options.cpp cli/output.cpp cli/run_command.cpp cli/serve_command.cpp
           cli/temporary_cluster.cpp cli/state_option.cpp cli/run_remains.cpp cli/shrink.cpp cli/test_record.cpp
+          cli/commands_program.cpp cli/services.cpp cli/expectation.cpp cli/expectation_check.cpp cli/expectation_findings.cpp
   LINKS broker_cluster
-  PRIVATE_LINKS broker_control broker_faults fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
+  PRIVATE_LINKS broker_control broker_faults broker_inspect fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 add_executable(samsa main.cpp)
 target_link_libraries(samsa PRIVATE project_options project_warnings)

@@ -4132,6 +4132,8 @@
     <translation>%1 committet nach jeder Nachricht</translation></message>
   <message><source>%1 commits in a row each advanced group %2 by one message</source>
     <translation>%1 Commits in Folge rückten Gruppe %2 um je eine Nachricht vor</translation></message>
+  <message><source>%1 could not be compared with %2</source>
+    <translation>%1 konnte nicht mit %2 verglichen werden</translation></message>
   <message><source>%1 d</source>
     <translation>%1 Tg.</translation></message>
   <message><source>%1 does not start with errors.deadletterqueue.topic.name.prefix, which is '%2'</source>
@@ -4150,12 +4152,18 @@
     <translation>%1 haben neue Leader von außerhalb der ISR erhalten</translation></message>
   <message><source>%1 h</source>
     <translation>%1 Std.</translation></message>
+  <message><source>%1 has a result for each message in %2</source>
+    <translation>%1 enthält ein Ergebnis für jede Nachricht in %2</translation></message>
   <message><source>%1 has no leader</source>
     <translation>%1 hat keinen Leader</translation></message>
   <message><source>%1 has no leader that is running</source>
     <translation>%1 hat keinen laufenden Leader</translation></message>
   <message><source>%1 has no other in-sync replica that could replace its leader</source>
     <translation>%1 hat kein anderes synchrones Replikat, das den Leader ersetzen könnte</translation></message>
+  <message><source>%1 has no second result for a message in %2</source>
+    <translation>%1 enthält für keine Nachricht in %2 ein zweites Ergebnis</translation></message>
+  <message><source>%1 has several results for %2 of %3 in %4</source>
+    <translation>%1 enthält mehrere Ergebnisse für %2 von %3 in %4</translation></message>
   <message><source>%1 has stopped fetching</source>
     <translation>%1 ruft nichts mehr ab</translation></message>
   <message><source>%1 held [%2, %3) at the start, though records up to %4 were committed</source>
@@ -4182,10 +4190,14 @@
     <translation>%1 ist doppelt angegeben</translation></message>
   <message><source>%1 is missing</source>
     <translation>%1 fehlt</translation></message>
+  <message><source>%1 is missing in %2 of %3. Name a field that all of them have, as in 'by orderId'.</source>
+    <translation>%1 fehlt in %2 von %3. Nennen Sie ein Feld, das alle haben, etwa „by orderId“.</translation></message>
   <message><source>%1 is missing, though records up to %2 were committed in it: restoring it from its leader</source>
     <translation>%1 fehlt, obwohl darin Records bis %2 committet waren, und wird vom Leader wiederhergestellt</translation></message>
   <message><source>%1 is not compacted; set its cleanup.policy to compact first</source>
     <translation>%1 verwendet keine Compaction; setzen Sie zuerst cleanup.policy auf compact</translation></message>
+  <message><source>%1 is not unique in %2, so a duplicate can hide a loss. Match by a unique field.</source>
+    <translation>%1 ist in %2 nicht eindeutig, daher kann ein Duplikat einen Verlust verdecken. Verwenden Sie ein eindeutiges Feld.</translation></message>
   <message><source>%1 is the name of an internal topic</source>
     <translation>%1 ist der Name eines internen Topics</translation></message>
   <message><source>%1 joined</source>
@@ -4196,6 +4208,8 @@
     <translation>%1 versucht immer wieder dieselbe Nachricht</translation></message>
   <message><source>%1 lacks its records below offset %2</source>
     <translation>in %1 fehlen die Records vor Offset %2</translation></message>
+  <message><source>%1 lacks the results of %2 of %3 in %4</source>
+    <translation>In %1 fehlen die Ergebnisse für %2 von %3 in %4</translation></message>
   <message><source>%1 left</source><comment>a member of a group</comment>
     <translation>%1 ist ausgetreten</translation></message>
   <message><source>%1 left</source><comment>time</comment>
@@ -4284,6 +4298,8 @@
     <translation>%1, %2, %3</translation></message>
   <message><source>%1, %2, %3, and part of another batch</source>
     <translation>%1, %2, %3 und ein Teil eines weiteren Batches</translation></message>
+  <message><source>%1, after fault %2: %3</source>
+    <translation>%1, nach Störung %2: %3</translation></message>
   <message><source>%1, as far as was seen</source>
     <translation>%1, soweit beobachtet</translation></message>
   <message><source>%1, before a rewind</source>
@@ -4458,6 +4474,8 @@
     <translation>Alle Topics</translation></message>
   <message><source>Allows an error that Kafka would not return there.</source>
     <translation>Erlaubt einen Fehler, den Kafka dort nicht zurückgeben würde.</translation></message>
+  <message><source>Among %1, none has a matching %2. Name the fields, as in 'by id=orderId'.</source>
+    <translation>Unter %1 passt %2 bei keiner. Nennen Sie die Felder, etwa „by id=orderId“.</translation></message>
   <message><source>Answer %1 with %2</source>
     <translation>%1 mit %2 beantworten</translation></message>
   <message><source>Answered %1 from %2 with %3</source>
@@ -4528,6 +4546,8 @@
     <translation>Vom Client geschlossen, nach %1 ms wieder geöffnet</translation></message>
   <message><source>Closes clients' connections now. With an API or a trigger, it closes them when a request arrives.</source>
     <translation>Schließt die Verbindungen von Clients sofort. Mit einer API oder einem Auslöser geschieht das, wenn eine Anfrage eintrifft.</translation></message>
+  <message><source>Commit a message only after its result was acknowledged, and flush before exiting</source>
+    <translation>Eine Nachricht erst committen, wenn ihr Ergebnis bestätigt ist, und vor dem Beenden flush aufrufen</translation></message>
   <message><source>Commit once per poll(), or pass %1</source>
     <translation>Committen Sie einmal pro poll() oder übergeben Sie %1</translation></message>
   <message><source>Commit once per poll(), or set %1</source>
@@ -4540,6 +4560,14 @@
     <translation>Verbinden Sie einen einzigen %1 und verwenden Sie ihn überall</translation></message>
   <message><source>Control</source><comment>a type of record</comment>
     <translation>Control-Record</translation></message>
+  <message><source>Crash %1</source>
+    <translation>%1 abstürzen lassen</translation></message>
+  <message><source>Crash %1 after its %2 request</source>
+    <translation>%1 nach seiner %2-Anfrage abstürzen lassen</translation></message>
+  <message><source>Crashed %1</source>
+    <translation>%1 zum Absturz gebracht</translation></message>
+  <message><source>Crashed %1 after its %2 request</source>
+    <translation>%1 nach seiner %2-Anfrage zum Absturz gebracht</translation></message>
   <message><source>Create one %1 and share it</source>
     <translation>Erstellen Sie einen einzigen %1 und verwenden Sie ihn überall</translation></message>
   <message><source>Create one %1 or %2 and share it</source>
@@ -4638,6 +4666,8 @@
     <translation>Die Gruppe hat über Nachrichten hinaus committet, die ihr nie zugestellt wurden.</translation></message>
   <message><source>It goes back to the same offset again and again, and commits nothing new.</source>
     <translation>Die Gruppe springt immer wieder zum selben Offset zurück und committet nichts Neues.</translation></message>
+  <message><source>It has not joined the group %1 again. Until it does, it can receive new messages twice.</source>
+    <translation>Er ist der Gruppe %1 noch nicht wieder beigetreten. Bis dahin kann er neue Nachrichten doppelt erhalten.</translation></message>
   <message><source>It is not known whether %1 is stuck</source>
     <translation>Es ist nicht bekannt, ob %1 festhängt</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
@@ -4700,6 +4730,8 @@
     <translation>%1 hart beendet</translation></message>
   <message><source>Kills a broker. Healing starts it again.</source>
     <translation>Beendet einen Broker hart. Das Beheben startet ihn wieder.</translation></message>
+  <message><source>Kills a service of a test, now or just after one of its requests. It is then started again.</source>
+    <translation>Beendet einen Dienst eines Tests hart, sofort oder direkt nach einer seiner Anfragen. Danach wird er neu gestartet.</translation></message>
   <message><source>Lets the request take effect before the error is returned.</source>
     <translation>Lässt die Anfrage wirksam werden, bevor der Fehler zurückgegeben wird.</translation></message>
   <message><source>Limit %1 to %2</source>
@@ -4764,6 +4796,8 @@
     <translation>Keine Störung hat das verursacht. Jedes Rebalancing unterbricht das Lesen.</translation></message>
   <message><source>No fetch of the process that commits in transactions was seen.</source>
     <translation>Von dem Prozess, der in Transaktionen committet, wurde kein Abruf beobachtet.</translation></message>
+  <message><source>No group has committed past all of them, so some may be waiting rather than lost.</source>
+    <translation>Keine Gruppe hat über alle hinaus committet; manche warten also vielleicht nur und sind nicht verloren.</translation></message>
   <message><source>No group is stuck</source>
     <translation>Keine Gruppe hängt fest</translation></message>
   <message><source>No group rebalances too often</source>
@@ -4800,10 +4834,16 @@
     <translation>Keiner tat das %1-mal in Folge.</translation></message>
   <message><source>None used 20 short-lived producers in a minute.</source>
     <translation>Keiner hat 20 kurzlebige Producer in einer Minute verwendet.</translation></message>
+  <message><source>Not all messages could be read: %1</source>
+    <translation>Nicht alle Nachrichten konnten gelesen werden: %1</translation></message>
   <message><source>Not captured</source>
     <translation>Nicht aufgezeichnet</translation></message>
   <message><source>Not every broker answered.</source>
     <translation>Nicht jeder Broker hat geantwortet.</translation></message>
+  <message><source>Offset %1 of %2 (%3)</source>
+    <translation>Offset %1 von %2 (%3)</translation></message>
+  <message><source>Offsets %1 to %2 of %3 (%4)</source>
+    <translation>Offsets %1 bis %2 von %3 (%4)</translation></message>
   <message><source>Offsets %1 to %2 of %3 were never delivered</source>
     <translation>Die Offsets %1 bis %2 in %3 wurden nie zugestellt</translation></message>
   <message><source>Only the first %1 fields are shown</source>
@@ -4830,6 +4870,8 @@
     <translation>%1 verwendet vielleicht %2, und %3 verwendet vielleicht %4. Es gab zu wenige Keys, um das festzustellen.</translation></message>
   <message><source>Poll more often or raise %1</source>
     <translation>Pollen Sie häufiger oder erhöhen Sie %1</translation></message>
+  <message><source>Prepared to crash %1 after its %2 request</source>
+    <translation>Absturz von %1 nach seiner %2-Anfrage vorbereitet</translation></message>
   <message><source>Process %1 (%2) used %3 producers within a minute, each for at most two batches</source>
     <translation>Prozess %1 (%2) verwendete %3 Producer in einer Minute, jeden für höchstens zwei Batches</translation></message>
   <message><source>Producers put the same key into different partitions of %1</source>
@@ -4868,6 +4910,8 @@
     <translation>Zum Snapshot %1 zurückgespult</translation></message>
   <message><source>Samsa cannot imitate how Kafka answers %1 with %2; add --unrealistic, or choose %3</source>
     <translation>Samsa kann nicht nachahmen, wie Kafka %1 mit %2 beantwortet; ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
+  <message><source>Samsa matched %1 by %2.</source>
+    <translation>Samsa hat %1 anhand von %2 zugeordnet.</translation></message>
   <message><source>Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be decoded.</source>
     <translation>Nach dem Snapshot wurden Schemas registriert. Hat der Client die ID eines davon zwischengespeichert, lassen sich seine Nachrichten nicht dekodieren.</translation></message>
   <message><source>Set %1</source><comment>advice</comment>
@@ -4940,6 +4984,8 @@
     <translation>Der erste Batch ging an %1</translation></message>
   <message><source>The leader of %1 moved from broker %2 to %3</source>
     <translation>Der Leader von %1 wechselte von Broker %2 zu %3</translation></message>
+  <message><source>The list leaves out %1</source>
+    <translation>Die Liste lässt %1 aus</translation></message>
   <message><source>The newest batches may be missing, because broker %1 has not written its journal to the segments.</source>
     <translation>Die neuesten Batches fehlen möglicherweise, weil Broker %1 sein Journal nicht in die Segmente geschrieben hat.</translation></message>
   <message><source>The partition's leader did not say whether a gap holds messages.</source>
@@ -4950,6 +4996,12 @@
     <translation>Die Antwort wurde nicht aufgezeichnet: %1</translation></message>
   <message><source>The rewind ends the sessions of transactional producers.</source>
     <translation>Das Zurückspulen beendet die Sessions transaktionaler Producer.</translation></message>
+  <message><source>The topic %1 has no committed message.</source>
+    <translation>Das Topic %1 enthält keine committete Nachricht.</translation></message>
+  <message><source>The topic %1 never appeared. Check its name.</source>
+    <translation>Das Topic %1 wurde nie angelegt. Prüfen Sie den Namen.</translation></message>
+  <message><source>Their group has committed past them, so they will not be delivered again.</source>
+    <translation>Ihre Gruppe hat über sie hinaus committet, daher werden sie nicht erneut zugestellt.</translation></message>
   <message><source>Their process is unknown.</source>
     <translation>Der Prozess dieser Producer ist unbekannt.</translation></message>
   <message><source>There are too many gaps between its fetches to check them all.</source>
@@ -4958,6 +5010,8 @@
     <translation>Diese Befunde stammen aus dem fehlgeschlagenen Lauf</translation></message>
   <message><source>They are replaced once there is something new to judge.</source>
     <translation>Sie werden ersetzt, sobald es Neues zu beurteilen gibt.</translation></message>
+  <message><source>They were handled again, or their results were stored again.</source>
+    <translation>Sie wurden erneut verarbeitet, oder ihre Ergebnisse wurden erneut gespeichert.</translation></message>
   <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but its response was lost. %3.</source>
     <translation>Dieser Batch wurde doppelt gespeichert, an den Offsets %1 und %2. Der erste Schreibvorgang gelang, aber die Antwort ging verloren. %3.</translation></message>
   <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but the client was not told so. %3.</source>
@@ -4980,6 +5034,8 @@
     <translation>Wenn Gruppe %1 stabil ist: %2</translation></message>
   <message><source>Withdrawn: %1</source>
     <translation>Zurückgezogen: %1</translation></message>
+  <message><source>Write results and offsets in one transaction, or expect 'at least once'</source>
+    <translation>Ergebnisse und Offsets in einer Transaktion schreiben oder „at least once“ erwarten</translation></message>
   <message><source>a broker</source><comment>after "needs"</comment>
     <translation>einen Broker</translation></message>
   <message><source>a client asked for an election</source>
@@ -5026,6 +5082,8 @@
     <translation>ein Skript darf höchstens %1 MiB groß sein</translation></message>
   <message><source>a script has at most %1 steps</source>
     <translation>ein Skript darf höchstens %1 Schritte haben</translation></message>
+  <message><source>a service</source><comment>after "needs"</comment>
+    <translation>einen Dienst</translation></message>
   <message><source>a snapshot</source><comment>after "after" or "the cause may be"</comment>
     <translation>Snapshot</translation></message>
   <message><source>a transactional ID</source><comment>after "needs"</comment>
@@ -5366,6 +5424,8 @@
     <translation>das Zurückspulen ließ sich nicht abschließen: %1. Beheben Sie das; danach schließt „samsa cluster up %2“ es ab</translation></message>
   <message><source>the script was stopped before it began</source>
     <translation>das Skript wurde gestoppt, bevor es begann</translation></message>
+  <message><source>the service '%1' is not running</source>
+    <translation>der Dienst „%1“ läuft nicht</translation></message>
   <message><source>the snapshot '%1' is damaged, or a newer Samsa took it; delete it or choose another</source>
     <translation>der Snapshot „%1“ ist beschädigt oder stammt von einem neueren Samsa; löschen Sie ihn oder wählen Sie einen anderen</translation></message>
   <message><source>the snapshot has no metadata log</source>
@@ -5402,6 +5462,10 @@
     <translation>die Gruppe „%1“ gibt es nicht; %2</translation></message>
   <message><source>there is no partition %1</source>
     <translation>die Partition %1 gibt es nicht</translation></message>
+  <message><source>there is no service '%1'; choose %2</source>
+    <translation>es gibt keinen Dienst „%1“; wählen Sie %2</translation></message>
+  <message><source>there is no service '%1'; start it with --service, or with service() in a test</source>
+    <translation>es gibt keinen Dienst „%1“; starten Sie ihn mit --service oder in einem Test mit service()</translation></message>
   <message><source>there is no topic '%1'; %2</source>
     <translation>das Topic „%1“ gibt es nicht; %2</translation></message>
   <message><source>there is no topic named '%1'</source>

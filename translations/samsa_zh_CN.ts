@@ -4132,6 +4132,8 @@
     <translation>%1 在每条消息后都提交</translation></message>
   <message><source>%1 commits in a row each advanced group %2 by one message</source>
     <translation>连续 %1 次提交，每次只使组 %2 前进一条消息</translation></message>
+  <message><source>%1 could not be compared with %2</source>
+    <translation>无法比较 %1 与 %2</translation></message>
   <message><source>%1 d</source>
     <translation>%1 天</translation></message>
   <message><source>%1 does not start with errors.deadletterqueue.topic.name.prefix, which is '%2'</source>
@@ -4150,12 +4152,18 @@
     <translation>%1从 ISR 之外选出了新 Leader</translation></message>
   <message><source>%1 h</source>
     <translation>%1 小时</translation></message>
+  <message><source>%1 has a result for each message in %2</source>
+    <translation>%2 中的每条消息在 %1 中都有结果</translation></message>
   <message><source>%1 has no leader</source>
     <translation>%1 没有 Leader</translation></message>
   <message><source>%1 has no leader that is running</source>
     <translation>%1 没有正在运行的 Leader</translation></message>
   <message><source>%1 has no other in-sync replica that could replace its leader</source>
     <translation>%1 没有其他可接替 Leader 的已同步副本</translation></message>
+  <message><source>%1 has no second result for a message in %2</source>
+    <translation>%2 中的消息在 %1 中都没有第二个结果</translation></message>
+  <message><source>%1 has several results for %2 of %3 in %4</source>
+    <translation>%4 的 %3中，有 %2 条在 %1 中有多个结果</translation></message>
   <message><source>%1 has stopped fetching</source>
     <translation>%1 已停止拉取</translation></message>
   <message><source>%1 held [%2, %3) at the start, though records up to %4 were committed</source>
@@ -4182,10 +4190,14 @@
     <translation>%1 指定了两次</translation></message>
   <message><source>%1 is missing</source>
     <translation>缺少 %1</translation></message>
+  <message><source>%1 is missing in %2 of %3. Name a field that all of them have, as in 'by orderId'.</source>
+    <translation>%3 中有 %2缺少 %1。请指定所有消息都有的字段，例如“by orderId”。</translation></message>
   <message><source>%1 is missing, though records up to %2 were committed in it: restoring it from its leader</source>
     <translation>%1 缺失，但其中直到 %2 的记录都已提交：正在从 Leader 恢复</translation></message>
   <message><source>%1 is not compacted; set its cleanup.policy to compact first</source>
     <translation>%1 未启用压实；请先将其 cleanup.policy 设为 compact</translation></message>
+  <message><source>%1 is not unique in %2, so a duplicate can hide a loss. Match by a unique field.</source>
+    <translation>%2的 %1 不唯一，因此重复可能掩盖丢失。请按唯一字段匹配。</translation></message>
   <message><source>%1 is the name of an internal topic</source>
     <translation>%1 是内部主题的名称</translation></message>
   <message><source>%1 joined</source>
@@ -4196,6 +4208,8 @@
     <translation>%1 一直在重试同一条消息</translation></message>
   <message><source>%1 lacks its records below offset %2</source>
     <translation>%1 缺少偏移量 %2 之前的记录</translation></message>
+  <message><source>%1 lacks the results of %2 of %3 in %4</source>
+    <translation>%4 的 %3中，有 %2 条在 %1 中没有结果</translation></message>
   <message><source>%1 left</source><comment>a member of a group</comment>
     <translation>%1 已离开</translation></message>
   <message><source>%1 left</source><comment>time</comment>
@@ -4284,6 +4298,8 @@
     <translation>%1，%2，%3</translation></message>
   <message><source>%1, %2, %3, and part of another batch</source>
     <translation>%1，%2，%3，以及另一批次的一部分</translation></message>
+  <message><source>%1, after fault %2: %3</source>
+    <translation>%1，发生在故障 %2 之后：%3</translation></message>
   <message><source>%1, as far as was seen</source>
     <translation>%1（就已观察到的而言）</translation></message>
   <message><source>%1, before a rewind</source>
@@ -4458,6 +4474,8 @@
     <translation>所有主题</translation></message>
   <message><source>Allows an error that Kafka would not return there.</source>
     <translation>允许 Kafka 在该处不会返回的错误。</translation></message>
+  <message><source>Among %1, none has a matching %2. Name the fields, as in 'by id=orderId'.</source>
+    <translation>%1中没有一条的 %2 匹配。请指定字段，例如“by id=orderId”。</translation></message>
   <message><source>Answer %1 with %2</source>
     <translation>以 %2 响应 %1</translation></message>
   <message><source>Answered %1 from %2 with %3</source>
@@ -4528,6 +4546,8 @@
     <translation>被客户端关闭，%1 毫秒后重新连接</translation></message>
   <message><source>Closes clients' connections now. With an API or a trigger, it closes them when a request arrives.</source>
     <translation>立即关闭客户端的连接。若指定了 API 或触发条件，则在请求到达时关闭。</translation></message>
+  <message><source>Commit a message only after its result was acknowledged, and flush before exiting</source>
+    <translation>在结果得到确认后再提交消息，并在退出前调用 flush</translation></message>
   <message><source>Commit once per poll(), or pass %1</source>
     <translation>每次 poll() 只提交一次，或传入 %1</translation></message>
   <message><source>Commit once per poll(), or set %1</source>
@@ -4540,6 +4560,14 @@
     <translation>只连接一个 %1 并复用</translation></message>
   <message><source>Control</source><comment>a type of record</comment>
     <translation>控制记录</translation></message>
+  <message><source>Crash %1</source>
+    <translation>使 %1 崩溃</translation></message>
+  <message><source>Crash %1 after its %2 request</source>
+    <translation>在 %1 发出 %2 请求后使其崩溃</translation></message>
+  <message><source>Crashed %1</source>
+    <translation>已使 %1 崩溃</translation></message>
+  <message><source>Crashed %1 after its %2 request</source>
+    <translation>已在 %1 发出 %2 请求后使其崩溃</translation></message>
   <message><source>Create one %1 and share it</source>
     <translation>只创建一个 %1 并复用</translation></message>
   <message><source>Create one %1 or %2 and share it</source>
@@ -4638,6 +4666,8 @@
     <translation>该组提交的偏移量越过了从未投递给它的消息。</translation></message>
   <message><source>It goes back to the same offset again and again, and commits nothing new.</source>
     <translation>它反复回到同一个偏移量，且没有提交新的进度。</translation></message>
+  <message><source>It has not joined the group %1 again. Until it does, it can receive new messages twice.</source>
+    <translation>它尚未重新加入组 %1。在此之前，它可能会收到两次新消息。</translation></message>
   <message><source>It is not known whether %1 is stuck</source>
     <translation>无法确定 %1 是否卡住</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
@@ -4700,6 +4730,8 @@
     <translation>已强制终止 %1</translation></message>
   <message><source>Kills a broker. Healing starts it again.</source>
     <translation>强制终止 Broker。修复后会再次启动。</translation></message>
+  <message><source>Kills a service of a test, now or just after one of its requests. It is then started again.</source>
+    <translation>立即或在某个请求之后强制终止测试的服务，然后重新启动它。</translation></message>
   <message><source>Lets the request take effect before the error is returned.</source>
     <translation>先让请求生效，再返回错误。</translation></message>
   <message><source>Limit %1 to %2</source>
@@ -4764,6 +4796,8 @@
     <translation>这不是故障引起的。每次再均衡都会中断消费。</translation></message>
   <message><source>No fetch of the process that commits in transactions was seen.</source>
     <translation>未观察到在事务中提交的进程有任何拉取。</translation></message>
+  <message><source>No group has committed past all of them, so some may be waiting rather than lost.</source>
+    <translation>没有组提交到所有这些消息之后，因此有些可能仍在等待，并未丢失。</translation></message>
   <message><source>No group is stuck</source>
     <translation>没有组卡住</translation></message>
   <message><source>No group rebalances too often</source>
@@ -4800,10 +4834,16 @@
     <translation>没有消费者连续 %1 次这样做。</translation></message>
   <message><source>None used 20 short-lived producers in a minute.</source>
     <translation>没有进程在一分钟内使用 20 个生命周期很短的生产者。</translation></message>
+  <message><source>Not all messages could be read: %1</source>
+    <translation>未能读取全部消息：%1</translation></message>
   <message><source>Not captured</source>
     <translation>未捕获</translation></message>
   <message><source>Not every broker answered.</source>
     <translation>并非所有 Broker 都已响应。</translation></message>
+  <message><source>Offset %1 of %2 (%3)</source>
+    <translation>%2 的偏移量 %1（%3）</translation></message>
+  <message><source>Offsets %1 to %2 of %3 (%4)</source>
+    <translation>%3 的偏移量 %1 至 %2（%4）</translation></message>
   <message><source>Offsets %1 to %2 of %3 were never delivered</source>
     <translation>%3 的偏移量 %1 到 %2 从未被投递</translation></message>
   <message><source>Only the first %1 fields are shown</source>
@@ -4830,6 +4870,8 @@
     <translation>%1 可能使用 %2，而 %3 可能使用 %4。键太少，无法确定。</translation></message>
   <message><source>Poll more often or raise %1</source>
     <translation>更频繁地轮询，或调高 %1</translation></message>
+  <message><source>Prepared to crash %1 after its %2 request</source>
+    <translation>已准备在 %1 发出 %2 请求后使其崩溃</translation></message>
   <message><source>Process %1 (%2) used %3 producers within a minute, each for at most two batches</source>
     <translation>进程 %1（%2）在一分钟内使用了 %3 个生产者，每个最多写入两个批次</translation></message>
   <message><source>Producers put the same key into different partitions of %1</source>
@@ -4868,6 +4910,8 @@
     <translation>已回退到快照 %1</translation></message>
   <message><source>Samsa cannot imitate how Kafka answers %1 with %2; add --unrealistic, or choose %3</source>
     <translation>Samsa 无法模拟 Kafka 以 %2 响应 %1 的方式；请加上 --unrealistic，或选择 %3</translation></message>
+  <message><source>Samsa matched %1 by %2.</source>
+    <translation>Samsa 按 %2 匹配了 %1。</translation></message>
   <message><source>Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be decoded.</source>
     <translation>快照之后注册过 Schema。如果该客户端缓存了其中某个 ID，其消息将无法解码。</translation></message>
   <message><source>Set %1</source><comment>advice</comment>
@@ -4940,6 +4984,8 @@
     <translation>第一个批次写入了 %1</translation></message>
   <message><source>The leader of %1 moved from broker %2 to %3</source>
     <translation>%1 的 Leader 从 Broker %2 转移到了 %3</translation></message>
+  <message><source>The list leaves out %1</source>
+    <translation>列表省略了 %1</translation></message>
   <message><source>The newest batches may be missing, because broker %1 has not written its journal to the segments.</source>
     <translation>最新的批次可能缺失，因为 Broker %1 尚未将预写日志写入日志段。</translation></message>
   <message><source>The partition's leader did not say whether a gap holds messages.</source>
@@ -4950,6 +4996,12 @@
     <translation>未捕获该响应：%1</translation></message>
   <message><source>The rewind ends the sessions of transactional producers.</source>
     <translation>回退会结束事务生产者的会话。</translation></message>
+  <message><source>The topic %1 has no committed message.</source>
+    <translation>主题 %1 中没有已提交的消息。</translation></message>
+  <message><source>The topic %1 never appeared. Check its name.</source>
+    <translation>主题 %1 从未出现。请检查名称。</translation></message>
+  <message><source>Their group has committed past them, so they will not be delivered again.</source>
+    <translation>所属组已提交到这些消息之后，因此它们不会再次投递。</translation></message>
   <message><source>Their process is unknown.</source>
     <translation>这些生产者所在的进程未知。</translation></message>
   <message><source>There are too many gaps between its fetches to check them all.</source>
@@ -4958,6 +5010,8 @@
     <translation>这些结果来自失败的那次运行</translation></message>
   <message><source>They are replaced once there is something new to judge.</source>
     <translation>一旦有新的内容可供评估，它们就会被替换。</translation></message>
+  <message><source>They were handled again, or their results were stored again.</source>
+    <translation>它们被再次处理，或其结果被再次存储。</translation></message>
   <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but its response was lost. %3.</source>
     <translation>此批次存储了两次，位于偏移量 %1 和 %2。第一次写入已成功，但响应丢失了。%3。</translation></message>
   <message><source>This batch was stored twice, at offsets %1 and %2. The first write succeeded, but the client was not told so. %3.</source>
@@ -4980,6 +5034,8 @@
     <translation>当组 %1 稳定时：%2</translation></message>
   <message><source>Withdrawn: %1</source>
     <translation>已撤回：%1</translation></message>
+  <message><source>Write results and offsets in one transaction, or expect 'at least once'</source>
+    <translation>在同一事务中写入结果和偏移量，或改为期望“at least once”</translation></message>
   <message><source>a broker</source><comment>after "needs"</comment>
     <translation>Broker</translation></message>
   <message><source>a client asked for an election</source>
@@ -5026,6 +5082,8 @@
     <translation>脚本最大为 %1 MiB</translation></message>
   <message><source>a script has at most %1 steps</source>
     <translation>脚本最多只能有 %1 个步骤</translation></message>
+  <message><source>a service</source><comment>after "needs"</comment>
+    <translation>服务</translation></message>
   <message><source>a snapshot</source><comment>after "after" or "the cause may be"</comment>
     <translation>快照</translation></message>
   <message><source>a transactional ID</source><comment>after "needs"</comment>
@@ -5366,6 +5424,8 @@
     <translation>回退未能完成：%1。解决该问题后，运行“samsa cluster up %2”即可完成回退</translation></message>
   <message><source>the script was stopped before it began</source>
     <translation>脚本在开始之前已被停止</translation></message>
+  <message><source>the service '%1' is not running</source>
+    <translation>服务“%1”未在运行</translation></message>
   <message><source>the snapshot '%1' is damaged, or a newer Samsa took it; delete it or choose another</source>
     <translation>快照“%1”已损坏，或由更新版本的 Samsa 创建；请将其删除或另选一个</translation></message>
   <message><source>the snapshot has no metadata log</source>
@@ -5402,6 +5462,10 @@
     <translation>没有组“%1”；%2</translation></message>
   <message><source>there is no partition %1</source>
     <translation>分区 %1 不存在</translation></message>
+  <message><source>there is no service '%1'; choose %2</source>
+    <translation>没有服务“%1”；请选择 %2</translation></message>
+  <message><source>there is no service '%1'; start it with --service, or with service() in a test</source>
+    <translation>没有服务“%1”；请用 --service 启动，或在测试中调用 service()</translation></message>
   <message><source>there is no topic '%1'; %2</source>
     <translation>没有主题“%1”；%2</translation></message>
   <message><source>there is no topic named '%1'</source>

@@ -1,6 +1,7 @@
 #include "app/cli/audited_lab.h"
 
 #include "app/cli/audit_note.h"
+#include "embedded-broker/cluster/checkup_verdict.h"
 #include "embedded-broker/control/channel.h"
 
 #include <fmt/format.h>
@@ -66,6 +67,14 @@ broker::Result<Json> AuditedLab::call(const std::string& name, const Json& argum
     auto result = m_lab.call(name, arguments);
     endNote(note, result.has_value(), result ? std::string() : result.error().message);
     return result;
+}
+
+broker::Result<Json> AuditedLab::checkup(const Json& arguments, const Json& more) {
+    Json answer = TRY(m_lab.call("checkup", arguments));
+    Json& findings = answer["findings"];
+    findings.insert(findings.begin(), more.begin(), more.end());
+    TRY(broker::cluster::CheckupVerdict::from(arguments)).apply(findings);
+    return answer;
 }
 
 std::string fieldText(const Json& object, const char* name) {

@@ -18,6 +18,9 @@ public:
     broker::Result<nlohmann::json> call(const std::string& name,
                                         const nlohmann::json& arguments = nlohmann::json::object());
 
+    /// The call `checkup`, with more findings that its `waive` and `strict` also apply to.
+    broker::Result<nlohmann::json> checkup(const nlohmann::json& arguments, const nlohmann::json& more);
+
 private:
     broker::cluster::LabClient m_lab;
     std::string m_command;

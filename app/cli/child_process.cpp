@@ -1,5 +1,8 @@
 #include "app/cli/child_process.h"
 
+#include "app/cli/commands_program.h"
+
+#include <atomic>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
@@ -15,7 +18,7 @@ namespace app::cli {
 
 namespace {
 
-volatile pid_t runningChild = 0; // only the handler below and runCommand use it
+std::atomic<pid_t> runningChild = 0; // only the handler below and runCommand use it
 volatile std::sig_atomic_t lastSignal = 0;
 
 /// What a terminal sends goes to its whole foreground group: the child has it already, and to many programs a second
@@ -31,12 +34,9 @@ void passOn(int signal, siginfo_t* info, void*) {
 
 } // namespace
 
-int runCommand(const std::vector<std::string>& command, const std::vector<std::string>& environment) {
-    std::vector<char*> argv;
-    argv.reserve(command.size() + 1);
-    for (const auto& argument : command)
-        argv.push_back(const_cast<char*>(argument.c_str()));
-    argv.push_back(nullptr);
+int runCommand(std::vector<std::string> command, const std::vector<std::string>& environment,
+               const std::stop_token& stop) {
+    const auto argv = pointersTo(command);
     for (const auto& one : environment) {
         const auto equals = one.find('=');
         ::setenv(one.substr(0, equals).c_str(), one.substr(equals + 1).c_str(), 1);
@@ -77,6 +77,10 @@ int runCommand(const std::vector<std::string>& command, const std::vector<std::s
     }
     ::sigprocmask(SIG_SETMASK, &before, nullptr);
 
+    const std::stop_callback ending(stop, [] {
+        if (const pid_t child = runningChild; child > 0)
+            ::kill(child, SIGTERM);
+    });
     int status = 0;
     while (::waitpid(pid, &status, 0) < 0 && errno == EINTR)
         ;

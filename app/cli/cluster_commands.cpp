@@ -103,6 +103,18 @@ void addLabOptions(CLI::App* command, Options& options) {
         ->add_option("--fired", options.firedFile,
                      "where --chaos writes the faults that fired (default: a file in Samsa's folder chaos/)")
         ->type_name("FILE");
+    command
+        ->add_option("--service", options.services,
+                     "run this shell command beside COMMAND; --chaos kills it just after a fetch, a commit or a "
+                     "write, and starts it again; may be repeated")
+        ->allow_extra_args(false)
+        ->type_name("NAME=COMMAND");
+    command
+        ->add_option("--expect", options.expectations,
+                     "each message of INPUT must lead to exactly one in OUTPUT with the same key; add 'by FIELD' or "
+                     "'at least once'; may be repeated; implies --checkup")
+        ->allow_extra_args(false)
+        ->type_name("'INPUT -> OUTPUT'");
     command->add_flag("--like-kafka", options.likeKafka,
                       "fail over, rebalance and treat a full disk as slowly and strictly as Apache Kafka does");
     command->add_flag("--checkup", options.checkup,
@@ -234,8 +246,8 @@ int runCluster(int argc, char** argv) {
             [&](const Options&) {
                 options.chaos = app.get_subcommand("run")->count("--chaos") > 0;
                 options.shrink = app.get_subcommand("run")->count("--shrink") > 0;
-                options.checkup =
-                    options.checkup || options.strict || !options.waivers.empty() || !options.junitFile.empty();
+                options.checkup = options.checkup || options.strict || !options.waivers.empty() ||
+                                  !options.junitFile.empty() || !options.expectations.empty();
                 return run(options);
             });
     addShape(command, options);

@@ -42,6 +42,8 @@ struct Options {
     bool shrink = false;
     std::string shrunkFile; ///< Empty for a file in Samsa's folder.
     std::string firedFile;
+    std::vector<std::string> services; ///< "NAME=COMMAND"
+    std::vector<std::string> expectations;
     bool likeKafka = false;
     bool checkup = false;
     std::vector<std::string> waivers;

@@ -4,6 +4,7 @@
 #include "app/cli/audited_lab.h"
 #include "app/cli/checkup_report.h"
 #include "app/cli/child_process.h"
+#include "app/cli/expectation_check.h"
 #include "app/cli/output.h"
 #include "app/cli/run_remains.h"
 #include "app/cli/shrink.h"
@@ -52,6 +53,15 @@ Result<void> checkRunOptions(const Options& options) {
         return refuse("--seeds and --shrink read --state for each run, so give a file instead of standard input");
     if (std::ranges::count(options.words, "--chaos=") > 0)
         return refuse("--chaos= names no file; use --chaos=FILE, or --chaos alone for the default faults");
+    for (const auto& service : options.services)
+        if (const auto equals = service.find('='); equals == std::string::npos || service.find(' ') < equals)
+            return refuse(
+                fmt::format("--service takes NAME=COMMAND, as in 'billing=python billing.py', not '{}'", service));
+    TRY(parseExpectations(options.expectations));
+    const bool isApache = options.engine ? options.engine == "apache" : !options.kafkaHome.empty();
+    if (isApache && (options.checkup || (options.chaos && options.chaosFile.empty())))
+        return refuse(
+            "the check-up, --expect and the default chaos need Samsa's engine; with Apache Kafka, use --chaos=FILE");
     for (const auto& output : {options.firedFile, options.junitFile, options.shrunkFile})
         if (std::error_code ignored; std::filesystem::equivalent(output, options.chaosFile, ignored))
             return refuse(fmt::format("{} is the file of --chaos; name another file for the output", output));
@@ -125,17 +135,21 @@ public:
         const auto environment = clientEnvironment(m_cluster);
         if (!environment)
             return report(environment.error());
-        if (const auto prepared = prepare(); !prepared) {
+        Services services(m_cluster.name, *environment);
+        if (const auto prepared = prepare(services); !prepared) {
             const auto& error = prepared.error();
-            return error.code == ErrorCode::InvalidArgument ? reportUsage(error.message) : report(error);
+            return error.code == ErrorCode::InvalidArgument || error.code == ErrorCode::AlreadyExists
+                       ? reportUsage(error.message)
+                       : report(error);
         }
         if (receivedSignal() != 0)
             return kSignalBase + receivedSignal();
-        const int commandCode = m_outcome.commandCode = runCommand(m_options.command, *environment);
-        const int chaosCode = m_options.chaos ? finishChaos() : kOk;
+        const int chaosCode = runApplication(services, *environment);
+        const int commandCode = m_outcome.commandCode;
+        const bool ranToItsEnd =
+            commandCode != kCannotExecute && commandCode != kCommandNotFound && commandCode != kInterrupted;
         const int checkupCode = m_options.checkup ? finishCheckup() : kOk;
         const int code = commandCode != kOk ? commandCode : checkupCode;
-        const bool ranToItsEnd = code != kCannotExecute && code != kCommandNotFound && code != kInterrupted;
         m_outcome.isJudged = ranToItsEnd && receivedSignal() == 0 && chaosCode == kOk && checkupCode != kFailure;
         if (code != kOk && ranToItsEnd && (m_options.chaos || m_options.checkup) && !m_isTrial)
             explainFailure();
@@ -144,10 +158,38 @@ public:
 
 private:
     Result<Json> askCheckup() {
-        return m_lab.call("checkup", {{"waive", m_options.waivers}, {"strict", m_options.strict}});
+        return m_lab.checkup({{"waive", m_options.waivers}, {"strict", m_options.strict}}, m_compared);
     }
 
-    Result<void> prepare() {
+    /// Runs the command and the services to their end, and compares their results. Returns the code of finishChaos().
+    int runApplication(Services& services, const std::vector<std::string>& environment) {
+        services.start();
+        int& code = m_outcome.commandCode = runCommand(m_options.command, environment, services.stopsAtFailure());
+        const int signalOfCommand = receivedSignal();
+        int chaosCode = kOk;
+        const auto stopChaos = [&] { chaosCode = m_options.chaos ? finishChaos() : kOk; };
+        const auto expectations = parseExpectations(m_options.expectations).value_or(std::vector<Expectation>());
+        if (code == kOk && !expectations.empty())
+            awaitResults(m_lab, services, expectations, false, stopChaos);
+        else
+            stopChaos();
+        services.stop();
+        if (const auto failure = services.failure()) {
+            say(printable(failure->text));
+            code = failure->code;
+        } else if (code == kOk && receivedSignal() != 0 && (signalOfCommand == 0 || !expectations.empty())) {
+            code = kSignalBase + receivedSignal(); // The command has not handled it, or its results were not awaited.
+        }
+        if (code == kOk)
+            m_compared = judgeResults(m_lab, expectations);
+        else if (!expectations.empty() && !m_isTrial)
+            say("the run ended early, so --expect was not checked");
+        return chaosCode;
+    }
+
+    Result<void> prepare(Services& services) {
+        for (const auto& service : m_options.services)
+            TRY(services.add(service.substr(0, service.find('=')), service.substr(service.find('=') + 1)));
         if (m_script.contains("text"))
             TRY(m_lab.call("check-script", m_script));
         if (m_options.checkup)
@@ -215,6 +257,7 @@ private:
     AuditedLab m_lab;
     RunOutcome m_outcome;
     std::string m_firedFile;
+    Json m_compared = Json::array(); ///< The findings of --expect.
 };
 
 RunOutcome runOnce(const Options& options, const Json& script, Purpose purpose) {

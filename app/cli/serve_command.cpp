@@ -55,7 +55,7 @@ Result<Json> parseCall(const std::string& line) {
     return call;
 }
 
-Result<Json> answerLine(AuditedLab& lab, TestRecord& record, const std::string& line) {
+Result<Json> answerLine(AuditedLab& lab, Services& services, TestRecord& record, const std::string& line) {
     Json arguments = TRY(parseCall(line));
     const std::string name = fieldText(arguments, "call");
     arguments.erase("call");
@@ -63,6 +63,15 @@ Result<Json> answerLine(AuditedLab& lab, TestRecord& record, const std::string& 
         return statusAnswer(TRY(clusterStatus(lab.cluster())));
     if (name == "finish")
         return record.finish(arguments);
+    if (name == "expect")
+        return record.expect(arguments);
+    if (name == "service") {
+        if (!arguments["command"].is_string())
+            return fail(ErrorCode::InvalidArgument, "a service needs its 'name' and a shell 'command' as text");
+        TRY(services.add(fieldText(arguments, "name"), fieldText(arguments, "command")));
+        services.start();
+        return Json::object();
+    }
     if ((name == "fault" || name == "check-fault") && arguments.contains("rule")) {
         if (arguments.contains("words"))
             return fail(ErrorCode::InvalidArgument, "give a fault either as \"rule\" or as \"words\", not as both");
@@ -83,10 +92,11 @@ int answerCalls(const Options& options, const ClusterStatus& cluster, bool isTem
     if (!greeting)
         return report(greeting.error());
     AuditedLab lab(cluster.name, commandLine(options.words));
-    TestRecord record(lab, isTemporary);
+    Services services(cluster.name, clientEnvironment(cluster).value_or(environmentOf(cluster)));
+    TestRecord record(lab, services, isTemporary);
     for (std::string line; std::getline(std::cin, line);)
         if (line.find_first_not_of(" \t\r") != std::string::npos)
-            printAnswer(answerLine(lab, record, line));
+            printAnswer(answerLine(lab, services, record, line));
     return kOk;
 }
 

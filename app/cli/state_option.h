@@ -1,6 +1,5 @@
 #pragma once
-// The option --state FILE of `samsa cluster up`, `run` and `serve`. This program has no Qt, so it runs `samsa state` to
-// read and apply the file.
+// The option --state FILE of `samsa cluster up`, `run` and `serve`. `samsa state` reads and applies the file.
 
 #include "app/cli/options.h"
 

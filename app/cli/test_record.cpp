@@ -1,11 +1,13 @@
 #include "app/cli/test_record.h"
 
 #include "app/cli/checkup_report.h"
+#include "app/cli/expectation_check.h"
 #include "app/cli/output.h"
 #include "app/cli/run_remains.h"
 #include "app/cli/shrink.h"
 #include "embedded-broker/faults/words.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace app::cli {
@@ -39,6 +41,24 @@ void TestRecord::update(const Json& faults) {
             own->second = fault;
 }
 
+broker::Result<Json> TestRecord::expect(const Json& arguments) {
+    const Json texts = fieldList(arguments, "expectations");
+    if (texts.empty() || !std::ranges::all_of(texts, &Json::is_string))
+        return broker::fail(broker::ErrorCode::InvalidArgument,
+                            "'expectations' must be a list such as [\"orders -> payments\"]");
+    const auto expectations = TRY(parseExpectations(texts));
+    TRY(m_lab.call("groups")); // Apache Kafka refuses it.
+    awaitResults(m_lab, m_services, expectations, true, [this] {
+        if (!m_seed.empty())
+            static_cast<void>(m_lab.call("stop-script")); // `finish` reports on the script.
+    });
+    m_services.stop();
+    if (const auto failure = m_services.failure())
+        return broker::fail(broker::ErrorCode::Unavailable, printable(failure->text));
+    m_compared = judgeResults(m_lab, expectations);
+    return Json{{"findings", m_compared}};
+}
+
 broker::Result<Json> TestRecord::finish(const Json& arguments) {
     const bool failed = fieldText(arguments, "failed") == "true";
     if (!m_faults.empty())
@@ -48,6 +68,8 @@ broker::Result<Json> TestRecord::finish(const Json& arguments) {
     for (const auto& [id, fault] : m_faults)
         if (fieldText(fault, "fired") == "false")
             answer["neverFired"].push_back(ruleOf(fault) + " (nothing matched it)");
+    if (const auto failure = m_services.failure())
+        answer["serviceFailure"] = printable(failure->text);
     if (failed)
         answer["report"] = explain(fieldText(fired, "text"), arguments);
     return answer;
@@ -56,6 +78,8 @@ broker::Result<Json> TestRecord::finish(const Json& arguments) {
 std::string TestRecord::explain(const std::string& firedText, const Json& arguments) {
     const std::string id = newRunId(m_lab.cluster());
     std::string text;
+    if (const auto failure = m_services.failure())
+        text += fmt::format("samsa: {}\n", printable(failure->text));
     if (!m_seed.empty()) {
         text += fmt::format("samsa: chaos had the seed {}; pass it to chaos() to repeat the schedule\n", m_seed);
         const std::string path = newFiredFile(id);
@@ -67,7 +91,7 @@ std::string TestRecord::explain(const std::string& firedText, const Json& argume
     for (const auto& [number, fault] : m_faults)
         if (const auto fired = fieldText(fault, "fired"); fired != "false")
             text += fmt::format("samsa: {}: {}\n", fired.empty() ? "may have fired" : "fired", ruleOf(fault));
-    const auto checkup = m_lab.call("checkup", arguments);
+    const auto checkup = m_lab.checkup(arguments, m_compared);
     if (!checkup && checkup.error().code == broker::ErrorCode::Unsupported) // Apache Kafka has none.
         return text;
     const auto findings = checkup ? CheckupReport(*checkup) : CheckupReport::failed(checkup.error().message);

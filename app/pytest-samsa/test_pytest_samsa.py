@@ -122,3 +122,28 @@ def test_a_failure_names_its_seed_and_an_unmet_fault_warns(pytester: pytest.Pyte
     result.assert_outcomes(passed=2, failed=2)
     result.stdout.fnmatch_lines(["*chaos had the seed 41*", "*FaultWarning: never fired: delay 1s --client chekout*",
                                  "FAILED*test_strict?billing?*"])
+
+
+def test_a_crashed_service_doubles_and_a_broken_one_is_named(pytester: pytest.Pytester) -> None:
+    pytester.makepyfile("""
+        import subprocess, pytest
+
+        pytestmark = pytest.mark.samsa("--brokers", "1")
+
+        @pytest.mark.parametrize("how", ["exactly", "at least"])
+        def test_billing(samsa, how):
+            subprocess.run(["kcat", "-P", "-K:", "-b", samsa.bootstrap_servers, "-t", "orders"], input=b"a:1", check=True)
+            samsa.service("billing", ["sh", "-c", "until [ -e $SAMSA_CLUSTER ]; do sleep 0.1; done; "
+                                                  "echo a:1 | kcat -P -K: -b $BOOTSTRAP_SERVERS -t payments"])
+            samsa.fault("crash billing Produce")
+            open(samsa.name, "w").close()
+            samsa.expect(f"orders -> payments {how} once")
+
+        def test_broken(samsa):
+            samsa.service("billing", "exit 4")
+            samsa.expect("orders -> payments")
+    """)
+    result = pytester.run(sys.executable, "-m", "pytest")
+    result.assert_outcomes(passed=1, failed=2)
+    result.stdout.fnmatch_lines(["*after fault 1: Crashed billing after its Produce request*", "*cluster up failed-*",
+                                 "*the service billing exited with code 4*", "FAILED*test_billing?exactly?*"])

@@ -1,6 +1,6 @@
 #include "embedded-broker/cluster/checkup_verdict.h"
 
-#include "embedded-broker/faults/rule.h"
+#include "embedded-broker/base/names.h"
 
 #include <algorithm>
 #include <array>
@@ -11,9 +11,10 @@
 namespace broker::cluster {
 
 Result<CheckupVerdict> CheckupVerdict::from(const nlohmann::json& arguments) {
-    constexpr std::array<std::string_view, 12> rules{
+    constexpr std::array<std::string_view, 14> rules{
         "weak-acks", "no-idempotence", "producer-churn", "mixed-partitioners", "commit-each",   "rebalance-storm",
-        "slow-poll", "no-close",       "skipped",        "redelivered",        "reads-aborted", "stuck"};
+        "slow-poll", "no-close",       "skipped",        "redelivered",        "reads-aborted", "stuck",
+        "lost",      "doubled"};
     const auto waivers = arguments.value("waive", nlohmann::json::array());
     const auto strict = arguments.value("strict", nlohmann::json(false));
     const auto isText = [](const nlohmann::json& each) { return each.is_string(); };
@@ -41,7 +42,7 @@ void CheckupVerdict::apply(nlohmann::json& findings) const {
     for (auto& finding : findings) {
         const auto covers = [&finding](const Waiver& waiver) {
             const auto matches = [&](const char* field) {
-                return finding.contains(field) && faults::matchesGlob(waiver.name, finding.value(field, ""));
+                return finding.contains(field) && matchesGlob(waiver.name, finding.value(field, ""));
             };
             return finding["rule"] == waiver.rule && (waiver.name == "*" || matches("clientName") || matches("group"));
         };

@@ -74,7 +74,8 @@ FaultDone afterAllOf(std::size_t count, FaultDone done) {
 }
 
 Faults::Faults(LabHub& hub)
-    : m_hub(hub) {
+    : m_hub(hub)
+    , m_services(hub) {
     listenToBrokers();
     hub.onEvent([this](const Event& event) { onEvent(event); });
     hub.onClientGone([this](LabHub::ClientId client) {
@@ -110,6 +111,8 @@ Result<void> Faults::checkEngine(std::string_view what) const {
 Result<void> Faults::check(const faults::Rule& rule) const {
     if (!stopsProcess(rule) && rule.verb != faults::Verb::Restart)
         TRY(checkEngine(rule.words.front()));
+    if (rule.verb == faults::Verb::Crash)
+        TRY(m_services.check(rule.name));
     for (const auto* nodes : {&rule.nodes, &rule.peers, &rule.selector.brokers})
         for (const NodeId node : *nodes)
             TRY(checkBroker(node));
@@ -164,6 +167,9 @@ void Faults::apply(const FaultPtr& fault, const FaultDone& done) {
         enforceRules(done);
     } else if (rule.verb == faults::Verb::LoseUnreplicated) {
         loseUnreplicated(m_hub, *this, fault, done);
+    } else if (rule.verb == faults::Verb::Crash) {
+        fault->hits = 1;
+        done(m_services.crash(rule.name));
     } else if (rule.nodes.empty()) {
         applyOnce(fault, done);
     } else if (rule.likeKafka) {

@@ -5,9 +5,10 @@
 //   lab_faults_brokers.cpp       what the brokers are told, and what they report
 //   lab_faults_calls.cpp         the calls of control/README.md
 //   lab_faults_unreplicated.cpp  lose-unreplicated, which is composed of other faults
+//   lab_services.cpp             the services that `crash` kills
 //   lab_script.cpp               scripts and the default chaos; lab_chaos.cpp surveys the cluster for them
 
-#include "embedded-broker/cluster/lab_hub.h"
+#include "embedded-broker/cluster/lab_services.h"
 #include "embedded-broker/faults/chaos.h"
 
 namespace broker::cluster {
@@ -83,6 +84,7 @@ public:
     [[nodiscard]] const std::map<std::int32_t, FaultPtr>& listed() const { return m_faults; }
     [[nodiscard]] Json toJson(const Fault& fault) const;
     [[nodiscard]] NodeState stateOf(NodeId node) const;
+    [[nodiscard]] const Services& services() const { return m_services; }
 
     /// Calls `done` when every running broker has heard all that was sent so far and has reported its hits. It gets the
     /// brokers that were paused or too slow.
@@ -115,9 +117,10 @@ private:
     /// Sends the rules, and fails if a running broker does not confirm them.
     void enforceRules(FaultDone done);
     void stopWaitingFor(NodeId node, std::int64_t wait, Heard heard);
-    bool decide(std::int32_t id);
+    bool decide(std::int32_t id, std::int32_t pid);
 
     LabHub& m_hub;
+    Services m_services;
     std::map<std::int32_t, FaultPtr> m_faults;
     /// Faults that have just left the list. Their last hits may still arrive.
     std::deque<FaultPtr> m_recent;

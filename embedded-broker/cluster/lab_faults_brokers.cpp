@@ -1,5 +1,6 @@
 // The supervisor's side of the messages that lab/active_rules.cpp describes.
 #include "embedded-broker/cluster/lab_faults.h"
+#include "embedded-broker/faults/describe.h"
 
 namespace broker::cluster {
 
@@ -37,7 +38,7 @@ void Faults::listenToBrokers() {
     });
     m_hub.onMessage("decide", [this](NodeId, const Json& body, const control::Reply& reply) {
         const auto id = body.at("id").get<std::int32_t>();
-        reply(Json{{"fires", decide(id)}});
+        reply(Json{{"fires", decide(id, body.value("pid", 0))}});
         const auto found = m_faults.find(id);
         if (found != m_faults.end() && !found->second->isOver() &&
             found->second->hits >= std::max<std::int64_t>(found->second->rule.trigger.times, 1))
@@ -49,14 +50,19 @@ void Faults::listenToBrokers() {
     });
 }
 
-bool Faults::decide(std::int32_t id) {
+bool Faults::decide(std::int32_t id, std::int32_t pid) {
     const auto found = m_faults.find(id);
     if (found == m_faults.end() || found->second->isOver())
         return false;
     Fault& fault = *found->second;
+    const bool isCrash = fault.rule.verb == faults::Verb::Crash;
+    if (isCrash && !m_services.owns(fault.rule.name, pid))
+        return false;
     if (++fault.matches < fault.rule.trigger.nth || !faults::drawsHit(fault.rule.trigger, *fault.random))
         return false;
     ++fault.hits;
+    if (isCrash && m_services.crash(fault.rule.name))
+        record(fault, "hit", faults::crashTextOf(fault.rule));
     return true;
 }
 

@@ -1,4 +1,5 @@
-// The calls observe, clients, checkup, traffic and exchange. lab/client_tap.cpp describes the brokers' messages.
+// The calls observe, clients, groups, checkup, stored-at, traffic and exchange. lab/client_tap.cpp describes the
+// brokers' messages.
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/cluster/checkup_verdict.h"
 #include "embedded-broker/cluster/clocks.h"
@@ -6,6 +7,7 @@
 #include "embedded-broker/cluster/lab_hub.h"
 #include "embedded-broker/faults/rule.h"
 #include "embedded-broker/inspect/checkup.h"
+#include "embedded-broker/inspect/store_times.h"
 #include "embedded-broker/inspect/traffic.h"
 
 #include <cmath>
@@ -104,6 +106,8 @@ public:
         restoreKeptRun(); // Its entries are history, which noteEntry() must not hear of.
         offer("observe", &Inspectors::observe);
         offer("clients", &Inspectors::clients);
+        offer("groups", &Inspectors::groups);
+        offer("stored-at", &Inspectors::storedAt);
         offer("checkup", &Inspectors::checkup);
         offer("traffic", &Inspectors::traffic);
         offer("exchange", &Inspectors::exchange);
@@ -158,6 +162,7 @@ private:
         m_sinceMs = on ? std::max(wallMs(), m_sinceMs + 1) : 0;
         m_checkup.restart(m_sinceMs);
         m_rates.clear();
+        m_storeTimes = {};
         ++m_history;
         m_hub.tellAll("tap", tapSettings());
     }
@@ -216,6 +221,8 @@ private:
             const auto& client = adopt(observation);
             m_checkup.observe(client, observation);
             const bool writes = observation.kind == inspect::Observation::Kind::Stored;
+            if (writes)
+                m_storeTimes.add(observation);
             if (!writes && observation.kind != inspect::Observation::Kind::Delivered)
                 continue;
             if (const auto* known = m_checkup.client(client.key())) {
@@ -308,6 +315,26 @@ private:
                        {"findings", std::move(findings)},
                        {"dropped", m_checkup.dropped()},
                        {"unheard", unheard}});
+        });
+    }
+
+    void storedAt(const Json& arguments, const control::Reply& reply) {
+        const Json& at = arguments.at("message");
+        reply(Json{{"atMs", m_storeTimes.of({at.at(0), at.at(1)}, at.at(2))}});
+    }
+
+    void groups(const Json& arguments, const control::Reply& reply) {
+        const Json question{{"topics", arguments.value("topics", std::set<std::string>())}};
+        m_hub.askAll("groups", question, kGlanceTimeout, [reply](const LabHub::Answers& answers) {
+            std::set<std::string> topics;
+            Json groups = Json::object();
+            for (const auto& [node, body] : answers) {
+                if (!body)
+                    continue;
+                topics.merge(body->at("topics").get<std::set<std::string>>());
+                groups.update(body->at("groups"));
+            }
+            reply(Json{{"topics", topics}, {"groups", std::move(groups)}, {"unheard", unheardOf(answers)}});
         });
     }
 
@@ -429,6 +456,7 @@ private:
     inspect::Checkup m_checkup{0};
     Json m_keptFindings = Json::array();
     inspect::Traffic m_traffic;
+    inspect::StoreTimes m_storeTimes;
     WallMs m_sinceMs = 0;       ///< Zero while the lab is not observing.
     std::int64_t m_history = 0; ///< Rises when answers that are on their way become meaningless.
     std::size_t m_firstQuestion = 0;

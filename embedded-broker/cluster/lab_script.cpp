@@ -27,6 +27,7 @@ public:
         , m_setup(std::move(setup))
         , m_schedule(m_setup.steps, m_setup.seed)
         , m_chaos(m_setup.seed)
+        , m_crashDraws(makeSeededRandom(~m_setup.seed))
         , m_lines(m_setup.steps.size())
         , m_wasLikeKafka(faults.likeKafkaIsSet()) {}
 
@@ -67,6 +68,8 @@ public:
             if (m_setup.steps[i].timing == faults::Step::Timing::WhenStable)
                 m_awaitingGroup.push_back(i);
         armTimer();
+        if (m_setup.isChaos)
+            playCrashes({});
         if (!m_awaitingGroup.empty())
             surveyCluster(m_hub, m_faults, [self = shared_from_this()](const faults::ClusterView& cluster) {
                 for (const auto& group : cluster.stableGroups)
@@ -91,6 +94,7 @@ public:
         m_state = State::Halted;
         m_awaitingGroup.clear();
         m_hub.cancel(std::exchange(m_timer, 0));
+        m_hub.cancel(std::exchange(m_crashTimer, 0));
         if (std::exchange(m_changedMode, false))
             m_faults.setLikeKafka(m_wasLikeKafka, [](const Result<void>&) {});
     }
@@ -194,14 +198,34 @@ private:
             if (self->m_state == State::Halted)
                 return;
             cluster.isWhole = cluster.isWhole && self->m_underWay == 0;
-            faults::Step step{.timing = faults::Step::Timing::Every, .rule = faults::chaosRule(turn, cluster)};
-            step.words = step.rule.words;
-            self->perform(step, turn.at, [](const Result<FaultPtr>&) {});
+            self->playRule(faults::chaosRule(turn, cluster), turn.at);
         };
         if (turn.kind == faults::ChaosTurn::Kind::Client)
             play({});
         else
             surveyCluster(m_hub, m_faults, play);
+    }
+
+    void playCrashes(Duration at) {
+        const Duration next = at + faults::kCrashRound;
+        m_crashTimer =
+            m_hub.after(m_start + next - monotonic(), [self = shared_from_this(), next] { self->playCrashes(next); });
+        for (const auto& service : m_faults.services().names()) {
+            for (const auto& rule : faults::crashRules(service, *m_crashDraws)) {
+                const auto stillWaits = [&rule](const auto& each) {
+                    const faults::Rule& other = each.second->rule;
+                    return !each.second->isOver() && other.name == rule.name && other.api == rule.api;
+                };
+                if (std::ranges::none_of(m_faults.listed(), stillWaits))
+                    playRule(rule, at);
+            }
+        }
+    }
+
+    void playRule(faults::Rule rule, Duration at) {
+        faults::Step step{.timing = faults::Step::Timing::Every, .rule = std::move(rule)};
+        step.words = step.rule.words;
+        perform(step, at, [](const Result<FaultPtr>&) {});
     }
 
     /// Steps that are due together run one after the other.
@@ -306,12 +330,14 @@ private:
     Setup m_setup;
     faults::Schedule m_schedule;
     faults::ChaosPlan m_chaos;
+    std::unique_ptr<Random> m_crashDraws;
     std::vector<Line> m_lines; ///< One for each step.
     bool m_wasLikeKafka;
     bool m_changedMode = false;
     State m_state = State::Preparing;
     Instant m_start;
     LabHub::Timer m_timer = 0;
+    LabHub::Timer m_crashTimer = 0;
     std::vector<std::size_t> m_awaitingGroup;
     int m_underWay = 0;
     std::vector<FaultDone> m_whenIdle;

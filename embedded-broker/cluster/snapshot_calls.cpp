@@ -5,14 +5,13 @@
 #include "embedded-broker/cluster/fork.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/lab_client.h"
+#include "embedded-broker/cluster/rewind_clients.h"
 #include "embedded-broker/cluster/rewind_commit.h"
 #include "embedded-broker/cluster/snapshot_copy.h"
 #include "embedded-broker/control/channel.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
-#include <set>
 #include <sys/stat.h>
 
 namespace broker::cluster {
@@ -23,6 +22,8 @@ namespace {
 
 /// The supervisor gives up on a broker that does not stop or start before this.
 constexpr Duration kSnapshotStepTimeout = seconds(300);
+/// A member notices a rewind at its next heartbeat, which is at most 5 s away by default. Kafka then waits 3 s more.
+constexpr std::int32_t kRejoinMs = 15'000;
 
 struct SnapshotTarget {
     ClusterPaths paths;
@@ -169,75 +170,6 @@ Result<Json> deleteSnapshotCall(LabClient& lab, const Json& arguments) {
     return Json::object();
 }
 
-bool isStreamsClient(const Json& client) {
-    const auto name = client.value("name", std::string());
-    return name.contains("-StreamThread-") || name.contains("-GlobalStreamThread");
-}
-
-/// Returns an empty text for a client that carries on by itself.
-std::string reasonToRestart(const Json& client, bool schemasChanged) {
-    if (isStreamsClient(client))
-        return "It runs Kafka Streams, whose local state is ahead of the snapshot. Delete its state directory first.";
-    if (const auto ids = client.value("transactionalIds", std::vector<std::string>()); !ids.empty())
-        return fmt::format("It uses the transactional ID {}, and the rewind ends its producer's session.", ids.front());
-    const Json rate = client.value("writesPerSecond", Json());
-    const bool mayWrite = client.value("groups", Json::array()).empty() || (rate.is_number() && rate > 0);
-    if (schemasChanged && mayWrite)
-        return "Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be "
-               "decoded.";
-    return {};
-}
-
-/// The lab knows a client's transactional IDs only if it was observing when they were used. Any other ID that the
-/// coordinators know may belong to a connected client too.
-void addUnseenProducers(LabClient& lab, const Json& clients, Json& restart) {
-    constexpr std::ptrdiff_t kNamedMax = 5;
-    const Json known =
-        lab.askSupervisor("transactional-ids", Json::object(), kSnapshotStepTimeout).value_or(Json::object());
-    auto ids = known.value("ids", std::set<std::string>());
-    for (const auto& client : clients)
-        for (const auto& id : client.value("transactionalIds", std::vector<std::string>()))
-            ids.erase(id);
-    if (ids.empty())
-        return;
-    const auto named = std::min(std::ssize(ids), kNamedMax);
-    std::string list = fmt::to_string(fmt::join(ids.begin(), std::next(ids.begin(), named), ", "));
-    if (named < std::ssize(ids))
-        list += fmt::format(" and {} more", std::ssize(ids) - named);
-    restart.push_back(
-        {{"client", fmt::format("any producer with the transactional ID{} {}", named > 1 ? "s" : "", list)},
-         {"why", "The rewind ends the sessions of transactional producers."}});
-}
-
-/// Adds `restart`, and `unheard` if some brokers could not name their clients.
-void findClientsToRestart(LabClient& lab, const SnapshotTarget& target, const Snapshot& snapshot, Json& result) {
-    const auto answer = lab.askSupervisor("clients", Json::object(), kSnapshotStepTimeout);
-    if (!answer) {
-        for (const auto& node : target.file.nodes)
-            result["unheard"].push_back(node.id);
-        return;
-    }
-    if (const Json unheard = answer->value("unheard", Json::array()); !unheard.empty())
-        result["unheard"] = unheard;
-    const auto idsIn = [](const ClusterPaths& paths) { return readFile(paths.registryIds(), 1 << 20).value_or(""); };
-    const bool schemasChanged = idsIn(target.paths) != idsIn(snapshot.paths);
-    const Json clients = answer->value("clients", Json::array());
-    std::set<Json> streamsProcesses;
-    for (const auto& client : clients) {
-        const std::string why = reasonToRestart(client, schemasChanged);
-        const Json pid = client.value("pid", Json());
-        // A Streams application has several clients for each of its threads.
-        if (why.empty() || (isStreamsClient(client) && !pid.is_null() && !streamsProcesses.insert(pid).second))
-            continue;
-        Json entry{{"client", client.value("name", std::string())}, {"why", why}};
-        if (!pid.is_null())
-            entry["pid"] = pid;
-        result["restart"].push_back(std::move(entry));
-    }
-    if (!clients.empty())
-        addUnseenProducers(lab, clients, result["restart"]);
-}
-
 /// A rewind swaps directories by renaming them, which cannot replace a link or a mounted disk.
 Result<void> checkDataIsMovable(const SnapshotTarget& target) {
     struct stat home{};
@@ -294,6 +226,7 @@ Result<T> orKeepData(Result<T> result) {
 Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     const auto tag = TRY(textArgument(arguments, "tag"));
     const bool dryRun = arguments.value("dryRun", false);
+    const Duration wait = milliseconds(arguments.value("waitMs", kRejoinMs));
     auto target = TRY(snapshotTarget(lab));
     TRY(checkSnapshotsPossible(target.file));
     const auto lock = TRY(lockSnapshots(target.paths, dryRun));
@@ -304,10 +237,16 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     Json result{{"snapshot", snapshotJson(snapshot)}, {"restart", Json::array()}};
     if (hasDataToKeep(target))
         result["kept"] = kBeforeRewindTag;
-    if (ClusterClient::connect(lab.cluster()))
-        findClientsToRestart(lab, target, snapshot, result);
+    Json clients = Json::array();
+    if (ClusterClient::connect(lab.cluster())) {
+        const auto idsIn = [](const ClusterPaths& paths) {
+            return readFile(paths.registryIds(), 1 << 20).value_or("");
+        };
+        clients = findClientsToRestart(lab, target.file, idsIn(target.paths) != idsIn(snapshot.paths), result);
+    }
     if (dryRun)
         return result;
+    const Members members = connectedMembers(lab, clients);
 
     // If the disk fills up, the work has to go before the hold ends, or the brokers have no room to start.
     BrokerHold hold(lab, target);
@@ -320,6 +259,7 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     TRY(orKeepData(prepareRewind(target, snapshot, settled, work)));
     if (hold.isRunning()) {
         TRY(hold.release({{"rewind", work.name()}, {"tag", tag}}));
+        awaitMembers(lab, members, wait, result["restart"]);
     } else {
         TRY(commitRewind(target.paths, work.name()));
         TRY(finishRewind(target.paths, target.file));

@@ -96,6 +96,11 @@ std::vector<VerbHelp> makeVerbs() {
         {"kill", "kill BROKER", "Kills a broker. Healing starts it again.", {"kill 2", "kill 2 --for 10s"}, lasting},
         {"pause", "pause BROKER", "Freezes a broker's process. Healing resumes it.", {"pause 2 --for 5s"}, lasting},
         {"restart", "restart BROKER", "Stops a broker cleanly and starts it again.", {"restart 2"}},
+        {"crash",
+         "crash SERVICE [API]",
+         "Kills a service of a test, now or just after one of its requests. It is then started again.",
+         {"crash billing OffsetCommit --nth 2", "crash billing"},
+         optionsOf({subjects, counts, Words{"for"}})},
     };
 }
 

@@ -161,4 +161,15 @@ Rule chaosRule(const ChaosTurn& turn, const ClusterView& cluster) {
     return parseRule(splitWords(line).value()).value();
 }
 
+std::vector<Rule> crashRules(const std::string& service, Random& random) {
+    static constexpr std::array moments{"Fetch", "OffsetCommit", "Produce", "EndTxn"};
+    const std::uint64_t chosen = 1 + random.below((1U << moments.size()) - 1);
+    std::vector<Rule> rules;
+    for (std::size_t i = 0; i < moments.size(); ++i)
+        if ((chosen >> i & 1U) != 0)
+            rules.push_back(
+                parseRule({"crash", service, moments[i], "--nth", std::to_string(random.between(1, 4))}).value());
+    return rules;
+}
+
 } // namespace broker::faults

@@ -68,4 +68,9 @@ private:
 /// The fault of a turn. It always ends by itself.
 Rule chaosRule(const ChaosTurn& turn, const ClusterView& cluster);
 
+/// Services crash in rounds of their own, so that a seed gives the same other faults with and without them.
+inline constexpr Duration kCrashRound = seconds(15);
+/// The crashes of one service in one round. Each waits for a fetch, a commit or a write, however long that takes.
+std::vector<Rule> crashRules(const std::string& service, Random& random);
+
 } // namespace broker::faults

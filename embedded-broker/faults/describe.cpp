@@ -124,6 +124,10 @@ Phrase phraseOf(const Rule& rule) {
         return {"Pause", "Paused", brokersText(rule.nodes)};
     case Verb::Restart:
         return {"Restart", "Restarted", brokersText(rule.nodes)};
+    case Verb::Crash:
+        if (rule.api)
+            return {"Crash", "Prepared to crash", fmt::format("{} after its {} request", rule.name, api)};
+        return {"Crash", "Crashed", rule.name};
     }
     return {};
 }
@@ -188,6 +192,10 @@ std::string startTextOf(const Rule& rule) {
     const Phrase phrase = phraseOf(rule);
     const auto party = partyText(rule);
     return fmt::format("{} {}{}{}", phrase.past, phrase.object, party.empty() ? "" : " ", party);
+}
+
+std::string crashTextOf(const Rule& rule) {
+    return "Crashed " + phraseOf(rule).object;
 }
 
 std::string detailOf(const Rule& rule, std::string_view ending) {

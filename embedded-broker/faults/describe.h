@@ -11,6 +11,8 @@ std::string titleOf(const Rule& rule);
 std::string detailOf(const Rule& rule, std::string_view ending = {});
 /// What the timeline says when the fault begins: "Started delaying warehouse by 200 ms".
 std::string startTextOf(const Rule& rule);
+/// "Crashed billing after its Produce request"
+std::string crashTextOf(const Rule& rule);
 
 /// "200 ms", "1.5 s", "3 min 30 s".
 std::string durationText(Duration duration);

@@ -217,8 +217,19 @@ private:
         case Verb::Pause:
         case Verb::Restart:
             return readBroker();
+        case Verb::Crash:
+            return readCrash();
         }
         return {};
+    }
+
+    Result<void> readCrash() {
+        m_rule.name = TRY(next("a service"));
+        if (!hasArgument() && m_options.empty())
+            return {};
+        // A service that dies at every such request would never get further.
+        m_rule.trigger.times = std::max<std::int64_t>(m_rule.trigger.times, 1);
+        return readApi();
     }
 
     Result<void> readDuration() {
@@ -327,7 +338,7 @@ Result<Rule> parseRule(const std::vector<std::string>& words) {
 bool isKeptByBrokers(const Rule& rule) {
     if (rule.verb == Verb::Disconnect)
         return rule.api || rule.trigger != Trigger();
-    return rule.verb <= Verb::Loading;
+    return rule.verb <= Verb::Loading || (rule.verb == Verb::Crash && rule.api);
 }
 
 bool isLasting(const Rule& rule) {

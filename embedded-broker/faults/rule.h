@@ -36,6 +36,7 @@ enum class Verb {
     Kill,
     Pause, ///< With --for, the broker is resumed afterwards. Likewise, a killed one is started again.
     Restart,
+    Crash, ///< Of a service. With an API it lasts, and waits for such a request.
 };
 
 enum class DiskFault { Slow, Full, Fail };
@@ -88,7 +89,7 @@ struct Rule {
     ErrorTiming timing = ErrorTiming::Instead;
     DiskFault disk = DiskFault::Slow;
     TopicPartition partition; ///< Of MoveLeader and LoseUnreplicated.
-    std::string name;         ///< A group or a transactional ID.
+    std::string name;         ///< A group, a transactional ID or a service.
     std::string member;       ///< Of Evict: a member ID, an instance ID or a client ID.
     bool unrealistic = false;
     bool likeKafka = false; ///< The cluster behaves like Kafka while this fault lasts.

@@ -36,8 +36,8 @@ public:
 
     /// Takes over a request, and passes it to FaultTarget::run when its time has come.
     virtual void take(std::uint64_t ticket, RequestContext request) = 0;
-    /// The oldest request is finished. `bytes` is the size of its response, or zero if it has none.
-    virtual Release release(std::uint64_t ticket, std::uint64_t bytes) = 0;
+    /// The oldest request is finished. `response` is null if it has none.
+    virtual Release release(std::uint64_t ticket, const Payload* response) = 0;
     virtual void closed(bool byBroker) = 0;
 };
 

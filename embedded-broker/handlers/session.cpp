@@ -87,11 +87,12 @@ public:
         while (!m_slots.empty() && m_slots.front().done) {
             Slot& slot = m_slots.front();
             ConnectionFaults* gate = faults();
-            const auto release = gate != nullptr ? gate->release(m_firstTicket, slot.bytes) : Release::Send;
+            const Payload* response = slot.answer ? &*slot.answer : nullptr;
+            const auto release = gate != nullptr ? gate->release(m_firstTicket, response) : Release::Send;
             if (release == Release::Wait)
                 break;
             if (ClientObserver* tap = observer(); tap != nullptr && (release == Release::Send || slot.answer))
-                tap->answered(*m_origin, slot.correlationId, slot.answer ? &*slot.answer : nullptr, slot.mark);
+                tap->answered(*m_origin, slot.correlationId, response, slot.mark);
             if (release == Release::Close)
                 return disconnect(slot.mark.fault);
             m_unansweredBytes -= slot.bytes;

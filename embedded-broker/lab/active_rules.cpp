@@ -2,7 +2,7 @@
 //   supervisor: rules      {"rules":[{"id","words","peers","seed","spent"}], "likeKafka"}   replaces all rules
 //   supervisor: send-hits  {}           is answered after the hits, and so after all earlier changes
 //   broker:     hits       {"hits":[[id, count]]}   since its last report
-//   broker:     decide     {"id"} -> {"fires"}      for rules with --nth or --times; the supervisor counts the hit
+//   broker:     decide     {"id","pid"} -> {"fires"}   for rules with --nth or --times; the supervisor counts the hit
 //   broker:     fault-hit  {"id","text"}
 #include "embedded-broker/lab/active_rules.h"
 
@@ -37,17 +37,18 @@ public:
         sendHits();
     }
 
-    void decide(const faults::Rule& rule, std::function<void(bool)> done) {
+    void decide(const faults::Rule& rule, std::function<void(bool)> done, std::int32_t pid) {
         if (m_forgotten)
             return;
         const auto found = m_states.find(rule.id);
         if (found == m_states.end() || found->second.spent)
             return done(false);
         if (rule.trigger.isCounted()) {
-            m_supervisor.ask("decide", {{"id", rule.id}}, [this, done = std::move(done)](const Result<Json>& answer) {
-                if (!m_forgotten)
-                    done(answer && answer->value("fires", false));
-            });
+            m_supervisor.ask("decide", {{"id", rule.id}, {"pid", pid}},
+                             [this, done = std::move(done)](const Result<Json>& answer) {
+                                 if (!m_forgotten)
+                                     done(answer && answer->value("fires", false));
+                             });
             return;
         }
         const bool fires = faults::drawsHit(rule.trigger, *found->second.random);
@@ -151,8 +152,8 @@ void ActiveRules::forgetHandlers() {
     m_impl->forgetHandlers();
 }
 
-void ActiveRules::decide(const faults::Rule& rule, std::function<void(bool fires)> done) {
-    m_impl->decide(rule, std::move(done));
+void ActiveRules::decide(const faults::Rule& rule, std::function<void(bool fires)> done, std::int32_t pid) {
+    m_impl->decide(rule, std::move(done), pid);
 }
 
 void ActiveRules::countHits(std::int32_t rule, std::int64_t hits) {

@@ -26,8 +26,8 @@ public:
     void forgetHandlers();
 
     /// Applies the rule's trigger to one match, and counts the hit. `done` is called at once unless the supervisor has
-    /// to count across brokers. It is not called after forgetHandlers().
-    void decide(const faults::Rule& rule, std::function<void(bool fires)> done);
+    /// to count across brokers. It is not called after forgetHandlers(). A crash needs the client's process.
+    void decide(const faults::Rule& rule, std::function<void(bool fires)> done, std::int32_t pid = 0);
     /// Counts hits of a rule that needs no decision, such as frames that a cut held back.
     void countHits(std::int32_t rule, std::int64_t hits = 1);
     /// Puts a hit on the timeline: "Dropped a Produce response to checkout". A rule gets a few entries per second.

@@ -23,8 +23,8 @@ constexpr std::uint64_t kAbandonedBytesMax = 64U << 20;
 /// A request meets the network first, then the broker's queue and its handler; its response is lost last.
 int stageOfRequest(faults::Verb verb) {
     using faults::Verb;
-    constexpr std::array kStages{Verb::Cut,        Verb::Delay, Verb::Bandwidth,   Verb::Hold,
-                                 Verb::Disconnect, Verb::Error, Verb::LoseResponse};
+    constexpr std::array kStages{Verb::Cut,        Verb::Delay, Verb::Bandwidth,    Verb::Hold,
+                                 Verb::Disconnect, Verb::Error, Verb::LoseResponse, Verb::Crash};
     return static_cast<int>(std::ranges::find(kStages, verb) - kStages.begin());
 }
 
@@ -135,7 +135,7 @@ private:
             if (rule->selector.pid == 0)
                 closeIfSelected(0);
             else
-                lookUpClientPid(m_broker, client.origin->clientAddress, closeIfSelected);
+                lookUpClientPid(m_broker, *client.origin, closeIfSelected);
         }
         progress->finishOne(false);
     }

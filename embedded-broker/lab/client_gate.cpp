@@ -1,7 +1,9 @@
 #include "embedded-broker/lab/client_gate.h"
 
 #include "embedded-broker/inspect/process_lookup.h"
+#include "embedded-broker/lab/client_tap_observations.h"
 #include "embedded-broker/lab/request_subjects.h"
+#include "embedded-broker/protocol/frame_walker.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -22,16 +24,21 @@ Instant afterTransfer(Instant freeAt, Instant now, std::uint64_t bytes, std::int
     return std::max(freeAt, now - kTimerSlack) + std::chrono::duration_cast<Duration>(time);
 }
 
+bool hasRecords(const protocol::FrameField& field) {
+    return (field.name == "records" && !field.content.empty()) || std::ranges::any_of(field.fields, hasRecords);
+}
+
 } // namespace
 
-void lookUpClientPid(const handlers::BrokerContext& broker, const std::string& address,
+void lookUpClientPid(const handlers::BrokerContext& broker, const handlers::Origin& origin,
                      std::function<void(std::int32_t)> done) {
     constexpr std::uint64_t kLookupKey = (std::uint64_t{1} << 60) + 1; // One key, so lookups take one thread at most.
     const auto pid = std::make_shared<std::int32_t>(0);
     broker.checkPool->submit(
         kLookupKey,
-        [pid, address] {
-            if (const auto process = inspect::processOf(address))
+        [pid, address = origin.clientAddress, port = advertisedPortOf(broker, origin)] {
+            const auto quick = inspect::quickProcessOf(address, port, {});
+            if (const auto process = quick ? quick : inspect::processOf(address))
                 *pid = process->pid;
         },
         [pid, done = std::move(done)] { done(*pid); });
@@ -59,12 +66,13 @@ bool ClientGate::selects(const faults::Rule& rule) const {
 
 bool ClientGate::knowsProcess() {
     const auto needsProcess = [this](const ActiveRules::RulePtr& rule) {
-        return rule->selector.pid != 0 && selectsClient(rule->selector, m_session->origin(), m_session->clientId());
+        return (rule->selector.pid != 0 || rule->verb == faults::Verb::Crash) &&
+               selectsClient(rule->selector, m_session->origin(), m_session->clientId());
     };
     if (m_pid || std::ranges::none_of(m_owner.clientRules(), needsProcess))
         return true;
     if (!std::exchange(m_lookingUp, true))
-        lookUpClientPid(m_broker, m_session->origin().clientAddress, [weak = weak_from_this()](std::int32_t pid) {
+        lookUpClientPid(m_broker, m_session->origin(), [weak = weak_from_this()](std::int32_t pid) {
             if (const auto self = weak.lock()) {
                 self->m_pid = pid;
                 self->rulesChanged();
@@ -186,8 +194,12 @@ void ClientGate::decide(const ActiveRules::RulePtr& rule) {
     const bool closes = rule->verb == faults::Verb::Disconnect || rule->verb == faults::Verb::LoseResponse;
     if (closes && (m_closed || m_closesAt))
         return;
+    const WaitingRequest& first = m_requests.front();
+    const auto api = static_cast<protocol::ApiKey>(first.request.apiKey());
+    if (rule->verb == faults::Verb::Crash && (api == protocol::ApiKey::Fetch || api == protocol::ApiKey::ShareFetch))
+        return m_fetches.push_back({first.ticket, first.request.version(), rule});
     m_deciding = true;
-    m_rules.decide(*rule, [weak = weak_from_this(), rule](bool fires) {
+    const auto carryOn = [weak = weak_from_this(), rule](bool fires) {
         const auto self = weak.lock();
         if (!self)
             return;
@@ -195,7 +207,8 @@ void ClientGate::decide(const ActiveRules::RulePtr& rule) {
         if (fires && !self->m_requests.empty())
             self->apply(rule);
         self->advance();
-    });
+    };
+    m_rules.decide(*rule, carryOn, m_pid.value_or(0));
 }
 
 void ClientGate::apply(const ActiveRules::RulePtr& rule) {
@@ -231,7 +244,7 @@ void ClientGate::apply(const ActiveRules::RulePtr& rule) {
             return dropRequests();
         m_closesAt = first.ticket;
         return takeFirst().nothing();
-    default:
+    default: // The supervisor carries out a crash. The request still takes effect.
         return;
     }
 }
@@ -261,9 +274,9 @@ void ClientGate::dropRequests() {
 // --- Responses
 // --------------------------------------------------------------------------------------------------------
 
-ClientGate::Release ClientGate::release(std::uint64_t ticket, std::uint64_t bytes) {
+ClientGate::Release ClientGate::release(std::uint64_t ticket, const Payload* response) {
     const bool last = ticket == m_closesAt;
-    if (bytes == 0 && !last)
+    if (response == nullptr && !last)
         return Release::Send;
     if (m_responseWait.timer != 0 || !knowsProcess())
         return Release::Wait;
@@ -278,10 +291,21 @@ ClientGate::Release ClientGate::release(std::uint64_t ticket, std::uint64_t byte
     }
     if (last)
         return releaseLast();
-    if (limitsResponse(ticket, bytes))
+    if (limitsResponse(ticket, response->size()))
         return Release::Wait;
     m_lastSent = m_broker.scheduler.now();
+    reportFetch(ticket, *response);
     return Release::Send;
+}
+
+void ClientGate::reportFetch(std::uint64_t ticket, const Payload& response) {
+    for (; !m_fetches.empty() && m_fetches.front().ticket <= ticket; m_fetches.pop_front()) {
+        const WatchedFetch& fetch = m_fetches.front();
+        const std::string bytes = fetch.ticket == ticket ? bytesOfResponse(response).value_or("") : "";
+        const auto fields = protocol::walkResponse(asBytes(bytes), fetch.rule->api.value_or(-1), fetch.version);
+        if (fields && hasRecords(*fields))
+            m_rules.decide(*fetch.rule, [](bool) {}, m_pid.value_or(0));
+    }
 }
 
 ClientGate::Release ClientGate::releaseLast() {

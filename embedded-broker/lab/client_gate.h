@@ -11,7 +11,7 @@
 namespace broker::lab {
 
 /// Finds the client's process off the loop. `done` runs on the loop, with zero if there is none.
-void lookUpClientPid(const handlers::BrokerContext& broker, const std::string& address,
+void lookUpClientPid(const handlers::BrokerContext& broker, const handlers::Origin& origin,
                      std::function<void(std::int32_t pid)> done);
 
 class ClientGate final : public handlers::ConnectionFaults, public std::enable_shared_from_this<ClientGate> {
@@ -34,7 +34,7 @@ public:
     ClientGate& operator=(const ClientGate&) = delete;
 
     void take(std::uint64_t ticket, handlers::RequestContext request) override;
-    Release release(std::uint64_t ticket, std::uint64_t bytes) override;
+    Release release(std::uint64_t ticket, const Payload* response) override;
     void closed(bool byBroker) override;
 
     /// Releases what waits for a rule that is gone.
@@ -59,6 +59,13 @@ private:
         TimerId timer = 0;
     };
 
+    /// A fetch counts for a crash only if its response has records.
+    struct WatchedFetch {
+        std::uint64_t ticket = 0;
+        std::int16_t version = 0;
+        ActiveRules::RulePtr rule;
+    };
+
     void advance();
     /// Returns false if the first request has to wait.
     bool step();
@@ -71,6 +78,7 @@ private:
     void dropRequests();
 
     Release releaseLast();
+    void reportFetch(std::uint64_t ticket, const Payload& response);
     bool limitsResponse(std::uint64_t ticket, std::uint64_t bytes);
     void offerResponsesAt(Instant when, const ActiveRules::RulePtr& rule);
     void endWait(Wait& wait);
@@ -97,6 +105,7 @@ private:
 
     /// The ticket whose response is replaced by closing the connection. Nothing behind it runs.
     std::optional<std::uint64_t> m_closesAt;
+    std::deque<WatchedFetch> m_fetches;
     Wait m_responseWait;
     Instant m_responsesFreeAt;
     std::optional<Instant> m_lastSent;

@@ -5,6 +5,7 @@
 //   list-clients {writes?} -> {connections, writes?}. A connection has client, address, user, sinceMs and requests.
 //                `writes: true` counts writes for 30 s more, and returns what client_tap_writes.h describes.
 //                `writes: false` stops counting.
+//   list-members -> {members}: the process, group and member ID of each observed connection, also of a closed one.
 //   The broker tells `tapped`: {clients, observations?, traffic?, missed?, droppedTraffic?}. `clients` describes each
 //   connection that the lists name, and `missed` has the times and the number of dropped observations.
 #include "embedded-broker/faults/rule.h"
@@ -13,6 +14,7 @@
 #include "embedded-broker/lab/client_tap_logs.h"
 #include "embedded-broker/lab/client_tap_observations.h"
 #include "embedded-broker/lab/client_tap_writes.h"
+#include "embedded-broker/lab/request_subjects.h"
 #include "embedded-broker/metadata/metadata_image.h"
 
 namespace broker::lab {
@@ -39,6 +41,7 @@ public:
                 countWrites(wantsWrites);
             listClients(wantsWrites, reply);
         });
+        context.supervisor.on("list-members", [this](const Json&, const Reply& reply) { listMembers(reply); });
     }
     ~ClientTap() override {
         m_broker.scheduler.cancel(m_writesTimer);
@@ -130,19 +133,24 @@ private:
             });
     }
 
-    /// The advertised port, which is the real one for clients on this machine.
-    [[nodiscard]] std::uint16_t portOf(const handlers::Origin& origin) const {
-        if (const auto* self = m_broker.image->broker(m_broker.settings.nodeId))
-            for (const auto& endpoint : self->endpoints)
-                if (endpoint.listener == origin.listener)
-                    return endpoint.port;
-        return 0;
+    void listMembers(const Reply& reply) {
+        std::vector<std::pair<TappedPeerPtr, std::pair<std::string, std::string>>> known;
+        for (const auto& [number, tapped] : m_connections)
+            if (tapped.observations && !tapped.observations->member().second.empty())
+                known.emplace_back(tapped.peer, tapped.observations->member());
+        m_outbox.flush([reply, known = std::move(known)] {
+            Json members = Json::array();
+            for (const auto& [peer, member] : known)
+                members.push_back({{"pid", peer->client.pid}, {"group", member.first}, {"id", member.second}});
+            reply(Json{{"members", std::move(members)}});
+        });
     }
 
     Tapped& tappedOf(const handlers::Origin& origin, const std::string& clientId, WallMs sinceMs, bool isNew) {
         Tapped& tapped = m_connections[origin.connection];
         if (!tapped.peer)
-            tapped.peer = m_outbox.makePeer(origin, clientId, sinceMs, isNew ? portOf(origin) : std::uint16_t{0});
+            tapped.peer = m_outbox.makePeer(origin, clientId, sinceMs,
+                                            isNew ? advertisedPortOf(m_broker, origin) : std::uint16_t{0});
         if (tapped.peer->client.name.empty()) // The client ID of an ApiVersions request that is too new is not read.
             tapped.peer->client.name = clientId;
         tapped.peer->isOwn = faults::isSamsaClient(tapped.peer->client.name);

@@ -78,13 +78,15 @@ void ConnectionObservations::requested(const handlers::RequestContext& request) 
         pendingOf(request);
     const bool commits = api == OffsetCommit || api == TxnOffsetCommit;
     const bool ofMember = api == JoinGroup || api == Heartbeat || isGroupHeartbeat(api);
-    if (!commits && !ofMember && api != OffsetFetch && api != InitProducerId && api != EndTxn && api != LeaveGroup)
+    if (!commits && !ofMember && api != OffsetFetch && api != InitProducerId && api != EndTxn && api != LeaveGroup &&
+        api != ShareGroupHeartbeat)
         return;
     const auto fields = protocol::walkRequest(request.frame().bytes());
     if (!fields)
         return m_outbox.dropObservation();
     noteTransactionalId((*fields)["transactional_id"].text());
     const std::string group((*fields)["group_id"].text());
+    noteMember(*fields);
     noteMembership(api, *fields);
     if (commits)
         noteCommits(request, *fields);
@@ -111,6 +113,12 @@ void ConnectionObservations::noteMembership(protocol::ApiKey api, const protocol
         const auto end = std::exchange(m_pollIntervalEnd, std::nullopt);
         m_groupLeftLate = end && now >= *end && !hasReason ? fields["group_id"].text() : "";
     }
+}
+
+void ConnectionObservations::noteMember(const protocol::FrameField& fields) {
+    m_isStatic = m_isStatic || !fields["group_instance_id"].text().empty() || !fields["instance_id"].text().empty();
+    if (const auto id = fields["member_id"].text(); !id.empty())
+        m_member = {std::string(fields["group_id"].text()), std::string(m_isStatic ? "" : id)};
 }
 
 void ConnectionObservations::noteOverrun() {

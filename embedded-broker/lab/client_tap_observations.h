@@ -18,6 +18,9 @@ public:
     void answered(std::int32_t correlationId, const Payload* response, bool isLost);
     void closed(bool byBroker);
 
+    /// The group and the member ID that the connection has used last. The ID is empty for a static member.
+    [[nodiscard]] const std::pair<std::string, std::string>& member() const { return m_member; }
+
 private:
     /// A request whose response matters.
     struct Pending {
@@ -36,6 +39,7 @@ private:
     bool isDue(Instant& reported) const;
     void noteTransactionalId(std::string_view id);
     void noteMembership(protocol::ApiKey api, const protocol::FrameField& fields);
+    void noteMember(const protocol::FrameField& fields);
     void noteOverrun();
     void noteCommits(const handlers::RequestContext& request, const protocol::FrameField& fields);
     void confirm(Pending& pending, const protocol::FrameField& response, bool isLost);
@@ -47,6 +51,8 @@ private:
     std::map<std::int32_t, Pending> m_pending;    ///< By correlation ID.
     std::map<TopicPartition, Offset> m_positions; ///< Where the last reported fetch ended.
     std::string m_group;
+    std::pair<std::string, std::string> m_member;
+    bool m_isStatic = false;
     std::string m_transactionalId;
     std::optional<Instant> m_pollIntervalEnd; ///< The earliest moment at which the member's can have expired.
     std::string m_groupLeftLate;              ///< It has left this group after that moment, without a reason.

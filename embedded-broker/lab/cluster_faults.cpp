@@ -3,6 +3,7 @@
 //   "act"     {"words"}               {"done": false} unless this broker is responsible, else {"done": true, "text"}
 //   "locate"  {"topic", "partition"}  {"leader", "replicas", "isr"}; the leader adds "endOffset" and "highWatermark"
 //   "survey"                          {"partitions", "groups", "quorumLeader"}: users' topics, and this broker's groups
+//   "groups"  {"topics"}              this broker's share of the call of that name in control/README.md
 //   "names"   {"name"}                {"groups", "transactionalIds", "complete"}: what this broker coordinates. Long
 //                                     lists are cut short, but keep "name".
 
@@ -12,6 +13,8 @@
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/replication/replica_manager.h"
 #include "embedded-broker/transactions/transaction_coordinator.h"
+
+#include <set>
 
 namespace broker::lab {
 namespace {
@@ -35,6 +38,9 @@ public:
             reply(locate({body.at("topic").get<std::string>(), body.at("partition").get<PartitionIndex>()}));
         });
         context.supervisor.on("survey", [this](const Json&, const Reply& reply) { reply(survey()); });
+        context.supervisor.on("groups", [this](const Json& body, const Reply& reply) {
+            reply(groupsReading(body.at("topics").get<std::set<std::string>>()));
+        });
         context.supervisor.on("names", [this](const Json& body, const Reply& reply) {
             reply(names(body.at("name").get<std::string>()));
         });
@@ -133,6 +139,27 @@ private:
             }
         }
         return {{"partitions", partitions}, {"groups", coordinated}, {"quorumLeader", m_broker.activeController()}};
+    }
+
+    [[nodiscard]] Json groupsReading(std::set<std::string> topics) const {
+        std::erase_if(topics, [this](const std::string& topic) { return m_broker.image->topic(topic) == nullptr; });
+        Json answer{{"topics", topics}, {"groups", Json::object()}};
+        if (m_broker.groups == nullptr)
+            return answer;
+        for (const auto listing = m_broker.groups->list(); const auto& group : listing.groups) {
+            Json& entry = answer["groups"][group.groupId];
+            entry = {{"state", toString(group.state)}, {"clients", Json::array()}, {"offsets", Json::array()}};
+            if (const auto members = m_broker.groups->members(group.groupId))
+                for (const auto& member : *members)
+                    entry["clients"].push_back(member.clientId);
+            if (topics.empty())
+                continue;
+            for (const auto fetched = m_broker.groups->fetchOffsets(group.groupId);
+                 const auto& [place, commit] : fetched.offsets)
+                if (topics.contains(place.topic))
+                    entry["offsets"].push_back({place.topic, place.partition, commit.offset});
+        }
+        return answer;
     }
 
     [[nodiscard]] Json names(const std::string& wanted) const {

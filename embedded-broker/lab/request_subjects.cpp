@@ -180,12 +180,20 @@ bool isClientRule(const faults::Rule& rule, NodeId self) {
     if (rule.verb == Verb::Cut || rule.verb == Verb::Delay || rule.verb == Verb::Bandwidth)
         return rule.nodes.empty() && rule.peers.empty();
     return rule.verb == Verb::Disconnect || rule.verb == Verb::Error || rule.verb == Verb::LoseResponse ||
-           rule.verb == Verb::Hold;
+           rule.verb == Verb::Hold || rule.verb == Verb::Crash;
 }
 
 bool selectsClient(const faults::Selector& selector, const handlers::Origin& origin, std::string_view clientId) {
     return faults::matchesGlob(selector.client, clientId) &&
            (selector.user.empty() || origin.principal == "User:" + selector.user);
+}
+
+std::uint16_t advertisedPortOf(const handlers::BrokerContext& broker, const handlers::Origin& origin) {
+    if (const auto* self = broker.image->broker(broker.settings.nodeId))
+        for (const auto& endpoint : self->endpoints)
+            if (endpoint.listener == origin.listener)
+                return endpoint.port;
+    return 0;
 }
 
 std::optional<RequestSubjects> subjectsOf(const handlers::BrokerContext& broker,

@@ -13,6 +13,9 @@ bool isClientRule(const faults::Rule& rule, NodeId self);
 /// Applies --client and --user. The process is looked up separately, because that takes time.
 bool selectsClient(const faults::Selector& selector, const handlers::Origin& origin, std::string_view clientId);
 
+/// The port that a client on this machine has connected to, or zero.
+std::uint16_t advertisedPortOf(const handlers::BrokerContext& broker, const handlers::Origin& origin);
+
 /// What a request is about. Topic IDs are resolved, and a fetch has all the partitions of its session.
 struct RequestSubjects {
     std::vector<TopicPartition> partitions = {}; ///< Metadata names topics only: their index is -1.

@@ -65,6 +65,8 @@ std::span<const EngineTemplate> faultTemplates() {
         {Fault, {QT_TRANSLATE_NOOP("Engine", "Kill %1")}, {Brokers}},
         {Fault, {QT_TRANSLATE_NOOP("Engine", "Pause %1")}, {Brokers}},
         {Fault, {QT_TRANSLATE_NOOP("Engine", "Restart %1")}, {Brokers}},
+        {Fault, {QT_TRANSLATE_NOOP("Engine", "Crash %1 after its %2 request")}, {Word, Word}},
+        {Fault, {QT_TRANSLATE_NOOP("Engine", "Crash %1")}, {Word}},
 
         {Condition, {QT_TRANSLATE_NOOP("Engine", "responses only")}},
         {Condition, {QT_TRANSLATE_NOOP("Engine", "both ways")}},
@@ -158,6 +160,9 @@ std::span<const EngineTemplate> faultTemplates() {
         {Help, {QT_TRANSLATE_NOOP("Engine", "Kills a broker. Healing starts it again.")}},
         {Help, {QT_TRANSLATE_NOOP("Engine", "Freezes a broker's process. Healing resumes it.")}},
         {Help, {QT_TRANSLATE_NOOP("Engine", "Stops a broker cleanly and starts it again.")}},
+        {Help,
+         {QT_TRANSLATE_NOOP(
+             "Engine", "Kills a service of a test, now or just after one of its requests. It is then started again.")}},
         {Help, {QT_TRANSLATE_NOOP("Engine", "Affects only clients whose client ID matches; * and ? are wildcards.")}},
         {Help, {QT_TRANSLATE_NOOP("Engine", "Affects only the clients in this process.")}},
         {Help, {QT_TRANSLATE_NOOP("Engine", "Affects only clients that logged in as this user.")}},

@@ -31,6 +31,12 @@ std::span<const EngineTemplate> refusalTemplates() {
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "the process ended before it answered")}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "the lab has no call named '%1'")}, {Name}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "the broker cannot do '%1' now")}, {Name}},
+        {Refusal,
+         {QT_TRANSLATE_NOOP("Engine",
+                            "there is no service '%1'; start it with --service, or with service() in a test")},
+         {Name}},
+        {Refusal, {QT_TRANSLATE_NOOP("Engine", "there is no service '%1'; choose %2")}, {Name, Choices}},
+        {Refusal, {QT_TRANSLATE_NOOP("Engine", "the service '%1' is not running")}, {Name}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "the cluster is shutting down; try again once it has stopped")}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "the cluster is shutting down")}},
         {Refusal, {QT_TRANSLATE_NOOP("Engine", "the cluster has no broker %1; it has %2")}, {Number, Brokers}},
@@ -231,6 +237,10 @@ std::span<const EngineTemplate> refusalTemplates() {
          {QT_TRANSLATE_NOOP("Engine", "Schemas were registered after the snapshot. If it has cached one of their IDs, "
                                       "its messages cannot be decoded.")}},
         {RestartReason, {QT_TRANSLATE_NOOP("Engine", "The rewind ends the sessions of transactional producers.")}},
+        {RestartReason,
+         {QT_TRANSLATE_NOOP("Engine",
+                            "It has not joined the group %1 again. Until it does, it can receive new messages twice.")},
+         {Name}},
 
         {RestartedClient,
          {QT_TRANSLATE_NOOP("Engine", "any producer with the transactional IDs %1 and %2 more")},

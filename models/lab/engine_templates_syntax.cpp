@@ -18,6 +18,7 @@ std::span<const EngineTemplate> syntaxTemplates() {
         {Needed, QT_TRANSLATE_NOOP3("Engine", "an error code", "after \"needs\"")},
         {Needed, QT_TRANSLATE_NOOP3("Engine", "a group", "after \"needs\"")},
         {Needed, QT_TRANSLATE_NOOP3("Engine", "a member", "after \"needs\"")},
+        {Needed, QT_TRANSLATE_NOOP3("Engine", "a service", "after \"needs\"")},
         {Needed, QT_TRANSLATE_NOOP3("Engine", "a transactional ID", "after \"needs\"")},
         {Needed, QT_TRANSLATE_NOOP3("Engine", "a duration", "after \"needs\"")},
         {Needed, QT_TRANSLATE_NOOP3("Engine", "a broker", "after \"needs\"")},

@@ -24,6 +24,9 @@ samsa_test(app_cli_test LABEL cluster TIMEOUT 180 SOURCES cluster_commands_test.
   LIBS app_cli broker_control test_cluster_home)
 target_compile_definitions(app_cli_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
 add_dependencies(app_cli_test samsa samsa-broker)
+samsa_test(app_expectations_test LABEL cluster TIMEOUT 300 SOURCES lab_expectations_test.cpp LIBS app_cli test_cluster_home)
+target_compile_definitions(app_expectations_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
+add_dependencies(app_expectations_test samsa samsa-broker)
 
 if(TARGET samsa-broker)
   samsa_test(app_real_cluster_test LABEL cluster TIMEOUT 240 SOURCES real_cluster_test.cpp LIBS test_cluster_home broker_protocol Qt6::Network)

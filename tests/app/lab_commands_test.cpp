@@ -75,6 +75,12 @@ private slots:
         QTest::newRow("negative seed") << u"run --chaos --seed=-1 -- true"_s << QByteArray("--seed");
         QTest::newRow("empty file name") << u"run --chaos= -- true"_s << QByteArray("names no file");
         QTest::newRow("missing file") << u"run --chaos=missing.faults -- true"_s << QByteArray("missing.faults");
+        QTest::newRow("no service name") << u"run --service ./billing -- true"_s << QByteArray("NAME=COMMAND");
+        QTest::newRow("one name twice") << u"run --brokers 1 --service a=true --service a=true -- false"_s
+                                        << QByteArray("already a service");
+        QTest::newRow("no arrow") << u"run --expect orders -- true"_s << QByteArray("INPUT -> OUTPUT");
+        QTest::newRow("no check-up") << u"run --engine apache --expect a->b -- true"_s
+                                     << QByteArray("need Samsa's engine");
         QTest::newRow("name and shape") << u"serve dev --brokers 2"_s << QByteArray("--brokers describes");
     }
     void wrongOptionsStartNothing() {

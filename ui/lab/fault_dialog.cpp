@@ -155,6 +155,7 @@ FaultDialog::FaultDialog(LabTools tools, QList<int> brokers, FaultTarget target,
     setPanelSize({736, qRound(624 * theme::of(this).textScale)});
     body()->setSpacing(10);
     m_verb->setAccessibleName(tr("Fault"));
+    m_verbs.removeIf([](const auto& each) { return each.name == u"crash"; }); // Only tests have services.
     m_verb->setMaxVisibleItems(static_cast<int>(m_verbs.size()));
     for (const auto& each : std::as_const(m_verbs))
         m_verb->addItem(formOf(each.name).title, each.name);

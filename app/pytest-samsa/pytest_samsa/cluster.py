@@ -5,6 +5,7 @@ import contextlib
 import datetime
 import json
 import os
+import shlex
 import subprocess
 import threading
 import warnings
@@ -114,6 +115,22 @@ class Cluster:
         """Plays the text of a .faults file, or the default chaos, from the next client request on. Returns the seed."""
         return int(self.call("script", text=script, seed=seed, waitForClient=True)["seed"])
 
+    def service(self, name: str, command: str | Sequence[str | os.PathLike[str]]) -> None:
+        """Starts a shell command, or a program with its arguments, that chaos and the fault `crash` kill and restart.
+
+        It has the variables of `environment`, and runs until `expect()` or the end of the cluster.
+        """
+        self.call("service", name=name,
+                  command=command if isinstance(command, str) else shlex.join(map(os.fspath, command)))
+
+    def expect(self, *expectations: str) -> None:
+        """Fails if messages were lost or doubled, by expectations such as "orders -> payments at least once".
+
+        It waits for the results, and ends the chaos and the services before it compares.
+        """
+        __tracebackhide__ = True
+        _assert_no_errors(self.call("expect", expectations=expectations)["findings"])
+
     def advance(self, by: str | datetime.timedelta) -> None:
         """Ages the data, by "8d" for example, and returns when retention, compaction and expiry have run."""
         if isinstance(by, str):
@@ -126,9 +143,9 @@ class Cluster:
         self.call("snapshot", tag=tag)
         return f"{self.name}@{tag}"
 
-    def rewind(self, tag: str) -> list[Json]:
-        """Returns the clients that need a restart."""
-        return list(self.call("rewind", tag=tag)["restart"])
+    def rewind(self, tag: str, wait: float | None = None) -> list[Json]:
+        """Waits up to 15 seconds, or `wait`, for consumers to rejoin. Returns the clients that need a restart."""
+        return list(self.call("rewind", tag=tag, waitMs=None if wait is None else round(wait * 1000))["restart"])
 
     def fork(self, tag: str) -> Cluster:
         """Starts another temporary cluster from a snapshot of this one."""
@@ -148,12 +165,16 @@ class Cluster:
     def assert_checkup_passes(self, waive: Sequence[str] = (), strict: bool = False) -> None:
         """Fails if the check-up finds an error. Warnings and unknown results become a CheckupWarning each."""
         __tracebackhide__ = True
-        findings = self.checkup(waive, strict)
-        for finding in findings:
-            if finding["level"] in ("warning", "unknown"):
-                warnings.warn(_describe(finding), CheckupWarning, stacklevel=2)
-        if errors := [_describe(finding) for finding in findings if finding["level"] == "error"]:
-            raise AssertionError("\n".join(["Samsa's check-up found errors:", *errors]))
+        _assert_no_errors(self.checkup(waive, strict))
+
+
+def _assert_no_errors(findings: list[Json]) -> None:
+    __tracebackhide__ = True
+    for finding in findings:
+        if finding["level"] in ("warning", "unknown"):
+            warnings.warn(_describe(finding), CheckupWarning, stacklevel=3)
+    if errors := [_describe(finding) for finding in findings if finding["level"] == "error"]:
+        raise AssertionError("\n".join(["Samsa's check-up found errors:", *errors]))
 
 
 def _describe(finding: Json) -> str:

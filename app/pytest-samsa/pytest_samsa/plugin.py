@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import pytest
 
-from .cluster import Cluster, FaultWarning, SamsaError
+from .cluster import Cluster, FaultWarning, Json, SamsaError
 
 
 class _Test(NamedTuple):
@@ -55,13 +55,11 @@ def samsa(request: pytest.FixtureRequest, samsa_arguments: Sequence[str]) -> Ite
         yield cluster
 
 
-def _finish(test: _Test, failed: bool) -> tuple[list[str], str]:
-    """Returns the faults that never fired, and the report of a failure."""
+def _finish(test: _Test, failed: bool) -> Json:
     try:
-        answer = test.cluster.call("finish", failed=failed, waive=test.waive, strict=test.strict)
+        return test.cluster.call("finish", failed=failed, waive=test.waive, strict=test.strict)
     except SamsaError:  # The test may have closed its cluster, and its own result matters more.
-        return [], ""
-    return [f"never fired: {line}" for line in answer["neverFired"]], answer.get("report", "")
+        return {"neverFired": [], "report": ""}
 
 
 @pytest.hookimpl(wrapper=True)
@@ -72,8 +70,11 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
     if test := item.stash.get(_TEST, None):
         if test.checkup:
             test.cluster.assert_checkup_passes(test.waive, test.strict)
-        for line in _finish(test, failed=False)[0]:
-            warnings.warn(line, FaultWarning, stacklevel=1)
+        answer = _finish(test, failed=False)
+        if "serviceFailure" in answer:
+            raise SamsaError(answer["serviceFailure"])
+        for line in answer["neverFired"]:
+            warnings.warn(f"never fired: {line}", FaultWarning, stacklevel=1)
 
 
 @pytest.hookimpl(wrapper=True, tryfirst=True)
@@ -81,6 +82,7 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestR
     """Adds the seed, the faults and the findings to a failure, once xfail and unittest have had their say."""
     report = yield
     if report.when == "call" and report.failed and _TEST in item.stash:
-        unfired, text = _finish(item.stash[_TEST], failed=True)
-        report.sections.append(("Samsa", "".join(f"samsa: {line}\n" for line in unfired) + text))
+        answer = _finish(item.stash[_TEST], failed=True)
+        unfired = "".join(f"samsa: never fired: {line}\n" for line in answer["neverFired"])
+        report.sections.append(("Samsa", unfired + answer["report"]))
     return report

@@ -16,6 +16,7 @@ import guarantees
 import history
 import isolation
 import libraries
+import mistakes
 import reports
 import unused
 from rig import Rig
@@ -33,6 +34,9 @@ EXPERIMENTS = [
     (checkup.planted_rebalances, ALL, ()),
     (checkup.planted_silence, ALL, ()),
     (checkup.correct_under_chaos, ALL, ()),
+    (mistakes.planted_mistakes, ALL, ()),
+    (mistakes.corrected_mistakes, ALL, ()),
+    (mistakes.thirty_faults, ("franz-go",), ()),
     (faults.cut_off_leader, ALL, ("franz-go",)),
     (history.snapshots_under_load, ALL, ()),
     (history.kafka_on_a_fork, ("java",), ()),
@@ -96,6 +100,8 @@ def main():
     parser.add_argument("--core", action="store_true", help="only the short experiments, with 2 rewinds")
     parser.add_argument("--client", action="append", choices=ALL)
     parser.add_argument("--seeds", type=int, nargs="+", default=range(1, 21), help="of the chaos (default: 1 to 20)")
+    parser.add_argument("--mistake", action="append", help="only this application of mistakes.py")
+    parser.add_argument("--runs", type=int, default=4, help="how many corrected applications of a client run at a time")
     parser.add_argument("--faults", type=int, default=9, help="per seed; nine include a broker's outage")
     parser.add_argument("--snapshots", type=int, default=20)
     parser.add_argument("--rewinds", type=int)

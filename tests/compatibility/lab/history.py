@@ -106,6 +106,9 @@ def rewinds(rig):
         equal(f"the log after rewind {round_ + 1}", rig.observer.values("orders"), base + written)
     for consumer in consumers:
         consumer.wait_for(written)
+    wait("the group has committed", lambda: rig.observer.committed("billing") == len(base + written))
+    received = consumers[0].received()
+    equal("what the member got twice", {value for value in received if received.count(value) > 1}, set())
     equal("the check-up's errors", [found for found in rig.cluster.checkup() if found["level"] == "error"], [])
 
 

@@ -20,11 +20,14 @@ WORK = ROOT / "build/compatibility"
 PATIENCE = int(os.environ.get("LAB_PATIENCE", 90))  # Seconds until something that should happen counts as missing.
 
 
+def java_command(main):
+    libraries = pathlib.Path(os.environ["KAFKA_HOME"]) / "libs"
+    jars = [WORK / "lab-java.jar", *libraries.glob("kafka-clients-*"), *libraries.glob("slf4j-api-*")]
+    return ["java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", os.pathsep.join(map(str, jars)), main]
+
+
 def client_command(kind):
-    kafka = os.environ["KAFKA_HOME"]
-    return {"java": ["java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-                     os.pathsep.join(map(str, [WORK / "lab-java", *pathlib.Path(kafka).glob("libs/kafka-clients-*"),
-                                               *pathlib.Path(kafka).glob("libs/slf4j-api-*")])), "LabClient"],
+    return {"java": java_command("LabClient"),
             "librdkafka": [sys.executable, str(HERE / "clients/lab_client.py")],
             "franz-go": [str(WORK / "franz-go-lab")]}[kind]
 

@@ -23,7 +23,7 @@ class FaultRuleTest : public QObject {
 private slots:
     void everyExampleOfTheCatalogParses() {
         const auto& verbs = broker::faults::verbs();
-        QCOMPARE(verbs.size(), static_cast<std::size_t>(broker::faults::Verb::Restart) + 1);
+        QCOMPARE(verbs.size(), static_cast<std::size_t>(broker::faults::Verb::Crash) + 1);
         for (const auto& verb : verbs) {
             QVERIFY(!verb.examples.empty() && verb.usage.starts_with(verb.name) && verb.help.ends_with('.'));
             for (const auto& option : verb.options)

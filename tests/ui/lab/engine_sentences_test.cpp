@@ -26,7 +26,8 @@ static void loadLabTranslations() {
 static const QString kWholeFiles =
     u"inspect/checkup* inspect/frame_text inspect/traffic inspect/captured_frame inspect/segment_reader faults/rule "
     "faults/script faults/words faults/error_table cluster/lab_* cluster/snapshot_* cluster/supervisor_snapshots "
-    "cluster/fork cluster/rewind_commit control/channel lab/client_tap* lab/cluster_faults* lab/socket_link "
+    "cluster/fork cluster/rewind_* ../app/cli/expectation_findings control/channel lab/client_tap* lab/cluster_faults* "
+    "lab/socket_link "
     "lab/link.h lab/snapshot_* lab/sweeps metadata/partition_timeline metadata/controller_faults "
     "node/share_partition_dead_letters"_s;
 /// Some sentences in these do.
@@ -46,9 +47,9 @@ class EngineSentencesTest : public QObject {
                     QRegularExpression::MultilineOption);
         QStringList all;
         for (const QString& glob : globs.split(u' ')) {
-            const QDir folder(QString::fromUtf8(SAMSA_ENGINE_DIR) + u'/' + glob.section(u'/', 0, 0));
+            const QDir folder(QString::fromUtf8(SAMSA_ENGINE_DIR) + u'/' + glob.section(u'/', 0, -2));
             const QStringList names =
-                folder.entryList({glob.section(u'/', 1) + (glob.endsWith(u".h") ? u""_s : u".cpp"_s)});
+                folder.entryList({glob.section(u'/', -1) + (glob.endsWith(u".h") ? u""_s : u".cpp"_s)});
             if (names.isEmpty())
                 qFatal("the engine has no %s", qPrintable(glob));
             for (const QString& name : names) {
@@ -198,7 +199,8 @@ private slots:
             known += runsOf(QString::fromUtf8(each.text.source)).join(u'|') + u'|';
         // The window never shows these: they are for commands, for other programs, or comments in a script.
         const QRegularExpression notShown(
-            u"^# |^'(words|id|on|text)' must|the seed must|JSON object|is malformed|the call needs|"
+            u"^# |^'(words|id|on|text|pid)' must|cannot name a service|already a service|the seed must|JSON object|is "
+            u"malformed|the call needs|"
             "^its time did not|^nothing matched|^no client sent|did not become stable|^key \\{\\} value|"
             "a fork has the shape|a fork needs Samsa|^has --|^is not secure|does not name a snapshot|no rewind has "
             "been|"

@@ -118,6 +118,27 @@ public final class SamsaCluster implements AutoCloseable {
         call("script", Map.of("text", script, "seed", seed, "waitForClient", true));
     }
 
+    /**
+     * Starts a shell command that chaos and the fault {@code crash} kill and restart. It has the variables of
+     * {@link #environment()}, and runs until {@link #expect} or the end of the cluster.
+     */
+    public void service(String name, String command) {
+        call("service", Map.of("name", name, "command", command));
+    }
+
+    /** The same for a program and its arguments, which no shell interprets. */
+    public void service(String name, List<String> command) {
+        service(name, String.join(" ", command.stream().map(word -> "'" + word.replace("'", "'\\''") + "'").toList()));
+    }
+
+    /**
+     * Fails if messages were lost or doubled, by expectations such as {@code "orders -> payments at least once"}. It
+     * waits for the results, and ends the chaos and the services before it compares.
+     */
+    public void expect(String... expectations) {
+        assertNoErrors(call("expect", Map.of("expectations", expectations)));
+    }
+
     /** Ages the data, and returns when retention, compaction and expiry have run. */
     public void advance(Duration by) {
         call("advance", Map.of("ms", by.toMillis()));
@@ -129,9 +150,13 @@ public final class SamsaCluster implements AutoCloseable {
         return name() + "@" + tag;
     }
 
-    /** Returns the clients that need a restart. */
+    /** Waits up to 15 seconds for consumers to rejoin. Returns the clients that need a restart. */
     public JsonNode rewind(String tag) {
         return call("rewind", Map.of("tag", tag)).get("restart");
+    }
+
+    public JsonNode rewind(String tag, Duration wait) {
+        return call("rewind", Map.of("tag", tag, "waitMs", wait.toMillis())).get("restart");
     }
 
     /** Starts another temporary cluster from a snapshot of this one. */
@@ -156,8 +181,12 @@ public final class SamsaCluster implements AutoCloseable {
 
     /** The same with rules that must not count, such as "skipped:billing". {@code strict} makes warnings errors. */
     public void assertCheckupPasses(List<String> waive, boolean strict) {
+        assertNoErrors(call("checkup", Map.of("waive", waive, "strict", strict)));
+    }
+
+    private static void assertNoErrors(JsonNode answer) {
         StringBuilder errors = new StringBuilder();
-        for (JsonNode finding : call("checkup", Map.of("waive", waive, "strict", strict)).get("findings")) {
+        for (JsonNode finding : answer.get("findings")) {
             String level = finding.path("level").asText();
             if (level.equals("error")) errors.append('\n').append(describe(finding));
             else if (level.equals("warning") || level.equals("unknown"))

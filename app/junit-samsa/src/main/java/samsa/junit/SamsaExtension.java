@@ -1,6 +1,8 @@
 package samsa.junit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,26 +66,38 @@ final class SamsaExtension implements ParameterResolver, AfterTestExecutionCallb
             if (failure == null && (annotation.map(Samsa::checkup).orElse(false) || strict || !waive.isEmpty()))
                 held.cluster.assertCheckupPasses(waive, strict);
         } catch (AssertionError error) {
-            failure = error;
+            explain(held.cluster, error, waive, strict);
             throw error;
-        } finally {
-            finish(held.cluster, failure, Map.of("failed", failure != null, "waive", waive, "strict", strict));
+        }
+        if (failure != null) {
+            explain(held.cluster, failure, waive, strict);
+        } else if (finish(held.cluster, Map.of()).get("serviceFailure") instanceof TextNode text) {
+            SamsaException error = new SamsaException(text.asText(), null);
+            explain(held.cluster, error, waive, strict);
+            throw error;
         }
     }
 
-    /** Warns of faults that never fired, and adds the seed, the faults and the findings to a failure. */
-    private static void finish(SamsaCluster cluster, Throwable failure, Map<String, ?> arguments) {
+    /** Adds the seed, the faults and the findings to a failure. */
+    private static void explain(SamsaCluster cluster, Throwable failure, List<String> waive, boolean strict) {
+        JsonNode answer = finish(cluster, Map.of("failed", true, "waive", waive, "strict", strict));
+        if (!answer.has("report")) return;
+        SamsaException report = new SamsaException("\n" + answer.get("report").asText(), null);
+        report.setStackTrace(new StackTraceElement[0]);
+        failure.addSuppressed(report);
+    }
+
+    /** Warns of faults that never fired. */
+    private static JsonNode finish(SamsaCluster cluster, Map<String, ?> arguments) {
         System.Logger log = System.getLogger("samsa");
         try {
             JsonNode answer = cluster.call("finish", arguments);
             for (JsonNode line : answer.path("neverFired"))
                 log.log(System.Logger.Level.WARNING, "never fired: " + line.asText());
-            if (failure == null) return;
-            SamsaException report = new SamsaException("\n" + answer.path("report").asText(), null);
-            report.setStackTrace(new StackTraceElement[0]);
-            failure.addSuppressed(report);
+            return answer;
         } catch (SamsaException error) { // The test may have closed its cluster, and its own result matters more.
             log.log(System.Logger.Level.DEBUG, error.getMessage());
+            return MissingNode.getInstance();
         }
     }
 

@@ -20,6 +20,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
@@ -91,6 +92,20 @@ class SamsaTest {
     void aFailedStartSaysWhy() {
         var error = assertThrows(SamsaException.class, () -> new SamsaCluster("--from", "nowhere@tag"));
         assertTrue(error.getMessage().contains("nowhere"), error.getMessage());
+    }
+
+    @Test
+    @Samsa({"--brokers", "1"})
+    void aCrashedServiceDoublesAResult(SamsaCluster kafka, @TempDir Path folder) throws Exception {
+        String write = "echo a:1 | kcat -P -K: -b $BOOTSTRAP_SERVERS -t ";
+        Path ready = folder.resolve("it's ready");
+        kafka.service("shop", write + "orders");
+        kafka.service("billing",
+                List.of("sh", "-c", "until [ -e \"$0\" ]; do sleep 0.1; done; " + write + "payments", ready.toString()));
+        kafka.fault("crash billing Produce");
+        Files.createFile(ready);
+        var error = assertThrows(AssertionError.class, () -> kafka.expect("orders -> payments"));
+        assertTrue(error.getMessage().contains("Crashed billing after its Produce request"), error.getMessage());
     }
 
     /** Maven does not run nested classes; the next test does. */

@@ -1,0 +1,120 @@
+#include "embedded-broker/cluster/lab_services.h"
+
+#include "embedded-broker/faults/words.h"
+
+#include <csignal>
+#include <unistd.h>
+
+namespace broker::cluster {
+
+namespace {
+
+constexpr Duration kMembersTimeout = seconds(3);
+constexpr Duration kEvictPause = milliseconds(500);
+/// Enough to outlast a coordinator's failover. After that, the member's session has to time out.
+constexpr int kEvictAttempts = 40;
+
+} // namespace
+
+Services::Services(LabHub& hub)
+    : m_hub(hub) {
+    hub.onCall("service", [this](const Json& arguments, LabHub::ClientId client, const control::Reply& reply) {
+        reply(update(arguments, client));
+    });
+    hub.onClientGone([this](LabHub::ClientId client) { endAllOf(client); });
+    hub.onEvent([this](const Event& event) {
+        if (event.kind == EventKind::ClusterStopping)
+            endAllOf(0);
+    });
+}
+
+Result<Json> Services::update(const Json& arguments, LabHub::ClientId client) {
+    const auto name = arguments.at("name").get<std::string>();
+    const auto pid = arguments.value("pid", std::int32_t{0});
+    if (!checkName(name))
+        return fail(ErrorCode::InvalidArgument,
+                    fmt::format("'{}' cannot name a service; use 1 to 64 letters, digits, '.', '_' or '-'", name));
+    if (pid != 0 && (pid <= 1 || ::getpgid(pid) != pid))
+        return fail(ErrorCode::InvalidArgument, "'pid' must be the leader of a process group");
+    Service& service = m_services.try_emplace(name, Service{client}).first->second;
+    if (service.owner != client)
+        return fail(ErrorCode::AlreadyExists, fmt::format("there is already a service named '{}'", name));
+    if (service.crashed) // Its leader has ended by itself, and left others that stand still.
+        ::kill(-service.processGroup, SIGKILL);
+    service.processGroup = pid;
+    return Json{{"crashed", std::exchange(service.crashed, false)}};
+}
+
+void Services::endAllOf(LabHub::ClientId client) {
+    std::erase_if(m_services, [client](const auto& each) {
+        const bool ends = client == 0 || each.second.owner == client;
+        if (ends && each.second.processGroup != 0)
+            ::kill(-each.second.processGroup, SIGKILL);
+        return ends;
+    });
+}
+
+std::vector<std::string> Services::names() const {
+    std::vector<std::string> all;
+    all.reserve(m_services.size());
+    for (const auto& [name, service] : m_services)
+        all.push_back(name);
+    return all;
+}
+
+Result<void> Services::check(const std::string& name) const {
+    if (m_services.contains(name))
+        return {};
+    if (m_services.empty())
+        return fail(
+            ErrorCode::InvalidArgument,
+            fmt::format("there is no service '{}'; start it with --service, or with service() in a test", name));
+    return fail(ErrorCode::InvalidArgument,
+                fmt::format("there is no service '{}'; choose {}", name, faults::listOf(names(), "or")));
+}
+
+bool Services::owns(const std::string& name, std::int32_t pid) const {
+    const auto found = m_services.find(name);
+    return found != m_services.end() && !found->second.crashed && pid > 0 &&
+           ::getpgid(pid) == found->second.processGroup;
+}
+
+Result<void> Services::crash(const std::string& name) {
+    TRY(check(name));
+    Service& service = m_services.at(name);
+    if (service.processGroup == 0 || service.crashed)
+        return fail(ErrorCode::Unavailable, fmt::format("the service '{}' is not running", name));
+    service.crashed = true;
+    // Only while its processes exist can they be matched with the members that the brokers know.
+    ::kill(-service.processGroup, SIGSTOP);
+    m_hub.askAll("list-members", Json::object(), kMembersTimeout,
+                 [this, name](const LabHub::Answers& answers) { finishCrash(name, answers); });
+    return {};
+}
+
+void Services::finishCrash(const std::string& name, const LabHub::Answers& members) {
+    const auto found = m_services.find(name);
+    if (found == m_services.end() || !found->second.crashed)
+        return;
+    std::set<std::pair<std::string, std::string>> own;
+    for (const auto& [node, answer] : members)
+        for (const Json& each : answer ? answer->at("members") : Json::array())
+            if (const std::int32_t pid = each.at("pid"); pid > 0 && ::getpgid(pid) == found->second.processGroup)
+                own.emplace(each.at("group"), each.at("id"));
+    ::kill(-found->second.processGroup, SIGKILL);
+    for (const auto& [group, member] : own)
+        evict(group, member, kEvictAttempts);
+}
+
+void Services::evict(const std::string& group, const std::string& member, int attemptsLeft) {
+    const auto isSettled = [](const auto& each) {
+        return each.second ? each.second->value("done", false) : each.second.error().code == ErrorCode::NotFound;
+    };
+    m_hub.askAll("act", {{"words", {"evict", "--", group, member}}}, kMembersTimeout,
+                 [=, this](const LabHub::Answers& answers) {
+                     if (attemptsLeft > 1 && std::ranges::none_of(answers, isSettled))
+                         m_hub.after(kEvictPause, [=, this] { evict(group, member, attemptsLeft - 1); });
+                 });
+}
+
+} // namespace broker::cluster
