@@ -4160,6 +4160,8 @@
     <translation>%1 hat keinen laufenden Leader</translation></message>
   <message><source>%1 has no other in-sync replica that could replace its leader</source>
     <translation>%1 hat kein anderes synchrones Replikat, das den Leader ersetzen könnte</translation></message>
+  <message><source>%1 has no result for %2 of %3 in %4</source>
+    <translation>%1 enthält kein Ergebnis für %2 von %3 in %4</translation></message>
   <message><source>%1 has no second result for a message in %2</source>
     <translation>%1 enthält für keine Nachricht in %2 ein zweites Ergebnis</translation></message>
   <message><source>%1 has several results for %2 of %3 in %4</source>
@@ -4190,8 +4192,6 @@
     <translation>%1 ist doppelt angegeben</translation></message>
   <message><source>%1 is missing</source>
     <translation>%1 fehlt</translation></message>
-  <message><source>%1 is missing in %2 of %3. Name a field that all of them have, as in 'by orderId'.</source>
-    <translation>%1 fehlt in %2 von %3. Nennen Sie ein Feld, das alle haben, etwa „by orderId“.</translation></message>
   <message><source>%1 is missing, though records up to %2 were committed in it: restoring it from its leader</source>
     <translation>%1 fehlt, obwohl darin Records bis %2 committet waren, und wird vom Leader wiederhergestellt</translation></message>
   <message><source>%1 is not compacted; set its cleanup.policy to compact first</source>
@@ -4208,8 +4208,6 @@
     <translation>%1 versucht immer wieder dieselbe Nachricht</translation></message>
   <message><source>%1 lacks its records below offset %2</source>
     <translation>in %1 fehlen die Records vor Offset %2</translation></message>
-  <message><source>%1 lacks the results of %2 of %3 in %4</source>
-    <translation>In %1 fehlen die Ergebnisse für %2 von %3 in %4</translation></message>
   <message><source>%1 left</source><comment>a member of a group</comment>
     <translation>%1 ist ausgetreten</translation></message>
   <message><source>%1 left</source><comment>time</comment>
@@ -4432,6 +4430,8 @@
     <translation>Ein Consumer, der ohne Austritt endet, fällt erst auf, wenn seine Session abläuft.</translation></message>
   <message><source>A gap between its fetches could not be read to its end.</source>
     <translation>Eine Lücke zwischen den Abrufen der Gruppe ließ sich nicht bis zum Ende lesen.</translation></message>
+  <message><source>A group has not committed all messages, so it can still handle some again.</source>
+    <translation>Eine Gruppe hat nicht alle Nachrichten committet und kann daher manche erneut verarbeiten.</translation></message>
   <message><source>A metadata record has unknown type %1.</source>
     <translation>Ein Metadaten-Record hat den unbekannten Typ %1.</translation></message>
   <message><source>A record batch ends beyond the last possible offset.</source>
@@ -4446,6 +4446,8 @@
     <translation>Ein Record-Batch hat das unbekannte Format %1.</translation></message>
   <message><source>A retry after a lost response stores the batch twice.</source>
     <translation>Eine Wiederholung nach einer verlorenen Antwort speichert den Batch doppelt.</translation></message>
+  <message><source>A service failed</source>
+    <translation>Ein Dienst ist fehlgeschlagen</translation></message>
   <message><source>A snapshot has replaced the records before offset %1.</source>
     <translation>Ein Snapshot hat die Records vor Offset %1 ersetzt.</translation></message>
   <message><source>API %1 has no version %2</source>
@@ -4668,6 +4670,8 @@
     <translation>Die Gruppe springt immer wieder zum selben Offset zurück und committet nichts Neues.</translation></message>
   <message><source>It has not joined the group %1 again. Until it does, it can receive new messages twice.</source>
     <translation>Er ist der Gruppe %1 noch nicht wieder beigetreten. Bis dahin kann er neue Nachrichten doppelt erhalten.</translation></message>
+  <message><source>It is not known whether %1 gets second results</source>
+    <translation>Es ist nicht bekannt, ob %1 noch zweite Ergebnisse erhält</translation></message>
   <message><source>It is not known whether %1 is stuck</source>
     <translation>Es ist nicht bekannt, ob %1 festhängt</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
@@ -4980,6 +4984,8 @@
     <translation>Die Broker haben %1 gespeichert.</translation></message>
   <message><source>The data ends in the middle of a record batch.</source>
     <translation>Die Daten enden mitten in einem Record-Batch.</translation></message>
+  <message><source>The field %1 is missing in %2 of the topic %3. Name one that all have, as in 'by orderId'.</source>
+    <translation>Das Feld %1 fehlt in %2 des Topics %3. Nennen Sie eines, das alle haben, etwa „by orderId“.</translation></message>
   <message><source>The first went to %1</source>
     <translation>Der erste Batch ging an %1</translation></message>
   <message><source>The leader of %1 moved from broker %2 to %3</source>
@@ -4996,6 +5002,8 @@
     <translation>Die Antwort wurde nicht aufgezeichnet: %1</translation></message>
   <message><source>The rewind ends the sessions of transactional producers.</source>
     <translation>Das Zurückspulen beendet die Sessions transaktionaler Producer.</translation></message>
+  <message><source>The run ended before its results were compared</source>
+    <translation>Der Lauf endete, bevor seine Ergebnisse verglichen wurden</translation></message>
   <message><source>The topic %1 has no committed message.</source>
     <translation>Das Topic %1 enthält keine committete Nachricht.</translation></message>
   <message><source>The topic %1 never appeared. Check its name.</source>

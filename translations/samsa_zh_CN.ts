@@ -4160,6 +4160,8 @@
     <translation>%1 没有正在运行的 Leader</translation></message>
   <message><source>%1 has no other in-sync replica that could replace its leader</source>
     <translation>%1 没有其他可接替 Leader 的已同步副本</translation></message>
+  <message><source>%1 has no result for %2 of %3 in %4</source>
+    <translation>%4 的 %3中，有 %2 条在 %1 中没有结果</translation></message>
   <message><source>%1 has no second result for a message in %2</source>
     <translation>%2 中的消息在 %1 中都没有第二个结果</translation></message>
   <message><source>%1 has several results for %2 of %3 in %4</source>
@@ -4190,8 +4192,6 @@
     <translation>%1 指定了两次</translation></message>
   <message><source>%1 is missing</source>
     <translation>缺少 %1</translation></message>
-  <message><source>%1 is missing in %2 of %3. Name a field that all of them have, as in 'by orderId'.</source>
-    <translation>%3 中有 %2缺少 %1。请指定所有消息都有的字段，例如“by orderId”。</translation></message>
   <message><source>%1 is missing, though records up to %2 were committed in it: restoring it from its leader</source>
     <translation>%1 缺失，但其中直到 %2 的记录都已提交：正在从 Leader 恢复</translation></message>
   <message><source>%1 is not compacted; set its cleanup.policy to compact first</source>
@@ -4208,8 +4208,6 @@
     <translation>%1 一直在重试同一条消息</translation></message>
   <message><source>%1 lacks its records below offset %2</source>
     <translation>%1 缺少偏移量 %2 之前的记录</translation></message>
-  <message><source>%1 lacks the results of %2 of %3 in %4</source>
-    <translation>%4 的 %3中，有 %2 条在 %1 中没有结果</translation></message>
   <message><source>%1 left</source><comment>a member of a group</comment>
     <translation>%1 已离开</translation></message>
   <message><source>%1 left</source><comment>time</comment>
@@ -4432,6 +4430,8 @@
     <translation>未离开组就结束的消费者，只有在会话超时后才会被发现。</translation></message>
   <message><source>A gap between its fetches could not be read to its end.</source>
     <translation>该组两次拉取之间的某个间隙未能读完。</translation></message>
+  <message><source>A group has not committed all messages, so it can still handle some again.</source>
+    <translation>有组尚未提交全部消息，因此仍可能再次处理其中一些。</translation></message>
   <message><source>A metadata record has unknown type %1.</source>
     <translation>元数据记录的类型 %1 未知。</translation></message>
   <message><source>A record batch ends beyond the last possible offset.</source>
@@ -4446,6 +4446,8 @@
     <translation>记录批次的格式 %1 未知。</translation></message>
   <message><source>A retry after a lost response stores the batch twice.</source>
     <translation>响应丢失后的重试会使批次被存储两次。</translation></message>
+  <message><source>A service failed</source>
+    <translation>有服务失败</translation></message>
   <message><source>A snapshot has replaced the records before offset %1.</source>
     <translation>偏移量 %1 之前的记录已被快照取代。</translation></message>
   <message><source>API %1 has no version %2</source>
@@ -4668,6 +4670,8 @@
     <translation>它反复回到同一个偏移量，且没有提交新的进度。</translation></message>
   <message><source>It has not joined the group %1 again. Until it does, it can receive new messages twice.</source>
     <translation>它尚未重新加入组 %1。在此之前，它可能会收到两次新消息。</translation></message>
+  <message><source>It is not known whether %1 gets second results</source>
+    <translation>尚不确定 %1 是否会出现第二个结果</translation></message>
   <message><source>It is not known whether %1 is stuck</source>
     <translation>无法确定 %1 是否卡住</translation></message>
   <message><source>It is not known whether %1 skipped messages</source>
@@ -4980,6 +4984,8 @@
     <translation>Broker 存储了 %1。</translation></message>
   <message><source>The data ends in the middle of a record batch.</source>
     <translation>数据在记录批次的中间结束。</translation></message>
+  <message><source>The field %1 is missing in %2 of the topic %3. Name one that all have, as in 'by orderId'.</source>
+    <translation>主题 %3 中有 %2缺少字段 %1。请指定所有消息都有的字段，例如“by orderId”。</translation></message>
   <message><source>The first went to %1</source>
     <translation>第一个批次写入了 %1</translation></message>
   <message><source>The leader of %1 moved from broker %2 to %3</source>
@@ -4996,6 +5002,8 @@
     <translation>未捕获该响应：%1</translation></message>
   <message><source>The rewind ends the sessions of transactional producers.</source>
     <translation>回退会结束事务生产者的会话。</translation></message>
+  <message><source>The run ended before its results were compared</source>
+    <translation>运行在比较结果之前已结束</translation></message>
   <message><source>The topic %1 has no committed message.</source>
     <translation>主题 %1 中没有已提交的消息。</translation></message>
   <message><source>The topic %1 never appeared. Check its name.</source>

@@ -1,6 +1,7 @@
 #include "app/cli/child_process.h"
 
 #include "app/cli/commands_program.h"
+#include "embedded-broker/cluster/processes.h"
 
 #include <atomic>
 #include <cerrno>
@@ -79,7 +80,7 @@ int runCommand(std::vector<std::string> command, const std::vector<std::string>&
 
     const std::stop_callback ending(stop, [] {
         if (const pid_t child = runningChild; child > 0)
-            ::kill(child, SIGTERM);
+            broker::cluster::signalTree(child, SIGTERM);
     });
     int status = 0;
     while (::waitpid(pid, &status, 0) < 0 && errno == EINTR)

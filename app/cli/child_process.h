@@ -11,7 +11,7 @@ namespace app::cli {
 
 /// Runs `command` (looked up in PATH) with `environment` ("NAME=VALUE") added, passes SIGTERM, SIGINT and SIGHUP on to
 /// it, and waits. Its exit code, 128 + N when signal N ended it, 127 when there is no such program, 126 when it cannot
-/// run. `stop` sends it SIGTERM.
+/// run. `stop` sends SIGTERM to it and its descendants.
 int runCommand(std::vector<std::string> command, const std::vector<std::string>& environment,
                const std::stop_token& stop);
 /// The last of those signals that has arrived since the first command began, or zero.

@@ -27,44 +27,45 @@ constexpr Duration kShortPatience = seconds(10);
 /// Longer than a session's timeout, and long enough for the rule `stuck`.
 constexpr Duration kLongPatience = seconds(70);
 
-void noteGroups(const Json& groups, const std::string& input, Results& results) {
-    bool anyIsBehind = false;
-    for (const Json& group : groups) {
-        std::map<broker::PartitionIndex, broker::Offset> committed;
-        for (const Json& each : group.at("offsets"))
-            if (each.at(0) == input)
-                committed[each.at(1)] = each.at(2);
-        const bool reads = !committed.empty();
-        const bool isPast = std::ranges::all_of(results.comparison.lastOffsets, [&committed](const auto& last) {
-            return committed[last.first] > last.second;
-        });
-        const bool hasMembers = !group.at("clients").empty();
-        results.isCommitted = results.isCommitted || (reads && isPast);
-        anyIsBehind = anyIsBehind || (reads && hasMembers && !isPast);
-        results.anyGroup = true;
-        results.anyMember = results.anyMember || hasMembers;
-        results.allGroupsAreStable = results.allGroupsAreStable && group.at("state") == "Stable";
-    }
-    results.isCommitted = results.isCommitted && !anyIsBehind;
-}
-
 /// The state of all expectations together.
 struct Progress {
+    std::vector<std::pair<std::int64_t, std::int64_t>> counts =
+        {}; ///< Of each input: its messages, and those with a result.
     std::int64_t missing = 0;
-    bool isComplete = true; ///< All results are there, and no message can be delivered again.
+    bool isComplete = true; ///< All results are there, and no message can be handled again.
     bool isSettled = true;  ///< Only what is already on its way can still arrive.
 
-    void add(const Results& results, bool anyService) {
-        const Comparison& found = results.comparison;
-        const bool isRead = results.problem.empty();
-        const bool hasAll = isRead && found.inputs > 0 && found.lostCount == 0;
-        missing += found.lostCount;
-        isComplete = isComplete && hasAll && (results.isCommitted || (!results.anyGroup && !anyService));
-        const bool nobodyWorks = !anyService && !results.anyMember;
-        isSettled = isSettled && (hasAll || nobodyWorks || (isRead && found.inputs == found.inputsWithoutId) ||
-                                  (results.isCommitted && results.allGroupsAreStable));
+    /// Input that still grows is no progress, or a service that feeds itself would be awaited for ever.
+    [[nodiscard]] bool isAheadOf(const Progress& before) const {
+        for (std::size_t i = 0; i < before.counts.size(); ++i)
+            if (counts[i].first == before.counts[i].first && counts[i].second > before.counts[i].second)
+                return true;
+        return false;
     }
 };
+
+struct Workers {
+    bool anyService = false;
+    bool serviceHasGroup = false;
+    bool inputIsOverdue = false;
+};
+
+void addResults(Progress& progress, const Expectation& expectation, const Results& results, const Workers& workers) {
+    const Comparison& found = results.comparison;
+    const bool hasInput = found.inputs > found.inputsWithoutId;
+    const bool hasAll = hasInput && found.lostCount == 0;
+    const bool nobodyWorks = !workers.anyService && !results.anyMember;
+    const bool isComplete = hasAll && (expectation.allowsMore || results.isCommitted || nobodyWorks);
+    // A service that has not joined a group yet may still be starting, whatever other groups have committed.
+    const bool isPassed =
+        results.isCommitted && results.allGroupsAreStable && (workers.serviceHasGroup || !workers.anyService);
+    const bool isSettled =
+        isComplete || nobodyWorks || (hasInput ? isPassed || (hasAll && !results.isBehind) : workers.inputIsOverdue);
+    progress.counts.emplace_back(found.inputs, found.inputs - found.lostCount);
+    progress.missing += found.lostCount;
+    progress.isComplete = progress.isComplete && results.problem.empty() && isComplete;
+    progress.isSettled = progress.isSettled && results.problem.empty() && isSettled;
+}
 
 } // namespace
 
@@ -78,18 +79,42 @@ broker::Result<std::vector<Expectation>> parseExpectations(const std::vector<std
     return expectations;
 }
 
-Results readResults(AuditedLab& lab, const Expectation& expectation) {
+void ExpectationCheck::noteGroups(const Json& groups, const std::string& input, Results& results) const {
+    for (const auto& [name, group] : groups.items()) {
+        std::map<broker::PartitionIndex, broker::Offset> committed;
+        for (const Json& each : group.at("offsets"))
+            if (each.at(0) == input)
+                committed[each.at(1)] = each.at(2);
+        const bool isService = m_serviceGroups.contains(name);
+        const bool mayRead = !committed.empty() || (isService && !group.value("hasCommits", false));
+        const bool isPast = std::ranges::all_of(results.comparison.lastOffsets, [&committed](const auto& last) {
+            return committed[last.first] > last.second;
+        });
+        const bool hasMembers = !group.at("clients").empty();
+        results.isCommitted = results.isCommitted || (mayRead && isPast);
+        if (mayRead && (isService || results.reader.empty()))
+            results.reader = name;
+        if (!isService && !hasMembers)
+            continue;
+        results.isBehind = results.isBehind || (mayRead && !isPast);
+        results.anyMember = results.anyMember || hasMembers;
+        results.allGroupsAreStable = results.allGroupsAreStable && group.at("state") == "Stable";
+    }
+    results.isCommitted = results.isCommitted && !results.isBehind;
+}
+
+Results ExpectationCheck::read(const Expectation& expectation) {
     std::vector<std::string> topics = expectation.outputs;
     topics.push_back(expectation.input);
     // The commits are read first, so that all results that came before them are seen.
-    const auto cluster = lab.call("groups", {{"topics", topics}});
+    const auto cluster = m_lab.call("groups", {{"topics", topics}});
     if (!cluster)
         return {.problem = cluster.error().message};
     Results results{.topics = cluster->at("topics")};
     if (!results.topics.contains(expectation.input)) {
         if (!cluster->at("unheard").empty())
             results.problem = "not every broker answered";
-    } else if (const auto rows = runSamsa(kFeature, {"sql", "-c", "local:" + lab.cluster(), "--format", "json",
+    } else if (const auto rows = runSamsa(kFeature, {"sql", "-c", "local:" + m_lab.cluster(), "--format", "json",
                                                      "--quiet", queryOf(expectation, results.topics)});
                !rows) {
         results.problem = rows.error().message;
@@ -102,34 +127,34 @@ Results readResults(AuditedLab& lab, const Expectation& expectation) {
     return results;
 }
 
-void awaitResults(AuditedLab& lab, const Services& services, const std::vector<Expectation>& expectations,
-                  bool waitsForOthers, const std::function<void()>& stopChaos) {
+void ExpectationCheck::await(const Services& services, bool waitsForOthers, const std::function<void()>& stopChaos) {
     const Instant began = monotonic();
     Instant progressed = began;
     Instant unsettled = began;
-    std::int64_t fewestMissing = INT64_MAX;
+    Progress progress;
     bool isCalm = false;
     bool hasSaid = false;
     while (receivedSignal() == 0 && !services.failure() && (waitsForOthers || services.anyIsRunning())) {
         const Instant asked = monotonic();
-        Progress progress;
-        for (const auto& expectation : expectations)
-            progress.add(readResults(lab, expectation), services.anyIsRunning());
+        m_serviceGroups.merge(
+            fieldList(m_lab.call("service-groups").value_or(Json()), "groups").get<std::set<std::string>>());
+        const Workers workers{services.anyIsRunning(), !m_serviceGroups.empty(), asked - began >= kChaosWhileWaiting};
+        const Progress before = std::exchange(progress, {});
+        for (const auto& expectation : m_expectations)
+            addResults(progress, expectation, read(expectation), workers);
         const Instant now = monotonic();
-        if (progress.isComplete)
+        if (progress.isComplete && progress.counts == before.counts) // Otherwise the input may still be growing.
             break;
-        if (!isCalm && (progress.isSettled || now - began >= kChaosWhileWaiting)) {
+        if (!isCalm &&
+            ((progress.isSettled && progress.counts == before.counts) || now - began >= kChaosWhileWaiting)) {
             stopChaos();
             isCalm = true;
             progressed = unsettled = monotonic();
             continue;
         }
-        // An input that has not begun misses nothing, which must not count as the best that was reached.
-        if (progress.missing > 0 && progress.missing < fewestMissing) {
-            fewestMissing = progress.missing;
-            progressed = unsettled = now;
-        }
-        if (!progress.isSettled)
+        if (progress.isAheadOf(before))
+            progressed = now;
+        if (!progress.isSettled || progress.counts != before.counts)
             unsettled = now;
         if (isCalm && (now - unsettled >= kShortPatience || now - progressed >= kLongPatience))
             break;

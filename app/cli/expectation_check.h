@@ -14,24 +14,40 @@ class AuditedLab;
 /// Also fails in a build that cannot decode messages.
 broker::Result<std::vector<Expectation>> parseExpectations(const std::vector<std::string>& texts);
 
-/// Returns when the results are there, or when no more can be expected. Chaos plays on for a while, and `stopChaos` is
-/// called once when it should end. Without `waitsForOthers`, only services are waited for.
-void awaitResults(AuditedLab& lab, const Services& services, const std::vector<Expectation>& expectations,
-                  bool waitsForOthers, const std::function<void()>& stopChaos);
-
-/// Findings of the rules `lost` and `doubled`, in the form that the call `checkup` gives them.
-nlohmann::json judgeResults(AuditedLab& lab, const std::vector<Expectation>& expectations);
-
 /// What the cluster holds for one expectation.
 struct Results {
     Comparison comparison = {};
     std::set<std::string> topics = {}; ///< Those that exist.
     std::string problem = {};          ///< Why the comparison is missing or incomplete.
-    bool isCommitted = false;          ///< A group has committed past all of the input, and no active one is behind.
-    bool anyGroup = false;
+    std::string reader = {};           ///< A group that reads the input.
+    bool isBehind = false;    ///< A group that has members, or belongs to a service, can still get some of the input.
+    bool isCommitted = false; ///< None is behind, and one has committed past all of the input.
     bool anyMember = false;
-    bool allGroupsAreStable = true;
+    bool allGroupsAreStable = true; ///< Groups that nobody uses are left out.
 };
-Results readResults(AuditedLab& lab, const Expectation& expectation);
+
+class ExpectationCheck {
+public:
+    ExpectationCheck(AuditedLab& lab, std::vector<Expectation> expectations)
+        : m_lab(lab)
+        , m_expectations(std::move(expectations)) {}
+
+    /// Returns when the results are there, or when no more can be expected. Chaos plays on for a while, and `stopChaos`
+    /// is called once when it should end. Without `waitsForOthers`, only services are waited for.
+    void await(const Services& services, bool waitsForOthers, const std::function<void()>& stopChaos);
+    /// Findings in the form that the call `checkup` gives them.
+    nlohmann::json judge();
+
+private:
+    Results read(const Expectation& expectation);
+    void noteGroups(const nlohmann::json& groups, const std::string& input, Results& results) const;
+
+    AuditedLab& m_lab;
+    std::vector<Expectation> m_expectations;
+    std::set<std::string> m_serviceGroups;
+};
+
+/// Findings for a run that ended before its expectations could be judged.
+nlohmann::json findingsOfEarlyEnd(const std::optional<Services::Failure>& failure, bool hasExpectations);
 
 } // namespace app::cli

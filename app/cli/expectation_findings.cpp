@@ -1,12 +1,15 @@
 // The rules lost and doubled. models/lab has the templates by which the window translates these sentences.
 #include "app/cli/audited_lab.h"
+#include "app/cli/child_process.h"
 #include "app/cli/expectation_check.h"
+#include "embedded-broker/base/time.h"
 #include "embedded-broker/inspect/checkup.h"
 #include "embedded-broker/inspect/wording.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <thread>
 
 namespace app::cli {
 
@@ -24,7 +27,7 @@ constexpr WallMs kHitLeadMs = 50;
 constexpr WallMs kEarlierFaultMs = 15'000;
 
 /// An entry of the timeline that did something to clients. Others only say that a fault waits for a request.
-bool isBlow(const Json& entry) {
+bool isImpact(const Json& entry) {
     static const std::set<std::string> waiting{"error", "lose-response", "hold", "disconnect", "crash"};
     const std::string phase = fieldText(entry, "phase");
     return phase == "hit" || phase == "once" || (phase == "start" && !waiting.contains(fieldText(entry, "verb")));
@@ -36,18 +39,17 @@ public:
         : m_lab(lab) {
         constexpr int entriesMax = 10'000;
         for (auto& entry : fieldList(lab.call("timeline", {{"limit", entriesMax}}).value_or(Json()), "entries"))
-            if (isBlow(entry))
-                m_blows.push_back(std::move(entry));
-        std::ranges::stable_sort(m_blows, {}, timeOf);
+            if (isImpact(entry))
+                m_impacts.push_back(std::move(entry));
+        std::ranges::stable_sort(m_impacts, {}, timeOf);
     }
 
-    std::vector<Finding> judge(const Expectation& expectation) {
-        const Results results = readResults(m_lab, expectation);
+    std::vector<Finding> judge(const Expectation& expectation, const Results& results) {
         const Comparison& found = results.comparison;
         const std::string& input = expectation.input;
         const std::string output = fmt::format("{}", fmt::join(expectation.outputs, ", "));
         if (auto obstacle = obstacleOf(expectation, results); !obstacle.empty())
-            return {{.rule = "lost",
+            return {{.rule = "not-compared",
                      .level = Level::Error,
                      .title = fmt::format("{} could not be compared with {}", input, output),
                      .detail = std::move(obstacle)}};
@@ -56,7 +58,7 @@ public:
             findings.push_back(
                 {.rule = "lost",
                  .level = Level::Error,
-                 .title = fmt::format("{} lacks the results of {} of {} in {}", output, grouped(found.lostCount),
+                 .title = fmt::format("{} has no result for {} of {} in {}", output, grouped(found.lostCount),
                                       counted(found.inputs, "message"), input),
                  .detail = lossOf(expectation, results),
                  .fix = results.isCommitted && found.lostCount < found.inputs
@@ -77,6 +79,12 @@ public:
                  .detail = "They were handled again, or their results were stored again.",
                  .fix = "Write results and offsets in one transaction, or expect 'at least once'",
                  .evidence = evidenceOf(found.doubled)});
+        else if (results.isBehind)
+            findings.push_back(
+                {.rule = "doubled",
+                 .level = Level::Unknown,
+                 .title = fmt::format("It is not known whether {} gets second results", output),
+                 .detail = "A group has not committed all messages, so it can still handle some again."});
         else if (found.lostCount < found.inputs)
             findings.push_back(passed("doubled",
                                       fmt::format("{} has no second result for a message in {}", output, input),
@@ -96,8 +104,9 @@ private:
         if (found.inputs == 0)
             return fmt::format("The topic {} has no committed message.", expectation.input);
         if (found.inputsWithoutId > 0)
-            return fmt::format("{} is missing in {} of {}. Name a field that all of them have, as in 'by orderId'.",
-                               expectation.inputField, counted(found.inputsWithoutId, "message"), expectation.input);
+            return fmt::format(
+                "The field {} is missing in {} of the topic {}. Name one that all have, as in 'by orderId'.",
+                expectation.inputField, counted(found.inputsWithoutId, "message"), expectation.input);
         return {};
     }
 
@@ -136,18 +145,19 @@ private:
         return timeOf(m_lab.call("stored-at", {{"message", message}}).value_or(Json::object()));
     }
 
-    /// The first crash while it can have happened, or else the first other fault, or else the last one before.
-    const Json* blowBefore(const Mishap& mishap) {
+    /// The first crash in the period in which it could have happened, or else the first other fault, or else the last
+    /// one before.
+    const Json* impactBefore(const Mishap& mishap) {
         const WallMs fromMs = std::max(storedAt(mishap.first), storedAt(mishap.after));
         const WallMs untilMs = mishap.before ? storedAt(mishap.before) : kStillOpen;
         if (fromMs == 0 || untilMs == 0)
             return nullptr;
-        const auto begin = std::ranges::lower_bound(m_blows, std::min(fromMs, untilMs) - kHitLeadMs, {}, timeOf);
-        const auto end = std::ranges::upper_bound(m_blows, std::max(fromMs, untilMs), {}, timeOf);
+        const auto begin = std::ranges::lower_bound(m_impacts, std::min(fromMs, untilMs) - kHitLeadMs, {}, timeOf);
+        const auto end = std::ranges::upper_bound(m_impacts, std::max(fromMs, untilMs), {}, timeOf);
         const auto crash = std::find_if(begin, end, [](const Json& entry) { return entry.at("verb") == "crash"; });
         if (begin != end)
             return &*(crash != end ? crash : begin);
-        return begin != m_blows.begin() && timeOf(begin[-1]) >= fromMs - kEarlierFaultMs ? &begin[-1] : nullptr;
+        return begin != m_impacts.begin() && timeOf(begin[-1]) >= fromMs - kEarlierFaultMs ? &begin[-1] : nullptr;
     }
 
     std::vector<Evidence> evidenceOf(const std::vector<Mishap>& mishaps) {
@@ -170,10 +180,10 @@ private:
                               0,
                               partition,
                               {offset}};
-            if (const Json* blow = blowBefore(mishap)) {
-                evidence.text = fmt::format("{}, after fault {}: {}", evidence.text, fieldText(*blow, "fault"),
-                                            fieldText(*blow, "text"));
-                evidence.atMs = timeOf(*blow);
+            if (const Json* impact = impactBefore(mishap)) {
+                evidence.text = fmt::format("{}, after fault {}: {}", evidence.text, fieldText(*impact, "fault"),
+                                            fieldText(*impact, "text"));
+                evidence.atMs = timeOf(*impact);
             }
             list.push_back(std::move(evidence));
         }
@@ -183,20 +193,41 @@ private:
     }
 
     AuditedLab& m_lab;
-    std::vector<Json> m_blows;
+    std::vector<Json> m_impacts;
 };
 
 } // namespace
 
-Json judgeResults(AuditedLab& lab, const std::vector<Expectation>& expectations) {
+Json ExpectationCheck::judge() {
+    constexpr int kReadsMax = 4; // The marker of the last transaction may still be on its way.
     Json findings = Json::array();
-    if (expectations.empty())
+    if (m_expectations.empty())
         return findings;
-    static_cast<void>(lab.call("checkup")); // It makes the brokers report what they have stored.
-    ResultsJudge judge(lab);
-    for (const auto& expectation : expectations)
-        for (const auto& finding : judge.judge(expectation))
+    static_cast<void>(m_lab.call("checkup")); // It makes the brokers report what they have stored.
+    ResultsJudge judge(m_lab);
+    for (const auto& expectation : m_expectations) {
+        Results results = read(expectation);
+        for (int reads = 1; reads < kReadsMax && !results.problem.empty() && receivedSignal() == 0; ++reads) {
+            std::this_thread::sleep_for(broker::seconds(1));
+            results = read(expectation);
+        }
+        for (auto& finding : judge.judge(expectation, results)) {
+            finding.group = results.reader;
             findings.push_back(toJson(finding));
+        }
+    }
+    return findings;
+}
+
+Json findingsOfEarlyEnd(const std::optional<Services::Failure>& failure, bool hasExpectations) {
+    Json findings = Json::array();
+    if (failure)
+        findings.push_back(toJson(
+            Finding{.rule = "service", .level = Level::Error, .title = "A service failed", .detail = failure->text}));
+    if (hasExpectations)
+        findings.push_back(toJson(Finding{.rule = "not-compared",
+                                          .level = Level::Unknown,
+                                          .title = "The run ended before its results were compared"}));
     return findings;
 }
 

@@ -169,21 +169,21 @@ private:
         int chaosCode = kOk;
         const auto stopChaos = [&] { chaosCode = m_options.chaos ? finishChaos() : kOk; };
         const auto expectations = parseExpectations(m_options.expectations).value_or(std::vector<Expectation>());
+        ExpectationCheck check(m_lab, expectations);
         if (code == kOk && !expectations.empty())
-            awaitResults(m_lab, services, expectations, false, stopChaos);
+            check.await(services, false, stopChaos);
         else
             stopChaos();
         services.stop();
-        if (const auto failure = services.failure()) {
-            say(printable(failure->text));
+        const auto failure = services.failure();
+        if (failure) {
+            if (!m_options.checkup) // Otherwise it is among the findings.
+                say(printable(failure->text));
             code = failure->code;
         } else if (code == kOk && receivedSignal() != 0 && (signalOfCommand == 0 || !expectations.empty())) {
             code = kSignalBase + receivedSignal(); // The command has not handled it, or its results were not awaited.
         }
-        if (code == kOk)
-            m_compared = judgeResults(m_lab, expectations);
-        else if (!expectations.empty() && !m_isTrial)
-            say("the run ended early, so --expect was not checked");
+        m_compared = code == kOk ? check.judge() : findingsOfEarlyEnd(failure, !expectations.empty());
         return chaosCode;
     }
 
@@ -257,7 +257,7 @@ private:
     AuditedLab m_lab;
     RunOutcome m_outcome;
     std::string m_firedFile;
-    Json m_compared = Json::array(); ///< The findings of --expect.
+    Json m_compared = Json::array(); ///< The findings about services and --expect.
 };
 
 RunOutcome runOnce(const Options& options, const Json& script, Purpose purpose) {

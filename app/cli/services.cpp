@@ -3,8 +3,8 @@
 #include "app/cli/commands_program.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/cluster/clocks.h"
-#include "embedded-broker/cluster/files.h"
 #include "embedded-broker/cluster/lab_client.h"
+#include "embedded-broker/cluster/processes.h"
 
 #include <algorithm>
 #include <atomic>
@@ -13,7 +13,6 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
-#include <poll.h>
 #include <spawn.h>
 #include <sys/wait.h>
 #include <thread>
@@ -27,19 +26,18 @@ namespace {
 
 constexpr int kStopSeconds = 20;
 
-/// The service's standard output goes to standard error, and it inherits `lifeline`.
-Result<pid_t> spawnShell(const std::string& command, std::vector<std::string> environment, int lifeline) {
+/// The service's standard output goes to standard error.
+Result<pid_t> spawnShell(const std::string& command, std::vector<std::string> environment) {
     posix_spawn_file_actions_t actions;
     ::posix_spawn_file_actions_init(&actions);
     ::posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
     ::posix_spawn_file_actions_adddup2(&actions, STDERR_FILENO, STDOUT_FILENO);
-    ::posix_spawn_file_actions_adddup2(&actions, lifeline, lifeline);
     sigset_t none;
     ::sigemptyset(&none);
     posix_spawnattr_t attributes;
     ::posix_spawnattr_init(&attributes);
     ::posix_spawnattr_setsigmask(&attributes, &none);
-    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP);
+    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSID);
     std::vector<std::string> words{"sh", "-c", command};
     pid_t pid = 0;
     const int failed =
@@ -67,9 +65,9 @@ struct Services::Service {
         , command(std::move(shellCommand))
         , lab(cluster) {}
 
-    /// Tells the lab its process group, or zero. Returns whether the lab had killed it.
-    Result<bool> announce(pid_t group) {
-        return TRY(lab.call("service", {{"name", name}, {"pid", group}})).value("crashed", false);
+    /// Tells the lab its session, or zero. Returns whether the lab had killed it.
+    Result<bool> announce(pid_t leader) {
+        return TRY(lab.call("service", {{"name", name}, {"pid", leader}})).value("crashed", false);
     }
 
     std::string name;
@@ -77,7 +75,7 @@ struct Services::Service {
     LabClient lab; ///< The supervisor kills the service when this connection closes.
     std::thread keeper;
     int starts = 0;
-    pid_t processGroup = 0;              ///< Guarded by the mutex.
+    pid_t session = 0;                   ///< Guarded by the mutex.
     std::atomic<int> stopSignal = 0;     ///< Set under the mutex.
     std::atomic<bool> isRunning = false; ///< Also while it is being started again.
 };
@@ -133,36 +131,30 @@ void Services::keep(Service& service) {
 }
 
 Result<bool> Services::runOnce(Service& service) {
-    // The shell may end before the programs that it has started. All of them hold this pipe open.
-    std::array<int, 2> ends{};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0)
-        return std::unexpected(broker::systemError("create", "a pipe", errno));
-    const UniqueFd lifeline(ends[0]);
     pid_t pid = 0;
     {
-        const UniqueFd theirs(ends[1]);
         const std::scoped_lock lock(m_mutex);
         if (service.stopSignal != 0)
             return false;
-        pid = service.processGroup = TRY(spawnShell(service.command, m_environment, theirs.get()));
+        pid = service.session = TRY(spawnShell(service.command, m_environment));
     }
     ++service.starts;
     const auto announced = service.announce(pid);
     siginfo_t end{};
-    if (announced) // The shell is reaped last, so that no other process gets the number of its group meanwhile.
+    if (announced) // The shell is reaped last, so that no other process gets the number of its session meanwhile.
         ::waitid(P_PID, static_cast<id_t>(pid), &end, WEXITED | WNOWAIT);
     const int code = end.si_code == CLD_EXITED ? end.si_status : 128 + end.si_status;
-    pollfd others{.fd = lifeline.get(), .events = POLLIN, .revents = 0};
-    while ((code == 0 || service.stopSignal != 0) && service.stopSignal != SIGKILL && ::poll(&others, 1, 100) == 0)
-        ;
+    // The shell may end before the programs that it has started.
+    while ((code == 0 || service.stopSignal != 0) && service.stopSignal != SIGKILL && !processesOfSession(pid).empty())
+        std::this_thread::sleep_for(broker::milliseconds(100));
     const auto crashed = announced ? service.announce(0) : announced;
     {
         const std::scoped_lock lock(m_mutex);
-        ::kill(-std::exchange(service.processGroup, 0), SIGKILL);
+        signalSession(std::exchange(service.session, 0), SIGKILL);
     }
     ::waitpid(pid, nullptr, 0);
     if (crashed == false && code != 0 && service.stopSignal == 0)
-        fail(service, code, endingOf(code) + (service.starts > 1 ? " after Samsa had crashed and restarted it" : ""));
+        fail(service, code, endingOf(code) + (service.starts > 1 ? " after Samsa had killed and restarted it" : ""));
     return crashed;
 }
 
@@ -178,9 +170,9 @@ void Services::stop() {
         const std::scoped_lock lock(m_mutex);
         for (const auto& service : m_services) {
             service->stopSignal = signal;
-            if (service->processGroup == 0)
+            if (service->session == 0)
                 continue;
-            ::kill(-service->processGroup, signal);
+            signalSession(service->session, signal);
             if (signal == SIGKILL)
                 fmt::print(stderr, "samsa: the service {} did not end within {} s of SIGTERM, so it was killed\n",
                            service->name, kStopSeconds);
@@ -203,6 +195,11 @@ bool Services::anyIsRunning() const {
 std::optional<Services::Failure> Services::failure() const {
     const std::scoped_lock lock(m_mutex);
     return m_failure;
+}
+
+std::optional<Services::Failure> Services::takeFailure() {
+    const std::scoped_lock lock(m_mutex);
+    return std::exchange(m_failure, std::nullopt);
 }
 
 } // namespace app::cli

@@ -1,5 +1,5 @@
 #pragma once
-// The user's services, which run beside a command or a test. Each is a shell command in a process group of its own. It
+// The user's services, which run beside a command or a test. Each is a shell command in a session of its own. It
 // is started again when the fault `crash` has killed it.
 
 #include "embedded-broker/base/error.h"
@@ -37,6 +37,8 @@ public:
     [[nodiscard]] bool anyIsRunning() const;
     /// The first one.
     [[nodiscard]] std::optional<Failure> failure() const;
+    /// The same, but it is then forgotten.
+    std::optional<Failure> takeFailure();
     [[nodiscard]] std::stop_token stopsAtFailure() const { return m_failed.get_token(); }
 
 private:

@@ -5,6 +5,7 @@
 #include "app/cli/output.h"
 #include "app/cli/run_remains.h"
 #include "app/cli/shrink.h"
+#include "embedded-broker/cluster/checkup_verdict.h"
 #include "embedded-broker/faults/words.h"
 
 #include <algorithm>
@@ -46,16 +47,18 @@ broker::Result<Json> TestRecord::expect(const Json& arguments) {
     if (texts.empty() || !std::ranges::all_of(texts, &Json::is_string))
         return broker::fail(broker::ErrorCode::InvalidArgument,
                             "'expectations' must be a list such as [\"orders -> payments\"]");
-    const auto expectations = TRY(parseExpectations(texts));
+    ExpectationCheck check(m_lab, TRY(parseExpectations(texts)));
+    const auto verdict = TRY(broker::cluster::CheckupVerdict::from(arguments));
     TRY(m_lab.call("groups")); // Apache Kafka refuses it.
-    awaitResults(m_lab, m_services, expectations, true, [this] {
+    check.await(m_services, true, [this] {
         if (!m_seed.empty())
             static_cast<void>(m_lab.call("stop-script")); // `finish` reports on the script.
     });
     m_services.stop();
-    if (const auto failure = m_services.failure())
+    if (const auto failure = m_services.takeFailure())
         return broker::fail(broker::ErrorCode::Unavailable, printable(failure->text));
-    m_compared = judgeResults(m_lab, expectations);
+    m_compared = check.judge();
+    verdict.apply(m_compared);
     return Json{{"findings", m_compared}};
 }
 
@@ -68,18 +71,18 @@ broker::Result<Json> TestRecord::finish(const Json& arguments) {
     for (const auto& [id, fault] : m_faults)
         if (fieldText(fault, "fired") == "false")
             answer["neverFired"].push_back(ruleOf(fault) + " (nothing matched it)");
-    if (const auto failure = m_services.failure())
+    if (const auto failure = m_services.takeFailure())
         answer["serviceFailure"] = printable(failure->text);
     if (failed)
-        answer["report"] = explain(fieldText(fired, "text"), arguments);
+        answer["report"] =
+            (answer.contains("serviceFailure") ? "samsa: " + fieldText(answer, "serviceFailure") + '\n' : "") +
+            explain(fieldText(fired, "text"), arguments);
     return answer;
 }
 
 std::string TestRecord::explain(const std::string& firedText, const Json& arguments) {
     const std::string id = newRunId(m_lab.cluster());
     std::string text;
-    if (const auto failure = m_services.failure())
-        text += fmt::format("samsa: {}\n", printable(failure->text));
     if (!m_seed.empty()) {
         text += fmt::format("samsa: chaos had the seed {}; pass it to chaos() to repeat the schedule\n", m_seed);
         const std::string path = newFiredFile(id);

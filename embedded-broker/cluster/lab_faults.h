@@ -84,7 +84,7 @@ public:
     [[nodiscard]] const std::map<std::int32_t, FaultPtr>& listed() const { return m_faults; }
     [[nodiscard]] Json toJson(const Fault& fault) const;
     [[nodiscard]] NodeState stateOf(NodeId node) const;
-    [[nodiscard]] const Services& services() const { return m_services; }
+    [[nodiscard]] Services& services() { return m_services; }
 
     /// Calls `done` when every running broker has heard all that was sent so far and has reported its hits. It gets the
     /// brokers that were paused or too slow.

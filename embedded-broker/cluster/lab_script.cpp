@@ -77,6 +77,11 @@ public:
             });
     }
 
+    void onServiceAdded(const std::string& service) {
+        if (m_setup.isChaos && m_state == State::Playing)
+            planCrashes(service, milliseconds(toMs(monotonic() - m_start)));
+    }
+
     void onStable(const std::string& group) {
         std::vector<std::size_t> due;
         std::erase_if(m_awaitingGroup, [&](std::size_t step) {
@@ -138,6 +143,15 @@ public:
             else if (step.timing == faults::Step::Timing::WhenStable)
                 why = "the group did not become stable";
             lines.push_back(fmt::format("line {}: {} ({})", step.line, step.text, why));
+        }
+        for (const auto& service : m_crashable) {
+            const auto crashedIt = [&service](const Logged& each) {
+                return each.fault && each.fault->rule.verb == faults::Verb::Crash && each.fault->rule.name == service &&
+                       each.fault->hasFired();
+            };
+            if (std::ranges::none_of(m_log, crashedIt))
+                lines.push_back(fmt::format(
+                    "crash {} (it sent too few requests, or sent them from a container or a daemon)", service));
         }
         return lines;
     }
@@ -210,15 +224,19 @@ private:
         const Duration next = at + faults::kCrashRound;
         m_crashTimer =
             m_hub.after(m_start + next - monotonic(), [self = shared_from_this(), next] { self->playCrashes(next); });
-        for (const auto& service : m_faults.services().names()) {
-            for (const auto& rule : faults::crashRules(service, *m_crashDraws)) {
-                const auto stillWaits = [&rule](const auto& each) {
-                    const faults::Rule& other = each.second->rule;
-                    return !each.second->isOver() && other.name == rule.name && other.api == rule.api;
-                };
-                if (std::ranges::none_of(m_faults.listed(), stillWaits))
-                    playRule(rule, at);
-            }
+        for (const auto& service : m_faults.services().names())
+            planCrashes(service, at);
+    }
+
+    void planCrashes(const std::string& service, Duration at) {
+        m_crashable.insert(service);
+        for (const auto& rule : faults::crashRules(service, *m_crashDraws)) {
+            const auto stillWaits = [&rule](const auto& each) {
+                const faults::Rule& other = each.second->rule;
+                return !each.second->isOver() && other.name == rule.name && other.api == rule.api;
+            };
+            if (std::ranges::none_of(m_faults.listed(), stillWaits))
+                playRule(rule, at);
         }
     }
 
@@ -331,6 +349,7 @@ private:
     faults::Schedule m_schedule;
     faults::ChaosPlan m_chaos;
     std::unique_ptr<Random> m_crashDraws;
+    std::set<std::string> m_crashable;
     std::vector<Line> m_lines; ///< One for each step.
     bool m_wasLikeKafka;
     bool m_changedMode = false;
@@ -372,6 +391,10 @@ public:
 
 private:
     void listen() {
+        m_faults->services().onAdded([this](const std::string& service) {
+            if (m_run)
+                m_run->onServiceAdded(service);
+        });
         m_hub.onMessage("first-request", [this](NodeId, const Json&, const control::Reply&) {
             if (m_run && m_run->waitsForClient())
                 m_run->startClock();

@@ -1,5 +1,6 @@
 #include "embedded-broker/cluster/lab_services.h"
 
+#include "embedded-broker/cluster/processes.h"
 #include "embedded-broker/faults/words.h"
 
 #include <csignal>
@@ -21,6 +22,16 @@ Services::Services(LabHub& hub)
     hub.onCall("service", [this](const Json& arguments, LabHub::ClientId client, const control::Reply& reply) {
         reply(update(arguments, client));
     });
+    hub.onCall("service-groups", [this](const Json&, LabHub::ClientId, const control::Reply& reply) {
+        m_hub.askAll("list-members", Json::object(), kMembersTimeout, [this, reply](const LabHub::Answers& answers) {
+            std::set<std::string> groups;
+            for (auto& [name, service] : m_services) {
+                membersOf(service, answers);
+                groups.insert(service.groups.begin(), service.groups.end());
+            }
+            reply(Json{{"groups", groups}});
+        });
+    });
     hub.onClientGone([this](LabHub::ClientId client) { endAllOf(client); });
     hub.onEvent([this](const Event& event) {
         if (event.kind == EventKind::ClusterStopping)
@@ -34,22 +45,25 @@ Result<Json> Services::update(const Json& arguments, LabHub::ClientId client) {
     if (!checkName(name))
         return fail(ErrorCode::InvalidArgument,
                     fmt::format("'{}' cannot name a service; use 1 to 64 letters, digits, '.', '_' or '-'", name));
-    if (pid != 0 && (pid <= 1 || ::getpgid(pid) != pid))
-        return fail(ErrorCode::InvalidArgument, "'pid' must be the leader of a process group");
-    Service& service = m_services.try_emplace(name, Service{client}).first->second;
+    if (pid != 0 && (pid <= 1 || ::getsid(pid) != pid))
+        return fail(ErrorCode::InvalidArgument, "'pid' must be the leader of a session");
+    const auto [entry, isNew] = m_services.try_emplace(name, Service{client});
+    if (isNew && m_added)
+        m_added(name);
+    Service& service = entry->second;
     if (service.owner != client)
         return fail(ErrorCode::AlreadyExists, fmt::format("there is already a service named '{}'", name));
-    if (service.crashed) // Its leader has ended by itself, and left others that stand still.
-        ::kill(-service.processGroup, SIGKILL);
-    service.processGroup = pid;
+    if (service.crashed) // Its leader has ended by itself, and left others that are frozen.
+        signalSession(service.session, SIGKILL);
+    service.session = pid;
     return Json{{"crashed", std::exchange(service.crashed, false)}};
 }
 
 void Services::endAllOf(LabHub::ClientId client) {
     std::erase_if(m_services, [client](const auto& each) {
         const bool ends = client == 0 || each.second.owner == client;
-        if (ends && each.second.processGroup != 0)
-            ::kill(-each.second.processGroup, SIGKILL);
+        if (ends && each.second.session != 0)
+            signalSession(each.second.session, SIGKILL);
         return ends;
     });
 }
@@ -75,33 +89,44 @@ Result<void> Services::check(const std::string& name) const {
 
 bool Services::owns(const std::string& name, std::int32_t pid) const {
     const auto found = m_services.find(name);
-    return found != m_services.end() && !found->second.crashed && pid > 0 &&
-           ::getpgid(pid) == found->second.processGroup;
+    return found != m_services.end() && !found->second.crashed && pid > 0 && found->second.session != 0 &&
+           ::getsid(pid) == found->second.session;
 }
 
 Result<void> Services::crash(const std::string& name) {
     TRY(check(name));
     Service& service = m_services.at(name);
-    if (service.processGroup == 0 || service.crashed)
+    if (service.session == 0 || service.crashed)
         return fail(ErrorCode::Unavailable, fmt::format("the service '{}' is not running", name));
     service.crashed = true;
     // Only while its processes exist can they be matched with the members that the brokers know.
-    ::kill(-service.processGroup, SIGSTOP);
+    signalSession(service.session, SIGSTOP);
     m_hub.askAll("list-members", Json::object(), kMembersTimeout,
                  [this, name](const LabHub::Answers& answers) { finishCrash(name, answers); });
     return {};
+}
+
+std::set<std::pair<std::string, std::string>> Services::membersOf(Service& service, const LabHub::Answers& members) {
+    std::set<std::pair<std::string, std::string>> own;
+    for (const auto& [node, answer] : members) {
+        for (const Json& each : answer ? answer->at("members") : Json::array()) {
+            if (const std::int32_t pid = each.at("pid");
+                pid <= 0 || service.session == 0 || ::getsid(pid) != service.session)
+                continue;
+            service.groups.insert(each.at("group").get<std::string>());
+            if (each.at("id") != "")
+                own.emplace(each.at("group"), each.at("id"));
+        }
+    }
+    return own;
 }
 
 void Services::finishCrash(const std::string& name, const LabHub::Answers& members) {
     const auto found = m_services.find(name);
     if (found == m_services.end() || !found->second.crashed)
         return;
-    std::set<std::pair<std::string, std::string>> own;
-    for (const auto& [node, answer] : members)
-        for (const Json& each : answer ? answer->at("members") : Json::array())
-            if (const std::int32_t pid = each.at("pid"); pid > 0 && ::getpgid(pid) == found->second.processGroup)
-                own.emplace(each.at("group"), each.at("id"));
-    ::kill(-found->second.processGroup, SIGKILL);
+    const auto own = membersOf(found->second, members);
+    signalSession(found->second.session, SIGKILL);
     for (const auto& [group, member] : own)
         evict(group, member, kEvictAttempts);
 }

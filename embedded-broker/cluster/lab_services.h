@@ -1,6 +1,6 @@
 #pragma once
 // The services of a test, which the fault `crash` kills. A client of the lab starts them, and starts them again. Each
-// is a process group, and is killed when that client's connection closes.
+// is a session of processes, and is killed when that client's connection closes.
 
 #include "embedded-broker/cluster/lab_hub.h"
 
@@ -14,17 +14,21 @@ public:
     [[nodiscard]] Result<void> check(const std::string& name) const;
     /// Whether the service is running, and the process is one of its own.
     [[nodiscard]] bool owns(const std::string& name, std::int32_t pid) const;
-    /// The service stands still at once. It is then killed, and its members are removed from their groups.
+    /// The service is frozen at once. It is then killed, and its members are removed from their groups.
     Result<void> crash(const std::string& name);
+    void onAdded(std::function<void(const std::string& name)> handler) { m_added = std::move(handler); }
 
 private:
     struct Service {
         LabHub::ClientId owner = 0;
-        std::int32_t processGroup = 0; ///< Zero while it is not running.
+        std::int32_t session = 0; ///< Zero while it is not running.
         bool crashed = false;
+        std::set<std::string> groups = {}; ///< Those that it was seen to be a member of.
     };
 
     Result<Json> update(const Json& arguments, LabHub::ClientId client);
+    /// Notes the service's groups, and returns its members that a new process cannot replace, with their groups.
+    static std::set<std::pair<std::string, std::string>> membersOf(Service& service, const LabHub::Answers& members);
     void finishCrash(const std::string& name, const LabHub::Answers& members);
     void evict(const std::string& group, const std::string& member, int attemptsLeft);
     /// Zero stands for all clients.
@@ -32,6 +36,7 @@ private:
 
     LabHub& m_hub;
     std::map<std::string, Service> m_services;
+    std::function<void(const std::string&)> m_added;
 };
 
 } // namespace broker::cluster

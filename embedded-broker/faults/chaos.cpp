@@ -163,12 +163,13 @@ Rule chaosRule(const ChaosTurn& turn, const ClusterView& cluster) {
 
 std::vector<Rule> crashRules(const std::string& service, Random& random) {
     static constexpr std::array moments{"Fetch", "OffsetCommit", "Produce", "EndTxn"};
-    const std::uint64_t chosen = 1 + random.below((1U << moments.size()) - 1);
+    static constexpr std::array counts{"1", "1", "1", "2", "3", "4"}; // A short test has only one such request.
+    const std::uint64_t certain = random.below(moments.size() - 1);   // Few services use transactions.
     std::vector<Rule> rules;
     for (std::size_t i = 0; i < moments.size(); ++i)
-        if ((chosen >> i & 1U) != 0)
+        if (random.below(3) == 0 || i == certain)
             rules.push_back(
-                parseRule({"crash", service, moments[i], "--nth", std::to_string(random.between(1, 4))}).value());
+                parseRule({"crash", service, moments[i], "--nth", counts[random.below(counts.size())]}).value());
     return rules;
 }
 

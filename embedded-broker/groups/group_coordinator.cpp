@@ -159,8 +159,8 @@ void GroupCoordinator::sync(SyncRequest request, SyncReply reply) {
     const auto [shard, error] = shardServing(request.groupId, {}, request.memberId);
     if (shard)
         return shard->sync(std::move(request), std::move(reply));
-    // A coordinator that loads has lost the rebalance, so the member must join again. Java's consumer would take the
-    // error of loading as fatal here.
+    // A coordinator that is still loading has lost the rebalance, so the member must join again. For Java's consumer,
+    // COORDINATOR_LOAD_IN_PROGRESS would be fatal here.
     const GroupError told = error == GroupError::CoordinatorLoadInProgress ? GroupError::RebalanceInProgress : error;
     reply(SyncResult{request.groupId.empty() ? GroupError::InvalidGroupId : told, {}, {}, {}});
 }

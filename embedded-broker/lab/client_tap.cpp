@@ -136,7 +136,7 @@ private:
     void listMembers(const Reply& reply) {
         std::vector<std::pair<TappedPeerPtr, std::pair<std::string, std::string>>> known;
         for (const auto& [number, tapped] : m_connections)
-            if (tapped.observations && !tapped.observations->member().second.empty())
+            if (tapped.observations && !tapped.observations->member().first.empty())
                 known.emplace_back(tapped.peer, tapped.observations->member());
         m_outbox.flush([reply, known = std::move(known)] {
             Json members = Json::array();

@@ -86,7 +86,8 @@ void ConnectionObservations::requested(const handlers::RequestContext& request) 
         return m_outbox.dropObservation();
     noteTransactionalId((*fields)["transactional_id"].text());
     const std::string group((*fields)["group_id"].text());
-    noteMember(*fields);
+    if (ofMember || api == ShareGroupHeartbeat)
+        noteMember(*fields);
     noteMembership(api, *fields);
     if (commits)
         noteCommits(request, *fields);
@@ -116,9 +117,8 @@ void ConnectionObservations::noteMembership(protocol::ApiKey api, const protocol
 }
 
 void ConnectionObservations::noteMember(const protocol::FrameField& fields) {
-    m_isStatic = m_isStatic || !fields["group_instance_id"].text().empty() || !fields["instance_id"].text().empty();
-    if (const auto id = fields["member_id"].text(); !id.empty())
-        m_member = {std::string(fields["group_id"].text()), std::string(m_isStatic ? "" : id)};
+    const bool isStatic = !fields["group_instance_id"].text().empty();
+    m_member = {std::string(fields["group_id"].text()), std::string(isStatic ? "" : fields["member_id"].text())};
 }
 
 void ConnectionObservations::noteOverrun() {

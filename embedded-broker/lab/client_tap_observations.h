@@ -18,7 +18,8 @@ public:
     void answered(std::int32_t correlationId, const Payload* response, bool isLost);
     void closed(bool byBroker);
 
-    /// The group and the member ID that the connection has used last. The ID is empty for a static member.
+    /// The group and the member ID that the connection has used last. The ID is empty for a static member of a
+    /// classic group, whose successor takes its place.
     [[nodiscard]] const std::pair<std::string, std::string>& member() const { return m_member; }
 
 private:
@@ -52,7 +53,6 @@ private:
     std::map<TopicPartition, Offset> m_positions; ///< Where the last reported fetch ended.
     std::string m_group;
     std::pair<std::string, std::string> m_member;
-    bool m_isStatic = false;
     std::string m_transactionalId;
     std::optional<Instant> m_pollIntervalEnd; ///< The earliest moment at which the member's can have expired.
     std::string m_groupLeftLate;              ///< It has left this group after that moment, without a reason.

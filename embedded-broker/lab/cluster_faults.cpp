@@ -154,8 +154,9 @@ private:
                     entry["clients"].push_back(member.clientId);
             if (topics.empty())
                 continue;
-            for (const auto fetched = m_broker.groups->fetchOffsets(group.groupId);
-                 const auto& [place, commit] : fetched.offsets)
+            const auto fetched = m_broker.groups->fetchOffsets(group.groupId);
+            entry["hasCommits"] = !fetched.offsets.empty();
+            for (const auto& [place, commit] : fetched.offsets)
                 if (topics.contains(place.topic))
                     entry["offsets"].push_back({place.topic, place.partition, commit.offset});
         }

@@ -85,7 +85,7 @@ private slots:
         };
         row("whole", "", "put orders a:1 b:2; put payments b:x a:y z:z", 0, "0 errors, 2 warnings|0 unknown");
         row("lost", "", "put orders a:1 b:2 c:3 d:4 e:5; put payments a:1 d:4", 3,
-            "lacks the results of 3 of 5 messages in orders [lost]|Offsets 1 to 2 of orders partition 0 (b, "
+            "has no result for 3 of 5 messages in orders [lost]|Offsets 1 to 2 of orders partition 0 (b, "
             "c)\n|Offset 4 of");
         row("a duplicate hides no loss", "", "put orders a:1 b:2; put payments a:1 a:1", 3, "[lost]|[doubled]");
         row("at least once", " at least once", "put orders a:1; put payments a:1 a:1", 0, "0 errors");
@@ -95,11 +95,12 @@ private slots:
             "0 errors");
         row("a header", " by key=header.it's", "put orders a:1; KCAT=\"-H it's=a\" put payments x:x", 0, "0 errors");
         row("either topic", ", dead, unused", "put orders a:1 b:2; put payments a:1; put dead b:2", 0, "0 errors");
-        row("no input", "", "put oders a:1", 3, "The topic orders never appeared");
+        row("no input", "", "put oders a:1", 3, "The topic orders never appeared|[not-compared]");
         row("no output", "", "put orders a:1", 3, "The topic payments never appeared");
-        row("no field", " by id", "put orders a:1; put payments a:1", 3, "id is missing in 1 message of orders");
+        row("no field", " by id", "put orders a:1; put payments a:1", 3,
+            "id is missing in 1 message of the topic orders");
         row("other keys", "", "put orders a:1; put payments b:1", 3, "none has a matching key");
-        row("the command fails", "", "exit 7", 7, "--expect was not checked");
+        row("the command fails", "", "exit 7", 7, "ended before its results were compared");
     }
     void resultsAreCompared() {
         QFETCH(QString, expectation);
@@ -125,10 +126,11 @@ private slots:
 
     void aServiceIsKilledAfterItsOwnWriteAndStartedAgain() {
         const ServiceHome home;
-        const auto outcome =
-            ServiceHome::run({u"--expect=orders -> payments"_s, ServiceHome::chaos("crash billing Produce"),
-                              ServiceHome::service(u"has ordered 1; put payments a:1; echo >> paid"_s)},
-                             u"put orders a:1; echo > ordered; has paid 1"_s);
+        const auto outcome = ServiceHome::run(
+            {u"--expect=orders -> payments"_s, ServiceHome::chaos("crash billing Produce"),
+             ServiceHome::service(
+                 u"has ordered 1; echo a:1 | timeout 60 kcat -P -K: -b $BOOTSTRAP_SERVERS -t payments; echo >> paid"_s)},
+            u"put orders a:1; echo > ordered; has paid 1"_s);
         QCOMPARE(outcome.code, 3);
         QVERIFY2(outcome.err.contains("(a), after fault 1: Crashed billing after its Produce request"), outcome.err);
         QCOMPARE(ServiceHome::read(u"paid"_s), "\n"_ba); // The first process never learned that it had written.
@@ -147,13 +149,34 @@ private slots:
         QCOMPARE(outcome.out, "1\n"_ba);
     }
 
+    void aGroupThatHasNotCommittedLeavesDuplicatesOpen() {
+        const ServiceHome home;
+        // The service ends as soon as the check has seen its group, so nothing waits for a commit that never comes.
+        const auto outcome = ServiceHome::run(
+            {u"--expect=orders -> payments"_s,
+             ServiceHome::service(u"has ready 1; timeout -s KILL 600 sh -c '"_s + kConsumer +
+                                  u" -X enable.auto.offset.store=false' & has done 1; sleep 3; kill $!"_s)},
+            u"put orders a:1; put payments a:1; echo > ready; has got 1; echo > done"_s);
+        QVERIFY2(outcome.code == 0 && outcome.err.contains("It is not known whether payments gets second results"),
+                 outcome.err);
+    }
+
+    void chaosSaysWhenItNeverCrashedAService() {
+        const ServiceHome home;
+        const auto outcome = ServiceHome::run({u"--chaos"_s, u"--service=billing=sleep 600"_s}, u"put orders a:1"_s);
+        QVERIFY2(outcome.err.contains("never fired: crash billing"), outcome.err);
+    }
+
     void aServiceThatFailsEndsTheRun() {
         const ServiceHome home;
         const auto missing = ServiceHome::run({u"--service=billing=no-such-program"_s}, u"exec sleep 600"_s);
         QCOMPARE(missing.code, 127);
         QVERIFY2(missing.err.contains("the service billing cannot start, because its program was not found"),
                  missing.err);
-        const auto failed = ServiceHome::run({u"--service=billing=exit 4"_s}, u"exec sleep 600"_s);
+        const auto failed =
+            ServiceHome::run({u"--service=billing=until [ -e $SAMSA_HOME/pid ]; do sleep 0.1; done; exit 4"_s},
+                             u"sleep 600 & echo $! > new; mv new pid; wait"_s);
+        QTRY_VERIFY(ServiceHome::isGone(u"pid"_s));
         QCOMPARE(failed.code, 4);
         QVERIFY2(failed.err.contains("the service billing exited with code 4"), failed.err);
     }

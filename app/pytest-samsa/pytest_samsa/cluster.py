@@ -43,6 +43,7 @@ class Cluster:
             raise SamsaError(f"cannot run {program}: {error.strerror}; put samsa on the PATH or set SAMSA") from error
         assert self._process.stdin and self._process.stdout
         self._input, self._output = self._process.stdin, self._process.stdout
+        self.waivers: Sequence[str] = ()  # The rules that `expect` does not fail for. The marker sets them.
         self._lock = threading.Lock()
         self._owed = 1  # The answers that have not been read. The first line counts as one.
         try:
@@ -129,7 +130,7 @@ class Cluster:
         It waits for the results, and ends the chaos and the services before it compares.
         """
         __tracebackhide__ = True
-        _assert_no_errors(self.call("expect", expectations=expectations)["findings"])
+        _assert_no_errors(self.call("expect", expectations=expectations, waive=self.waivers)["findings"])
 
     def advance(self, by: str | datetime.timedelta) -> None:
         """Ages the data, by "8d" for example, and returns when retention, compaction and expiry have run."""

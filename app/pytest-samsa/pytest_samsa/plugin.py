@@ -51,7 +51,8 @@ def samsa(request: pytest.FixtureRequest, samsa_arguments: Sequence[str]) -> Ite
     with Cluster(*map(str, arguments)) as cluster:
         if cluster.call("status")["engine"] == "samsa":  # Apache Kafka has no check-up.
             cluster.observe()
-        request.node.stash[_TEST] = _Test(cluster, checkup, [waive] if isinstance(waive, str) else list(waive), strict)
+        cluster.waivers = [waive] if isinstance(waive, str) else list(waive)
+        request.node.stash[_TEST] = _Test(cluster, checkup, cluster.waivers, strict)
         yield cluster
 
 

@@ -29,13 +29,13 @@ MISTAKES = {
     "java": [
         Mistake("early-commit", AT_LEAST_ONCE, {"lost"}, "Crashed billing"),
         Mistake("commit-outside-transaction", ONCE, {"doubled"}, "Crashed billing"),
-        Mistake("no-seek-after-abort", ONCE, {"lost"}, "lacks the results"),
+        Mistake("no-seek-after-abort", ONCE, {"lost"}, "has no result for"),
         Mistake("retry-forever", "orders -> payments, orders.DLT at least once", {"stuck", "lost"}, "keeps retrying"),
     ],
     "librdkafka": [
         Mistake("auto-commit", AT_LEAST_ONCE, {"lost"}, "Crashed billing"),
         Mistake("ignored-timeouts", AT_LEAST_ONCE, {"lost"}, "has committed past them"),
-        Mistake("no-flush", ONCE, {"lost"}, "lacks the results", is_job=True),
+        Mistake("no-flush", ONCE, {"lost"}, "has no result for", is_job=True),
         Mistake("slow-poll", AT_LEAST_ONCE, {"slow-poll"}, "polls too slowly"),
     ],
     "franz-go": [
@@ -65,8 +65,7 @@ def errors_in(report):
 
 
 def chosen(rig):
-    return [mistake for mistake in MISTAKES[rig.kind][:1 if rig.options.core else None]
-            if mistake.name in (rig.options.mistake or [mistake.name])]
+    return [mistake for mistake in MISTAKES[rig.kind] if mistake.name in (rig.options.mistake or [mistake.name])]
 
 
 def planted_mistakes(rig):

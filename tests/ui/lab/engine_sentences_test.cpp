@@ -199,7 +199,8 @@ private slots:
             known += runsOf(QString::fromUtf8(each.text.source)).join(u'|') + u'|';
         // The window never shows these: they are for commands, for other programs, or comments in a script.
         const QRegularExpression notShown(
-            u"^# |^'(words|id|on|text|pid)' must|cannot name a service|already a service|the seed must|JSON object|is "
+            u"^# |^'(words|id|on|text|pid)' must|sent too few requests|cannot name a service|already a service|the "
+            u"seed must|JSON object|is "
             u"malformed|the call needs|"
             "^its time did not|^nothing matched|^no client sent|did not become stable|^key \\{\\} value|"
             "a fork has the shape|a fork needs Samsa|^has --|^is not secure|does not name a snapshot|no rewind has "

@@ -25,6 +25,8 @@ public final class SamsaCluster implements AutoCloseable {
     private final Writer input;
     private final BufferedReader output;
     private final JsonNode greeting;
+    /** The rules that {@link #expect} does not fail for. The annotation sets them. */
+    volatile List<String> waivers = List.of();
 
     /** Takes the arguments of {@code samsa cluster serve}. The name of a running cluster attaches to that cluster. */
     public SamsaCluster(String... arguments) {
@@ -136,7 +138,7 @@ public final class SamsaCluster implements AutoCloseable {
      * waits for the results, and ends the chaos and the services before it compares.
      */
     public void expect(String... expectations) {
-        assertNoErrors(call("expect", Map.of("expectations", expectations)));
+        assertNoErrors(call("expect", Map.of("expectations", expectations, "waive", waivers)));
     }
 
     /** Ages the data, and returns when retention, compaction and expiry have run. */

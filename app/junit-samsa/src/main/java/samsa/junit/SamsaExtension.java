@@ -55,10 +55,8 @@ final class SamsaExtension implements ParameterResolver, AfterTestExecutionCallb
     public void afterTestExecution(ExtensionContext context) {
         Held held = context.getStore(NAMESPACE).get(context.getUniqueId(), Held.class);
         if (held == null) return;
-        Optional<Samsa> annotation = Optional.empty();
-        for (ExtensionContext at = context; at != null && annotation.isEmpty(); at = at.getParent().orElse(null))
-            annotation = annotationOf(at);
-        List<String> waive = annotation.map(found -> List.of(found.waive())).orElse(List.of());
+        Optional<Samsa> annotation = closestAnnotation(context);
+        List<String> waive = held.cluster.waivers;
         boolean strict = annotation.map(Samsa::strict).orElse(false);
         Throwable failure = context.getExecutionException().orElse(null);
         if (failure instanceof TestAbortedException) return;
@@ -101,6 +99,10 @@ final class SamsaExtension implements ParameterResolver, AfterTestExecutionCallb
         }
     }
 
+    private static Optional<Samsa> closestAnnotation(ExtensionContext context) {
+        return annotationOf(context).or(() -> context.getParent().flatMap(SamsaExtension::closestAnnotation));
+    }
+
     private static Optional<Samsa> annotationOf(ExtensionContext context) {
         return AnnotationSupport.findAnnotation(context.getElement(), Samsa.class);
     }
@@ -113,6 +115,7 @@ final class SamsaExtension implements ParameterResolver, AfterTestExecutionCallb
                     : annotationOf(at).map(Samsa::value).orElse(arguments);
         }
         SamsaCluster cluster = new SamsaCluster(arguments);
+        cluster.waivers = closestAnnotation(context).map(found -> List.of(found.waive())).orElse(List.of());
         try {
             // Apache Kafka has no check-up.
             if (cluster.call("status", Map.of()).path("engine").asText().equals("samsa")) cluster.observe();
