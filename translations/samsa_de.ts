@@ -4908,6 +4908,8 @@
     <translation>%1 neu gestartet</translation></message>
   <message><source>Resume broker %1</source>
     <translation>Broker %1 fortsetzen</translation></message>
+  <message><source>Retention or compaction may have removed messages from %1.</source>
+    <translation>Retention oder Compaction hat möglicherweise Nachrichten aus %1 entfernt.</translation></message>
   <message><source>Return from %1 sooner or raise %2</source>
     <translation>Kehren Sie früher aus %1 zurück oder erhöhen Sie %2</translation></message>
   <message><source>Rewound to the snapshot %1</source>
@@ -5004,8 +5006,8 @@
     <translation>Das Zurückspulen beendet die Sessions transaktionaler Producer.</translation></message>
   <message><source>The run ended before its results were compared</source>
     <translation>Der Lauf endete, bevor seine Ergebnisse verglichen wurden</translation></message>
-  <message><source>The topic %1 has no committed message.</source>
-    <translation>Das Topic %1 enthält keine committete Nachricht.</translation></message>
+  <message><source>The topic %1 has no committed message to compare.</source>
+    <translation>Das Topic %1 enthält keine committete Nachricht, die sich vergleichen lässt.</translation></message>
   <message><source>The topic %1 never appeared. Check its name.</source>
     <translation>Das Topic %1 wurde nie angelegt. Prüfen Sie den Namen.</translation></message>
   <message><source>Their group has committed past them, so they will not be delivered again.</source>

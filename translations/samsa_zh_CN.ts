@@ -4908,6 +4908,8 @@
     <translation>已重启 %1</translation></message>
   <message><source>Resume broker %1</source>
     <translation>恢复 Broker %1</translation></message>
+  <message><source>Retention or compaction may have removed messages from %1.</source>
+    <translation>保留策略或压实可能已从 %1 中删除了消息。</translation></message>
   <message><source>Return from %1 sooner or raise %2</source>
     <translation>尽早从 %1 返回，或调高 %2</translation></message>
   <message><source>Rewound to the snapshot %1</source>
@@ -5004,8 +5006,8 @@
     <translation>回退会结束事务生产者的会话。</translation></message>
   <message><source>The run ended before its results were compared</source>
     <translation>运行在比较结果之前已结束</translation></message>
-  <message><source>The topic %1 has no committed message.</source>
-    <translation>主题 %1 中没有已提交的消息。</translation></message>
+  <message><source>The topic %1 has no committed message to compare.</source>
+    <translation>主题 %1 中没有可比较的已提交消息。</translation></message>
   <message><source>The topic %1 never appeared. Check its name.</source>
     <translation>主题 %1 从未出现。请检查名称。</translation></message>
   <message><source>Their group has committed past them, so they will not be delivered again.</source>

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <ranges>
 #include <thread>
 
 namespace app::cli {
@@ -27,10 +28,42 @@ constexpr Duration kShortPatience = seconds(10);
 /// Longer than a session's timeout, and long enough for the rule `stuck`.
 constexpr Duration kLongPatience = seconds(70);
 
+using Offsets = std::map<broker::PartitionIndex, broker::Offset>;
+
+broker::Result<CommandOutput> runQuery(const std::string& cluster, const std::string& query) {
+    return runSamsa(kFeature, {"sql", "-c", "local:" + cluster, "--format", "json", "--quiet", query});
+}
+
+Offsets commitsIn(const Json& group, const std::string& topic) {
+    Offsets commits;
+    for (const Json& each : group.at("offsets"))
+        if (each.at(0) == topic)
+            commits[each.at(1)] = each.at(2);
+    return commits;
+}
+
+bool isPast(Offsets commits, const Offsets& lastMessages) {
+    return std::ranges::all_of(lastMessages,
+                               [&commits](const auto& last) { return commits[last.first] > last.second; });
+}
+
+/// Reads the topic, because its end offsets also count transaction markers and aborted messages.
+bool hasCommittedAllOf(const std::string& cluster, const Json& group, const std::string& topic) {
+    const auto rows =
+        runQuery(cluster, fmt::format(R"(SELECT partition AS p, max("offset") AS o FROM "{}" GROUP BY 1)", topic));
+    if (!rows || rows->code != kOk)
+        return false;
+    Offsets lastMessages;
+    for (const auto line : std::views::split(rows->out, '\n'))
+        if (const auto row = Json::parse(line.begin(), line.end(), nullptr, false); row.is_object())
+            lastMessages[row.at("p")] = row.at("o");
+    return isPast(commitsIn(group, topic), lastMessages);
+}
+
 /// The state of all expectations together.
 struct Progress {
-    std::vector<std::pair<std::int64_t, std::int64_t>> counts =
-        {}; ///< Of each input: its messages, and those with a result.
+    /// Of each input: its messages, and those with a result.
+    std::vector<std::pair<std::int64_t, std::int64_t>> counts;
     std::int64_t missing = 0;
     bool isComplete = true; ///< All results are there, and no message can be handled again.
     bool isSettled = true;  ///< Only what is already on its way can still arrive.
@@ -46,7 +79,7 @@ struct Progress {
 
 struct Workers {
     bool anyService = false;
-    bool serviceHasGroup = false;
+    bool allServicesHaveGroups = false;
     bool inputIsOverdue = false;
 };
 
@@ -57,8 +90,7 @@ void addResults(Progress& progress, const Expectation& expectation, const Result
     const bool nobodyWorks = !workers.anyService && !results.anyMember;
     const bool isComplete = hasAll && (expectation.allowsMore || results.isCommitted || nobodyWorks);
     // A service that has not joined a group yet may still be starting, whatever other groups have committed.
-    const bool isPassed =
-        results.isCommitted && results.allGroupsAreStable && (workers.serviceHasGroup || !workers.anyService);
+    const bool isPassed = results.isCommitted && results.allGroupsAreStable && workers.allServicesHaveGroups;
     const bool isSettled =
         isComplete || nobodyWorks || (hasInput ? isPassed || (hasAll && !results.isBehind) : workers.inputIsOverdue);
     progress.counts.emplace_back(found.inputs, found.inputs - found.lostCount);
@@ -79,24 +111,36 @@ broker::Result<std::vector<Expectation>> parseExpectations(const std::vector<std
     return expectations;
 }
 
+bool ExpectationCheck::noteServices() {
+    bool allHaveGroups = true;
+    for (const Json& service : fieldList(m_lab.call("services").value_or(Json()), "services")) {
+        allHaveGroups = allHaveGroups && (service.at("running") == false || !service.at("groups").empty());
+        for (const auto& [group, topics] : service.at("groups").items())
+            m_serviceGroups[group].merge(topics.get<std::set<std::string>>());
+    }
+    return allHaveGroups;
+}
+
 void ExpectationCheck::noteGroups(const Json& groups, const std::string& input, Results& results) const {
-    for (const auto& [name, group] : groups.items()) {
-        std::map<broker::PartitionIndex, broker::Offset> committed;
-        for (const Json& each : group.at("offsets"))
-            if (each.at(0) == input)
-                committed[each.at(1)] = each.at(2);
-        const bool isService = m_serviceGroups.contains(name);
-        const bool mayRead = !committed.empty() || (isService && !group.value("hasCommits", false));
-        const bool isPast = std::ranges::all_of(results.comparison.lastOffsets, [&committed](const auto& last) {
-            return committed[last.first] > last.second;
-        });
+    for (const auto& entry : groups.items()) {
+        const std::string& name = entry.key();
+        const Json& group = entry.value();
+        const auto service = m_serviceGroups.find(name);
+        const bool isService = service != m_serviceGroups.end();
+        const Offsets commits = commitsIn(group, input);
+        const bool reads = !commits.empty() || (isService && service->second.contains(input));
+        const bool isDone = isPast(commits, results.comparison.lastOffsets);
         const bool hasMembers = !group.at("clients").empty();
-        results.isCommitted = results.isCommitted || (mayRead && isPast);
-        if (mayRead && (isService || results.reader.empty()))
+        results.isCommitted = results.isCommitted || (reads && isDone);
+        if (reads && (isService || results.reader.empty()))
             results.reader = name;
         if (!isService && !hasMembers)
             continue;
-        results.isBehind = results.isBehind || (mayRead && !isPast);
+        const auto isOpen = [&](const std::string& topic) { // It may be a later stage of a pipeline.
+            return topic != input && !hasCommittedAllOf(m_lab.cluster(), group, topic);
+        };
+        results.isBehind =
+            results.isBehind || (reads && !isDone) || (isService && std::ranges::any_of(service->second, isOpen));
         results.anyMember = results.anyMember || hasMembers;
         results.allGroupsAreStable = results.allGroupsAreStable && group.at("state") == "Stable";
     }
@@ -110,20 +154,23 @@ Results ExpectationCheck::read(const Expectation& expectation) {
     const auto cluster = m_lab.call("groups", {{"topics", topics}});
     if (!cluster)
         return {.problem = cluster.error().message};
-    Results results{.topics = cluster->at("topics")};
+    Results results{.topics = cluster->at("topics"), .trimmed = cluster->at("trimmed")};
     if (!results.topics.contains(expectation.input)) {
         if (!cluster->at("unheard").empty())
             results.problem = "not every broker answered";
-    } else if (const auto rows = runSamsa(kFeature, {"sql", "-c", "local:" + m_lab.cluster(), "--format", "json",
-                                                     "--quiet", queryOf(expectation, results.topics)});
-               !rows) {
+    } else if (const auto rows = runQuery(m_lab.cluster(), queryOf(expectation, results.topics)); !rows) {
         results.problem = rows.error().message;
     } else {
         results.comparison = compare(expectation, rows->out);
         if (rows->code != kOk)
-            results.problem = rows->err.empty() ? "the query was ended" : rows->err;
+            results.problem = rows->err.empty() ? "the query was ended" : rows->err.substr(0, rows->err.find('\n'));
+        if (constexpr std::string_view prefix = "samsa: "; results.problem.starts_with(prefix))
+            results.problem.erase(0, prefix.size());
     }
-    noteGroups(cluster->at("groups"), expectation.input, results);
+    const Json& groups = cluster->at("groups");
+    const auto isUnlisted = [&groups](const auto& each) { return !groups.contains(each.first); };
+    results.isBehind = !cluster->at("unheard").empty() && std::ranges::any_of(m_serviceGroups, isUnlisted);
+    noteGroups(groups, expectation.input, results);
     return results;
 }
 
@@ -136,9 +183,7 @@ void ExpectationCheck::await(const Services& services, bool waitsForOthers, cons
     bool hasSaid = false;
     while (receivedSignal() == 0 && !services.failure() && (waitsForOthers || services.anyIsRunning())) {
         const Instant asked = monotonic();
-        m_serviceGroups.merge(
-            fieldList(m_lab.call("service-groups").value_or(Json()), "groups").get<std::set<std::string>>());
-        const Workers workers{services.anyIsRunning(), !m_serviceGroups.empty(), asked - began >= kChaosWhileWaiting};
+        const Workers workers{services.anyIsRunning(), noteServices(), asked - began >= kChaosWhileWaiting};
         const Progress before = std::exchange(progress, {});
         for (const auto& expectation : m_expectations)
             addResults(progress, expectation, read(expectation), workers);

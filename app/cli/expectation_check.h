@@ -17,10 +17,12 @@ broker::Result<std::vector<Expectation>> parseExpectations(const std::vector<std
 /// What the cluster holds for one expectation.
 struct Results {
     Comparison comparison = {};
-    std::set<std::string> topics = {}; ///< Those that exist.
-    std::string problem = {};          ///< Why the comparison is missing or incomplete.
-    std::string reader = {};           ///< A group that reads the input.
-    bool isBehind = false;    ///< A group that has members, or belongs to a service, can still get some of the input.
+    std::set<std::string> topics = {};  ///< Those that exist.
+    std::set<std::string> trimmed = {}; ///< Those from which retention or compaction may have removed messages.
+    std::string problem = {};           ///< Why the comparison is missing or incomplete.
+    std::string reader = {};            ///< A group that reads the input.
+    bool isBehind =
+        false; ///< An active group has not committed the input, or a service's group any topic that it reads.
     bool isCommitted = false; ///< None is behind, and one has committed past all of the input.
     bool anyMember = false;
     bool allGroupsAreStable = true; ///< Groups that nobody uses are left out.
@@ -40,11 +42,13 @@ public:
 
 private:
     Results read(const Expectation& expectation);
+    /// Returns whether every service that runs has used a group.
+    bool noteServices();
     void noteGroups(const nlohmann::json& groups, const std::string& input, Results& results) const;
 
     AuditedLab& m_lab;
     std::vector<Expectation> m_expectations;
-    std::set<std::string> m_serviceGroups;
+    std::map<std::string, std::set<std::string>> m_serviceGroups; ///< With the topics that they read.
 };
 
 /// Findings for a run that ended before its expectations could be judged.

@@ -67,7 +67,7 @@ public:
                  .evidence = evidenceOf(found.lost)});
         else
             findings.push_back(passed("lost", fmt::format("{} has a result for each message in {}", output, input),
-                                      expectation, found));
+                                      expectation, results));
         if (expectation.allowsMore)
             return findings;
         if (found.doubledCount > 0)
@@ -76,7 +76,9 @@ public:
                  .level = Level::Error,
                  .title = fmt::format("{} has several results for {} of {} in {}", output, grouped(found.doubledCount),
                                       counted(found.inputs, "message"), input),
-                 .detail = "They were handled again, or their results were stored again.",
+                 .detail = results.trimmed.contains(input)
+                               ? trimmedText(results)
+                               : "They were handled again, or their results were stored again.",
                  .fix = "Write results and offsets in one transaction, or expect 'at least once'",
                  .evidence = evidenceOf(found.doubled)});
         else if (results.isBehind)
@@ -88,7 +90,7 @@ public:
         else if (found.lostCount < found.inputs)
             findings.push_back(passed("doubled",
                                       fmt::format("{} has no second result for a message in {}", output, input),
-                                      expectation, found));
+                                      expectation, results));
         return findings;
     }
 
@@ -102,7 +104,7 @@ private:
         if (!results.topics.contains(expectation.input))
             return fmt::format("The topic {} never appeared. Check its name.", expectation.input);
         if (found.inputs == 0)
-            return fmt::format("The topic {} has no committed message.", expectation.input);
+            return fmt::format("The topic {} has no committed message to compare.", expectation.input);
         if (found.inputsWithoutId > 0)
             return fmt::format(
                 "The field {} is missing in {} of the topic {}. Name one that all have, as in 'by orderId'.",
@@ -110,10 +112,17 @@ private:
         return {};
     }
 
+    static std::string trimmedText(const Results& results) {
+        return fmt::format("Retention or compaction may have removed messages from {}.",
+                           fmt::join(results.trimmed, ", "));
+    }
+
     static std::string lossOf(const Expectation& expectation, const Results& results) {
         const Comparison& found = results.comparison;
         if (results.topics.size() == 1)
             return fmt::format("The topic {} never appeared. Check its name.", expectation.outputs.front());
+        if (results.trimmed.size() > results.trimmed.count(expectation.input))
+            return trimmedText(results);
         if (found.outputs > 0 && found.lostCount == found.inputs)
             return fmt::format("Among {}, none has a matching {}. Name the fields, as in 'by id=orderId'.",
                                counted(found.outputs, "message"), expectation.outputField);
@@ -122,9 +131,9 @@ private:
                    : "No group has committed past all of them, so some may be waiting rather than lost.";
     }
 
-    static Finding passed(const char* rule, std::string title, const Expectation& expectation,
-                          const Comparison& found) {
-        if (found.inputsWithSharedId == 0)
+    static Finding passed(const char* rule, std::string title, const Expectation& expectation, const Results& results) {
+        const Comparison& found = results.comparison;
+        if (found.inputsWithSharedId == 0 && results.trimmed.empty())
             return {.rule = rule,
                     .title = std::move(title),
                     .detail = fmt::format("Samsa matched {} by {}.", counted(found.inputs, "message"),
@@ -132,9 +141,11 @@ private:
         return {.rule = rule,
                 .level = Level::Unknown,
                 .title = title + ", as far as was seen",
-                .detail =
-                    fmt::format("{} is not unique in {}, so a duplicate can hide a loss. Match by a unique field.",
-                                expectation.inputField, counted(found.inputsWithSharedId, "message"))};
+                .detail = !results.trimmed.empty()
+                              ? trimmedText(results)
+                              : fmt::format(
+                                    "{} is not unique in {}, so a duplicate can hide a loss. Match by a unique field.",
+                                    expectation.inputField, counted(found.inputsWithSharedId, "message"))};
     }
 
     /// Zero if it is unknown.

@@ -24,6 +24,7 @@ using broker::Result;
 
 namespace {
 
+constexpr broker::Duration kStartWatched = broker::milliseconds(200);
 constexpr int kStopSeconds = 20;
 
 /// The service's standard output goes to standard error.
@@ -119,6 +120,8 @@ void Services::start() {
         service->keeper = std::thread(&Services::keep, this, std::ref(*service));
     }
     ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
+    for (const auto deadline = monotonic() + kStartWatched; anyIsRunning() && !failure() && monotonic() < deadline;)
+        std::this_thread::sleep_for(broker::milliseconds(10));
 }
 
 void Services::keep(Service& service) {

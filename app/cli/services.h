@@ -29,7 +29,7 @@ public:
 
     /// Makes the name known to the lab, so that faults can use it.
     broker::Result<void> add(const std::string& name, const std::string& command);
-    /// Starts those that were added since the last call.
+    /// Starts those that were added since the last call, and waits a moment for one that cannot start.
     void start();
     /// Asks all of them to end, kills those that take too long, and forgets their names.
     void stop();

@@ -327,14 +327,19 @@ private:
         const Json question{{"topics", arguments.value("topics", std::set<std::string>())}};
         m_hub.askAll("groups", question, kGlanceTimeout, [reply](const LabHub::Answers& answers) {
             std::set<std::string> topics;
+            std::set<std::string> trimmed;
             Json groups = Json::object();
             for (const auto& [node, body] : answers) {
                 if (!body)
                     continue;
                 topics.merge(body->at("topics").get<std::set<std::string>>());
+                trimmed.merge(body->at("trimmed").get<std::set<std::string>>());
                 groups.update(body->at("groups"));
             }
-            reply(Json{{"topics", topics}, {"groups", std::move(groups)}, {"unheard", unheardOf(answers)}});
+            reply(Json{{"topics", topics},
+                       {"trimmed", trimmed},
+                       {"groups", std::move(groups)},
+                       {"unheard", unheardOf(answers)}});
         });
     }
 

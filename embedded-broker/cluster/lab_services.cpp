@@ -22,14 +22,14 @@ Services::Services(LabHub& hub)
     hub.onCall("service", [this](const Json& arguments, LabHub::ClientId client, const control::Reply& reply) {
         reply(update(arguments, client));
     });
-    hub.onCall("service-groups", [this](const Json&, LabHub::ClientId, const control::Reply& reply) {
+    hub.onCall("services", [this](const Json&, LabHub::ClientId, const control::Reply& reply) {
         m_hub.askAll("list-members", Json::object(), kMembersTimeout, [this, reply](const LabHub::Answers& answers) {
-            std::set<std::string> groups;
+            Json services = Json::array();
             for (auto& [name, service] : m_services) {
                 membersOf(service, answers);
-                groups.insert(service.groups.begin(), service.groups.end());
+                services.push_back({{"name", name}, {"running", service.session != 0}, {"groups", service.groups}});
             }
-            reply(Json{{"groups", groups}});
+            reply(Json{{"services", std::move(services)}});
         });
     });
     hub.onClientGone([this](LabHub::ClientId client) { endAllOf(client); });
@@ -113,7 +113,7 @@ std::set<std::pair<std::string, std::string>> Services::membersOf(Service& servi
             if (const std::int32_t pid = each.at("pid");
                 pid <= 0 || service.session == 0 || ::getsid(pid) != service.session)
                 continue;
-            service.groups.insert(each.at("group").get<std::string>());
+            service.groups[each.at("group")].merge(each.at("topics").get<std::set<std::string>>());
             if (each.at("id") != "")
                 own.emplace(each.at("group"), each.at("id"));
         }

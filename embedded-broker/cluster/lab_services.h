@@ -23,7 +23,7 @@ private:
         LabHub::ClientId owner = 0;
         std::int32_t session = 0; ///< Zero while it is not running.
         bool crashed = false;
-        std::set<std::string> groups = {}; ///< Those that it was seen to be a member of.
+        std::map<std::string, std::set<std::string>> groups = {}; ///< Those that it has used, with their topics.
     };
 
     Result<Json> update(const Json& arguments, LabHub::ClientId client);

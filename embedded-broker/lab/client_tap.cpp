@@ -5,7 +5,7 @@
 //   list-clients {writes?} -> {connections, writes?}. A connection has client, address, user, sinceMs and requests.
 //                `writes: true` counts writes for 30 s more, and returns what client_tap_writes.h describes.
 //                `writes: false` stops counting.
-//   list-members -> {members}: the process, group and member ID of each observed connection, also of a closed one.
+//   list-members -> {members}: {pid, group, id, topics} for each group of an open or recently closed connection.
 //   The broker tells `tapped`: {clients, observations?, traffic?, missed?, droppedTraffic?}. `clients` describes each
 //   connection that the lists name, and `missed` has the times and the number of dropped observations.
 #include "embedded-broker/faults/rule.h"
@@ -134,14 +134,16 @@ private:
     }
 
     void listMembers(const Reply& reply) {
-        std::vector<std::pair<TappedPeerPtr, std::pair<std::string, std::string>>> known;
+        std::vector<std::pair<TappedPeerPtr, Json>> known;
         for (const auto& [number, tapped] : m_connections)
-            if (tapped.observations && !tapped.observations->member().first.empty())
-                known.emplace_back(tapped.peer, tapped.observations->member());
+            if (tapped.observations)
+                for (const auto& [group, each] : tapped.observations->memberships())
+                    known.emplace_back(tapped.peer,
+                                       Json{{"group", group}, {"id", each.memberId}, {"topics", each.topics}});
         m_outbox.flush([reply, known = std::move(known)] {
             Json members = Json::array();
             for (const auto& [peer, member] : known)
-                members.push_back({{"pid", peer->client.pid}, {"group", member.first}, {"id", member.second}});
+                members.emplace_back(member)["pid"] = peer->client.pid;
             reply(Json{{"members", std::move(members)}});
         });
     }

@@ -86,8 +86,8 @@ void ConnectionObservations::requested(const handlers::RequestContext& request) 
         return m_outbox.dropObservation();
     noteTransactionalId((*fields)["transactional_id"].text());
     const std::string group((*fields)["group_id"].text());
-    if (ofMember || api == ShareGroupHeartbeat)
-        noteMember(*fields);
+    if (auto* membership = ofMember || api == ShareGroupHeartbeat ? membershipIn(group) : nullptr)
+        membership->memberId = (*fields)["group_instance_id"].text().empty() ? (*fields)["member_id"].text() : "";
     noteMembership(api, *fields);
     if (commits)
         noteCommits(request, *fields);
@@ -116,9 +116,10 @@ void ConnectionObservations::noteMembership(protocol::ApiKey api, const protocol
     }
 }
 
-void ConnectionObservations::noteMember(const protocol::FrameField& fields) {
-    const bool isStatic = !fields["group_instance_id"].text().empty();
-    m_member = {std::string(fields["group_id"].text()), std::string(isStatic ? "" : fields["member_id"].text())};
+ConnectionObservations::Membership* ConnectionObservations::membershipIn(std::string_view group) {
+    constexpr std::size_t groupsMax = 16;
+    const std::string name(group);
+    return m_memberships.size() < groupsMax || m_memberships.contains(name) ? &m_memberships[name] : nullptr;
 }
 
 void ConnectionObservations::noteOverrun() {
@@ -250,8 +251,11 @@ void ConnectionObservations::noteOffsets(ObservationKind kind, std::string_view 
                 make(kind, {nameOf(topic), static_cast<PartitionIndex>(partition["partition_index"].number)});
             observation.name = group;
             observation.next = partition[kind == ObservationKind::Listed ? "offset" : "committed_offset"].number;
-            if (partition["error_code"].number == 0 && !observation.topicId.empty())
-                m_outbox.add(m_peer, std::move(observation));
+            if (partition["error_code"].number != 0 || observation.topicId.empty())
+                continue;
+            if (auto* membership = kind == ObservationKind::Resumed ? membershipIn(group) : nullptr)
+                membership->topics.insert(observation.partition.topic);
+            m_outbox.add(m_peer, std::move(observation));
         }
     }
 }

@@ -4,6 +4,8 @@
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/lab/client_tap_outbox.h"
 
+#include <set>
+
 namespace broker::lab {
 
 class ConnectionObservations {
@@ -18,9 +20,12 @@ public:
     void answered(std::int32_t correlationId, const Payload* response, bool isLost);
     void closed(bool byBroker);
 
-    /// The group and the member ID that the connection has used last. The ID is empty for a static member of a
-    /// classic group, whose successor takes its place.
-    [[nodiscard]] const std::pair<std::string, std::string>& member() const { return m_member; }
+    /// What the connection has done in one group.
+    struct Membership {
+        std::string memberId = {}; ///< Empty for a static member of a classic group, whose successor takes its place.
+        std::set<std::string> topics = {}; ///< It has asked for the group's offsets in these.
+    };
+    [[nodiscard]] const std::map<std::string, Membership>& memberships() const { return m_memberships; }
 
 private:
     /// A request whose response matters.
@@ -40,7 +45,8 @@ private:
     bool isDue(Instant& reported) const;
     void noteTransactionalId(std::string_view id);
     void noteMembership(protocol::ApiKey api, const protocol::FrameField& fields);
-    void noteMember(const protocol::FrameField& fields);
+    /// Returns null if the connection has named too many groups, as an administrator does.
+    Membership* membershipIn(std::string_view group);
     void noteOverrun();
     void noteCommits(const handlers::RequestContext& request, const protocol::FrameField& fields);
     void confirm(Pending& pending, const protocol::FrameField& response, bool isLost);
@@ -52,7 +58,7 @@ private:
     std::map<std::int32_t, Pending> m_pending;    ///< By correlation ID.
     std::map<TopicPartition, Offset> m_positions; ///< Where the last reported fetch ended.
     std::string m_group;
-    std::pair<std::string, std::string> m_member;
+    std::map<std::string, Membership> m_memberships; ///< By group.
     std::string m_transactionalId;
     std::optional<Instant> m_pollIntervalEnd; ///< The earliest moment at which the member's can have expired.
     std::string m_groupLeftLate;              ///< It has left this group after that moment, without a reason.

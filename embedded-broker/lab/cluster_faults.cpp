@@ -141,9 +141,21 @@ private:
         return {{"partitions", partitions}, {"groups", coordinated}, {"quorumLeader", m_broker.activeController()}};
     }
 
+    /// By retention, deletion or compaction, as far as this broker's replicas show.
+    [[nodiscard]] bool mayHaveLostMessages(const std::string& topic) const {
+        for (PartitionIndex index = 0; index < std::ssize(m_broker.image->topic(topic)->partitions); ++index)
+            if (const auto replica = m_broker.replicas ? m_broker.replicas->find({topic, index}) : nullptr;
+                replica && (replica->log().logStartOffset() > 0 || replica->log().mayHaveGaps()))
+                return true;
+        return false;
+    }
+
     [[nodiscard]] Json groupsReading(std::set<std::string> topics) const {
         std::erase_if(topics, [this](const std::string& topic) { return m_broker.image->topic(topic) == nullptr; });
-        Json answer{{"topics", topics}, {"groups", Json::object()}};
+        Json answer{{"topics", topics}, {"trimmed", Json::array()}, {"groups", Json::object()}};
+        for (const auto& topic : topics)
+            if (mayHaveLostMessages(topic))
+                answer["trimmed"].push_back(topic);
         if (m_broker.groups == nullptr)
             return answer;
         for (const auto listing = m_broker.groups->list(); const auto& group : listing.groups) {
@@ -155,10 +167,8 @@ private:
             if (topics.empty())
                 continue;
             const auto fetched = m_broker.groups->fetchOffsets(group.groupId);
-            entry["hasCommits"] = !fetched.offsets.empty();
             for (const auto& [place, commit] : fetched.offsets)
-                if (topics.contains(place.topic))
-                    entry["offsets"].push_back({place.topic, place.partition, commit.offset});
+                entry["offsets"].push_back({place.topic, place.partition, commit.offset});
         }
         return answer;
     }

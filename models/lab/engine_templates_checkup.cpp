@@ -27,7 +27,7 @@ std::span<const EngineTemplate> checkupTemplates() {
         {Finding, {QT_TRANSLATE_NOOP("Engine", "They were handled again, or their results were stored again.")}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "Not all messages could be read: %1")}, {Reason}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "The topic %1 never appeared. Check its name.")}, {Word}},
-        {Finding, {QT_TRANSLATE_NOOP("Engine", "The topic %1 has no committed message.")}, {Word}},
+        {Finding, {QT_TRANSLATE_NOOP("Engine", "The topic %1 has no committed message to compare.")}, {Word}},
         {Finding,
          {QT_TRANSLATE_NOOP(
              "Engine", "The field %1 is missing in %2 of the topic %3. Name one that all have, as in 'by orderId'.")},
@@ -50,6 +50,7 @@ std::span<const EngineTemplate> checkupTemplates() {
          {QT_TRANSLATE_NOOP("Engine", "A group has not committed all messages, so it can still handle some again.")}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "A service failed")}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "The run ended before its results were compared")}},
+        {Finding, {QT_TRANSLATE_NOOP("Engine", "Retention or compaction may have removed messages from %1.")}, {Name}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "No group skipped a message")}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "Every message that a commit passed had been delivered to its group.")}},
         {Finding, {QT_TRANSLATE_NOOP("Engine", "No consumer commits after every message")}},

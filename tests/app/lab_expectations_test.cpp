@@ -100,6 +100,11 @@ private slots:
         row("no field", " by id", "put orders a:1; put payments a:1", 3,
             "id is missing in 1 message of the topic orders");
         row("other keys", "", "put orders a:1; put payments b:1", 3, "none has a matching key");
+        row("a compacted output", "",
+            "\"$0\" topic create payments -c local:$SAMSA_CLUSTER --set cleanup.policy=compact --yes; put orders a:1; "
+            "put payments a:1 a:1; "
+            "serve '{\"call\":\"compact\",\"topic\":\"payments\"}'",
+            0, "2 unknown|may have removed messages from payments");
         row("the command fails", "", "exit 7", 7, "ended before its results were compared");
     }
     void resultsAreCompared() {
@@ -151,12 +156,13 @@ private slots:
 
     void aGroupThatHasNotCommittedLeavesDuplicatesOpen() {
         const ServiceHome home;
-        // The service ends as soon as the check has seen its group, so nothing waits for a commit that never comes.
+        // It is a later stage of a pipeline. It ends once the check has seen it, or that would wait long for its
+        // commit.
         const auto outcome = ServiceHome::run(
-            {u"--expect=orders -> payments"_s,
+            {u"--expect=carts -> payments"_s,
              ServiceHome::service(u"has ready 1; timeout -s KILL 600 sh -c '"_s + kConsumer +
                                   u" -X enable.auto.offset.store=false' & has done 1; sleep 3; kill $!"_s)},
-            u"put orders a:1; put payments a:1; echo > ready; has got 1; echo > done"_s);
+            u"put carts a:1; put orders a:1; put payments a:1; echo > ready; has got 1; echo > done"_s);
         QVERIFY2(outcome.code == 0 && outcome.err.contains("It is not known whether payments gets second results"),
                  outcome.err);
     }
