@@ -2,10 +2,12 @@
 
 #include "app/cli/audited_lab.h"
 #include "app/cli/output.h"
+#include "embedded-broker/cluster/checkup_verdict.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <span>
 
 namespace app::cli {
 namespace {
@@ -83,6 +85,13 @@ std::string CheckupReport::text() const {
         for (const auto& line : finding.lines)
             text += fmt::format("  {:<8} {}\n", "", line);
     }
+    std::vector<std::string_view> unjudged;
+    for (const auto rule : std::span(broker::cluster::kCheckupRules).first(broker::cluster::kCheckupRules.size() - 2))
+        if (rule != "redelivered" &&
+            std::ranges::count(m_findings, rule, &Finding::rule) == 0) // That one never passes.
+            unjudged.push_back(rule);
+    if (!unjudged.empty())
+        text += fmt::format("  {:<8} These rules had nothing to judge: {}\n", "info", fmt::join(unjudged, ", "));
     return text;
 }
 

@@ -11,10 +11,6 @@
 namespace broker::cluster {
 
 Result<CheckupVerdict> CheckupVerdict::from(const nlohmann::json& arguments) {
-    constexpr std::array<std::string_view, 14> rules{
-        "weak-acks", "no-idempotence", "producer-churn", "mixed-partitioners", "commit-each",   "rebalance-storm",
-        "slow-poll", "no-close",       "skipped",        "redelivered",        "reads-aborted", "stuck",
-        "lost",      "doubled"};
     const auto waivers = arguments.value("waive", nlohmann::json::array());
     const auto strict = arguments.value("strict", nlohmann::json(false));
     const auto isText = [](const nlohmann::json& each) { return each.is_string(); };
@@ -27,9 +23,9 @@ Result<CheckupVerdict> CheckupVerdict::from(const nlohmann::json& arguments) {
         const auto& text = each.get_ref<const std::string&>();
         const auto colon = text.find(':');
         Waiver waiver{text.substr(0, colon), colon == std::string::npos ? "*" : text.substr(colon + 1)};
-        if (std::ranges::count(rules, waiver.rule) == 0)
+        if (std::ranges::count(kCheckupRules, waiver.rule) == 0)
             return fail(ErrorCode::InvalidArgument, fmt::format("there is no rule '{}' to waive; the rules are {}",
-                                                                waiver.rule, fmt::join(rules, ", ")));
+                                                                waiver.rule, fmt::join(kCheckupRules, ", ")));
         if (waiver.name.empty())
             return fail(ErrorCode::InvalidArgument,
                         fmt::format("name a client ID or a group after '{}', or leave out the colon", text));

@@ -3,11 +3,18 @@
 
 #include "embedded-broker/base/error.h"
 
+#include <array>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 
 namespace broker::cluster {
+
+/// The last two judge expectations.
+inline constexpr std::array<std::string_view, 14> kCheckupRules{
+    "weak-acks", "no-idempotence", "producer-churn", "mixed-partitioners", "commit-each",   "rebalance-storm",
+    "slow-poll", "no-close",       "skipped",        "redelivered",        "reads-aborted", "stuck",
+    "lost",      "doubled"};
 
 class CheckupVerdict {
 public:

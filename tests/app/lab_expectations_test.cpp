@@ -83,7 +83,8 @@ private slots:
             QTest::newRow(name) << u"orders -> payments"_s + QString::fromUtf8(expectation) << QString::fromUtf8(script)
                                 << code << QString::fromUtf8(says);
         };
-        row("whole", "", "put orders a:1 b:2; put payments b:x a:y z:z", 0, "0 errors, 2 warnings|0 unknown");
+        row("whole", "", "put orders a:1 b:2; put payments b:x a:y z:z", 0,
+            "0 errors, 2 warnings|0 unknown|had nothing to judge: |reads-aborted, stuck\n");
         row("lost", "", "put orders a:1 b:2 c:3 d:4 e:5; put payments a:1 d:4", 3,
             "has no result for 3 of 5 messages in orders [lost]|Offsets 1 to 2 of orders partition 0 (b, "
             "c)\n|Offset 4 of");
