@@ -5,6 +5,7 @@ import contextlib
 import datetime
 import json
 import os
+import pathlib
 import shlex
 import subprocess
 import threading
@@ -116,13 +117,13 @@ class Cluster:
         """Plays the text of a .faults file, or the default chaos, from the next client request on. Returns the seed."""
         return int(self.call("script", text=script, seed=seed, waitForClient=True)["seed"])
 
-    def service(self, name: str, command: str | Sequence[str | os.PathLike[str]]) -> None:
+    def service(self, name: str, command: str | Sequence[str | pathlib.Path]) -> None:
         """Starts a shell command, or a program with its arguments, that chaos and the fault `crash` kill and restart.
 
         It has the variables of `environment`, and runs until `expect()` or the end of the cluster.
         """
         self.call("service", name=name,
-                  command=command if isinstance(command, str) else shlex.join(map(os.fspath, command)))
+                  command=command if isinstance(command, str) else shlex.join(map(str, command)))
 
     def expect(self, *expectations: str) -> None:
         """Fails if messages were lost or doubled, by expectations such as "orders -> payments at least once".
