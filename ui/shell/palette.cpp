@@ -53,7 +53,7 @@ protected:
         int x = foot.left() + 16;
         const bool rtl = layoutDirection() == Qt::RightToLeft;
         for (const auto& [key, text] :
-             {std::pair(tr("Enter"), tr("open")), std::pair(QStringLiteral(">"), tr("commands only")),
+             {std::pair(tr("Enter"), Palette::tr("open")), std::pair(QStringLiteral(">"), tr("commands only")),
               std::pair(tr("Esc"), tr("close"))}) {
             const int cap = QFontMetrics(t.font(theme::Face::MonoSmall)).horizontalAdvance(key) + 10;
             painter.setFont(t.font(theme::Face::Small));
