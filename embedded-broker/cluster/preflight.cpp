@@ -50,20 +50,6 @@ std::set<std::uint16_t> claimedPorts() {
     return claimed;
 }
 
-/// Binds the UDP port that has the number of a block's first port. Returns nothing if another process has done so.
-std::optional<UniqueFd> reservePorts(std::uint16_t first) {
-    UniqueFd reservation(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(first);
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    // Where UDP is forbidden, clusters start without a reservation.
-    if (::bind(reservation.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 &&
-        errno == EADDRINUSE)
-        return {};
-    return reservation;
-}
-
 /// The client ports must be free of every cluster's claim and of every program that listens now, at `address` too.
 /// Named clusters get the lowest block. Temporary ones and forks begin anywhere, which leaves the low blocks to the
 /// stopped clusters of other state directories. A block is reserved before it is probed, because a probe listens.
@@ -134,6 +120,19 @@ Result<void> checkConfirmed(const ClusterSpec& spec, const ClusterFile& file, co
 }
 
 } // namespace
+
+std::optional<UniqueFd> reservePorts(std::uint16_t first) {
+    UniqueFd reservation(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_port = htons(first);
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    // Where UDP is forbidden, clusters start without a reservation.
+    if (::bind(reservation.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 &&
+        errno == EADDRINUSE)
+        return {};
+    return reservation;
+}
 
 Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& paths, PortReservations& reservations) {
     TRY(checkEngine(spec.engine.value_or(Engine::Samsa), spec.kafkaHome));

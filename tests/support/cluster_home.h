@@ -3,6 +3,7 @@
 
 #include "embedded-broker/cluster/cluster_file.h"
 #include "embedded-broker/cluster/files.h"
+#include "embedded-broker/cluster/preflight.h"
 
 #include <QTemporaryDir>
 #include <algorithm>
@@ -28,17 +29,20 @@ public:
     }
     [[nodiscard]] QString path() const { return m_directory.path(); }
 
-    /// The first port of a block in which nobody listens. Random: other tests of this machine choose at the same time.
+    /// The first port of a block in which nobody listens. Other tests of this machine choose at the same time, so the
+    /// block is reserved as Samsa reserves one, by a UDP port, until this process ends.
     static std::uint16_t freePorts() {
-        static std::set<std::uint16_t> given;
+        namespace door = broker::cluster;
+        static std::vector<door::UniqueFd> reservations;
         std::random_device random;
         for (;;) {
-            const auto first = static_cast<std::uint16_t>(20000 + random() % 600 * 20);
-            if (!given.insert(first).second)
-                continue; // another cluster of this test may not listen there yet
-            const auto ports = broker::cluster::portsOfBlock(first);
-            if (std::ranges::all_of(ports, [](auto port) { return broker::cluster::checkPortFree(port).has_value(); }))
+            const auto first = static_cast<std::uint16_t>(door::kFirstPort + (46 + random() % 600) * door::kPortBlock);
+            auto reservation = door::reservePorts(first);
+            const auto isFree = [](auto port) { return door::checkPortFree(port).has_value(); };
+            if (reservation && std::ranges::all_of(door::portsOfBlock(first), isFree)) {
+                reservations.push_back(std::move(*reservation));
                 return first;
+            }
         }
     }
 

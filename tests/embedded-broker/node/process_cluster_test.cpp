@@ -24,9 +24,11 @@ std::string numbered(int from, int to) {
 
 /// The producer is idempotent because the tests compare the exact order. Without that, a batch that the leader refuses
 /// while too few replicas are in sync is retried after the next batch was accepted.
+/// By default, librdkafka waits 10 s each time that it greets a paused broker, and twice would use up the timeout.
 ProcessCluster::Output produce(const ProcessCluster& cluster, const std::string& topic, const std::string& lines) {
     return ProcessCluster::run({"kcat", "-P", "-b", cluster.bootstrap(), "-t", topic, "-K:", "-X", "acks=all", "-X",
-                                "enable.idempotence=true", "-X", "message.timeout.ms=20000"},
+                                "enable.idempotence=true", "-X", "message.timeout.ms=20000", "-X",
+                                "api.version.request.timeout.ms=2000"},
                                lines);
 }
 
