@@ -59,6 +59,7 @@ struct Decoded {
     std::uint64_t generation = 0;
     std::uint64_t size = 0;
     bool continues = false; ///< it was written together with the entry before it
+    bool corrected = false; ///< one bit differed from what was written
 };
 
 std::optional<Decoded> decodeEntry(const Slice& file, std::uint64_t at) {
@@ -90,9 +91,10 @@ std::optional<Decoded> readEntry(const Slice& file, std::uint64_t at) {
     if (decoded)
         return decoded;
     const auto entry = withoutFlippedBit(file.bytes().subspan(at));
-    if (entry)
-        log::notice("storage", "corrected a flipped bit while reading the journal entry at byte {}", at);
-    return entry ? decodeEntry(*entry, 0) : std::nullopt;
+    decoded = entry ? decodeEntry(*entry, 0) : std::nullopt;
+    if (decoded)
+        decoded->corrected = true;
+    return decoded;
 }
 
 /// The next whole entry from `at` on that begins a write of `generation` or a later one. The write before it was
@@ -147,6 +149,9 @@ Result<std::vector<JournalEntry>> Journal::read(int file, const JournalMarks& ex
         // An entry of another generation is left over from the file's earlier use.
         if (auto decoded = readEntry(slice, at);
             decoded && (entries.empty() || decoded->generation == found.generation)) {
+            // Beyond the mark, the difference may be the last piece of a write that a power cut has torn.
+            if (decoded->corrected && decoded->generation == mark.generation && at + decoded->size <= mark.end)
+                log::notice("storage", "corrected a flipped bit while reading the journal entry at byte {}", at);
             at += decoded->size;
             found = {decoded->generation, at};
             entries.push_back(std::move(decoded->entry));

@@ -229,7 +229,10 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
         epoch = core.epochs.latest();
         segment.indexLoaded = true;
         segment.indexDirty = true;
-        const auto end = TRY(SegmentCheck(core, segment, recoveryPoint, journal).run(from, expected, epoch, report));
+        // The recovery point is missing if its file was damaged, or if the log was being deleted. The journal may then
+        // have batches that compaction has removed, and these must not count against the segment.
+        const Offset settled = recoveryPoint > 0 ? recoveryPoint : synced;
+        const auto end = TRY(SegmentCheck(core, segment, settled, journal).run(from, expected, epoch, report));
         segment.found.noteRight(from, end, expected);
         if (end < segment.size) {
             log::warning("storage", "{}: {} bytes after byte {} are not complete batches: truncated",
