@@ -60,7 +60,9 @@ endif()
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 # The presets say it too, but a build that configures again by itself has no preset's environment.
-set(ENV{PKG_CONFIG_PATH} "${PROJECT_SOURCE_DIR}/build/prefix/lib/pkgconfig:$ENV{PKG_CONFIG_PATH}")
+if(NOT CMAKE_CROSSCOMPILING)
+  set(ENV{PKG_CONFIG_PATH} "${PROJECT_SOURCE_DIR}/build/prefix/lib/pkgconfig:$ENV{PKG_CONFIG_PATH}")
+endif()
 find_package(fmt REQUIRED)
 # Everywhere, so that a precompiled header with fmt in it fits who does not link it as well.
 target_compile_definitions(project_options INTERFACE $<TARGET_PROPERTY:fmt::fmt,INTERFACE_COMPILE_DEFINITIONS>)
@@ -161,6 +163,7 @@ if(SAMSA_BUILD_DESKTOP OR SAMSA_BUILD_TESTS)
 endif()
 
 add_subdirectory(embedded-broker)
+add_subdirectory(models/protobuf)
 if(SAMSA_BUILD_DESKTOP)
   add_subdirectory(resources)
   add_subdirectory(models)

@@ -1,5 +1,6 @@
 # The program: `samsa` starts the others, which stand beside it.
 find_package(CLI11 REQUIRED)
+find_package(OpenSSL 3.0 REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
 
 samsa_library(app_cli
@@ -7,13 +8,13 @@ samsa_library(app_cli
           cli/lifecycle.cpp cli/log_command.cpp cli/options.cpp cli/output.cpp cli/run_command.cpp cli/serve_command.cpp
           cli/temporary_cluster.cpp cli/state_option.cpp cli/run_remains.cpp cli/shrink.cpp cli/test_record.cpp
           cli/commands_program.cpp cli/services.cpp cli/expectation.cpp cli/expectation_check.cpp cli/expectation_findings.cpp
+          cli/lab_verbs.cpp cli/lab_text.cpp
   LINKS broker_cluster
   PRIVATE_LINKS broker_control broker_faults broker_inspect fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 add_executable(samsa main.cpp)
 target_link_libraries(samsa PRIVATE project_options project_warnings)
 target_compile_options(samsa PRIVATE -fno-exceptions)
-target_compile_definitions(samsa PRIVATE "SAMSA_COMMANDS_PROGRAM=\"$<IF:$<BOOL:${SAMSA_BUILD_DESKTOP}>,commands,cli>\"")
 add_executable(samsa-cli cli/main.cpp)
 target_link_libraries(samsa-cli PRIVATE project_warnings app_cli fmt::fmt)
 add_dependencies(samsa samsa-cli samsa-supervisor)
@@ -23,7 +24,7 @@ set_source_files_properties(cli/cluster_commands.cpp commands/streaming_commands
 
 # The demo load: a process of its own, never a thread of the window.
 if(NOT TARGET PkgConfig::RDKAFKA)
-  pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET GLOBAL rdkafka)
+  pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET GLOBAL rdkafka>=2.6.1)
 endif()
 samsa_library(app_rdkafka
   SOURCES common/rdkafka.cpp common/settings_file.cpp
@@ -36,16 +37,43 @@ samsa_library(app_demo
 add_executable(samsa-demo demo/main.cpp demo/target.cpp)
 target_link_libraries(samsa-demo PRIVATE project_warnings app_demo broker_cluster fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 add_dependencies(samsa samsa-demo)
-samsa_cold(app_cli app_rdkafka samsa-cli samsa-demo)
+
+pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
+samsa_library(app_http SOURCES common/http_listener.cpp LINKS broker_base PkgConfig::MICROHTTPD PRIVATE_LINKS fmt::fmt)
+
+# The schema registry of a local cluster. The engine knows it as a program that stands beside the broker.
+pkg_check_modules(RE2 REQUIRED re2)
+samsa_library(app_registry
+  SOURCES registry/api.cpp registry/api_config.cpp registry/api_register.cpp registry/api_schemas.cpp registry/api_subjects.cpp
+          registry/avro_language.cpp registry/avro_normal_form.cpp registry/contract.cpp registry/http_server.cpp registry/id_file.cpp
+          registry/json_comparison.cpp registry/json_language.cpp registry/json_parts.cpp registry/request.cpp registry/schemas_topic.cpp
+          registry/subjects.cpp registry/protobuf_language.cpp
+  LINKS app_rdkafka broker_security nlohmann_json::nlohmann_json PkgConfig::RDKAFKA
+  PRIVATE_LINKS models_protobuf broker_cluster fmt::fmt OpenSSL::Crypto PkgConfig::MICROHTTPD Threads::Threads
+                ${RE2_LINK_LIBRARIES} app_http) # without RE2's -pthread, which the precompiled header was not built with
+target_include_directories(app_registry SYSTEM PRIVATE ${RE2_INCLUDE_DIRS})
+add_executable(samsa-registry registry/main.cpp)
+target_link_libraries(samsa-registry PRIVATE project_warnings app_registry fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
+add_dependencies(samsa samsa-registry)
+
+add_executable(samsa-self-test selftest/main.cpp selftest/topic_client.cpp)
+target_link_libraries(samsa-self-test PRIVATE project_warnings app_cli app_rdkafka fmt::fmt PkgConfig::RDKAFKA)
+target_precompile_headers(samsa-self-test REUSE_FROM broker_pch)
+add_dependencies(samsa samsa-self-test)
+
+# What the engine's packages hold. Red Hat 9 must run it, and has the C++ library of GCC 11.
+set(SAMSA_ENGINE_PROGRAMS samsa samsa-cli samsa-supervisor samsa-broker samsa-registry samsa-self-test)
+add_custom_target(engine DEPENDS ${SAMSA_ENGINE_PROGRAMS})
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT SAMSA_SANITIZE)
+  target_sources(samsa-broker PRIVATE install/older_libstdcxx.cpp)
+  target_sources(samsa-registry PRIVATE install/older_libstdcxx.cpp)
+endif()
+samsa_cold(app_cli app_http app_rdkafka app_registry samsa-cli samsa-demo samsa-registry samsa-self-test)
 
 if(SAMSA_BUILD_DESKTOP)
-  find_package(OpenSSL 3.0 REQUIRED)
   samsa_qt_library(app_common
     SOURCES common/apply_plan.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
     LINKS models_serdes models_workbench Qt6::Core)
-
-  pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
-  samsa_library(app_http SOURCES common/http_listener.cpp LINKS broker_base PkgConfig::MICROHTTPD PRIVATE_LINKS fmt::fmt)
 
   samsa_qt_library(app_demo_workbench
     SOURCES demo/workbench_target.cpp demo/queue.cpp
@@ -75,24 +103,7 @@ if(SAMSA_BUILD_DESKTOP)
   target_link_options(samsa-commands PRIVATE "LINKER:--push-state,--no-as-needed,$<TARGET_FILE:Qt6::Core>,-lstdc++,-lc,$<TARGET_FILE:OpenSSL::Crypto>,--pop-state")
   add_dependencies(samsa samsa-commands)
 
-  # The schema registry of a local cluster. The engine knows it as a program that stands beside the broker.
-  samsa_qt_library(app_registry_protobuf SOURCES registry/protobuf_language.cpp LINKS broker_base models_serdes)
-  pkg_check_modules(RE2 REQUIRED re2)
-  samsa_library(app_registry
-    SOURCES registry/api.cpp registry/api_config.cpp registry/api_register.cpp registry/api_schemas.cpp registry/api_subjects.cpp
-            registry/avro_language.cpp registry/avro_normal_form.cpp registry/contract.cpp registry/http_server.cpp registry/id_file.cpp
-            registry/json_comparison.cpp registry/json_language.cpp registry/json_parts.cpp registry/request.cpp registry/schemas_topic.cpp
-            registry/subjects.cpp
-    LINKS app_rdkafka broker_security nlohmann_json::nlohmann_json PkgConfig::RDKAFKA
-    PRIVATE_LINKS "$<LINK_ONLY:app_registry_protobuf>" broker_cluster fmt::fmt OpenSSL::Crypto PkgConfig::MICROHTTPD Threads::Threads
-                  ${RE2_LINK_LIBRARIES} app_http) # without RE2's -pthread, which the precompiled header was not built with
-  target_include_directories(app_registry SYSTEM PRIVATE ${RE2_INCLUDE_DIRS})
-  add_executable(samsa-registry registry/main.cpp)
-  target_link_libraries(samsa-registry PRIVATE project_warnings app_registry fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
-  add_dependencies(samsa samsa-registry)
-
-  samsa_cold(app_commands app_common app_demo_workbench app_http app_registry app_registry_protobuf app_replay app_watch
-    samsa-commands samsa-registry)
+  samsa_cold(app_commands app_common app_demo_workbench app_replay app_watch samsa-commands)
 
   add_subdirectory(desktop)
 else()

@@ -16,15 +16,31 @@ constexpr std::array<std::string_view, 18> kLabVerbs{
     "chaos", "checkup",    "clients",      "clock",  "compact",  "delete-snapshot", "fault",     "faults",   "fork",
     "heal",  "like-kafka", "metadata-log", "rewind", "segments", "snapshot",        "snapshots", "timeline", "traffic"};
 
-int become(const char* program, char** argv) {
+using Path = std::array<char, PATH_MAX + NAME_MAX>;
+
+Path pathOf(const char* program) {
     std::array<char, PATH_MAX> self{};
     const auto length = ::readlink("/proc/self/exe", self.data(), self.size() - 1);
     const auto folder = length > 0 ? std::string_view(self.data()).rfind('/') : 0;
-    std::array<char, PATH_MAX + NAME_MAX> path{};
+    Path path{};
     std::snprintf(path.data(), path.size(), "%.*s/samsa-%s", static_cast<int>(folder), self.data(), program);
-    ::execv(path.data(), argv);
+    return path;
+}
+
+bool isInstalled(const char* program) {
+    return ::access(pathOf(program).data(), F_OK) == 0;
+}
+
+/// The program does not get the first `skipped` arguments.
+int become(const char* program, char** argv, int skipped = 0) {
+    const Path path = pathOf(program);
+    ::execv(path.data(), argv + skipped);
+    const int error = errno;
+    // The engine's packages have no program that needs Qt. There, samsa-cli does the job or says what is missing.
+    if (error == ENOENT && !isInstalled("commands") && !isInstalled("window"))
+        ::execv(pathOf("cli").data(), argv);
     std::fprintf(stderr, "samsa: cannot start %s: %s; it must be next to samsa, so reinstall or rebuild\n", path.data(),
-                 std::strerror(errno));
+                 std::strerror(error));
     return 1;
 }
 
@@ -32,17 +48,17 @@ int become(const char* program, char** argv) {
 
 int main(int argc, char** argv) {
     const std::string_view first = argc > 1 ? argv[1] : "";
-    if (first == "demo")
-        return become("demo", argv + 1);
+    if (first == "demo" || first == "self-test")
+        return become(argv[1], argv, 1);
     if (first == "cluster" && argc > 2 && std::ranges::find(kLabVerbs, argv[2]) != kLabVerbs.end())
-        return become(SAMSA_COMMANDS_PROGRAM, argv);
+        return become("commands", argv);
     if (first == "cluster" || first == "--version")
         return become("cli", argv);
     // The commands answer --help, and tell someone who names the cluster first where that option belongs.
     for (const std::string_view option : {"--help", "-h", "-c", "--cluster", "-b", "--bootstrap-server", "-F"})
         if (first == option)
-            return become(SAMSA_COMMANDS_PROGRAM, argv);
+            return become("commands", argv);
     // Other options and links (samsa:...) are the window's.
     const bool window = first.empty() || first[0] == '-' || first.starts_with("samsa:");
-    return become(window ? "window" : SAMSA_COMMANDS_PROGRAM, argv);
+    return become(window ? "window" : "commands", argv);
 }

@@ -11795,8 +11795,6 @@
     <translation>%1 von %2</translation></message>
   <message><source>%1 on %2</source><comment>operation, table</comment>
     <translation>%1 in %2</translation></message>
-  <message><source>%1 was removed from the oneof %2 of %3</source>
-    <translation>%1 wurde aus dem oneof %2 von %3 entfernt</translation></message>
   <message><source>Apicurio's content ID in a header</source>
     <translation>Apicurios Content-ID in einem Header</translation></message>
   <message><source>Apicurio's global ID before the data</source>
@@ -11827,8 +11825,6 @@
     <translation>Spring-Typ %1</translation></message>
   <message><source>a type is missing from the schema</source>
     <translation>im Schema fehlt ein Typ</translation></message>
-  <message><source>fields of %1 moved into the oneof %2, which keeps only one of them</source>
-    <translation>Felder von %1 wurden in das oneof %2 verschoben, das nur eines davon behält</translation></message>
   <message><source>invalid format: create one with protoc --include_imports --descriptor_set_out</source>
     <translation>ungültiges Format: Erzeugen Sie die Datei mit protoc --include_imports --descriptor_set_out</translation></message>
   <message><source>it declares entities</source>
@@ -11839,8 +11835,6 @@
     <translation>es hat keine Nachricht %1</translation></message>
   <message><source>it has no messages</source>
     <translation>es hat keine Nachrichten</translation></message>
-  <message><source>it imports %1, which is not among its references</source>
-    <translation>es importiert %1, das nicht zu seinen Referenzen gehört</translation></message>
   <message><source>it imports itself</source>
     <translation>es importiert sich selbst</translation></message>
   <message><source>it is larger than %1 MB</source>
@@ -11855,20 +11849,8 @@
     <translation>die Blöcke sind mit %1 komprimiert</translation></message>
   <message><source>line %1: %2</source>
     <translation>Zeile %1: %2</translation></message>
-  <message><source>the field %1 of %2 (number %3) changed from %4 to %5</source>
-    <translation>das Feld %1 von %2 (Nummer %3) hat sich von %4 zu %5 geändert</translation></message>
-  <message><source>the field %1 of %2 changed between optional and required</source>
-    <translation>das Feld %1 von %2 hat zwischen optional und erforderlich gewechselt</translation></message>
-  <message><source>the field %1 of %2 is new and required</source>
-    <translation>das Feld %1 von %2 ist neu und erforderlich</translation></message>
-  <message><source>the message %1 was removed</source>
-    <translation>die Nachricht %1 wurde entfernt</translation></message>
   <message><source>the message type must be one of %1, not %2</source>
     <translation>der Nachrichtentyp muss einer von %1 sein, nicht %2</translation></message>
-  <message><source>the package changed from "%1" to "%2"</source>
-    <translation>das Paket hat sich von „%1“ zu „%2“ geändert</translation></message>
-  <message><source>the required field %1 of %2 was removed</source>
-    <translation>das erforderliche Feld %1 von %2 wurde entfernt</translation></message>
   <message><source>the schema has no message types</source>
     <translation>das Schema hat keine Nachrichtentypen</translation></message>
   <message><source>the schema has too many types</source>
@@ -11881,6 +11863,8 @@
     <translation>die Schema Registry hat keine GUID für dieses Schema, wählen Sie daher ein anderes Framing</translation></message>
   <message><source>the schema's types are nested more than %1 levels deep</source>
     <translation>die Typen des Schemas sind mehr als %1 Ebenen tief verschachtelt</translation></message>
+  <message><source>the schema's types are nested more than 100 levels deep</source>
+    <translation>die Typen des Schemas sind mehr als 100 Ebenen tief verschachtelt</translation></message>
   <message><source>there is no such file</source>
     <translation>diese Datei gibt es nicht</translation></message>
   <message><source>without the import %1, whose fields are shown by number</source>
@@ -14088,8 +14072,6 @@
     <translation>Broker %1</translation></message>
   <message><source>from %1 to %2</source>
     <translation>vorher %1, nachher %2</translation></message>
-  <message><source>it imports too many files</source>
-    <translation>sie importiert zu viele Dateien</translation></message>
   <message><source>none</source>
     <translation>keiner</translation></message>
   <message><source>not a text file</source>

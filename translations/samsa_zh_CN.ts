@@ -11795,8 +11795,6 @@
     <translation>%2 的 %1</translation></message>
   <message><source>%1 on %2</source><comment>operation, table</comment>
     <translation>%2 上的 %1</translation></message>
-  <message><source>%1 was removed from the oneof %2 of %3</source>
-    <translation>%1 已从 %3 的 oneof %2 中移除</translation></message>
   <message><source>Apicurio's content ID in a header</source>
     <translation>Apicurio 内容 ID 位于消息头</translation></message>
   <message><source>Apicurio's global ID before the data</source>
@@ -11827,8 +11825,6 @@
     <translation>Spring 类型 %1</translation></message>
   <message><source>a type is missing from the schema</source>
     <translation>Schema 缺少某个类型</translation></message>
-  <message><source>fields of %1 moved into the oneof %2, which keeps only one of them</source>
-    <translation>%1 的多个字段移入了 oneof %2，而它只保留其中一个</translation></message>
   <message><source>invalid format: create one with protoc --include_imports --descriptor_set_out</source>
     <translation>格式无效：请使用 protoc --include_imports --descriptor_set_out 生成</translation></message>
   <message><source>it declares entities</source>
@@ -11839,8 +11835,6 @@
     <translation>其中没有消息 %1</translation></message>
   <message><source>it has no messages</source>
     <translation>其中没有消息</translation></message>
-  <message><source>it imports %1, which is not among its references</source>
-    <translation>它导入了不在其引用中的 %1</translation></message>
   <message><source>it imports itself</source>
     <translation>它导入了自身</translation></message>
   <message><source>it is larger than %1 MB</source>
@@ -11855,20 +11849,8 @@
     <translation>其数据块使用 %1 压缩</translation></message>
   <message><source>line %1: %2</source>
     <translation>第 %1 行：%2</translation></message>
-  <message><source>the field %1 of %2 (number %3) changed from %4 to %5</source>
-    <translation>%2 的字段 %1（编号 %3）从 %4 变为 %5</translation></message>
-  <message><source>the field %1 of %2 changed between optional and required</source>
-    <translation>%2 的字段 %1 在可选与必填之间发生了变化</translation></message>
-  <message><source>the field %1 of %2 is new and required</source>
-    <translation>%2 的字段 %1 是新增的必填字段</translation></message>
-  <message><source>the message %1 was removed</source>
-    <translation>消息 %1 已被移除</translation></message>
   <message><source>the message type must be one of %1, not %2</source>
     <translation>消息类型必须是 %1 之一，而不是 %2</translation></message>
-  <message><source>the package changed from "%1" to "%2"</source>
-    <translation>包从“%1”变为“%2”</translation></message>
-  <message><source>the required field %1 of %2 was removed</source>
-    <translation>%2 的必填字段 %1 已被移除</translation></message>
   <message><source>the schema has no message types</source>
     <translation>Schema 没有消息类型</translation></message>
   <message><source>the schema has too many types</source>
@@ -11881,6 +11863,8 @@
     <translation>Schema Registry 中没有此 Schema 的 GUID，请选择其他封装方式</translation></message>
   <message><source>the schema's types are nested more than %1 levels deep</source>
     <translation>Schema 的类型嵌套超过 %1 层</translation></message>
+  <message><source>the schema's types are nested more than 100 levels deep</source>
+    <translation>Schema 的类型嵌套超过 100 层</translation></message>
   <message><source>there is no such file</source>
     <translation>没有此文件</translation></message>
   <message><source>without the import %1, whose fields are shown by number</source>
@@ -14088,8 +14072,6 @@
     <translation>Broker %1</translation></message>
   <message><source>from %1 to %2</source>
     <translation>从 %1 改为 %2</translation></message>
-  <message><source>it imports too many files</source>
-    <translation>导入的文件过多</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
   <message><source>not a text file</source>

@@ -8,7 +8,7 @@ namespace app::cli {
 /// `samsa cluster ...`: argv[0] is "cluster". Returns the process's exit code.
 int runCluster(int argc, char** argv);
 
-/// Prints `samsa --help` for a build without Qt, which has only `cluster` and `demo`.
+/// Prints `samsa --help` for the engine's packages and for a build without Qt.
 void printHelp();
 
 } // namespace app::cli

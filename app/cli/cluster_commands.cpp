@@ -1,5 +1,6 @@
 // The syntax of `samsa cluster`: its commands, their options and their help.
 #include "app/cli/cli.h"
+#include "app/cli/lab_verbs.h"
 #include "app/cli/lifecycle.h"
 #include "app/cli/output.h"
 #include "app/cli/run_command.h"
@@ -129,37 +130,6 @@ void addLabOptions(CLI::App* command, Options& options) {
         ->type_name("FILE");
 }
 
-/// The launcher sends the lab's commands to samsa-commands. They are declared here so that the help lists them.
-void addLabCommands(CLI::App& app, int& code) {
-    constexpr std::array<std::pair<const char*, const char*>, 18> commands{{
-        {"fault", "break a cluster on purpose"},
-        {"faults", "list the faults in force, with their hits"},
-        {"heal", "end one fault, or all of them"},
-        {"like-kafka", "make a cluster as slow to recover and as strict as Apache Kafka"},
-        {"chaos", "play a .faults file or random faults on a running cluster"},
-        {"timeline", "list faults, elections, in-sync changes and rebalances"},
-        {"clients", "list the connected clients"},
-        {"traffic", "show the clients' requests and responses"},
-        {"checkup", "report what the clients do wrong"},
-        {"segments", "list a partition's segments and batches"},
-        {"metadata-log", "list the records of the metadata log"},
-        {"snapshot", "take a snapshot of a cluster"},
-        {"snapshots", "list a cluster's snapshots"},
-        {"delete-snapshot", "delete a snapshot"},
-        {"rewind", "take a cluster back to a snapshot"},
-        {"fork", "start a new cluster from a snapshot"},
-        {"clock", "age a cluster's data"},
-        {"compact", "compact a topic now"},
-    }};
-    for (const auto& [name, help] : commands)
-        app.add_subcommand(name, help)->prefix_command()->callback([&code, command = name] {
-            code = report({broker::ErrorCode::Unsupported,
-                           fmt::format("'samsa cluster {}' is not part of a build without Qt; 'samsa cluster serve "
-                                       "NAME' takes the same calls",
-                                       command)});
-        });
-}
-
 } // namespace
 
 int runCluster(int argc, char** argv) {
@@ -270,7 +240,7 @@ int runCluster(int argc, char** argv) {
         else
             code = name->count() > 0 ? serveRunning(options) : serveNew(options);
     });
-    addLabCommands(app, code);
+    addLabVerbs(app, options, code);
 
     try {
         app.parse(own, argv);
@@ -281,10 +251,12 @@ int runCluster(int argc, char** argv) {
 }
 
 void printHelp() {
-    print("samsa: a workbench for Apache Kafka, with a real cluster inside\n\n"
-          "  samsa cluster COMMAND        run Kafka clusters on this machine\n"
-          "  samsa demo                   produce and consume sample data on any cluster\n"
-          "  samsa --version\n");
+    print("samsa: real Kafka clusters on this machine, without Java or containers\n\n"
+          "  samsa cluster COMMAND        run, break and rewind Kafka clusters\n"
+          "  samsa self-test              check that a cluster works here, and print a report\n"
+          "  samsa --version\n\n"
+          "This is the engine alone. The window, and commands such as 'search' and 'topic', come with the whole of "
+          "Samsa.\n");
 }
 
 } // namespace app::cli

@@ -42,8 +42,11 @@ broker::Result<std::string> commandsProgram(std::string_view feature) {
     std::error_code ignored;
     std::string program = std::filesystem::read_symlink("/proc/self/exe", ignored).replace_filename("samsa-commands");
     if (::access(program.c_str(), X_OK) != 0)
-        return broker::fail(broker::ErrorCode::Unsupported,
-                            fmt::format("{} needs {}, which is not part of a build without Qt", feature, program));
+        return broker::fail(
+            broker::ErrorCode::Unsupported,
+            fmt::format("{} needs the whole of Samsa, and this is the engine alone; install Samsa and run "
+                        "that, or give a test suite its path in the variable SAMSA",
+                        feature));
     return program;
 }
 

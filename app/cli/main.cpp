@@ -1,4 +1,4 @@
-// samsa-cli: `samsa cluster` and the version. In a build without Qt, it also prints the help.
+// samsa-cli: `samsa cluster` and the version. In the engine's packages, it also gets all other commands.
 #include "app/cli/cli.h"
 #include "embedded-broker/base/no_dump.h"
 
@@ -11,7 +11,7 @@ int main(int argc, char** argv) {
         broker::allowNoDump();
         return app::cli::runCluster(argc - 1, argv + 1);
     }
-    if (first == "--help" || first == "-h" || first == "help") {
+    if (first.empty() || first == "--help" || first == "-h" || first == "help") {
         app::cli::printHelp();
         return app::kOk;
     }
@@ -19,6 +19,7 @@ int main(int argc, char** argv) {
         fmt::print("samsa {}\n", SAMSA_VERSION);
         return app::kOk;
     }
-    fmt::print(stderr, "samsa: unknown command '{}'; 'samsa --help' lists the commands\n", first);
+    fmt::print(stderr, "samsa: this is the engine alone, which has no command '{}'; 'samsa --help' says what it has\n",
+               first);
     return app::kUsage;
 }

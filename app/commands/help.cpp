@@ -25,7 +25,8 @@ HelpEntries fixedCommands() {
             {u"watch"_s, Text::tr("report a cluster's alerts without a window")},
             {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol")},
             {u"cluster"_s, Text::tr("run, break and rewind Kafka clusters on this machine")},
-            {u"demo"_s, Text::tr("produce and consume sample data on any cluster")}};
+            {u"demo"_s, Text::tr("produce and consume sample data on any cluster")},
+            {u"self-test"_s, Text::tr("check that a cluster works here, and print a report")}};
 }
 
 QStringList nounsOf(const models::operations::Registry& registry) {

@@ -1,6 +1,6 @@
 # What `cmake --install` and the package put where. All programs stand together in lib/samsa, with the libraries that distributions do not have
 # in the same release; bin/samsa leads there, and nothing else is on anybody's PATH.
-set(SAMSA_PROGRAMS samsa samsa-cli samsa-broker samsa-supervisor samsa-demo samsa-registry samsa-commands samsa-window)
+set(SAMSA_PROGRAMS samsa samsa-cli samsa-broker samsa-supervisor samsa-demo samsa-registry samsa-self-test samsa-commands samsa-window)
 set(SAMSA_PROGRAM_DIR lib/samsa)
 
 # --- icons, man pages, completion ---

@@ -7,12 +7,14 @@ INSTALLED is a prefix that `cmake --install` filled. OUT may also end in .tar.gz
 It needs Debian or Ubuntu, because the licenses come from dpkg.
 """
 import os
+import platform
 import re
 import shutil
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+from bundling import Bundle, output
 
 # The host provides these. They belong to its C library or its desktop, or libraries of the host that Samsa loads need
 # them in the host's own version.
@@ -43,99 +45,21 @@ The bundled libraries, such as OpenSSL, get no updates from your distribution. R
 """
 
 
-def output(*command: str | Path) -> str:
-    run = subprocess.run(command, capture_output=True, text=True, check=False, env={**os.environ, "LC_ALL": "C"})
-    if run.returncode != 0:
-        sys.exit(f"archive: {' '.join(map(str, command))} failed: {run.stderr.strip()}")
-    return run.stdout
-
-
-def copy(source: Path, target: Path) -> None:
-    if not source.exists():
-        sys.exit(f"archive: {source} is missing; run app/setup")
-    target.parent.mkdir(parents=True, exist_ok=True)
-    shutil.copyfile(source, target)
-
-
-def bundle_libraries(folder: Path, binaries: list[Path], origins: dict[Path, Path]) -> set[str]:
-    """Copies what `binaries` need into `folder`, and returns the names of the libraries that are left to the host."""
-    left_to_host = set()
-    for binary in binaries:  # The list grows.
-        found = dict(re.findall(r"^\t(\S+) => (/.*) \(0x", output("ldd", binary), re.MULTILINE))
-        for name in output("patchelf", "--print-needed", binary).split():
-            if HOST_LIBRARIES.fullmatch(name):
-                left_to_host.add(name)
-                continue
-            if not (folder / name).exists():
-                if name not in found:
-                    sys.exit(f"archive: {binary.name} needs {name}, which is not installed")
-                origins[folder / name] = Path(found[name])
-                copy(Path(found[name]), folder / name)
-                binaries.append(folder / name)
-    return left_to_host
-
-
-def set_search_paths(folder: Path, binaries: list[Path]) -> None:
-    """A program's RPATH also serves the libraries and plugins that it loads, so most of those stay unmodified. Unlike
-    LD_LIBRARY_PATH, it is not inherited by ssh, kubectl or java, and the user's environment cannot override it."""
-    for binary in binaries:
-        if binary.name.startswith("samsa") or output("patchelf", "--print-rpath", binary).strip():
-            path = "$ORIGIN" if binary.parent == folder else f"$ORIGIN/{os.path.relpath(folder, binary.parent)}"
-            output("patchelf", "--force-rpath", "--set-rpath", path, binary)
-
-
-def package_of(file: Path) -> str:
-    # dpkg knows a file under /lib or under /usr/lib, whichever its package named.
-    path = str(file.resolve()).removeprefix("/usr")
-    run = subprocess.run(["dpkg-query", "-S", path, "/usr" + path], capture_output=True, text=True, check=False)
-    if not run.stdout:
-        sys.exit(f"archive: {file} belongs to no package, so its license is not known")
-    return run.stdout.partition(": ")[0]
-
-
-def add_licenses(root: Path, origins: dict[Path, Path]) -> None:
-    documents = root / "share/doc/samsa"
-    files = {package: ["(compiled into the programs)"] for package in COMPILED_IN}
-    for target, origin in sorted(origins.items()):
-        files.setdefault(package_of(origin), []).append(str(target.relative_to(root)))
-    lines = ["Each entry names a package, its source and version, its license file, and the files taken from it.",
-             "`apt-get source NAME=VERSION` fetches the source on the distribution that made this archive:",
-             output("sh", "-c", '. /etc/os-release; echo "$PRETTY_NAME"').strip() + ".",
-             "Licenses that refer to /usr/share/common-licenses mean common-licenses/ in this folder.",
-             "The lib*.copyright files cover the other libraries in lib/samsa, and jsoncons.", ""]
-    for package, names in sorted(files.items()):
-        name = package.partition(":")[0]
-        copy(Path("/usr/share/doc", name, "copyright"), documents / f"bundled/{name}.copyright")
-        source = output("dpkg-query", "-W", "-f", "${source:Package}=${source:Version}", package)
-        lines += [f"{name}  {source}  bundled/{name}.copyright", *(f"    {each}" for each in names)]
-    shutil.copytree("/usr/share/common-licenses", documents / "common-licenses")
-    (documents / "BUNDLED.txt").write_text("\n".join(lines) + "\n")
-
-
-def newest_version(prefix: str, symbols: str) -> str:
-    versions: list[str] = re.findall(rf"\b{prefix}_([\d.]+)\b", symbols)
-    return max(versions, key=lambda version: [int(part) for part in version.split(".")])
-
-
 def make_relocatable(root: Path) -> None:
     folder = root / "lib/samsa"
-    origins: dict[Path, Path] = {}
-    binaries = sorted(path for path in folder.iterdir() if not path.is_symlink())
+    bundle = Bundle(folder, Path("/"), platform.machine())
     query = ["/usr/lib/qt6/bin/qtpaths", "--query"]
     for kind, names in [("plugins", QT_PLUGINS), ("translations", QT_TRANSLATIONS)]:
         source = Path(output(*query, f"QT_INSTALL_{kind.upper()}").strip())
-        origins |= {folder / kind / name: source / name for name in names}
-    for target, origin in origins.items():
-        copy(origin, target)
-    binaries += [folder / "plugins" / name for name in QT_PLUGINS]
-    left_to_host = bundle_libraries(folder, binaries, origins)
-    set_search_paths(folder, binaries)
+        for name in names:
+            bundle.add(source / name, folder / kind / name)
+    bundle.binaries += [folder / "plugins" / name for name in QT_PLUGINS]
+    left_to_host = bundle.add_libraries(HOST_LIBRARIES)
     (folder / "qt.conf").write_text("[Paths]\nPrefix = .\nPlugins = plugins\nTranslations = translations\n")
-    add_licenses(root, origins)
-    symbols = output("objdump", "-p", *binaries)
+    bundle.add_licenses(root / "share/doc/samsa", COMPILED_IN, {})
+    glibc, glibcxx = (".".join(map(str, bundle.newest_version(prefix))) for prefix in ("GLIBC", "GLIBCXX"))
     (root / "README.txt").write_text(README.format(
-        glibc=newest_version("GLIBC", symbols), glibcxx=newest_version("GLIBCXX", symbols),
-        libraries="\n".join(f"    {name}" for name in sorted(left_to_host))))
+        glibc=glibc, glibcxx=glibcxx, libraries="\n".join(f"    {name}" for name in sorted(left_to_host))))
 
 
 def main() -> int:

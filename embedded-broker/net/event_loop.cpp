@@ -9,6 +9,7 @@
 #include <stdexcept>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 #include <utility>
 
@@ -142,8 +143,10 @@ int EventLoop::poll(Duration timeout) {
         timespec ts{};
         ts.tv_sec = timeout.count() / 1'000'000'000;
         ts.tv_nsec = timeout.count() % 1'000'000'000;
-        count = epoll_pwait2(m_epoll, events.data(), kEventsMax, timeout == Duration::max() ? nullptr : &ts, nullptr);
-        if (count < 0 && errno == ENOSYS)
+        // glibc 2.34 has no function for this call, and older container runtimes forbid it.
+        count = static_cast<int>(::syscall(SYS_epoll_pwait2, m_epoll, events.data(), kEventsMax,
+                                           timeout == Duration::max() ? nullptr : &ts, nullptr, 0));
+        if (count < 0 && (errno == ENOSYS || errno == EPERM))
             m_pwait2 = false;
     }
     if (!m_pwait2) {

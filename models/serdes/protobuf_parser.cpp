@@ -1,11 +1,11 @@
 // Links .proto files by libprotobuf; what is needed of the result is copied.
 #include "models/base/reason.h"
+#include "models/protobuf/protobuf_editions.h"
+#include "models/protobuf/protobuf_text.h"
+#include "models/protobuf/well_known.h"
 #include "models/serdes/connect_types.h"
-#include "models/serdes/protobuf_editions.h"
 #include "models/serdes/protobuf_schema.h"
-#include "models/serdes/protobuf_text.h"
 #include "models/serdes/text.h"
-#include "models/serdes/well_known.h"
 
 #include <QSet>
 #include <algorithm>
@@ -17,6 +17,7 @@ namespace models::serdes {
 namespace {
 
 namespace pb = google::protobuf;
+using namespace models::protobuf;
 
 constexpr qsizetype kTextMax = 16 << 20;
 constexpr int kNestingMax = 100;
@@ -78,13 +79,18 @@ void strip(pb::FileDescriptorProto& file) {
         strip(extension);
 }
 
+QString translatedComplaint(const Complaint& complaint) {
+    const QString text = Text::tr(complaint.text.c_str());
+    return complaint.line > 0 ? Text::tr("line %1: %2").arg(complaint.line).arg(text) : text;
+}
+
 std::expected<pb::FileDescriptorProto, QString> parseFile(const SchemaText& source) {
-    auto file = parseProtobufText(source.text);
+    auto file = parseProtobufText({source.text.constData(), static_cast<std::size_t>(source.text.size())});
     if (!file)
-        return file;
+        return std::unexpected(translatedComplaint(file.error()));
     file->set_name(source.name.toStdString());
     strip(*file);
-    return file;
+    return std::move(*file);
 }
 
 /// Files by name, linked on demand: what a file imports comes first.
@@ -130,13 +136,14 @@ private:
         for (auto it = m_texts.constBegin(); text == m_texts.constEnd() && it != m_texts.constEnd(); ++it)
             if (path.endsWith(u'/' + it.key()) || it.key().endsWith(u'/' + path))
                 text = it;
-        const QByteArray wellKnown = text == m_texts.constEnd() ? wellKnownProto(path) : QByteArray();
+        const QByteArray wellKnown =
+            text == m_texts.constEnd() ? QByteArray::fromStdString(wellKnownProto(name)) : QByteArray();
         if (text == m_texts.constEnd() && wellKnown.isEmpty())
             return false;
         auto file = parseFile({path, wellKnown.isEmpty() ? text->text : wellKnown});
         if (!file) {
-            if (complaint.text.isEmpty())
-                complaint.text = QStringLiteral("%1: %2").arg(path, file.error());
+            if (complaint.text.empty())
+                complaint.text = QStringLiteral("%1: %2").arg(path, file.error()).toStdString();
             return false;
         }
         m_files.emplace(name, std::move(*file));
@@ -376,7 +383,8 @@ Result<std::shared_ptr<Schema>> copyOf(const pb::FileDescriptor* file, Linker& l
     const QString what = Attempt::tr("the Protobuf schema");
     if (file == nullptr)
         return fail(ErrorCode::Invalid, what,
-                    linker.complaint.text.isEmpty() ? Text::tr("it imports itself") : linker.complaint.text);
+                    linker.complaint.text.empty() ? Text::tr("it imports itself")
+                                                  : translatedComplaint(linker.complaint));
     Copier copier;
     for (int i = 0; i < file->message_type_count(); ++i)
         copier.indexes(file->message_type(i), {i}, {i});

@@ -79,7 +79,7 @@ QString orderOfModels() {
 /// The folders of models/ and app/, lowest first. Names that are joined by "|" do not include each other.
 const QMap<QString, QString> kFolderOrder{
     {u"models"_s, orderOfModels()},
-    {u"app"_s, u"common < cli < demo|registry|search|sql|replay|watch|mcp|install < commands < desktop"_s}};
+    {u"app"_s, u"common < cli < demo|selftest|registry|search|sql|replay|watch|mcp|install < commands < desktop"_s}};
 
 /// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.
 QString orderRefusal(const QString& from, const QString& to) {
@@ -198,9 +198,10 @@ private slots:
         QTest::newRow("Qt in the broker") << u"^\\s*#\\s*include\\s+<Q[A-Za-z]+"_qs << QStringList{u"models"_qs, u"ui"_qs, u"app"_qs};
         QTest::newRow("librdkafka") << u"<librdkafka/"_qs
                                     << QStringList{u"models/client"_qs, u"app/common"_s, u"app/demo"_qs,
-                                                   u"app/registry"_qs};
+                                                   u"app/registry"_qs, u"app/selftest"_s};
         QTest::newRow("SQLite") << u"<sqlite3\\.h>"_qs << QStringList{u"models/store"_s, u"models/sql"_s};
-        QTest::newRow("libprotobuf") << u"<google/protobuf/"_qs << QStringList{u"models/serdes"_qs};
+        QTest::newRow("libprotobuf") << u"<google/protobuf/"_qs
+                                     << QStringList{u"models/protobuf"_s, u"models/serdes"_qs};
         QTest::newRow("QtKeychain") << u"<qt6keychain/"_qs << QStringList{u"models/secrets"_qs};
         QTest::newRow("QCustomPlot") << u"qcustomplot\\.h"_qs << QStringList{u"ui/charts"_qs};
         QTest::newRow("approved plans are made by changes alone") << u"ApprovedPlan\\s*(\\w+\\s*)?[({]\\s*[A-Za-z]"_qs << QStringList{u"models/changes"_qs, u"models/client"_qs};

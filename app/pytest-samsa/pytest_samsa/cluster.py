@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import contextlib
 import datetime
+import importlib
 import json
 import os
 import pathlib
@@ -36,12 +37,13 @@ class Cluster:
     """
 
     def __init__(self, *arguments: str) -> None:
-        program = os.environ.get("SAMSA") or "samsa"
+        program = _program()
         try:
             self._process = subprocess.Popen([program, "cluster", "serve", *arguments], stdin=subprocess.PIPE,
                                              stdout=subprocess.PIPE, encoding="utf-8")
         except OSError as error:
-            raise SamsaError(f"cannot run {program}: {error.strerror}; put samsa on the PATH or set SAMSA") from error
+            raise SamsaError(f"cannot run {program}: {error.strerror}; install the wheel samsa-engine, put samsa on "
+                             "the PATH, or set SAMSA") from error
         assert self._process.stdin and self._process.stdout
         self._input, self._output = self._process.stdin, self._process.stdout
         self.waivers: Sequence[str] = ()  # The rules that `expect` does not fail for. The marker sets them.
@@ -168,6 +170,15 @@ class Cluster:
         """Fails if the check-up finds an error. Warnings and unknown results become a CheckupWarning each."""
         __tracebackhide__ = True
         _assert_no_errors(self.checkup(waive, strict))
+
+
+def _program() -> str:
+    if chosen := os.environ.get("SAMSA"):
+        return chosen
+    try:
+        return str(importlib.import_module("samsa_engine").program())
+    except ModuleNotFoundError:
+        return "samsa"
 
 
 def _assert_no_errors(findings: list[Json]) -> None:

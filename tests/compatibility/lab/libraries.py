@@ -1,4 +1,4 @@
-"""The pytest plugin, the JUnit extension, and the examples of docs/test-suites.md as they are printed."""
+"""The libraries for pytest, JUnit and Node, and the examples of docs/test-suites.md as they are printed."""
 import os
 import pathlib
 import re
@@ -12,7 +12,7 @@ from rig import ROOT, WORK
 
 def succeeds(command, folder):
     done = subprocess.run(command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=600,
-                          env={**os.environ, "NODE_PATH": str(WORK / "node/node_modules"),
+                          env={**os.environ, "NODE_PATH": os.pathsep.join([str(WORK / "node/node_modules"), str(ROOT / "app")]),
                                "PATH": os.path.dirname(os.environ["SAMSA"]) + os.pathsep + os.environ["PATH"]})
     assert done.returncode == 0, f"{' '.join(map(str, command))} ended with {done.returncode}:\n{done.stdout[-6000:]}"
     return done.stdout
@@ -48,4 +48,5 @@ def go_example(rig):
 
 
 def node_example(rig):
+    succeeds(["node", "--test"], ROOT / "app/node-samsa")
     assert re.search(r"pass 1\b", succeeds(["node", "--test"], examples(rig, "js", "orders.test.js")))

@@ -1,5 +1,5 @@
 // Protobuf's editions, Apicurio's ways to name a type, and the imports that are built in.
-#include "models/serdes/protobuf_file.h"
+#include "models/protobuf/protobuf_file.h"
 #include "models/serdes/value_writer.h"
 #include "tests/models/serdes/one_schema.h"
 #include "tests/support/test_registry.h"
@@ -8,6 +8,14 @@
 
 using namespace models::serdes;
 using namespace tests;
+
+namespace {
+
+bool isValidFile(const QByteArray& text) {
+    return models::protobuf::ProtobufFile::parse(text.toStdString(), {}).has_value();
+}
+
+} // namespace
 
 class ProtobufTest : public QObject {
     Q_OBJECT
@@ -60,8 +68,8 @@ private slots:
             QCOMPARE(fieldsOf(opened(schema, bytes.constData())), json);
             QCOMPARE(payloadAfterEdit(opened(schema, "08031004"), json), "00" + bytes);
         }
-        QVERIFY(ProtobufFile::parse(m_stock, {}));
-        QVERIFY(ProtobufFile::parse(m_stockDescriptor, {}));
+        QVERIFY(isValidFile(m_stock));
+        QVERIFY(isValidFile(m_stockDescriptor));
     }
 
     void editionsHavePresenceByDefault() {
@@ -110,9 +118,8 @@ private slots:
               "localized_text LocalizedText", "money Money", "month Month", "phone_number PhoneNumber",
               "postal_address PostalAddress", "quaternion Quaternion", "timeofday TimeOfDay"}) {
             const auto names = pair.split(' ');
-            QVERIFY2(ProtobufFile::parse(R"(syntax = "proto3"; import "google/type/)" + names[0] +
-                                             R"(.proto"; message M { google.type.)" + names[1] + " a = 1; }",
-                                         {}),
+            QVERIFY2(isValidFile(R"(syntax = "proto3"; import "google/type/)" + names[0] +
+                                 R"(.proto"; message M { google.type.)" + names[1] + " a = 1; }"),
                      pair.constData());
         }
     }
@@ -122,10 +129,10 @@ private slots:
         const QByteArray head = R"(syntax = "proto3"; import "google/protobuf/descriptor.proto";
             message R { R r = 1; } extend google.protobuf.FileOptions { R o = 50000; } )";
         const auto many = [](const char* text) { return QByteArray(text).repeated(kLevels); };
-        QVERIFY(!ProtobufFile::parse(head + "// " + many("}") + '\n' + many("message A {") + many("}"), {}));
-        QVERIFY(!ProtobufFile::parse(head + "option (o) = {" + many("r<") + many(">") + "};", {}));
-        QVERIFY(!ProtobufFile::parse(head + "unknown {" + many("{{}}"), {}));
-        QVERIFY(ProtobufFile::parse(head + "// " + many("{"), {}));
+        QVERIFY(!isValidFile(head + "// " + many("}") + '\n' + many("message A {") + many("}")));
+        QVERIFY(!isValidFile(head + "option (o) = {" + many("r<") + many(">") + "};"));
+        QVERIFY(!isValidFile(head + "unknown {" + many("{{}}")));
+        QVERIFY(isValidFile(head + "// " + many("{")));
     }
 
     void anEditionMayFollowAByteOrderMark() {

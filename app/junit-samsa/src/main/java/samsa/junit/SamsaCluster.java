@@ -30,13 +30,14 @@ public final class SamsaCluster implements AutoCloseable {
 
     /** Takes the arguments of {@code samsa cluster serve}. The name of a running cluster attaches to that cluster. */
     public SamsaCluster(String... arguments) {
-        String program = System.getenv().getOrDefault("SAMSA", "samsa");
+        String program = Engine.program();
         List<String> command = new ArrayList<>(List.of(program, "cluster", "serve"));
         command.addAll(List.of(arguments));
         try {
             process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         } catch (IOException error) {
-            throw new SamsaException("Cannot run " + program + "; put samsa on the PATH or set SAMSA.", error);
+            throw new SamsaException("Cannot run " + program + "; add the jar samsa-engine-" + Engine.SYSTEM
+                    + ", put samsa on the PATH, or set SAMSA.", error);
         }
         input = process.outputWriter(UTF_8);
         output = process.inputReader(UTF_8);

@@ -1,20 +1,23 @@
-#include "models/serdes/protobuf_text.h"
+#include "models/protobuf/protobuf_text.h"
 
-#include "models/serdes/protobuf_editions.h"
-#include "models/serdes/text.h"
+#include "models/protobuf/protobuf_editions.h"
 
-#include <QRegularExpression>
 #include <algorithm>
+#include <fmt/format.h>
 #include <google/protobuf/compiler/parser.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
+#include <google/protobuf/stubs/strutil.h>
 #include <vector>
 
-namespace models::serdes {
+// The catalog of translations collects the sentences that this name marks.
+#define QT_TRANSLATE_NOOP(context, text) text
+
+namespace models::protobuf {
 namespace {
 
 namespace pb = google::protobuf;
 
-constexpr qsizetype kSchemaTextMax = 16 << 20;
+constexpr std::size_t kSchemaTextMax = 16 << 20;
 constexpr int kTypeDepthMax = 100;
 
 /// Brackets in comments and strings do not count. The value of an option may nest with angle brackets too.
@@ -59,7 +62,7 @@ public:
         : m_rest(text)
         , m_errors(errors) {}
     int Read(void* buffer, int size) override {
-        if (!m_errors.text.isEmpty())
+        if (!m_errors.text.empty())
             return 0;
         const auto count = m_rest.copy(static_cast<char*>(buffer), static_cast<std::size_t>(size));
         m_rest.remove_prefix(count);
@@ -73,59 +76,69 @@ private:
 
 } // namespace
 
-void FirstErrorCollector::AddError(int line, int, const std::string& message) {
-    if (text.isEmpty())
-        text = Text::tr("line %1: %2").arg(line + 1).arg(QString::fromStdString(message));
+std::string Complaint::inEnglish() const {
+    return line > 0 ? fmt::format("line {}: {}", line, text) : text;
+}
+
+void FirstErrorCollector::AddError(int lineIndex, int, const std::string& message) {
+    if (text.empty()) {
+        text = message;
+        line = lineIndex + 1;
+    }
 }
 
 void FirstErrorCollector::AddError(const std::string&, const std::string& element, const pb::Message*, ErrorLocation,
                                    const std::string& message) {
-    if (text.isEmpty())
-        text = QStringLiteral("%1: %2").arg(QString::fromStdString(element), QString::fromStdString(message));
+    if (text.empty())
+        text = fmt::format("{}: {}", element, message);
 }
 
-bool isSerializedProtobuf(const QByteArray& text) {
-    static const QRegularExpression base64(QStringLiteral("\\A\\s*[A-Za-z0-9+/]{16,}={0,2}\\s*\\z"));
-    return base64.match(QString::fromLatin1(text)).hasMatch();
+std::string_view serializedProtobuf(std::string_view text) {
+    constexpr std::string_view kSpace = " \t\n\v\f\r";
+    constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    text = text.substr(0, text.find_last_not_of(kSpace) + 1);
+    text.remove_prefix(std::min(text.find_first_not_of(kSpace), text.size()));
+    const auto digits = std::min(text.find_first_not_of(kDigits), text.size());
+    return digits >= 16 && std::string_view("==").starts_with(text.substr(digits)) ? text : std::string_view();
 }
 
-std::expected<pb::FileDescriptorProto, QString> parseProtobufText(const QByteArray& source) {
+std::expected<pb::FileDescriptorProto, Complaint> parseProtobufText(std::string_view text) {
     [[maybe_unused]] static auto* const loud =
         pb::SetLogHandler(nullptr); // it would print what is wrong with strangers' schemas
     pb::FileDescriptorProto file;
-    QByteArray text = source.startsWith("\xEF\xBB\xBF") ? source.sliced(3) : source; // a byte order mark
+    if (text.starts_with("\xEF\xBB\xBF")) // a byte order mark
+        text.remove_prefix(3);
+    const auto refuse = [](const char* why) { return std::unexpected(Complaint{why}); };
     if (text.size() > kSchemaTextMax)
-        return std::unexpected(Text::tr("the schema is larger than 16 MB"));
-    const auto tooDeep = [] {
-        return std::unexpected(Text::tr("the schema's types are nested more than %1 levels deep").arg(kTypeDepthMax));
-    };
-    if (isSerializedProtobuf(text)) {
-        const QByteArray bytes = QByteArray::fromBase64(text);
-        if (!file.ParsePartialFromArray(bytes.constData(), static_cast<int>(bytes.size())))
-            return std::unexpected(Text::tr("it is neither a .proto file nor a descriptor in base64"));
+        return refuse(QT_TRANSLATE_NOOP("Schema", "the schema is larger than 16 MB"));
+    const char* const tooDeep = QT_TRANSLATE_NOOP("Schema", "the schema's types are nested more than 100 levels deep");
+    if (const auto encoded = serializedProtobuf(text); !encoded.empty()) {
+        std::string bytes;
+        if (!pb::Base64Unescape(std::string(encoded.substr(0, encoded.find('='))), &bytes) ||
+            !file.ParsePartialFromString(bytes))
+            return refuse(QT_TRANSLATE_NOOP("Schema", "it is neither a .proto file nor a descriptor in base64"));
         if (hasTooDeepOption(file))
-            return tooDeep();
+            return refuse(tooDeep);
         if (file.syntax() == "editions")
             lowerEdition(file);
         return file;
     }
-    const auto edition = editionAsProto3Text({text.constData(), static_cast<std::size_t>(text.size())});
+    const auto edition = editionAsProto3Text(text);
     if (edition)
-        text = QByteArray::fromStdString(*edition);
-    const std::string_view view(text.constData(), static_cast<std::size_t>(text.size()));
-    if (isNestedTooDeeply(view, pb::io::Tokenizer::CPP_COMMENT_STYLE))
-        return tooDeep();
+        text = *edition;
+    if (isNestedTooDeeply(text, pb::io::Tokenizer::CPP_COMMENT_STYLE))
+        return refuse(tooDeep);
     FirstErrorCollector complaint;
-    TextUntilError input(view, complaint);
+    TextUntilError input(text, complaint);
     pb::io::CopyingInputStreamAdaptor stream(&input);
     pb::io::Tokenizer tokenizer(&stream, &complaint);
     pb::compiler::Parser parser;
     parser.RecordErrorsTo(&complaint);
-    if (!parser.Parse(&tokenizer, &file) || !complaint.text.isEmpty())
-        return std::unexpected(complaint.text);
+    if (!parser.Parse(&tokenizer, &file) || !complaint.text.empty())
+        return std::unexpected<Complaint>(complaint);
     if (edition)
         lowerEdition(file);
     return file;
 }
 
-} // namespace models::serdes
+} // namespace models::protobuf

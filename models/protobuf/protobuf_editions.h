@@ -1,5 +1,5 @@
 #pragma once
-// Inside models/serdes: Protobuf editions for a libprotobuf that predates them.
+// Protobuf editions for a libprotobuf that predates them.
 //
 // A file of an edition becomes a proto2 file, because proto2 allows everything that editions allow. The three features
 // that affect the bytes are resolved for each field and kept in a private field option, which featuresOf() reads back.
@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace models::serdes {
+namespace models::protobuf {
 
 /// If the text declares an edition, returns it in a form that the proto3 parser accepts, with the same line numbers.
 /// Pass the parsed result to lowerEdition().
@@ -36,4 +36,4 @@ struct FieldFeatures {
 };
 FieldFeatures featuresOf(const google::protobuf::FieldDescriptor& field);
 
-} // namespace models::serdes
+} // namespace models::protobuf

@@ -1,4 +1,4 @@
-#include "models/serdes/protobuf_editions.h"
+#include "models/protobuf/protobuf_editions.h"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
 #include <vector>
 
-namespace models::serdes {
+namespace models::protobuf {
 namespace {
 
 namespace pb = google::protobuf;
@@ -256,4 +256,4 @@ FieldFeatures featuresOf(const pb::FieldDescriptor& field) {
             .delimited = group || (message && !field.is_map() && (*marks & kDelimitedMark) != 0)};
 }
 
-} // namespace models::serdes
+} // namespace models::protobuf

@@ -1,25 +1,23 @@
-#include "models/serdes/protobuf_file.h"
+#include "models/protobuf/protobuf_file.h"
 
-#include "models/base/reason.h"
-#include "models/serdes/protobuf_editions.h"
-#include "models/serdes/protobuf_text.h"
-#include "models/serdes/text.h"
-#include "models/serdes/well_known.h"
+#include "models/protobuf/protobuf_editions.h"
+#include "models/protobuf/protobuf_text.h"
+#include "models/protobuf/well_known.h"
 
-#include <QMap>
-#include <QSet>
 #include <algorithm>
+#include <fmt/format.h>
+#include <google/protobuf/stubs/strutil.h>
 #include <map>
 #include <set>
 
-namespace models::serdes {
+namespace models::protobuf {
 namespace {
 
 namespace pb = google::protobuf;
 
 constexpr int kImportDepthMax = 100;
 constexpr int kImportsMax = 2000;
-constexpr qsizetype kReasonsMax = 50;
+constexpr std::size_t kReasonsMax = 50;
 const char* const kMain = "schema.proto";
 
 /// Options that somebody defined; they say nothing about bytes, and their definitions are often missing.
@@ -57,14 +55,12 @@ bool dropCustomOptions(pb::Message& message) {
 class Pool {
 public:
     /// `bare`: without options that somebody defined.
-    Pool(const QList<SchemaText>& imports, bool bare)
-        : m_bare(bare) {
-        for (const auto& each : imports)
-            m_texts.insert(each.name, each.text);
-    }
+    Pool(Imports imports, bool bare)
+        : m_texts(std::move(imports))
+        , m_bare(bare) {}
     const pb::FileDescriptor* build(const pb::FileDescriptorProto& file, int depth = 0) {
         if (depth > kImportDepthMax || ++m_count > kImportsMax) {
-            complain(Text::tr("it imports too many files"));
+            complain("it imports too many files");
             return nullptr;
         }
         m_under.insert(file.name());
@@ -77,31 +73,30 @@ public:
     FirstErrorCollector complaint;
 
 private:
-    void complain(const QString& why) {
-        if (complaint.text.isEmpty())
+    void complain(const std::string& why) {
+        if (complaint.text.empty())
             complaint.text = why;
     }
     bool find(const std::string& name, int depth) {
         if (m_pool.FindFileByName(name) != nullptr)
             return true;
-        const QString path = QString::fromStdString(name);
         if (m_under.contains(name)) {
-            complain(Text::tr("it imports itself"));
+            complain("it imports itself");
             return false;
         }
         pb::FileDescriptorProto file;
         if (const auto* known = pb::DescriptorPool::generated_pool()->FindFileByName(name);
-            known != nullptr && !m_texts.contains(path)) {
+            known != nullptr && !m_texts.contains(name)) {
             known->CopyTo(&file);
         } else {
-            const QByteArray text = m_texts.contains(path) ? m_texts.value(path) : wellKnownProto(path);
-            if (text.isEmpty()) {
-                complain(Text::tr("it imports %1, which is not among its references").arg(path));
+            const std::string text = m_texts.contains(name) ? m_texts.at(name) : wellKnownProto(name);
+            if (text.empty()) {
+                complain(fmt::format("it imports {}, which is not among its references", name));
                 return false;
             }
             auto parsed = parseProtobufText(text);
             if (!parsed) {
-                complain(QStringLiteral("%1: %2").arg(path, parsed.error()));
+                complain(fmt::format("{}: {}", name, parsed.error().inEnglish()));
                 return false;
             }
             file = std::move(*parsed);
@@ -112,15 +107,11 @@ private:
         return build(file, depth) != nullptr;
     }
     pb::DescriptorPool m_pool;
-    QMap<QString, QByteArray> m_texts;
+    const Imports m_texts;
     std::set<std::string> m_under;
     int m_count = 0;
     const bool m_bare;
 };
-
-QString words(const std::string& text) {
-    return QString::fromStdString(text);
-}
 
 /// Fields of one kind are written alike, so one may become the other.
 enum class Written { Varint, Zigzag, Fixed32, Fixed64, Float, Double, Bytes, Message, Map };
@@ -162,12 +153,11 @@ std::string localName(const pb::Descriptor& message) {
 
 class Comparison {
 public:
-    QStringList reasons;
+    std::vector<std::string> reasons;
 
     void files(const pb::FileDescriptor& reader, const pb::FileDescriptor& writer) {
         if (reader.package() != writer.package())
-            tell(Text::tr("the package changed from \"%1\" to \"%2\"")
-                     .arg(words(writer.package()), words(reader.package())));
+            tell(fmt::format("the package changed from \"{}\" to \"{}\"", writer.package(), reader.package()));
         for (int i = 0; i < writer.message_type_count(); ++i) {
             const auto* same = reader.FindMessageTypeByName(writer.message_type(i)->name());
             compareOrMiss(same, *writer.message_type(i));
@@ -175,20 +165,20 @@ public:
     }
 
 private:
-    void tell(const QString& why) {
+    void tell(const std::string& why) {
         if (reasons.size() < kReasonsMax)
-            reasons.append(why);
+            reasons.push_back(why);
     }
     void compareOrMiss(const pb::Descriptor* reader, const pb::Descriptor& writer) {
         if (reader == nullptr)
-            tell(Text::tr("the message %1 was removed").arg(words(localName(writer))));
+            tell(fmt::format("the message {} was removed", localName(writer)));
         else
             messages(*reader, writer);
     }
     void messages(const pb::Descriptor& reader, const pb::Descriptor& writer) {
         if (!m_seen.emplace(&reader, &writer).second || m_seen.size() > 100'000)
             return;
-        const QString name = words(localName(reader));
+        const std::string name = localName(reader);
         for (int i = 0; i < reader.real_oneof_decl_count(); ++i)
             oneof(*reader.oneof_decl(i), writer, name); // the real ones come first
         for (int i = 0; i < writer.real_oneof_decl_count(); ++i) {
@@ -200,25 +190,25 @@ private:
                 continue; // a oneof may be removed as a whole
             for (int k = 0; k < before->field_count(); ++k)
                 if (reader.FindFieldByNumber(before->field(k)->number()) == nullptr)
-                    tell(Text::tr("%1 was removed from the oneof %2 of %3")
-                             .arg(words(before->field(k)->name()), words(before->name()), name));
+                    tell(fmt::format("{} was removed from the oneof {} of {}", before->field(k)->name(), before->name(),
+                                     name));
         }
         for (int i = 0; i < reader.field_count(); ++i) {
             const auto& field = *reader.field(i);
             if (const auto* before = writer.FindFieldByNumber(field.number()))
                 fields(field, *before, name);
             else if (field.is_required())
-                tell(Text::tr("the field %1 of %2 is new and required").arg(words(field.name()), name));
+                tell(fmt::format("the field {} of {} is new and required", field.name(), name));
         }
         for (int i = 0; i < writer.field_count(); ++i)
             if (writer.field(i)->is_required() && reader.FindFieldByNumber(writer.field(i)->number()) == nullptr)
-                tell(Text::tr("the required field %1 of %2 was removed").arg(words(writer.field(i)->name()), name));
+                tell(fmt::format("the required field {} of {} was removed", writer.field(i)->name(), name));
         for (int i = 0; i < writer.nested_type_count(); ++i)
             if (!writer.nested_type(i)->options().map_entry())
                 compareOrMiss(reader.FindNestedTypeByName(writer.nested_type(i)->name()), *writer.nested_type(i));
     }
     /// Of the fields of a oneof one is kept: those that could be there together before would be lost.
-    void oneof(const pb::OneofDescriptor& reader, const pb::Descriptor& writer, const QString& name) {
+    void oneof(const pb::OneofDescriptor& reader, const pb::Descriptor& writer, const std::string& name) {
         std::set<const void*> origins; // fields that excluded each other before have the same one
         for (int i = 0; i < reader.field_count(); ++i)
             if (const auto* before = writer.FindFieldByNumber(reader.field(i)->number())) {
@@ -226,16 +216,14 @@ private:
                 origins.insert(group != nullptr ? group : before);
             }
         if (origins.size() > 1)
-            tell(Text::tr("fields of %1 moved into the oneof %2, which keeps only one of them")
-                     .arg(name, words(reader.name())));
+            tell(
+                fmt::format("fields of {} moved into the oneof {}, which keeps only one of them", name, reader.name()));
     }
-    void fields(const pb::FieldDescriptor& reader, const pb::FieldDescriptor& writer, const QString& message) {
+    void fields(const pb::FieldDescriptor& reader, const pb::FieldDescriptor& writer, const std::string& message) {
         const auto mine = writtenAs(reader), theirs = writtenAs(writer);
         const auto changed = [&] {
-            tell(Text::tr("the field %1 of %2 (number %3) changed from %4 to %5")
-                     .arg(words(reader.name()), message)
-                     .arg(reader.number())
-                     .arg(typeOf(writer), typeOf(reader)));
+            tell(fmt::format("the field {} of {} (number {}) changed from {} to {}", reader.name(), message,
+                             reader.number(), typeOf(writer), typeOf(reader)));
         };
         // Repeated numbers are packed, so a single number cannot become a list.
         const bool isNumber = mine != Written::Map && mine != Written::Message && mine != Written::Bytes;
@@ -244,23 +232,22 @@ private:
         } else if (mine == Written::Map) {
             for (const int part : {1, 2})
                 fields(*reader.message_type()->FindFieldByNumber(part), *writer.message_type()->FindFieldByNumber(part),
-                       words(reader.name()));
+                       reader.name());
         } else if (mine == Written::Message) {
             if (localName(*reader.message_type()) != localName(*writer.message_type()))
                 changed();
             else
                 messages(*reader.message_type(), *writer.message_type());
         } else if (mine != Written::Bytes && reader.is_required() != writer.is_required()) {
-            tell(Text::tr("the field %1 of %2 changed between optional and required")
-                     .arg(words(reader.name()), message));
+            tell(fmt::format("the field {} of {} changed between optional and required", reader.name(), message));
         }
     }
-    static QString typeOf(const pb::FieldDescriptor& field) {
-        const QString one = field.is_map()                    ? QStringLiteral("map")
-                            : field.message_type() != nullptr ? words(localName(*field.message_type()))
-                            : field.enum_type() != nullptr    ? words(field.enum_type()->name())
-                                                              : QString::fromLatin1(field.type_name());
-        return field.is_repeated() && !field.is_map() ? QStringLiteral("repeated ") + one : one;
+    static std::string typeOf(const pb::FieldDescriptor& field) {
+        const std::string one = field.is_map()                    ? std::string("map")
+                                : field.message_type() != nullptr ? localName(*field.message_type())
+                                : field.enum_type() != nullptr    ? field.enum_type()->name()
+                                                                  : std::string(field.type_name());
+        return field.is_repeated() && !field.is_map() ? "repeated " + one : one;
     }
     std::set<std::pair<const pb::Descriptor*, const pb::Descriptor*>> m_seen;
 };
@@ -309,12 +296,12 @@ void sortMessage(pb::DescriptorProto& message) {
 } // namespace
 
 struct ProtobufFile::Private {
-    Private(const QList<SchemaText>& imports, bool bare)
+    Private(const Imports& imports, bool bare)
         : pool(imports, bare) {}
     Pool pool;
     const pb::FileDescriptor* file = nullptr;
-    QByteArray text;
-    QByteArray identity;
+    std::string text;
+    std::string identity;
     std::optional<pb::FileDescriptorProto> withCustomOptions; ///< unlinked; set if `file` had to be built without them
 };
 
@@ -322,41 +309,40 @@ ProtobufFile::ProtobufFile(std::unique_ptr<Private> from)
     : m_private(std::move(from)) {}
 ProtobufFile::~ProtobufFile() = default;
 
-Result<std::shared_ptr<const ProtobufFile>> ProtobufFile::parse(const QByteArray& text,
-                                                                const QList<SchemaText>& imports) {
-    const QString what = Attempt::tr("the Protobuf schema");
+std::expected<std::shared_ptr<const ProtobufFile>, std::string> ProtobufFile::parse(const std::string& text,
+                                                                                    const Imports& imports) {
     auto parsed = parseProtobufText(text);
     if (!parsed)
-        return fail(ErrorCode::Invalid, what, parsed.error());
+        return std::unexpected(parsed.error().inEnglish());
     parsed->set_name(kMain);
     auto made = std::make_unique<Private>(imports, false);
     made->file = made->pool.build(*parsed);
     bool bare = false;
     if (made->file == nullptr) {
-        const QString why = made->pool.complaint.text;
+        std::string why = made->pool.complaint.text;
         made = std::make_unique<Private>(imports, true);
         made->withCustomOptions = *parsed;
         dropCustomOptions(*parsed);
         made->file = made->pool.build(*parsed);
         bare = true;
         if (made->file == nullptr)
-            return fail(ErrorCode::Invalid, what, why);
+            return std::unexpected(why);
     }
-    const QByteArray written = QByteArray::fromStdString(made->file->DebugString());
+    const std::string written = made->file->DebugString();
     const bool lowered = isLowered(made->file->options()); // `written` then lacks the features of its edition
-    made->text = isSerializedProtobuf(text) && !lowered ? written : text;
+    made->text = !serializedProtobuf(text).empty() && !lowered ? written : text;
     made->identity = bare || lowered ? text : written; // options count as well, and only the text still has them
     return std::shared_ptr<const ProtobufFile>(new ProtobufFile(std::move(made)));
 }
 
-QByteArray ProtobufFile::text() const {
+std::string ProtobufFile::text() const {
     return m_private->text;
 }
-QByteArray ProtobufFile::identity() const {
+std::string ProtobufFile::identity() const {
     return m_private->identity;
 }
 
-QByteArray ProtobufFile::normalized() const {
+std::string ProtobufFile::normalized() const {
     if (isLowered(m_private->file->options())) // only the text has the features of an edition
         return m_private->identity;
     pb::FileDescriptorProto file;
@@ -373,21 +359,23 @@ QByteArray ProtobufFile::normalized() const {
     sortEnumsAndExtensions(file);
     for (auto& message : *file.mutable_message_type())
         sortMessage(message);
-    return QByteArray::fromStdString(file.SerializePartialAsString());
+    return file.SerializePartialAsString();
 }
 
-QByteArray ProtobufFile::serialized() const {
-    if (isSerializedProtobuf(m_private->text))
-        return m_private->text.trimmed();
+std::string ProtobufFile::serialized() const {
+    if (const auto encoded = serializedProtobuf(m_private->text); !encoded.empty())
+        return std::string(encoded);
     pb::FileDescriptorProto file;
     m_private->file->CopyTo(&file);
-    return QByteArray::fromStdString(file.SerializeAsString()).toBase64();
+    std::string encoded;
+    pb::Base64Escape(file.SerializeAsString(), &encoded);
+    return encoded;
 }
 
-QStringList ProtobufFile::cannotRead(const ProtobufFile& writer) const {
+std::vector<std::string> ProtobufFile::cannotRead(const ProtobufFile& writer) const {
     Comparison comparison;
     comparison.files(*m_private->file, *writer.m_private->file);
     return comparison.reasons;
 }
 
-} // namespace models::serdes
+} // namespace models::protobuf

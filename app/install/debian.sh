@@ -1,0 +1,54 @@
+# shellcheck shell=bash
+# Fetches packages of Debian and Ubuntu, for app/setup and app/cross. The caller defines say, die and $build.
+
+# Ubuntu has some libraries under a name with t64 at its end; apt takes either.
+installed() { [[ "$(dpkg-query -W -f='${Status}\n' "$1" "$1t64" 2>/dev/null)" == *'ok installed'* ]]; }
+as_root() {
+  if [ "$(id -u)" = 0 ]; then "$@"
+  elif command -v sudo >/dev/null; then sudo "$@"
+  else die "packages are missing ($*): run this once as root, or install sudo"; fi
+}
+updated=''
+update_once() { if [ -z "$updated" ]; then as_root apt-get -qq update; updated=yes; fi; }
+install_missing() {
+  local missing=() package
+  for package in "$@"; do installed "$package" || missing+=("$package"); done
+  [ ${#missing[@]} -eq 0 ] && return 0
+  say "installing ${#missing[@]} packages: ${missing[*]}"
+  update_once
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends "${missing[@]}" >"$build/setup-apt.log" 2>&1 \
+    || { tail -20 "$build/setup-apt.log" >&2; die "apt-get failed; see $build/setup-apt.log"; }
+}
+
+# fetch_newer FOLDER source|download PACKAGE: fetches a source or a binary package into FOLDER. It uses package lists of its own,
+# so the machine's package sources stay as they are.
+fetch_newer() {
+  local folder=$1 verb=$2 package=$3 apt=$1/apt distribution=debian suite='trixie main' kind=deb mirror options
+  rm -rf "$folder"; mkdir -p "$apt/lists/partial" "$apt/cache/archives/partial"
+  if grep -q '^ID=ubuntu$' /etc/os-release; then distribution=ubuntu suite='resolute universe'; fi
+  if [ "$verb" = source ]; then kind=deb-src; fi
+  [ -n "$(apt-get indextargets 'Created-By: Packages' 2>/dev/null)" ] || update_once
+  # The mirror is the one that this machine already uses.
+  mirror=$(apt-get indextargets --format '$(SITE)' 'Created-By: Packages' 2>/dev/null | grep -v -i security | grep -i "$distribution" | sort -u | head -n1 || true)
+  [ -n "$mirror" ] || die "no mirror of $distribution among this machine's package sources"
+  echo "$kind [signed-by=/usr/share/keyrings/$distribution-archive-keyring.gpg] $mirror $suite" >"$apt/sources.list"
+  options=(-o "Dir::Etc::sourcelist=$apt/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$apt/lists" -o "Dir::Cache=$apt/cache" -o APT::Sandbox::User=root)
+  say "fetching $package from ${suite%% *}"
+  (cd "$folder" && apt-get -qq "${options[@]}" update && apt-get -qq "${options[@]}" "$verb" "$package") >"$folder/apt.log" 2>&1 \
+    || { tail -20 "$folder/apt.log" >&2; die "the package $package could not be fetched"; }
+  rm -rf "$apt"
+}
+
+# configure_rdkafka FOLDER PREFIX [CMAKE-OPTION...]: fetches the next release's librdkafka, and configures FOLDER/build.
+configure_rdkafka() {
+  local work=$1 prefix=$2 source launcher=()
+  fetch_newer "$work" source librdkafka
+  source=$(find "$work" -maxdepth 1 -type d -name 'librdkafka-*' | head -n1)
+  say "building $(basename "$source") (about a minute)"
+  command -v ccache >/dev/null && launcher=(-DCMAKE_C_COMPILER_LAUNCHER=ccache -DCMAKE_CXX_COMPILER_LAUNCHER=ccache)
+  cmake -S "$source" -B "$work/build" -G Ninja -DCMAKE_BUILD_TYPE=Release '-DCMAKE_C_FLAGS_RELEASE=-O2 -DNDEBUG' -DCMAKE_CXX_FLAGS_RELEASE=-DNDEBUG \
+      "-DCMAKE_INSTALL_PREFIX=$prefix" -DCMAKE_INSTALL_LIBDIR=lib \
+      -DRDKAFKA_BUILD_STATIC=OFF -DRDKAFKA_BUILD_EXAMPLES=OFF -DRDKAFKA_BUILD_TESTS=OFF -DWITH_SSL=ON -DWITH_ZSTD=ON -DWITH_SASL=ON -DWITH_CURL=ON \
+      "${launcher[@]+"${launcher[@]}"}" "${@:3}" >"$work/build.log" 2>&1 \
+    || { tail -30 "$work/build.log" >&2; die "could not configure librdkafka; see $work/build.log"; }
+}

@@ -1,0 +1,146 @@
+#!/usr/bin/env python3
+"""Packs the engine of one build as a wheel, a jar and an npm package, and prints their paths.
+
+    make_packages.py BUILD DIST
+
+BUILD is build/engine or the folder of a cross build. It needs Debian or Ubuntu, because the licenses come from dpkg.
+"""
+import base64
+import hashlib
+import io
+import json
+import platform
+import re
+import sys
+import tarfile
+import tempfile
+import zipfile
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from bundling import Bundle, copy, output
+
+SOURCE = Path(__file__).resolve().parents[2]
+PROGRAMS = ["samsa", "samsa-cli", "samsa-supervisor", "samsa-broker", "samsa-registry", "samsa-self-test"]
+HOST_LIBRARIES = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s))\.so.*")
+NODE_PROCESSORS = {"x86_64": "x64", "aarch64": "arm64"}
+SUMMARY = "Real Kafka clusters for tests, without Java or containers: the engine of Samsa"
+LICENSE = "GPL-3.0-or-later"
+
+Files = Mapping[str, bytes]
+
+
+@dataclass
+class Engine:
+    version: str
+    processor: str
+    glibc: tuple[int, ...]
+    files: Files  # They are in bin/ and licenses/.
+
+
+def collect(build: Path, folder: Path) -> Engine:
+    settings = dict(re.findall(r"^(\w+):\w+=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE))
+    is_cross = (build / "root").is_dir()
+    processor = "aarch64" if is_cross else platform.machine()
+    for program in PROGRAMS:
+        copy(build / "bin" / program, folder / "bin" / program)
+        output(settings["CMAKE_STRIP"], folder / "bin" / program)
+    # app/setup builds a librdkafka where the system's is too old.
+    prefix = build / "root/usr/local" if is_cross else SOURCE / "build/prefix"
+    others = {}
+    if Path(settings["RDKAFKA_LIBDIR"]).resolve() == (prefix / "lib").resolve():
+        copy(prefix / "lib/librdkafka.so.1", folder / "bin/librdkafka.so.1")
+        others["librdkafka"] = prefix / "share/licenses/librdkafka/LICENSES.txt"
+    bundle = Bundle(folder / "bin", build / "root" if is_cross else Path("/"), processor)
+    bundle.add_libraries(HOST_LIBRARIES)
+    bundle.add_licenses(folder / "licenses", ["libcli11-dev", "nlohmann-json3-dev"], others)
+    copy(SOURCE / "LICENSE", folder / "licenses/LICENSE")
+    # A wheel's tag names only glibc. The distributions with glibc 2.34 have GLIBCXX 3.4.29.
+    glibc = max(bundle.newest_version("GLIBC"), (2, 35) if bundle.newest_version("GLIBCXX") > (3, 4, 29) else ())
+    files = {str(path.relative_to(folder)): path.read_bytes() for path in sorted(folder.rglob("*")) if path.is_file()}
+    return Engine(settings["CMAKE_PROJECT_VERSION"], processor, glibc, files)
+
+
+def mode_of(name: str) -> int:
+    return 0o755 if "/bin/samsa" in name else 0o644
+
+
+def under(folder: str, files: Files) -> dict[str, bytes]:
+    return {f"{folder}/{name}": content for name, content in files.items()}
+
+
+def zipped(files: Files) -> bytes:
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w") as archive:
+        for name, content in files.items():
+            entry = zipfile.ZipInfo(name)
+            entry.external_attr = (0o100000 | mode_of(name)) << 16
+            archive.writestr(entry, content, zipfile.ZIP_DEFLATED)
+    return packed.getvalue()
+
+
+def wheel(engine: Engine) -> tuple[str, bytes]:
+    name = f"samsa_engine-{engine.version}"
+    tag = f"py3-none-manylinux_{engine.glibc[0]}_{engine.glibc[1]}_{engine.processor}"
+    module = (SOURCE / "app/install/samsa_engine/__init__.py").read_bytes()
+    description = {
+        "METADATA": f"Metadata-Version: 2.1\nName: samsa-engine\nVersion: {engine.version}\nSummary: {SUMMARY}\n"
+                    f"License: {LICENSE}\nRequires-Python: >=3.9\n",
+        "WHEEL": f"Wheel-Version: 1.0\nGenerator: samsa\nRoot-Is-Purelib: false\nTag: {tag}\n",
+        "entry_points.txt": "[console_scripts]\nsamsa = samsa_engine:main\n"}
+    files = under("samsa_engine", {"__init__.py": module, "py.typed": b"", **engine.files})
+    files |= under(f"{name}.dist-info", {file: text.encode() for file, text in description.items()})
+    record = ""
+    for file, content in files.items():
+        digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).decode().rstrip("=")
+        record += f"{file},sha256={digest},{len(content)}\n"
+    files[f"{name}.dist-info/RECORD"] = f"{record}{name}.dist-info/RECORD,,\n".encode()
+    return f"{name}-{tag}.whl", zipped(files)
+
+
+def jar(engine: Engine) -> tuple[str, bytes]:
+    """junit-samsa unpacks it. The first line of `index` is a digest of the files, and the others name them."""
+    name = f"samsa-engine-linux-{engine.processor}"
+    pom = (f'<project xmlns="http://maven.apache.org/POM/4.0.0"><modelVersion>4.0.0</modelVersion>'
+           f"<groupId>samsa</groupId><artifactId>{name}</artifactId><version>{engine.version}</version>"
+           f"<description>{SUMMARY}</description><licenses><license><name>{LICENSE}</name></license></licenses>"
+           f"</project>\n")
+    index = "\n".join([hashlib.sha256(b"".join(engine.files.values())).hexdigest()[:16], *engine.files]) + "\n"
+    files = {"META-INF/MANIFEST.MF": b"Manifest-Version: 1.0\n", f"META-INF/maven/samsa/{name}/pom.xml": pom.encode(),
+             **under(f"samsa/engine/linux-{engine.processor}", {"index": index.encode(), **engine.files})}
+    return f"{name}-{engine.version}.jar", zipped(files)
+
+
+def npm_package(engine: Engine) -> tuple[str, bytes]:
+    processor = NODE_PROCESSORS[engine.processor]
+    name = f"samsa-engine-linux-{processor}"
+    description = {"name": name, "version": engine.version, "description": SUMMARY, "license": LICENSE,
+                   "os": ["linux"], "cpu": [processor], "libc": ["glibc"], "bin": {"samsa": "bin/samsa"},
+                   "preferUnplugged": True}
+    packed = io.BytesIO()
+    with tarfile.open(fileobj=packed, mode="w:gz", compresslevel=6) as archive:
+        files = {"package.json": json.dumps(description, indent=2).encode(), **engine.files}
+        for file, content in under("package", files).items():
+            entry = tarfile.TarInfo(file)
+            entry.size, entry.mode = len(content), mode_of(file)
+            archive.addfile(entry, io.BytesIO(content))
+    return f"{name}-{engine.version}.tgz", packed.getvalue()
+
+
+def main() -> int:
+    if len(sys.argv) != 3:
+        print(__doc__, file=sys.stderr)
+        return 2
+    build, dist = (Path(each).resolve() for each in sys.argv[1:])
+    with tempfile.TemporaryDirectory() as folder:
+        engine = collect(build, Path(folder))
+    for pack in (wheel, jar, npm_package):
+        name, content = pack(engine)
+        (dist / name).write_bytes(content)
+        print(dist / name)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,139 @@
+// samsa-self-test: tries a temporary cluster on this machine, and prints a report that is safe to pass on.
+#include "app/cli/output.h"
+#include "app/cli/temporary_cluster.h"
+#include "app/common/exit_code.h"
+#include "app/selftest/topic_client.h"
+#include "embedded-broker/cluster/engine.h"
+#include "embedded-broker/cluster/files.h"
+#include "embedded-broker/cluster/lab_client.h"
+
+#include <filesystem>
+#include <fmt/format.h>
+#include <sys/utsname.h>
+#include <thread>
+#include <unistd.h>
+
+namespace app::selftest {
+namespace {
+
+using broker::Result;
+using broker::cluster::ClusterStatus;
+
+constexpr const char* kHelp = R"(Check that a cluster works on this machine, and print a report.
+
+It starts three brokers, writes, kills the leader, reads back, takes a snapshot and rewinds to it. It removes
+the cluster afterwards, and touches no other. The report has no passwords, and leaves out your folders' names.
+
+Usage: samsa self-test
+
+Options:
+  -h,--help                   Print this help.
+
+Exit codes: 0 passed, 1 failed, 2 usage error.
+)";
+
+std::string withoutFolders(std::string text) {
+    const char* home = std::getenv("HOME");
+    const std::pair<std::string, std::string_view> folders[]{
+        {broker::cluster::stateDirectory(), "SAMSA_HOME"},
+        {std::filesystem::path(broker::cluster::programPath("", "samsa")).parent_path(), "PROGRAMS"},
+        {home != nullptr ? home : "", "~"}};
+    for (const auto& [folder, name] : folders)
+        for (auto at = text.find(folder); folder.size() > 1 && at != std::string::npos;
+             at = text.find(folder, at + name.size()))
+            text.replace(at, folder.size(), name);
+    return text;
+}
+
+std::string describeMachine() {
+    utsname system{};
+    ::uname(&system);
+    return fmt::format("Samsa {} on {} {} for {}, with {} processors and pages of {} KiB; librdkafka {}\n",
+                       SAMSA_VERSION, system.sysname, system.release, system.machine,
+                       std::thread::hardware_concurrency(), ::sysconf(_SC_PAGESIZE) / 1024, rd_kafka_version_str());
+}
+
+/// Prints each step with its time as soon as it has ended.
+class Report {
+public:
+    bool step(std::string_view title, const Result<void>& result) {
+        const auto now = std::chrono::steady_clock::now();
+        const std::chrono::duration<double> took = now - std::exchange(m_since, now);
+        cli::print(fmt::format("  {:<6} {:6.2f} s  {}\n", result ? "ok" : "FAILED", took.count(), title));
+        if (!result)
+            cli::print(withoutFolders(result.error().message) + '\n');
+        return result.has_value();
+    }
+
+private:
+    std::chrono::steady_clock::time_point m_since = std::chrono::steady_clock::now();
+};
+
+void printLogs(const ClusterStatus& cluster) {
+    constexpr std::size_t kTailBytes = 2000;
+    for (const auto& node : cluster.nodes) {
+        std::string log = broker::cluster::readFile(node.logFile, 64U << 20).value_or("It cannot be read.\n");
+        if (log.size() > kTailBytes)
+            log.erase(0, log.find('\n', log.size() - kTailBytes) + 1);
+        cli::print(fmt::format("\nThe end of broker {}'s log:\n{}", node.id, withoutFolders(log)));
+    }
+}
+
+bool tryCluster(Report& report, const ClusterStatus& cluster) {
+    const TopicClient topic(cluster.bootstrapServers);
+    broker::cluster::LabClient lab(cluster.name);
+    const auto call = [&lab](const std::string& name, const std::string& arguments) -> Result<void> {
+        TRY(lab.callWithText(name, arguments));
+        return {};
+    };
+    int killed = 0;
+    const auto killLeader = [&]() -> Result<void> {
+        killed = TRY(topic.leader());
+        return call("fault", fmt::format(R"({{"words": ["kill", "{}"]}})", killed));
+    };
+    const auto restart = [&]() -> Result<void> {
+        TRY(call("fault", fmt::format(R"({{"words": ["restart", "{}"]}})", killed)));
+        TRY(topic.leader());
+        return {};
+    };
+    return report.step("start three brokers", {}) && report.step("write 100 messages", topic.write(0, 100)) &&
+           report.step("kill the leader", killLeader()) && report.step("write 100 more", topic.write(100, 200)) &&
+           report.step("read all 200 back", topic.expect(200)) &&
+           report.step("restart the killed broker, until it is in sync", restart()) &&
+           report.step("take a snapshot", call("snapshot", R"({"tag": "test"})")) &&
+           report.step("write 100 more", topic.write(200, 300)) &&
+           report.step("rewind to the snapshot", call("rewind", R"({"tag": "test"})")) &&
+           report.step("read only the first 200 back", topic.expect(200));
+}
+
+int run() {
+    cli::print(describeMachine());
+    cli::Options options;
+    options.brokers = 3;
+    options.settings = {"default.replication.factor=3", "min.insync.replicas=2", "num.partitions=1"};
+    Report report;
+    bool started = false;
+    const int code = cli::withTemporaryCluster(options, "self-test", [&](const ClusterStatus& cluster) {
+        started = true;
+        if (tryCluster(report, cluster))
+            return kOk;
+        printLogs(cluster);
+        return kFailure;
+    });
+    if (!started)
+        report.step("start three brokers", broker::fail(broker::ErrorCode::Unavailable, cli::lastReported()));
+    cli::print(code == kOk ? "The self-test passed.\n" : "The self-test failed. Please send us this report.\n");
+    return code == kOk ? kOk : kFailure;
+}
+
+} // namespace
+} // namespace app::selftest
+
+int main(int argc, char** argv) {
+    if (argc == 1)
+        return app::selftest::run();
+    if (const std::string_view word = argv[1]; word != "--help" && word != "-h")
+        return app::cli::reportUsage("self-test takes no arguments");
+    app::cli::print(app::selftest::kHelp);
+    return app::kOk;
+}

@@ -1,0 +1,140 @@
+// The programs of the engine's packages, in a folder without the others. tests/compatibility/packages installs them.
+#include "tests/support/cluster_home.h"
+#include "tests/support/command.h"
+#include "tests/support/test_registry.h"
+
+#include <QDir>
+#include <QFile>
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+class EngineAloneTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+    std::optional<tests::ClusterHome> m_home;
+
+    [[nodiscard]] tests::Outcome typed(const QString& line, const QByteArray& input = {}) const {
+        return tests::run(m_folder.filePath(u"samsa"_s), QProcess::splitCommand(line), input);
+    }
+    /// What a command that has to succeed prints.
+    [[nodiscard]] QByteArray printed(const QString& line, const QByteArray& input = {}) const {
+        const auto outcome = typed(line, input);
+        return outcome.code == 0 ? outcome.out : "it failed: " + outcome.err;
+    }
+
+private slots:
+    void initTestCase() {
+        const QDir built = QFileInfo(QStringLiteral(SAMSA_TEST_PROGRAM)).dir();
+        const auto programs = QStringLiteral(SAMSA_ENGINE_PROGRAMS).split(u',');
+        for (const auto& name : programs + built.entryList({u"librdkafka*"_s}))
+            QVERIFY(QFile::copy(built.filePath(name), m_folder.filePath(name)));
+    }
+    void init() {
+        m_home.emplace();
+        qunsetenv("SAMSA_BROKER");
+    }
+    void cleanup() { m_home.reset(); }
+
+    void noProgramLoadsQt() {
+        const auto programs = QDir(m_folder.path()).entryInfoList({u"samsa*"_s});
+        QCOMPARE(programs.size(), 6);
+        for (const auto& program : programs) {
+            const auto libraries = tests::run(u"ldd"_s, {program.filePath()}).out;
+            QVERIFY2(libraries.contains("libc.so") && !libraries.contains("libQt"), libraries.constData());
+        }
+    }
+
+    void whatIsMissingSaysSo() {
+        QVERIFY(printed({}).contains("engine alone"));
+        QCOMPARE(printed(u"--help"_s), printed({}));
+        for (const auto& line : {u"topic list -c dev"_s, u"demo"_s, u"--demo"_s, u"cluster traffic dev"_s,
+                                 u"cluster run --expect a->b -- true"_s}) {
+            const auto outcome = typed(line);
+            QVERIFY2(outcome.code > 0 && outcome.err.contains("engine alone"), outcome.err.constData());
+        }
+    }
+
+    void faultsAreSetListedAndHealed() {
+        QCOMPARE(typed(u"cluster faults dev"_s).code, 3);
+        QCOMPARE(typed(u"cluster up dev"_s).code, 0);
+        QCOMPARE(printed(u"cluster fault dev cut 3 1,2 --one-way --for 5m -y"_s).right(10), "(fault 1)\n");
+        QCOMPARE(typed(u"cluster fault dev --client shop delay 5ms --json"_s).json()[u"client"].toString(), u"shop"_s);
+        QCOMPARE(typed(u"cluster fault dev kill 2 --plan"_s).code, 2);
+        QCOMPARE(typed(u"cluster faults dev --json"_s).json()[u"faults"][0][u"oneWay"].toBool(), true);
+        QVERIFY(typed(u"cluster heal dev first"_s).err.contains("not a whole number"));
+        QCOMPARE(printed(u"cluster heal dev 1"_s), "Faults healed: 1\n");
+        QVERIFY(printed(u"cluster like-kafka dev on"_s).contains("like Apache Kafka"));
+        QVERIFY(printed(u"cluster chaos dev - --seed 7"_s, "at 1h kill 1\n").contains("seed 7"));
+        const auto faults = printed(u"cluster faults dev"_s);
+        QVERIFY2(faults.contains("Delay") && faults.contains("script is running") && faults.contains("like Apache"),
+                 faults.constData());
+        QVERIFY(printed(u"cluster timeline dev"_s).contains("Cut broker 3"));
+        QCOMPARE(printed(u"cluster clients dev"_s), "No client is connected.\n");
+        QFile notes(QString::fromStdString(broker::cluster::stateDirectory()) + u"/audit.notes"_s);
+        QVERIFY(notes.open(QIODevice::ReadOnly) && notes.readAll().contains("samsa cluster heal dev 1"));
+    }
+
+    void snapshotsTakeTheDataBack() {
+        const QString servers = typed(u"cluster up dev --brokers 1 --json"_s).json()[u"bootstrapServers"].toString();
+        const auto kcat = [](const QString& address, const QString& mode, const QByteArray& input = {}) {
+            return tests::run(u"kcat"_s, {mode, u"-qe"_s, u"-b"_s, address, u"-t"_s, u"orders"_s}, input).out;
+        };
+        kcat(servers, u"-P"_s, "paid\n");
+        QCOMPARE(printed(u"cluster snapshot dev paid"_s), "Took the snapshot paid\n");
+        QCOMPARE(printed(u"cluster clock dev advance 8d"_s), "Aged the data\n");
+        QCOMPARE(kcat(servers, u"-C"_s), "");
+        QCOMPARE(kcat(typed(u"cluster fork dev@paid copy --json"_s).json()[u"bootstrapServers"].toString(), u"-C"_s),
+                 "paid\n");
+        QVERIFY(printed(u"cluster rewind dev paid"_s).contains("rewind to before-rewind"));
+        QCOMPARE(kcat(servers, u"-C"_s), "paid\n");
+        QCOMPARE(typed(u"cluster delete-snapshot dev paid"_s).code, 2);
+        QVERIFY(printed(u"cluster snapshots dev"_s).contains("paid"));
+        QCOMPARE(typed(u"cluster delete-snapshot dev paid --yes"_s).code, 0);
+        QCOMPARE(typed(u"cluster snapshots dev --json"_s).json()[u"snapshots"].toArray().size(), 1);
+    }
+
+    void aCheckupWithAnErrorExitsWith3() {
+        const QString servers = typed(u"cluster up dev --brokers 1 --json"_s).json()[u"bootstrapServers"].toString();
+        QVERIFY(printed(u"cluster checkup dev"_s).contains("nothing to check"));
+        QCOMPARE(typed(u"cluster fault dev lose-response Produce --nth 1"_s).code, 0);
+        QCOMPARE(tests::run(u"kcat"_s, {u"-PE"_s, u"-b"_s, servers, u"-t"_s, u"orders"_s}, "paid\n").code, 0);
+        const auto outcome = typed(u"cluster checkup dev --for 100ms --json"_s);
+        QCOMPARE(outcome.code, 3);
+        QCOMPARE(outcome.json()[u"ok"], QJsonValue(false));
+        QCOMPARE(typed(u"cluster checkup dev --reset --stop"_s).code, 0);
+    }
+
+    void aLockThatCannotBeReadIsNotPassed() {
+        QCOMPARE(typed(u"cluster up dev --brokers 1"_s).code, 0);
+        QFile database(QString::fromStdString(broker::cluster::stateDirectory()) + u"/samsa.db"_s);
+        QVERIFY(database.open(QIODevice::WriteOnly));
+        QVERIFY(typed(u"cluster fault dev kill 1"_s).err.contains("may lock"));
+        QCOMPARE(printed(u"cluster faults dev"_s), "The cluster has no faults.\n");
+        const QString script = u"\"$0\" cluster snapshot $SAMSA_CLUSTER new"_s;
+        const QString samsa = m_folder.filePath(u"samsa"_s);
+        QCOMPARE(tests::run(samsa, {u"cluster"_s, u"run"_s, u"--"_s, u"sh"_s, u"-c"_s, script, samsa}).code, 0);
+    }
+
+    void theSelfTestPassesAndLeavesNothing() {
+        const auto report = printed(u"self-test"_s);
+        QVERIFY2(report.count("\n  ok ") == 10 && report.endsWith("passed.\n"), report.constData());
+        QVERIFY(printed(u"cluster list"_s).startsWith("no clusters"));
+    }
+
+    void aFailedSelfTestNamesNoFolder() {
+        const QByteArray home = QByteArray::fromStdString(broker::cluster::stateDirectory());
+        qputenv("SAMSA_BROKER", home + "/missing");
+        const auto outcome = typed(u"self-test"_s);
+        QCOMPARE(outcome.code, 1);
+        QVERIFY2(outcome.out.contains("FAILED") && outcome.out.contains("SAMSA_HOME/missing") &&
+                     !outcome.out.contains(home),
+                 outcome.out.constData());
+    }
+};
+
+SAMSA_TEST(EngineAloneTest)
+#include "engine_alone_test.moc"
