@@ -4,6 +4,8 @@
 #include <cstring>
 #if defined(__x86_64__)
 #include <immintrin.h>
+#elif defined(__aarch64__)
+#include <arm_neon.h>
 #endif
 
 namespace models::search {
@@ -62,6 +64,29 @@ __attribute__((target("avx2,bmi"))) std::size_t findWide(std::string_view in, st
     const std::size_t place = last - 31;
     return verify(place, candidates(place) & (~0U << (at - place)));
 }
+#elif defined(__aarch64__)
+/// The same with NEON, which every arm64 processor has.
+std::size_t findWide(std::string_view in, std::size_t from, std::string_view text) {
+    const std::size_t size = text.size();
+    const std::size_t last = in.size() - size;
+    const auto equalAt = [&](std::size_t place, std::size_t index) {
+        return vceqq_u8(vld1q_u8(reinterpret_cast<const std::uint8_t*>(in.data() + place + index)),
+                        vdupq_n_u8(static_cast<std::uint8_t>(text[index])));
+    };
+    std::size_t at = from;
+    for (; at + 15 <= last; at += 16) {
+        const uint8x16_t candidates = vandq_u8(vandq_u8(equalAt(at, 0), equalAt(at, size - 1)), equalAt(at, size / 2));
+        // NEON cannot gather one bit of each byte, but it can narrow each byte to four bits.
+        const uint8x8_t narrowed = vshrn_n_u16(vreinterpretq_u16_u8(candidates), 4);
+        for (std::uint64_t mask = vget_lane_u64(vreinterpret_u64_u8(narrowed), 0) & 0x1111'1111'1111'1111U; mask != 0;
+             mask &= mask - 1) {
+            const std::size_t found = at + static_cast<std::size_t>(__builtin_ctzll(mask)) / 4;
+            if (std::memcmp(in.data() + found + 1, text.data() + 1, size - 1) == 0)
+                return found;
+        }
+    }
+    return findByLibc(in, at, text);
+}
 #endif
 
 } // namespace
@@ -73,6 +98,9 @@ std::size_t findText(std::string_view in, std::size_t from, std::string_view tex
         return from;
 #if defined(__x86_64__)
     if (__builtin_cpu_supports("avx2") != 0 && text.size() > 1)
+        return findWide(in, from, text);
+#elif defined(__aarch64__)
+    if (text.size() > 1)
         return findWide(in, from, text);
 #endif
     return findByLibc(in, from, text);

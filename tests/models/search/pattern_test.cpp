@@ -34,7 +34,7 @@ private slots:
     void findsTextsWhereverTheyBegin() {
         // Against the plain way, for every length around the width of a vector and every place.
         std::mt19937 random(7);
-        for (std::size_t size : {1U, 2U, 3U, 5U, 8U, 31U, 32U, 33U, 64U, 70U}) {
+        for (std::size_t size : {1U, 2U, 3U, 5U, 8U, 15U, 16U, 17U, 31U, 32U, 33U, 64U, 70U}) {
             for (int round = 0; round < 300; ++round) {
                 std::string hay(random() % 300, 'a');
                 for (auto& c : hay)
@@ -44,6 +44,10 @@ private slots:
                     c = static_cast<char>('a' + random() % 2);
                 if (hay.size() > size && random() % 2 == 0)
                     hay.replace(random() % (hay.size() - size), size, needle);
+                if (round % 2 == 0) { // A char is signed on x86-64, and unsigned on arm64.
+                    std::ranges::replace(hay, 'b', '\xE4');
+                    std::ranges::replace(needle, 'b', '\xE4');
+                }
                 const TextFinder finder(needle);
                 const std::size_t from = random() % 5;
                 QCOMPARE(finder.find(hay, from), from > hay.size() ? std::string::npos : hay.find(needle, from));
