@@ -1,9 +1,12 @@
 #include "app/cli/audited_lab.h"
 
 #include "app/cli/audit_note.h"
+#include "app/cli/commands_program.h"
 #include "embedded-broker/cluster/checkup_verdict.h"
+#include "embedded-broker/cluster/cluster.h"
 #include "embedded-broker/control/channel.h"
 
+#include <filesystem>
 #include <fmt/format.h>
 
 namespace app::cli {
@@ -53,6 +56,27 @@ std::optional<LabChange> changeOf(const std::string& name, const Json& arguments
     return std::nullopt;
 }
 
+broker::Result<void> passLock(const std::string& cluster, const std::string& unlock) {
+    const auto database = std::filesystem::path(broker::cluster::stateDirectory()) / "samsa.db";
+    if (std::error_code error; !std::filesystem::exists(database, error) && !error)
+        return {};
+    if (commandsProgram({})) {
+        const auto check = TRY(runSamsa({}, {"__lock", "local:" + cluster, unlock}));
+        if (check.code == 0)
+            return {};
+        std::string_view reason = check.err;
+        reason.remove_prefix(reason.starts_with("samsa: ") ? 7 : 0);
+        return broker::fail(broker::ErrorCode::Fenced,
+                            std::string(reason.substr(0, reason.find_last_not_of('\n') + 1)));
+    }
+    if (TRY(broker::cluster::clusterStatus(cluster)).ephemeral)
+        return {};
+    return broker::fail(broker::ErrorCode::Fenced,
+                        fmt::format("{} may lock the cluster '{}', and the engine alone cannot read it; use the whole "
+                                    "of Samsa for this, or give the engine a folder of its own in SAMSA_HOME",
+                                    database.string(), cluster));
+}
+
 } // namespace
 
 AuditedLab::AuditedLab(const std::string& cluster, std::string command)
@@ -64,7 +88,8 @@ broker::Result<Json> AuditedLab::call(const std::string& name, const Json& argum
     if (!change)
         return m_lab.call(name, arguments);
     const std::string note = beginNote({change->kind, cluster(), -1, {}, change->text, m_command});
-    auto result = m_lab.call(name, arguments);
+    const auto passed = m_unlock ? passLock(cluster(), *m_unlock) : broker::Result<void>();
+    auto result = passed ? m_lab.call(name, arguments) : std::unexpected(passed.error());
     endNote(note, result.has_value(), result ? std::string() : result.error().message);
     return result;
 }

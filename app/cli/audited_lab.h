@@ -12,6 +12,10 @@ public:
     /// `command` is what the user typed to start this process.
     AuditedLab(const std::string& cluster, std::string command);
 
+    /// For a cluster that this process does not own: each change then has to pass the lock of a production or read-only
+    /// connection, or fails with Fenced. `unlock` may name that connection.
+    void obeyLock(std::string unlock) { m_unlock = std::move(unlock); }
+
     [[nodiscard]] const std::string& cluster() const { return m_lab.cluster(); }
     [[nodiscard]] const std::string& command() const { return m_command; }
     /// control/README.md lists the calls.
@@ -24,6 +28,7 @@ public:
 private:
     broker::cluster::LabClient m_lab;
     std::string m_command;
+    std::optional<std::string> m_unlock;
 };
 
 /// A field as text: a string as it is, and any other value as JSON. A missing or null field is empty.

@@ -232,6 +232,7 @@ int runCluster(int argc, char** argv) {
     const auto shape =
         command->get_options([command](const CLI::Option* one) { return one != command->get_help_ptr(); });
     command->add_option("NAME", options.name, "use this running cluster instead, and leave it running");
+    command->add_option("--unlock", options.unlock, "the connection's name, if NAME is marked production or read-only");
     command->callback([&options, &code, shape, name = command->get_option("NAME")] {
         const auto given = std::ranges::find_if(shape, [](const CLI::Option* one) { return one->count() > 0; });
         if (name->count() > 0 && given != shape.end())
@@ -256,7 +257,7 @@ void printHelp() {
           "  samsa self-test              check that a cluster works here, and print a report\n"
           "  samsa --version\n\n"
           "This is the engine alone. The window, and commands such as 'search' and 'topic', come with the whole of "
-          "Samsa.\n");
+          "Samsa.\nSo do --state, --expect, and the cluster commands traffic, segments and metadata-log.\n");
 }
 
 } // namespace app::cli

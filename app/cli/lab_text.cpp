@@ -14,7 +14,12 @@ namespace {
 std::string labCell(const nlohmann::json& row, const char* field) {
     if (std::string_view(field) == "atMs")
         return fmt::format("{:%F %T}", fmt::localtime(row.value(field, std::time_t{0}) / 1000));
-    return printable(fieldText(row, field));
+    if (row.value(field, nlohmann::json()).is_boolean())
+        return row.value(field, false) ? "yes" : "no";
+    std::string items;
+    for (const auto& item : fieldList(row, field))
+        items += (items.empty() ? "" : ", ") + (item.is_string() ? item.get<std::string>() : item.dump());
+    return printable(row.value(field, nlohmann::json()).is_array() ? items : fieldText(row, field));
 }
 
 /// Each column is a field and its heading.
@@ -44,11 +49,12 @@ std::string labOutcome(std::string_view call, const nlohmann::json& result) {
                         {{"id", "ID"}, {"title", "FAULT"}, {"detail", "DETAILS"}, {"hits", "HITS"}, {"ended", "ENDED"}},
                         "The cluster has no faults.") +
                (result.contains("script") ? "A script is running, which 'samsa cluster heal' stops.\n" : "") +
-               (field("likeKafka") == "true" ? "The cluster fails like Apache Kafka.\n" : "");
+               (field("likeKafka") == "true" ? "The cluster fails like Apache Kafka.\n" : "") +
+               (field("aheadMs") != "0" ? fmt::format("The data is aged by {} ms.\n", field("aheadMs")) : "");
     if (call == "timeline")
         return labTable(fieldList(result, "entries"),
                         {{"id", "ID"}, {"atMs", "TIME"}, {"kind", "KIND"}, {"text", "WHAT HAPPENED"}},
-                        "Nothing has happened.");
+                        "There are no entries.");
     if (call == "clients")
         return labTable(fieldList(result, "clients"),
                         {{"name", "CLIENT"},
@@ -56,7 +62,7 @@ std::string labOutcome(std::string_view call, const nlohmann::json& result) {
                          {"version", "VERSION"},
                          {"pid", "PROCESS"},
                          {"groups", "GROUPS"}},
-                        "No client is connected.");
+                        fieldList(result, "unheard").empty() ? "No client is connected." : "No client was seen.");
     if (call == "snapshots")
         return labTable(fieldList(result, "snapshots"),
                         {{"tag", "TAG"}, {"atMs", "TAKEN"}, {"bytes", "BYTES"}, {"damaged", "UNREADABLE"}},
@@ -95,6 +101,8 @@ std::string describeLabResult(std::string_view call, const nlohmann::json& resul
         text += fmt::format("Restart {}: {}\n", labCell(client, "client"), labCell(client, "why"));
     for (const auto& broker : fieldList(result, "unheard"))
         text += fmt::format("This is incomplete for broker {}.\n", printable(broker.dump()));
+    if (result.contains("partial"))
+        text += fmt::format("This may be incomplete: {}.\n", labCell(result, "partial"));
     if (result.value("dropped", std::int64_t{0}) > 0)
         text += "This is incomplete: the lab could not keep everything.\n";
     return text;

@@ -13,7 +13,6 @@
 #include "embedded-broker/faults/script.h"
 
 #include <CLI/CLI.hpp>
-#include <filesystem>
 #include <fmt/format.h>
 #include <thread>
 
@@ -29,16 +28,19 @@ namespace {
 /// Adds what was typed to the arguments of a call.
 using Fill = std::function<Result<void>(Json& arguments)>;
 
-/// A connection that is marked production or read-only locks the lab, and only the whole of Samsa can read those marks.
-Result<void> checkNoLockIsPossible(const std::string& cluster) {
-    const auto status = TRY(broker::cluster::clusterStatus(cluster));
-    const auto database = std::filesystem::path(broker::cluster::stateDirectory()) / "samsa.db";
-    if (std::error_code ignored; status.ephemeral || !std::filesystem::exists(database, ignored))
-        return {};
-    return fail(ErrorCode::Unsupported,
-                fmt::format("{} may lock the cluster '{}', and the engine alone cannot read it; use the whole of Samsa "
-                            "for this, or give the engine a folder of its own in SAMSA_HOME",
-                            database.string(), cluster));
+/// The same codes as those of models/lab.
+int exitCodeOf(const broker::Error& error) {
+    switch (error.code) {
+    case ErrorCode::InvalidArgument:
+    case ErrorCode::OutOfRange:
+        return kUsage;
+    case ErrorCode::NoSuchCluster:
+    case ErrorCode::Unavailable:
+    case ErrorCode::Fenced:
+        return kRefused;
+    default:
+        return kFailure;
+    }
 }
 
 Result<std::int64_t> millisecondsOf(const std::string& duration) {
@@ -58,10 +60,13 @@ public:
             ->required(kind == Kind::Change);
         if (kind == Kind::Change)
             m_command->add_flag("-y,--yes")->description("do not ask");
-        m_command->callback([&options, &code, kind, call, fills = m_fills] {
-            const auto result = run(options, kind, call, *fills);
+        m_command->callback([&options, &code, call, fills = m_fills] {
+            const auto result = run(options, call, *fills);
             if (!result) {
-                code = report(result.error());
+                report(result.error());
+                if (options.json)
+                    print(broker::control::toText({{"ok", false}, {"error", result.error().message}}) + '\n');
+                code = exitCodeOf(result.error());
                 return;
             }
             const bool isOk = std::string_view(call) != "checkup" || !CheckupReport(*result).hasErrors();
@@ -99,18 +104,20 @@ public:
     }
 
 private:
-    static Result<Json> run(const Options& options, Kind kind, const std::string& call,
-                            const std::vector<Fill>& fills) {
+    static Result<Json> run(const Options& options, const std::string& call, const std::vector<Fill>& fills) {
         Json arguments = Json::object();
         for (const auto& step : fills)
             TRY(step(arguments));
-        if (kind == Kind::Change)
-            TRY(checkNoLockIsPossible(options.name));
         AuditedLab lab(options.name, commandLine(options.words));
+        lab.obeyLock({});
         const bool stopsWatching = arguments.erase("stop") > 0;
         Json result = TRY(lab.call(call, arguments));
         if (stopsWatching)
             TRY(lab.call("observe", {{"on", false}}));
+        if (call == "faults")
+            result["aheadMs"] = TRY(lab.call("clock"))["aheadMs"];
+        if (call == "timeline" && result["entries"].size() == arguments["limit"])
+            result["partial"] = "--limit was reached";
         return result.is_object() ? result : Json::object();
     }
 
@@ -147,15 +154,17 @@ void addFault(const Verbs& verbs) {
         return Result<void>();
     });
     for (const auto& each : broker::faults::options()) {
-        fault
-            .option("--" + each.name, each.help,
-                    [&each](Json& arguments, const std::string& value) {
-                        arguments["words"].push_back("--" + each.name);
-                        if (each.takesValue)
-                            arguments["words"].push_back(value);
-                        return Result<void>();
-                    })
-            ->expected(each.takesValue ? 1 : 0);
+        const std::string name = "--" + each.name;
+        CLI::Option* option = each.takesValue ? fault.command().add_option(name)->type_name(each.value)
+                                              : fault.command().add_flag(name)->disable_flag_override();
+        option->description(each.help);
+        fault.fill([option, name, takesValue = each.takesValue](Json& arguments) {
+            if (!option->empty())
+                arguments["words"].push_back(name);
+            if (!option->empty() && takesValue)
+                arguments["words"].push_back(option->as<std::string>());
+            return Result<void>();
+        });
     }
     std::string usages = "Faults:";
     for (const auto& verb : broker::faults::verbs())
@@ -189,6 +198,7 @@ void addCheckup(const Verbs& verbs) {
     const Verb checkup = verbs.query("checkup", "report what the clients do wrong");
     const CLI::Option* reset = checkup.command().add_flag("--reset")->description("forget what was seen so far");
     const CLI::Option* stop = checkup.command().add_flag("--stop")->description("stop watching afterwards");
+    checkup.command().footer("It exits with 3 if it finds an error.");
     checkup.option("--for", "watch for this long first, such as 30s",
                    [](Json& arguments, const std::string& duration) -> Result<void> {
                        arguments["forMs"] = TRY(millisecondsOf(duration));
@@ -205,7 +215,11 @@ void addCheckup(const Verbs& verbs) {
 void addInspectors(const Verbs& verbs) {
     const Verb timeline = verbs.query("timeline", "list faults, elections, in-sync changes and rebalances");
     timeline.number("--after", "show the entries after this ID, instead of the newest", "after");
-    timeline.number("--limit", "at most this many", "limit");
+    timeline.number("--limit", "at most this many (default: 100)", "limit");
+    timeline.fill([](Json& arguments) {
+        arguments.emplace("limit", 100);
+        return Result<void>();
+    });
     verbs.query("clients", "list the connected clients");
     verbs.missing("traffic", "show the clients' requests and responses");
     addCheckup(verbs);

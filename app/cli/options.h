@@ -49,6 +49,7 @@ struct Options {
     std::vector<std::string> waivers;
     bool strict = false;
     std::string junitFile;
+    std::string unlock;
     std::vector<std::string> words;   ///< As they were typed, after "samsa cluster".
     std::vector<std::string> command; ///< The words after "--".
 };

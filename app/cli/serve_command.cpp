@@ -92,6 +92,8 @@ int answerCalls(const Options& options, const ClusterStatus& cluster, bool isTem
     if (!greeting)
         return report(greeting.error());
     AuditedLab lab(cluster.name, commandLine(options.words));
+    if (!isTemporary)
+        lab.obeyLock(options.unlock);
     Services services(cluster.name, clientEnvironment(cluster).value_or(environmentOf(cluster)));
     TestRecord record(lab, services, isTemporary);
     for (std::string line; std::getline(std::cin, line);)

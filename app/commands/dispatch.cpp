@@ -47,6 +47,16 @@ int runMcp(const QByteArrayList& words) {
                        .vaultPassword = common::vaultPasswordFromFile});
 }
 
+/// `samsa __lock CLUSTER UNLOCK` fails if the cluster is locked. It serves samsa-cli, which cannot read locks itself.
+int runLockCheck(const QByteArrayList& words) {
+    models::workbench::Workbench workbench(common::commandLineOptions());
+    const auto cluster = common::openCluster(workbench, {.name = QString::fromUtf8(words.value(0))});
+    if (!cluster)
+        return printError(cluster.error(), false);
+    const auto passed = common::passLock(**cluster, QString::fromUtf8(words.value(1)));
+    return passed ? kOk : printError(passed.error(), false);
+}
+
 /// `words` begin with the noun.
 int runNoun(const models::operations::Registry& registry, const QByteArrayList& words) {
     const QString noun = QString::fromUtf8(words.first());
@@ -95,6 +105,8 @@ int dispatch(int argc, char** argv) {
         return runUndo(words.mid(1));
     if (command == "mcp")
         return runMcp(words.mid(1));
+    if (command == "__lock")
+        return runLockCheck(words.mid(1));
     if (command == "__complete")
         return runCompletion(words.mid(1));
 

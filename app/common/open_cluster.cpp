@@ -45,6 +45,17 @@ openCluster(models::workbench::Workbench& workbench, const models::workbench::Cl
     return cluster;
 }
 
+models::Result<void> passLock(models::workbench::Cluster& cluster, const QString& unlock) {
+    const auto lock = TRY(cluster.lock());
+    if (!lock)
+        return {};
+    if (lock->connection == unlock)
+        return cluster.unlock(unlock);
+    if (const auto refusal = TRY(cluster.pipeline()).setup().locked)
+        return std::unexpected(*refusal);
+    return {};
+}
+
 int exitCodeOf(const models::Error& error) {
     switch (error.code) {
     case models::ErrorCode::Invalid:

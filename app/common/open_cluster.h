@@ -15,6 +15,9 @@ models::Result<std::shared_ptr<models::workbench::Cluster>>
 openCluster(models::workbench::Workbench& workbench, const models::workbench::ClusterAddress& address,
             bool isOptional = false);
 
+/// For writers that make no plan. Fails if the cluster is locked, unless `unlock` names the connection that locks it.
+models::Result<void> passLock(models::workbench::Cluster& cluster, const QString& unlock);
+
 /// kUsage for invalid input, kRefused for what the cluster, its lock or its state does not allow, else kFailure.
 int exitCodeOf(const models::Error& error);
 

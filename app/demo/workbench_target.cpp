@@ -57,17 +57,6 @@ Result<common::Properties> prepareClients(const client::ClientConfig& config) {
     return all;
 }
 
-Result<void> passLock(workbench::Cluster& cluster, const QString& unlock) {
-    const auto lock = TRY(cluster.lock());
-    if (!lock)
-        return {};
-    if (lock->connection == unlock)
-        return cluster.unlock(unlock);
-    if (const auto refusal = TRY(cluster.pipeline()).setup().locked)
-        return std::unexpected(*refusal);
-    return {};
-}
-
 } // namespace
 
 int Target::open(TargetOptions wanted, LoadOptions& options) {
@@ -113,7 +102,7 @@ int Target::open(TargetOptions wanted, LoadOptions& options) {
         options.startQueue = [config = info.config] { return startQueue(config); };
     options.mayWrite = [target = state->cluster.get(),
                         unlock = QString::fromStdString(wanted.unlock)]() -> broker::Result<void> {
-        if (const auto passed = passLock(*target, unlock); !passed)
+        if (const auto passed = common::passLock(*target, unlock); !passed)
             return broker::fail(passed.error().code == ErrorCode::ReadOnly ? broker::ErrorCode::Fenced
                                                                            : broker::ErrorCode::Unavailable,
                                 passed.error().toString().toStdString());

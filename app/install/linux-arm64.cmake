@@ -21,3 +21,4 @@ set(ENV{PKG_CONFIG_PATH} "${CMAKE_SYSROOT}/usr/local/lib/pkgconfig") # librdkafk
 # Qt's code generators are the machine's own.
 set(QT_HOST_PATH /usr CACHE PATH "")
 set(QT_HOST_PATH_CMAKE_DIR /usr/lib/x86_64-linux-gnu/cmake CACHE PATH "")
+set(Qt6LinguistTools_DIR "${QT_HOST_PATH_CMAKE_DIR}/Qt6LinguistTools" CACHE PATH "")

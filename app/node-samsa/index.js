@@ -146,9 +146,13 @@ class Cluster {
     }
   }
 
-  /** Resolves when the cluster is gone. */
-  close() {
-    return this.#server.close();
+  /** Resolves when the cluster is gone. It fails if a service has failed, and warns of faults that never fired. */
+  async close() {
+    /** @type {Record<string, any>} The cluster may be closed already. */
+    const { neverFired = [], serviceFailure } = await this.call('finish').catch(() => ({}));
+    await this.#server.close();
+    for (const line of neverFired) process.emitWarning(`never fired: ${line}`, 'FaultWarning');
+    if (serviceFailure) throw new SamsaError(serviceFailure);
   }
 
   /**
@@ -189,20 +193,23 @@ class Cluster {
 
   /**
    * Plays the text of a .faults file, or the default chaos, from the next client request on.
-   * @param {{script?: string, seed?: number}} [options]
+   * @param {string} [script]
+   * @param {number} [seed]
    * @returns {Promise<number>} The seed.
    */
-  async chaos({ script, seed } = {}) {
+  async chaos(script, seed) {
     return (await this.call('script', { text: script, seed, waitForClient: true })).seed;
   }
 
   /**
-   * Starts a shell command that chaos and the fault `crash` kill and restart.
+   * Starts a shell command, or a program with its arguments, that chaos and the fault `crash` kill and restart.
    * @param {string} name
-   * @param {string} command
+   * @param {string | string[]} command
    */
   async service(name, command) {
-    await this.call('service', { name, command });
+    /** @param {string} word */
+    const quoted = (word) => `'${word.replaceAll("'", "'\\''")}'`;
+    await this.call('service', { name, command: typeof command === 'string' ? command : command.map(quoted).join(' ') });
   }
 
   /**

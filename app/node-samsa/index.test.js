@@ -1,6 +1,7 @@
 'use strict';
 const assert = require('node:assert/strict');
 const { spawnSync } = require('node:child_process');
+const { once } = require('node:events');
 const { existsSync } = require('node:fs');
 const { test } = require('node:test');
 const { setTimeout } = require('node:timers/promises');
@@ -51,6 +52,16 @@ test('a cluster that is never closed lets Node end, and is removed', async () =>
   assert.match(stdout, /clusters/);
   for (let i = 0; i < 600 && existsSync(stdout.trim()); i++) await setTimeout(100);
   assert.ok(!existsSync(stdout.trim()));
+});
+
+test('closing reports a service that has failed, and a fault that never fired', async () => {
+  const cluster = await Cluster.start('--brokers', '1');
+  await cluster.fault('lose-response Produce --nth 1');
+  await cluster.service('billing', ['sh', '-c', "exit '7'"]);
+  do await setTimeout(500); while ((await cluster.call('services')).services.some(({ running }) => running));
+  const warning = once(process, 'warning');
+  await assert.rejects(cluster.close(), /billing.* 7/);
+  assert.match((await warning)[0].message, /never fired: .*lose-response/);
 });
 
 test('a start that fails says why', async () => {

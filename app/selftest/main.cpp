@@ -71,11 +71,13 @@ private:
 
 void printLogs(const ClusterStatus& cluster) {
     constexpr std::size_t kTailBytes = 2000;
-    for (const auto& node : cluster.nodes) {
+    const ClusterStatus now = broker::cluster::clusterStatus(cluster.name).value_or(cluster);
+    for (const auto& node : now.nodes) {
         std::string log = broker::cluster::readFile(node.logFile, 64U << 20).value_or("It cannot be read.\n");
         if (log.size() > kTailBytes)
             log.erase(0, log.find('\n', log.size() - kTailBytes) + 1);
-        cli::print(fmt::format("\nThe end of broker {}'s log:\n{}", node.id, withoutFolders(log)));
+        cli::print(withoutFolders(fmt::format("\nBroker {} is {}. {}\nThe end of its log:\n{}", node.id,
+                                              broker::cluster::toString(node.state), node.lastExit, log)));
     }
 }
 
@@ -107,6 +109,9 @@ bool tryCluster(Report& report, const ClusterStatus& cluster) {
 }
 
 int run() {
+    // Errors would name the user's folders there. The report repeats them without.
+    if (std::freopen("/dev/null", "w", stderr) == nullptr)
+        return kFailure;
     cli::print(describeMachine());
     cli::Options options;
     options.brokers = 3;
@@ -120,10 +125,12 @@ int run() {
         printLogs(cluster);
         return kFailure;
     });
-    if (!started)
-        report.step("start three brokers", broker::fail(broker::ErrorCode::Unavailable, cli::lastReported()));
-    cli::print(code == kOk ? "The self-test passed.\n" : "The self-test failed. Please send us this report.\n");
-    return code == kOk ? kOk : kFailure;
+    if (!cli::lastReported().empty())
+        report.step(started ? "remove the cluster" : "start three brokers",
+                    broker::fail(broker::ErrorCode::Unavailable, cli::lastReported()));
+    const bool passed = code == kOk && cli::lastReported().empty();
+    cli::print(passed ? "The self-test passed.\n" : "The self-test failed. Please send us this report.\n");
+    return passed ? kOk : kFailure;
 }
 
 } // namespace

@@ -198,8 +198,9 @@ std::string programPath(const char* variable, const char* name) {
     if (const char* other = std::getenv(variable); other && *other)
         return other;
     std::error_code error;
-    const fs::path self = fs::read_symlink("/proc/self/exe", error);
-    return (self.parent_path() / name).string();
+    // It is read only once: pip and npm rename the folder of a running supervisor when they replace it.
+    static const fs::path folder = fs::read_symlink("/proc/self/exe", error).parent_path();
+    return (folder / name).string();
 }
 
 Result<Child> startChild(const Command& command, const std::string& logFile, const std::string& directory) {

@@ -11,6 +11,10 @@
 
 using namespace Qt::StringLiterals;
 
+namespace {
+const QByteArray kAdvanceCall = "{\"call\": \"advance\", \"by\": \"1s\"}\n";
+}
+
 class EngineAloneTest : public QObject {
     Q_OBJECT
 
@@ -36,6 +40,7 @@ private slots:
     void init() {
         m_home.emplace();
         qunsetenv("SAMSA_BROKER");
+        qunsetenv("SAMSA_SUPERVISOR");
     }
     void cleanup() { m_home.reset(); }
 
@@ -65,7 +70,9 @@ private slots:
         QCOMPARE(typed(u"cluster fault dev --client shop delay 5ms --json"_s).json()[u"client"].toString(), u"shop"_s);
         QCOMPARE(typed(u"cluster fault dev kill 2 --plan"_s).code, 2);
         QCOMPARE(typed(u"cluster faults dev --json"_s).json()[u"faults"][0][u"oneWay"].toBool(), true);
-        QVERIFY(typed(u"cluster heal dev first"_s).err.contains("not a whole number"));
+        QCOMPARE(typed(u"cluster fault dev cut 1 2 --one-way=false"_s).code, 2);
+        const auto refused = typed(u"cluster heal dev first --json"_s);
+        QVERIFY(refused.code == 2 && refused.json()[u"error"].toString().contains(u"not a whole number"));
         QCOMPARE(printed(u"cluster heal dev 1"_s), "Faults healed: 1\n");
         QVERIFY(printed(u"cluster like-kafka dev on"_s).contains("like Apache Kafka"));
         QVERIFY(printed(u"cluster chaos dev - --seed 7"_s, "at 1h kill 1\n").contains("seed 7"));
@@ -73,6 +80,7 @@ private slots:
         QVERIFY2(faults.contains("Delay") && faults.contains("script is running") && faults.contains("like Apache"),
                  faults.constData());
         QVERIFY(printed(u"cluster timeline dev"_s).contains("Cut broker 3"));
+        QVERIFY(printed(u"cluster timeline dev --limit 2"_s).contains("incomplete"));
         QCOMPARE(printed(u"cluster clients dev"_s), "No client is connected.\n");
         QFile notes(QString::fromStdString(broker::cluster::stateDirectory()) + u"/audit.notes"_s);
         QVERIFY(notes.open(QIODevice::ReadOnly) && notes.readAll().contains("samsa cluster heal dev 1"));
@@ -113,10 +121,34 @@ private slots:
         QFile database(QString::fromStdString(broker::cluster::stateDirectory()) + u"/samsa.db"_s);
         QVERIFY(database.open(QIODevice::WriteOnly));
         QVERIFY(typed(u"cluster fault dev kill 1"_s).err.contains("may lock"));
+        QVERIFY(printed(u"cluster serve dev"_s, kAdvanceCall).contains("may lock"));
         QCOMPARE(printed(u"cluster faults dev"_s), "The cluster has no faults.\n");
         const QString script = u"\"$0\" cluster snapshot $SAMSA_CLUSTER new"_s;
         const QString samsa = m_folder.filePath(u"samsa"_s);
         QCOMPARE(tests::run(samsa, {u"cluster"_s, u"run"_s, u"--"_s, u"sh"_s, u"-c"_s, script, samsa}).code, 0);
+    }
+
+    void theWholeOfSamsaAsksTheLockForServe() {
+        const QString servers = typed(u"cluster up dev --brokers 1 --json"_s).json()[u"bootstrapServers"].toString();
+        const auto whole = [](const QString& line) {
+            return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), QProcess::splitCommand(line), kAdvanceCall);
+        };
+        QCOMPARE(whole(u"topic list -c dev"_s).code, 0);
+        QVERIFY(whole(u"cluster serve dev"_s).out.contains("\"aheadMs\":1000"));
+        QCOMPARE(whole(u"connection add shop --production --secrets none --yes --servers "_s + servers).code, 0);
+        const auto refused = whole(u"cluster serve dev"_s).out;
+        QVERIFY2(refused.contains("\"ok\":false") && refused.contains("shop"), refused.constData());
+        QVERIFY(whole(u"cluster serve dev --unlock shop"_s).out.contains("\"aheadMs\":2000"));
+    }
+
+    void aRunningClusterSurvivesAReinstall() {
+        QCOMPARE(typed(u"cluster up dev --brokers 1"_s).code, 0);
+        const QDir old(m_folder.path() + u"-old"_s);
+        QVERIFY(QDir().rename(m_folder.path(), old.path()) && QDir().mkdir(m_folder.path()));
+        for (const auto& name : old.entryList(QDir::Files))
+            QVERIFY(QFile::copy(old.filePath(name), m_folder.filePath(name)));
+        QVERIFY(QDir(old).removeRecursively());
+        QCOMPARE(typed(u"cluster restart dev 1"_s).code, 0);
     }
 
     void theSelfTestPassesAndLeavesNothing() {
@@ -131,7 +163,7 @@ private slots:
         const auto outcome = typed(u"self-test"_s);
         QCOMPARE(outcome.code, 1);
         QVERIFY2(outcome.out.contains("FAILED") && outcome.out.contains("SAMSA_HOME/missing") &&
-                     !outcome.out.contains(home),
+                     !(outcome.out + outcome.err).contains(home),
                  outcome.out.constData());
     }
 };

@@ -6,6 +6,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
@@ -27,8 +28,8 @@ final class Engine {
         if (Engine.class.getResource(resourceName("index")) == null) return "samsa";
         try {
             if (unpacked == null) unpacked = unpack();
-        } catch (IOException error) {
-            throw new SamsaException("Cannot unpack Samsa's engine; set XDG_CACHE_HOME to a folder with room.", error);
+        } catch (IOException | InvalidPathException error) {
+            throw new SamsaException("Cannot unpack Samsa's engine; set XDG_CACHE_HOME to a writable folder.", error);
         }
         return unpacked.resolve("bin/samsa").toString();
     }
