@@ -69,6 +69,7 @@ Effects RaftCore::start(Instant now) {
     // Pre-votes disturb nobody, so a node that starts asks at once instead of waiting for an election timeout.
     m_electionTimer = mayStand() ? now + retryDelay() : kNever;
     fetchFromAnyone(now, out);
+    askForEpochs(now, out);
     announce(out);
     return out;
 }
@@ -100,6 +101,7 @@ Effects RaftCore::step(const Event& event, Instant now) {
                },
                event);
     resignIfRemoved(now, out);
+    askForEpochs(now, out);
     checkFilled(now);
     if (m_highWatermark >= 0) // it has been part of a working quorum
         m_waitForAllUntil = now;
@@ -109,6 +111,8 @@ Effects RaftCore::step(const Event& event, Instant now) {
 
 Instant RaftCore::nextTimer() const {
     Instant next = std::min(m_electionTimer, m_fetchTimer);
+    if (awaitsEpochs())
+        next = std::min(next, m_epochsTimer);
     if (m_role == Role::Leader)
         for (const auto& [node, replica] : m_replicas)
             if (isVoterId(node) && node != m_options.nodeId)
@@ -177,13 +181,13 @@ void RaftCore::onVote(const VoteRequest& request, Instant now, Effects& out) {
     out.emplace_back(AnswerVote{answer});
 }
 
-void RaftCore::sendVotes(Effects& out) {
+void RaftCore::sendVotes(Effects& out, bool preVote) {
     VoteRequest request;
     request.candidate = m_options.nodeId;
     request.candidateDirectory = m_history.dynamic() ? m_options.directoryId : Uuid{};
     request.epoch = m_epoch;
     request.lastOffset = m_log.end();
-    request.preVote = m_role == Role::Prospective;
+    request.preVote = preVote;
     for (const NodeId voter : m_voters) {
         if (voter == m_options.nodeId)
             continue;
@@ -196,6 +200,9 @@ void RaftCore::sendVotes(Effects& out) {
 void RaftCore::onVoteAnswer(const VoteAnswered& answer, Instant now, Effects& out) {
     if (answer.response) {
         heardFrom(answer.from);
+        if (const auto error = answer.response->error;
+            error == KafkaError::None || error == KafkaError::FencedLeaderEpoch)
+            m_epochsHeard.insert(answer.from);
         if (learn(answer.response->current, now, out))
             return;
     } else if (answer.response.error()) {
@@ -313,7 +320,7 @@ void RaftCore::becomeProspective(Instant now, Effects& out) {
     if (m_granted.size() >= majority())
         becomeCandidate(now, out);
     else
-        sendVotes(out);
+        sendVotes(out, true);
 }
 
 void RaftCore::becomeCandidate(Instant now, Effects& out) {
@@ -330,7 +337,7 @@ void RaftCore::becomeCandidate(Instant now, Effects& out) {
     if (m_granted.size() >= majority())
         becomeLeader(now, out);
     else
-        sendVotes(out);
+        sendVotes(out, false);
 }
 
 void RaftCore::becomeFollower(NodeId leader, QuorumEpoch epoch, Instant now, Effects& out) {

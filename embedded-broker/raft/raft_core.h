@@ -172,6 +172,10 @@ public:
     [[nodiscard]] bool isVoter() const { return m_isVoter; }
     /// Its log was lost and is not back yet (RaftOptions::emptied).
     [[nodiscard]] bool emptied() const { return m_emptied; }
+    /// This emptied voter must not fetch yet. A leader that was cut off may not know that it has been deposed with this
+    /// node's lost vote, and would take the fetches for a majority. So the voter first learns the epochs of so many
+    /// others that one of them was in every majority.
+    [[nodiscard]] bool awaitsEpochs() const;
     /// It is that snapshot that this follower waits for.
     [[nodiscard]] bool loads(const OffsetAndEpoch& snapshot) const { return m_role == Role::Follower && m_loading == snapshot; }
     [[nodiscard]] Offset highWatermark() const { return m_highWatermark; } ///< -1 = not known yet
@@ -218,7 +222,7 @@ private:
     void becomeResigned(Instant now, Effects& out);
     /// What any answer says about epochs and leaders; true when it changed our state.
     bool learn(const LeaderHint& hint, Instant now, Effects& out);
-    void sendVotes(Effects& out);
+    void sendVotes(Effects& out, bool preVote);
     void roundLost(Instant now, Effects& out);
     void advanceHighWatermark(Effects& out);
     void raiseHighWatermark(Offset offset, Effects& out);
@@ -242,6 +246,7 @@ private:
     [[nodiscard]] bool isAddressee(NodeId voter, const Uuid& directory) const;
     [[nodiscard]] bool votersCommitted() const { return m_highWatermark > m_history.latestOffset(); }
     [[nodiscard]] bool mayStand() const;
+    void askForEpochs(Instant now, Effects& out);
     void checkFilled(Instant now);
     void persist(Effects& out);
     void announce(Effects& out);
@@ -262,6 +267,8 @@ private:
     bool m_isVoter = false;
     bool m_wasVoter = false; ///< in the set before the latest
     bool m_emptied = false;
+    std::set<NodeId> m_epochsHeard; ///< The voters that have told this emptied node their epoch.
+    Instant m_epochsTimer{};
     bool m_stopping = false;
     std::optional<Instant> m_waitForAllUntil; ///< nothing: no majority so far
 

@@ -121,8 +121,26 @@ void RaftCore::onSnapshotStored(const SnapshotStored& stored, Instant now, Effec
     }
 }
 
+bool RaftCore::awaitsEpochs() const {
+    if (!m_emptied || !hasVoter(m_history.latest(), self()))
+        return false;
+    const auto& voters = m_history.latest();
+    const auto heard =
+        std::ranges::count_if(voters, [this](const Voter& each) { return m_epochsHeard.contains(each.key.id); });
+    const auto count = std::ssize(voters);
+    return heard < std::min(count - count / 2, count - 1);
+}
+
+/// A pre-vote changes nothing, and its answer has the epoch.
+void RaftCore::askForEpochs(Instant now, Effects& out) {
+    if (!awaitsEpochs() || now < m_epochsTimer)
+        return;
+    m_epochsTimer = now + m_options.idleRetryMax;
+    sendVotes(out, true);
+}
+
 void RaftCore::checkFilled(Instant now) {
-    if (!m_emptied || m_role != Role::Follower || m_highWatermark < 0 || m_log.lastEpoch() != m_epoch)
+    if (!m_emptied || awaitsEpochs() || m_role != Role::Follower || m_highWatermark < 0 || m_log.lastEpoch() != m_epoch)
         return;
     // A record of the leader's own epoch is committed, so all that was committed before it is below; and all of it is
     // on this disk.

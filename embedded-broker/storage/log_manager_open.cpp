@@ -219,7 +219,9 @@ Result<void> LogManager::Impl::loadLogs(const Journaled& journals) {
         found.nameless = !id && core.tp.topic != kMetadataTopic;
         if (found.nameless)
             return {};
-        core.topicId = id ? *id : metadataTopicId();
+        // The metadata log's ID is fixed. Under a damaged one, the log would be taken for an older topic's, and
+        // deleted.
+        core.topicId = core.tp.topic == kMetadataTopic ? metadataTopicId() : *id;
         found.input.journaled = journalOf(core);
         const auto report = readLog(core, found.input);
         found.input.checkAll = !report && report.error().code == ErrorCode::Corrupt;

@@ -198,6 +198,36 @@ private slots:
         }
     }
 
+    /// The others elect a new leader while the old one is cut off. One of them then loses its disk, and with it the
+    /// vote.
+    void anEmptiedVoterDoesNotFollowADeposedLeader() {
+        for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+            SimQuorum quorum(seed, {});
+            startAll(quorum);
+            QVERIFY(quorum.runUntil(seconds(5), [&] { return quorum.allCaughtUp(); }));
+            const NodeId deposed = quorum.leader();
+            const NodeId lost = deposed % 3 + 1;
+            const NodeId whole = lost % 3 + 1;
+            const auto before = quorum.driver(deposed).core()->highWatermark();
+            quorum.cut(deposed, lost);
+            quorum.cut(deposed, whole);
+            QVERIFY(quorum.append());
+            QVERIFY(
+                quorum.runUntil(seconds(10), [&] { return quorum.driver(whole).core()->highWatermark() > before; }));
+            quorum.crash(lost);
+            quorum.replaceDisk(lost);
+            quorum.heal();
+            quorum.cut(deposed, whole);
+            quorum.cut(lost, whole);
+            quorum.start(lost);
+            quorum.run(seconds(5));
+            QCOMPARE(quorum.driver(deposed).core()->highWatermark(), before);
+            quorum.heal();
+            QVERIFY(quorum.runUntil(seconds(10), [&] { return quorum.allCaughtUp(); }));
+            QVERIFY2(quorum.violation().empty(), quorum.violation().c_str());
+        }
+    }
+
     /// Whoever cannot write down his vote gives none, and goes on when there is space.
     void aFullDiskEndsNoVoter() {
         for (std::uint64_t seed = 1; seed <= 50; ++seed) {

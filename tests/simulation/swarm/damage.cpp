@@ -133,8 +133,10 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
     return true;
 }
 
-bool Damage::lossIsDue() {
-    return std::ranges::any_of(m_topicsWithLoss, [this](const auto& id) { return m_lab.image().topic(id) != nullptr; });
+void Damage::excuseNoSilentLoss() {
+    std::erase_if(m_stage.history.destroyed, [this](const Place& place) {
+        return m_topicsWithLoss.contains(place.topicId) && m_lab.image().topic(place.topicId) != nullptr;
+    });
 }
 
 bool Damage::isUnnoticedOn(int node) {

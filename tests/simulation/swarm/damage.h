@@ -24,8 +24,9 @@ public:
     /// A rewind has replaced all disks.
     void forget();
     [[nodiscard]] bool any() const { return m_any; }
-    /// A partition has lost its only replica, so the cluster must say so.
-    [[nodiscard]] bool lossIsDue();
+    /// For a cluster that has reported no loss: nothing may be missing, then. That is possible although a partition's
+    /// only in-sync replica was destroyed, if that had just asked for another one to join it.
+    void excuseNoSilentLoss();
     /// The controller still has the registration from before the damage. Fetches that the node sent before may yet
     /// arrive, and make it the only in-sync replica of a partition that is moved to it alone.
     [[nodiscard]] bool isUnnoticedOn(int node);

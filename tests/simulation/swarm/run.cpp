@@ -261,8 +261,8 @@ private:
                 return;
             rounds = moveAllLeaders();
         }
-        if (awaitQueue() && m_steps.damage.lossIsDue() && !m_lossReported)
-            m_stage.fail("silent", "a partition has lost its only replica, and no broker says so");
+        if (awaitQueue() && !m_lossReported)
+            m_steps.damage.excuseNoSilentLoss();
     }
 
     void count() {
