@@ -6,6 +6,8 @@
 
 #include <QDeadlineTimer>
 #include <QTest>
+#include <linux/netlink.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 class InspectorsTest : public QObject {
@@ -78,6 +80,8 @@ private slots:
     }
 
     void knowsTheProcessOfProducersThatCloseAtOnce() {
+        if (::close(::socket(AF_NETLINK, SOCK_DGRAM, NETLINK_SOCK_DIAG)) != 0)
+            QSKIP("The quick lookup needs the kernel's socket diagnostics, which qemu does not pass on.");
         auto client = m_rig->client("one-shot");
         LAB_OK(client.createTopic("churned"));
         const auto leader = LAB_VALUE(client.leaderOf({"churned", 0}));
