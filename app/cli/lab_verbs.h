@@ -5,7 +5,7 @@
 
 #include "app/cli/options.h"
 
-namespace CLI {
+namespace CLI { // NOLINT(readability-identifier-naming): CLI11 has named it.
 class App;
 }
 
