@@ -200,9 +200,7 @@ void RaftCore::sendVotes(Effects& out, bool preVote) {
 void RaftCore::onVoteAnswer(const VoteAnswered& answer, Instant now, Effects& out) {
     if (answer.response) {
         heardFrom(answer.from);
-        if (const auto error = answer.response->error;
-            error == KafkaError::None || error == KafkaError::FencedLeaderEpoch)
-            m_epochsHeard.insert(answer.from);
+        m_epochsHeard.insert(answer.from);
         if (learn(answer.response->current, now, out))
             return;
     } else if (answer.response.error()) {

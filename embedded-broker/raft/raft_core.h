@@ -172,10 +172,12 @@ public:
     [[nodiscard]] bool isVoter() const { return m_isVoter; }
     /// Its log was lost and is not back yet (RaftOptions::emptied).
     [[nodiscard]] bool emptied() const { return m_emptied; }
-    /// This emptied voter must not fetch yet. A leader that was cut off may not know that it has been deposed with this
-    /// node's lost vote, and would take the fetches for a majority. So the voter first learns the epochs of so many
-    /// others that one of them was in every majority.
-    [[nodiscard]] bool awaitsEpochs() const;
+    /// A leader that was cut off may not know that it has been deposed with an emptied voter's lost vote. So that voter
+    /// acknowledges only what is committed anyway, until it has the epochs of so many others that one of them was in
+    /// every majority. Until then it may fetch, because its voter set may be outdated.
+    [[nodiscard]] bool mayFetch() const {
+        return m_log.endOffset() <= std::max<Offset>(m_highWatermark, 0) || !awaitsEpochs();
+    }
     /// It is that snapshot that this follower waits for.
     [[nodiscard]] bool loads(const OffsetAndEpoch& snapshot) const { return m_role == Role::Follower && m_loading == snapshot; }
     [[nodiscard]] Offset highWatermark() const { return m_highWatermark; } ///< -1 = not known yet
@@ -246,6 +248,7 @@ private:
     [[nodiscard]] bool isAddressee(NodeId voter, const Uuid& directory) const;
     [[nodiscard]] bool votersCommitted() const { return m_highWatermark > m_history.latestOffset(); }
     [[nodiscard]] bool mayStand() const;
+    [[nodiscard]] bool awaitsEpochs() const;
     void askForEpochs(Instant now, Effects& out);
     void checkFilled(Instant now);
     void persist(Effects& out);

@@ -299,7 +299,7 @@ void RaftDriver::sendEnd(const SendEnd& effect) {
 }
 
 void RaftDriver::tryFetch() {
-    if (!m_wantFetch || m_failed || m_core->awaitsEpochs())
+    if (!m_wantFetch || m_failed || !m_core->mayFetch())
         return;
     const SendFetch wish = *m_wantFetch;
     if (wish.epoch != m_core->epoch() || (m_core->role() != Role::Follower && m_core->role() != Role::Unattached)) {

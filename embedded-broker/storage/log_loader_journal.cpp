@@ -11,17 +11,19 @@ namespace {
 /// Puts batches of the journal over the same ones in the segments.
 class Rewriter {
 public:
-    explicit Rewriter(LogCore& core)
-        : m_core(core) {}
+    /// Compaction stays below the recovery point. If that was lost, no batch need lie behind its predecessor.
+    Rewriter(LogCore& core, Offset recoveryPoint)
+        : m_core(core)
+        , m_locatesEach(recoveryPoint == 0 || core.cleanOffset > recoveryPoint) {}
 
     void write(const BatchHeader& header, const Slice& batch) {
-        if (header.baseOffset != m_next || m_position >= m_segment->size) {
+        if (m_locatesEach || header.baseOffset != m_next || m_position >= m_segment->size) {
             m_segment = m_core.segmentOf(header.baseOffset);
             const auto located = m_segment ? m_core.locate(*m_segment, header.baseOffset) : std::nullopt;
             m_next = kNoOffset;
             // Deleted since, or compacted: then it was synced with what took its place.
             if (!located || !*located || (*located)->header.baseOffset != header.baseOffset ||
-                (*located)->header.size() != header.size())
+                (*located)->header.size() != header.size() || (*located)->header.crc != header.crc)
                 return;
             m_position = (*located)->position;
         }
@@ -38,13 +40,15 @@ public:
 
 private:
     LogCore& m_core;
+    const bool m_locatesEach;
     Segment* m_segment = nullptr;
     std::uint64_t m_position = 0;
     Offset m_next = kNoOffset;
 };
 
-Result<void> replay(LogCore& core, const JournaledPartition& journaled, Offset recoveryPoint, LoadReport& report) {
-    Rewriter rewriter(core);
+Result<void> replay(LogCore& core, const LoadInput& input, Offset recoveryPoint, LoadReport& report) {
+    const JournaledPartition& journaled = *input.journaled;
+    Rewriter rewriter(core, input.recoveryPoint);
     for (const auto& entry : journaled.batches) {
         for (std::size_t at = 0; at < entry.size();) {
             const auto header = parseBatchHeader(entry.bytes().subspan(at));
@@ -82,7 +86,7 @@ Result<void> replayJournal(LogCore& core, const LoadInput& input, LoadReport& re
     const auto trusted = std::min(std::max(input.recoveryPoint, core.segments.begin()->first), core.logEnd);
     const auto synced = input.clean ? core.logEnd : trusted;
     if (input.journaled) {
-        TRY(replay(core, *input.journaled, synced, report));
+        TRY(replay(core, input, synced, report));
     }
     report.damaged = core.logEnd < report.seenEnd;
     core.logStart = std::clamp(report.logStart, core.logStart, core.logEnd);

@@ -84,8 +84,14 @@ private:
     Result<bool> believable(const BatchHeader& header, std::uint64_t position, Offset expected, LeaderEpoch epoch) {
         if (header.nextOffset() <= m_recoveryPoint)
             return true;
-        if (const auto journaled = expected >= m_recoveryPoint ? m_journal.batchAt(expected) : std::nullopt)
-            return journaled->baseOffset == header.baseOffset && journaled->leaderEpoch == header.leaderEpoch;
+        if (const auto journaled = expected >= m_recoveryPoint ? m_journal.batchAt(expected) : std::nullopt) {
+            // The recovery point is missing if its file was damaged, or if the log was being deleted. The journal may
+            // then have a batch that compaction has removed. With a flipped offset, the checksums would be equal.
+            const bool compactedAway = header.baseOffset > expected && header.crc != journaled->crc &&
+                                       header.nextOffset() <= m_core.cleanOffset.value_or(0);
+            if (!compactedAway)
+                return journaled->baseOffset == header.baseOffset && journaled->leaderEpoch == header.leaderEpoch;
+        }
         const bool gap = header.baseOffset > std::max(expected, m_recoveryPoint);
         // A follower copies the gaps of a compacted log, and one that Apache Kafka left in a crash may have them
         // anywhere.
@@ -229,10 +235,7 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
         epoch = core.epochs.latest();
         segment.indexLoaded = true;
         segment.indexDirty = true;
-        // The recovery point is missing if its file was damaged, or if the log was being deleted. The journal may then
-        // have batches that compaction has removed, and these must not count against the segment.
-        const Offset settled = recoveryPoint > 0 ? recoveryPoint : synced;
-        const auto end = TRY(SegmentCheck(core, segment, settled, journal).run(from, expected, epoch, report));
+        const auto end = TRY(SegmentCheck(core, segment, recoveryPoint, journal).run(from, expected, epoch, report));
         segment.found.noteRight(from, end, expected);
         if (end < segment.size) {
             log::warning("storage", "{}: {} bytes after byte {} are not complete batches: truncated",

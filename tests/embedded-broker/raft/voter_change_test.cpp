@@ -120,6 +120,22 @@ private slots:
         QCOMPARE(quorum.leader(), 3 - old);
     }
 
+    /// With an empty log, a node knows only the voters of its settings.
+    void aReplacedDiskDoesNotWaitForARemovedVoter() {
+        ChangingQuorum quorum(3, 1);
+        QVERIFY(quorum.upgrade());
+        const NodeId removed = quorum.leader() % 3 + 1;
+        const NodeId replaced = removed % 3 + 1;
+        QVERIFY(quorum.add(quorum.asVoter(4)) == KafkaError::None);
+        QVERIFY(quorum.remove(quorum.asVoter(removed)) == KafkaError::None);
+        QVERIFY(quorum.settle());
+        quorum.crash(removed);
+        quorum.crash(replaced);
+        quorum.replaceDisk(replaced);
+        quorum.start(replaced);
+        QVERIFY(quorum.runUntil(seconds(10), [&] { return !quorum.driver(replaced).core()->emptied(); }));
+    }
+
     void aReplacedDiskDoesNotCountUntilItIsAdded() {
         ChangingQuorum quorum(3, 0);
         QVERIFY(quorum.upgrade());

@@ -78,6 +78,28 @@ private slots:
         QCOMPARE(again->core()->cleanOffset.value(), Offset{6});
     }
 
+    /// The journal still has the batch that compaction removed, and nothing says that the segment was synced since.
+    void aLostRecoveryPointUndoesNoCompaction() {
+        CompactionRig rig;
+        QVERIFY(rig.open());
+        auto log = rig.create();
+        for (const char* key : {"a", "b", "c", "b"}) {
+            rig.append(*log, {.records = {{key, std::to_string(log->logEndOffset())}}});
+            rig.settle();
+        }
+        rig.roll(*log);
+        rig.append(*log, {.records = {{"d", "4"}}});
+        rig.settle();
+        log->setHighWatermark(log->logEndOffset());
+        rig.compact();
+        log.reset();
+        rig.kill();
+        rig.disk.setContent("/data/1/recovery-point-offset-checkpoint", "");
+        QVERIFY(rig.open());
+        rig.settle();
+        COMPARE_LINES(*rig.log(), {"0-0[]: 0=a:0", "2-2[]: 2=c:2", "3-3[]: 3=b:3", "4-4[]: 4=d:4"});
+    }
+
     /// The journal's next file is filled with zeros while nothing else happens, and a slow disk takes long over it.
     void compactionDoesNotWaitForTheJournalsZeros() {
         class SlowToFill final : public DiskPool {
