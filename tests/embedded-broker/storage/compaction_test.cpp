@@ -80,7 +80,9 @@ private slots:
 
     /// The journal still has the batch that compaction removed, and nothing says that the segment was synced since.
     void aLostRecoveryPointUndoesNoCompaction() {
-        CompactionRig rig;
+        LogManagerOptions options;
+        options.directLogsMax = 0;
+        CompactionRig rig(options);
         QVERIFY(rig.open());
         auto log = rig.create();
         for (const char* key : {"a", "b", "c", "b"}) {
