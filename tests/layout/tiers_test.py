@@ -38,6 +38,8 @@ TESTS = "\n".join(re.findall(r"add_test\([^)]*\)", CMAKE))
 def follow_scripts():
     """Returns the code of all scripts that CI reaches, and the scripts that it does not reach."""
     reached = "\n".join([code(ROOT / ".ci/run"), EXTENDED, TESTS])
+    if re.search(r"app/cross \S+ test", EXTENDED):
+        reached += code(ROOT / "app/cross")
     scripts = set(filter(is_script, FILES))
     left = set(scripts)
 
