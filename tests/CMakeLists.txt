@@ -58,9 +58,6 @@ function(samsa_test NAME)
   endif()
   add_test(NAME ${NAME} COMMAND ${NAME} ${ARG_ARGS})
   set_tests_properties(${NAME} PROPERTIES LABELS "${ARG_LABEL}" ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
-  if(ARG_TIMEOUT AND CMAKE_CROSSCOMPILING) # An emulator is about ten times slower.
-    math(EXPR ARG_TIMEOUT "${ARG_TIMEOUT} * 4")
-  endif()
   if(ARG_TIMEOUT)
     set_tests_properties(${NAME} PROPERTIES TIMEOUT ${ARG_TIMEOUT})
     # Qt Test would otherwise end any function after five minutes.
