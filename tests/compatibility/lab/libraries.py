@@ -28,6 +28,13 @@ def examples(rig, language, *files):
     return folder
 
 
+def example_file(rig, name):
+    """Copies a file of docs/examples to a new folder."""
+    folder = pathlib.Path(rig.enter_context(tempfile.TemporaryDirectory(prefix="samsa-example-")))
+    shutil.copy(ROOT / "docs/examples" / name, folder)
+    return folder
+
+
 def pytest_plugin(rig):
     pytest = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider"]
     succeeds(pytest, ROOT / "app/pytest-samsa")
@@ -41,7 +48,7 @@ def junit_extension(rig):
 
 
 def go_example(rig):
-    folder = examples(rig, "go", "orders_test.go")
+    folder = example_file(rig, "orders_test.go")
     for name in ("go.mod", "go.sum"):
         shutil.copy(ROOT / "tests/compatibility/clients/go" / name, folder)
     assert "--- PASS" in succeeds(["go", "test", "-v", "-vet=off", "-count=1"], folder)
@@ -49,4 +56,4 @@ def go_example(rig):
 
 def node_example(rig):
     succeeds(["node", "--test"], ROOT / "app/node-samsa")
-    assert re.search(r"pass 1\b", succeeds(["node", "--test"], examples(rig, "js", "orders.test.js")))
+    assert re.search(r"pass 1\b", succeeds(["node", "--test"], example_file(rig, "orders.test.js")))

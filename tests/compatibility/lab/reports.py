@@ -98,7 +98,7 @@ def timed_out_despite_retries(rig):
 
 
 def manual_has_the_recipes(_):
-    page = (ROOT / "docs/recipes.md").read_text()
+    page = (ROOT / "docs/lab.md").read_text()
     shown = [path.name for path in (HERE / "recipes").glob("*.faults")
              if f"cat > {path.name} <<'END'\n{path.read_text()}END\n" in page]
-    equal("the recipes that docs/recipes.md shows unchanged", len(shown), page.count("<<'END'"))
+    equal("the recipes that docs/lab.md shows unchanged", len(shown), page.count("<<'END'"))
