@@ -12,7 +12,7 @@ namespace models::alerts {
 /// The word that programs read, such as "lag-growing".
 QString verdictName(session::GroupHealth health);
 
-/// docs/alerts.md describes the fields.
+/// README.md describes the fields.
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs);
 
 /// Whether answers that the report needs are still on their way.
