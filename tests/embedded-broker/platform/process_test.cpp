@@ -60,7 +60,8 @@ private slots:
             const Pid pid = spawn({.program = "/no/such/program", .arguments = {"none"}, .withParent = withParent});
             const int error = errno;
             // Under qemu, a child cannot tell its parent why it did not start.
-            QVERIFY(pid < 0 ? error == ENOENT : withParent && reap(pid).code == 127);
+            const bool mayEndLater = withParent || qEnvironmentVariableIsSet("QEMU_LD_PREFIX");
+            QVERIFY(pid < 0 ? error == ENOENT : mayEndLater && reap(pid).code == 127);
         }
     }
 
