@@ -10,15 +10,28 @@ namespace ui::shell {
 namespace {
 constexpr qint64 kFileBytesMax = 256 << 20; ///< The file holds drafts, which can be as large as messages.
 
-QJsonObject withoutKeys(QJsonObject root, const QString& part) {
+/// Keeps either the keys that have `part` in them, or the others.
+QJsonObject filtered(QJsonObject root, const QString& part, bool keepsMatches) {
     for (const auto& group : root.keys()) {
         if (!root.value(group).isObject())
             continue;
         QJsonObject inner = root.value(group).toObject();
         for (const auto& key : inner.keys())
-            if (key.contains(part))
+            if (key.contains(part) != keepsMatches)
                 inner.remove(key);
         root.insert(group, inner);
+    }
+    return root;
+}
+
+QJsonObject merged(QJsonObject root, const QJsonObject& more) {
+    for (const auto& group : more.keys()) {
+        const QJsonObject added = more.value(group).toObject();
+        QJsonObject inner = root.value(group).toObject();
+        for (const auto& key : added.keys())
+            inner.insert(key, added.value(key));
+        if (!added.isEmpty())
+            root.insert(group, inner);
     }
     return root;
 }
@@ -35,6 +48,7 @@ WindowState::WindowState(const QString& path, QObject* parent) : QObject(parent)
     file.close();
     if (root.value(QStringLiteral("version")).toInt() == kVersion) {
         m_root = root;
+        m_read = filtered(root, kRecentSearches, true);
         return;
     }
     // Of another Samsa, or damaged: kept for whoever wants it, and begun anew.
@@ -63,17 +77,18 @@ void WindowState::setValue(const QString& group, const QString& key, const QVari
 }
 
 void WindowState::forget(const QString& part) {
-    m_root = withoutKeys(m_root, part);
+    m_root = filtered(m_root, part, false);
+    m_read = filtered(m_read, part, false);
     saveNow();
 }
 
 void WindowState::saveNow() {
     m_timer->stop();
     m_root.insert(QStringLiteral("version"), kVersion);
+    const QJsonDocument stored(merged(filtered(m_root, kRecentSearches, false), m_read));
     QSaveFile file(m_path);
     // A disk that is full must not take the window with it: what was saved before stays.
-    if (file.open(QIODevice::WriteOnly) &&
-        file.write(QJsonDocument(withoutKeys(m_root, kRecentSearches)).toJson(QJsonDocument::Compact)) >= 0)
+    if (file.open(QIODevice::WriteOnly) && file.write(stored.toJson(QJsonDocument::Compact)) >= 0)
         file.commit();
 }
 

@@ -16,7 +16,8 @@ class WindowState : public QObject {
 public:
     static constexpr int kVersion = 1;
     static constexpr int kSaveAfterMs = 500;
-    /// Keys with this in them are never written: people search for their customers' names.
+    /// Changes to keys with this in them are never written, because people search for their customers' names. What the
+    /// first release stored under them stays until forget() removes it.
     static constexpr QLatin1String kRecentSearches{"search.recent."};
     /// Reads the file; a missing one is an empty state.
     explicit WindowState(const QString& path, QObject* parent = nullptr);
@@ -31,6 +32,7 @@ public:
 private:
     QString m_path;
     QJsonObject m_root;
+    QJsonObject m_read; ///< The file as it was read, with only its recent searches.
     QTimer* m_timer;
 };
 

@@ -77,12 +77,12 @@ def unpack(archive: Path, folder: Path) -> tuple[Path, int]:
 
 
 def window_settings(home: Path) -> dict[tuple[str, str], Any]:
-    """Returns what window.json holds, except for what changes with use and for recent searches, which are not kept."""
+    """Returns what window.json holds, except for what changes with use."""
     sections = json.loads((home / "window.json").read_text())
     return {
         (section, name): value
         for section, values in sections.items()
         if isinstance(values, dict)
         for name, value in values.items()
-        if name not in ("place", "position", "size", "messages/topic", "messages/search.recent.text")
+        if name not in ("place", "position", "size", "messages/topic")
     }

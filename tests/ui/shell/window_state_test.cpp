@@ -68,6 +68,21 @@ private slots:
         QCOMPARE(state.value(QStringLiteral("view/dev"), QStringLiteral("messages/columns")).toInt(), 7);
     }
 
+    void theFirstReleasesSearchesStayUntilTheyAreCleared() {
+        const QTemporaryDir dir;
+        QFile file(dir.filePath(u"window.json"_qs));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(R"({"version":1,"view/dev":{"messages/search.recent.text":["old"]}})");
+        file.close();
+        const QString group = u"view/dev"_qs, key = u"messages/search.recent.text"_qs;
+        WindowState state(file.fileName());
+        state.setValue(group, key, QStringList{u"new"_qs, u"old"_qs});
+        state.saveNow();
+        QCOMPARE(WindowState(file.fileName()).value(group, key).toStringList(), QStringList{u"old"_qs});
+        state.forget(WindowState::kRecentSearches);
+        QVERIFY(WindowState(file.fileName()).value(group, key).toStringList().isEmpty());
+    }
+
     void aProfileHasOneWindowAndItsSocketIsPrivate() {
         const QTemporaryDir dir;
         const QString profile = dir.filePath(QString(150, u'p')); // longer than a socket's path may be
