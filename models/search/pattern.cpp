@@ -117,19 +117,23 @@ bool Matcher::matchesAsShown(const wire::RawRecord& record) {
     return m_decoded && m_decoded->anyValue(record, test, seeksNumber);
 }
 
-bool Matcher::needsDecoding(const wire::ScanBatch& batch) const {
+bool Matcher::needsEachRecord(const wire::ScanBatch& batch) {
     if (m_converter.isChosen() || (m_decoded && serdes::mayHaveEncodedField(batch.records)) ||
         std::ranges::any_of(m_otherEncodings, [&](const TextFinder& finder) { return finder.isIn(batch.records); }))
         return true;
     // A batch has one producer, so its first value speaks for the others. But a producer may compress only large
     // values.
+    m_timestamps.clear();
     wire::RecordCursor cursor(batch);
     bool hasSeenValue = false;
-    for (wire::RawRecord record; m_decoded && cursor.next(record); hasSeenValue = hasSeenValue || !record.value.empty())
-        if (serdes::mayBeWrapped(record.value) ||
-            (!hasSeenValue && (m_decoded->isBinary(record, false) || m_decoded->isBinary(record, true))))
+    for (wire::RawRecord record; cursor.next(record); hasSeenValue = hasSeenValue || !record.value.empty()) {
+        if (m_decoded && (serdes::mayBeWrapped(record.value) ||
+                          (!hasSeenValue && (m_decoded->isBinary(record, false) || m_decoded->isBinary(record, true)))))
             return true;
-    return false;
+        if (m_times.contains(record.timestampMs))
+            m_timestamps.push_back(record.timestampMs);
+    }
+    return cursor.broken();
 }
 
 template <class Test>
@@ -138,9 +142,13 @@ Result<qint64> Matcher::searchEach(const wire::ScanBatch& batch, const Found& fo
     wire::RawRecord record;
     qint64 seen = 0;
     bool checked = false;
+    m_timestamps.clear();
     while (cursor.next(record)) {
         ++seen;
-        if (!m_times.contains(record.timestampMs) || !test(record))
+        if (!m_times.contains(record.timestampMs))
+            continue;
+        m_timestamps.push_back(record.timestampMs);
+        if (!test(record))
             continue;
         if (!checked && !wire::crcValid(batch))
             return damaged(batch, Reason::tr("its checksum is wrong"));
@@ -174,7 +182,7 @@ Result<qint64> Matcher::search(const wire::ScanBatch& batch, const Found& found)
     if (const auto* text = std::get_if<EscapedTextFinder>(&m_pattern.m_what)) {
         if (text->text().empty())
             return searchEach(batch, found, [](const wire::RawRecord&) { return true; });
-        if (!needsDecoding(batch))
+        if (!needsEachRecord(batch))
             return searchText(batch, *text, found);
     }
     if (!m_evaluator)

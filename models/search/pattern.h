@@ -52,13 +52,17 @@ public:
     /// Calls `found` for each record that matches, in order. Answers how many records were looked at; an error when the batch is damaged, or when its
     /// checksum is wrong and something would have matched (the records are then not to be believed).
     Result<qint64> search(const wire::ScanBatch& batch, const Found& found);
+    /// The timestamps of the records that the last search() has met in the time range. The caller may reorder them.
+    [[nodiscard]] std::vector<qint64>& timestamps() { return m_timestamps; }
     [[nodiscard]] Evaluator::SkipCounts aside() const {
         return m_evaluator ? m_evaluator->aside() : Evaluator::SkipCounts();
     }
 
 private:
     Result<qint64> searchText(const wire::ScanBatch& batch, const EscapedTextFinder& text, const Found& found);
-    [[nodiscard]] bool needsDecoding(const wire::ScanBatch& batch) const;
+    /// Whether a text must be looked for in each record as it is shown. If not, the batch is whole and m_timestamps is
+    /// filled, so that a batch without a hit is walked only once.
+    [[nodiscard]] bool needsEachRecord(const wire::ScanBatch& batch);
     [[nodiscard]] bool matchesBytes(const wire::RawRecord& record) const;
     /// Text or a regular expression, also in other encodings and in the values of binary formats.
     bool matchesAsShown(const wire::RawRecord& record);
@@ -67,6 +71,7 @@ private:
     const Pattern m_pattern;
     const TextConverter m_converter;
     TimeRange m_times;
+    std::vector<qint64> m_timestamps;
     std::optional<DecodedFields> m_decoded;
     std::vector<TextFinder> m_otherEncodings; ///< of a text
     std::unique_ptr<Evaluator> m_evaluator;

@@ -20,10 +20,9 @@ struct alignas(64) SearchRun::Tally {
     mutable std::mutex mutex; ///< guards the histogram; taken once a batch, contended only by a snapshot
     TimeHistogram histogram;
 
-    std::vector<qint64> timestamps; ///< of the current batch's messages in the time range
-
-    /// Counts `timestamps` as scanned. A batch's header would not do: its first timestamp need not be its oldest.
+    /// Counts the last batch as scanned. A batch's header would not do: its first timestamp need not be its oldest.
     void countScanned() {
+        auto& timestamps = matcher.timestamps();
         scanned.fetch_add(std::ssize(timestamps), std::memory_order_relaxed);
         std::erase_if(timestamps, [](qint64 ms) { return ms < 0; });
         if (timestamps.empty())
@@ -57,13 +56,6 @@ void SearchRun::stop() { m_scan->cancel(); }
 
 Result<void> SearchRun::take(int worker, const wire::ScanBatch& batch) {
     auto& tally = *m_tallies[static_cast<std::size_t>(worker)];
-    tally.timestamps.clear();
-    wire::RecordCursor cursor(batch);
-    for (wire::RawRecord record; cursor.next(record);)
-        if (m_times.contains(record.timestampMs))
-            tally.timestamps.push_back(record.timestampMs);
-    if (tally.timestamps.empty() && !cursor.broken())
-        return {};
     bool any = false;
     std::unique_lock<std::mutex> lock;
     const auto seen = tally.matcher.search(batch, [&](const wire::RawRecord& record) {
@@ -91,10 +83,6 @@ Result<void> SearchRun::take(int worker, const wire::ScanBatch& batch) {
         m_scan->cancel();
     if (!seen)
         return std::unexpected(seen.error());
-    if (cursor.broken()) // a text search does not walk a batch without a hit, so it has not noticed
-        return fail(ErrorCode::Corrupt,
-                    Attempt::tr("the batch at offset %1 of partition %2").arg(batch.baseOffset).arg(batch.partition),
-                    Reason::tr("a message extends past its end"));
     tally.countScanned();
     return {};
 }

@@ -53,7 +53,7 @@ private:
     static bool isIndex(std::int64_t index, std::size_t size) {
         return index >= 0 && static_cast<std::uint64_t>(index) < size;
     }
-    std::string_view sized() {
+    [[gnu::always_inline]] std::string_view sized() {
         const auto size = m_in.zigzag();
         return m_in.take(size < 0 ? ~0ULL : static_cast<std::uint64_t>(size));
     }
@@ -96,12 +96,17 @@ private:
         m_sink.close(m_in.at());
         return true;
     }
-    /// Most fields are strings, which are not worth a call.
+    /// Most fields are strings and numbers, which are not worth a call.
     [[gnu::always_inline]] bool skipField(int index, int depth) {
-        if (of(index).kind != Kind::String)
+        const Kind kind = of(index).kind;
+        if (kind == Kind::String)
+            sized();
+        else if (kind == Kind::Int || kind == Kind::Long)
+            m_in.varint();
+        else if (kind == Kind::Double)
+            m_in.take(8);
+        else
             return skip(index, depth);
-        const auto size = m_in.zigzag();
-        m_in.take(size < 0 ? ~0ULL : static_cast<std::uint64_t>(size));
         return !m_in.failed();
     }
     bool skip(int index, int depth) {
@@ -136,7 +141,7 @@ private:
             break;
         case Kind::Record:
             for (const auto& field : type.fields)
-                if (!skip(field.second, depth + 1))
+                if (!skipField(field.second, depth + 1))
                     return false;
             break;
         case Kind::Array:

@@ -29,9 +29,12 @@ public:
         m_at = m_end;
         return false;
     }
-    std::uint64_t varint() {
+    [[gnu::always_inline]] std::uint64_t varint() {
         if (m_at < m_end && static_cast<unsigned char>(*m_at) < 0x80)
             return static_cast<unsigned char>(*m_at++);
+        return longVarint();
+    }
+    std::uint64_t longVarint() {
         std::uint64_t value = 0;
         for (unsigned shift = 0; m_at < m_end; shift += 7) {
             const auto byte = static_cast<unsigned char>(*m_at++);
@@ -46,12 +49,12 @@ public:
         fail(Fault::Kind::Cut);
         return 0;
     }
-    std::int64_t zigzag() {
+    [[gnu::always_inline]] std::int64_t zigzag() {
         const auto value = varint();
         return static_cast<std::int64_t>((value >> 1) ^ (~(value & 1) + 1));
     }
     /// A view with data even when it is empty.
-    std::string_view take(std::uint64_t count) {
+    [[gnu::always_inline]] std::string_view take(std::uint64_t count) {
         if (count > left()) {
             fail(Fault::Kind::Cut);
             return {m_end, m_end};

@@ -15,8 +15,10 @@ inline bool isEventData(std::string_view name) {
            (name.ends_with("_data") && (name == "binary_data" || name == "text_data" || name == "proto_data"));
 }
 /// Whether a member is what a step of a path means.
-inline bool answersTo(std::string_view member, std::string_view step) {
-    return member == step || (step == "data" && isEventData(member));
+[[gnu::always_inline]] inline bool answersTo(std::string_view member, std::string_view step) {
+    // Most names differ in their length, which is quickest to see.
+    return (member.size() == step.size() && member == step) ||
+           (step.size() == 4 && step == "data" && isEventData(member));
 }
 
 /// It looks at the first bytes only.

@@ -56,9 +56,14 @@ inline bool mayBeWrapped(std::string_view bytes) {
         return bytes[1] == 'H' || bytes[1] == 'C';
     case 'C':
         return bytes[1] == 'n' || bytes[1] == 'i';
-    default:
+    case 'D':
+    case '7':
+    case 'H':
+    case 'K':
         return bytes.starts_with("DQp") || bytes.starts_with("77u") || bytes.starts_with("H4sI") ||
                bytes.starts_with("KLUv");
+    default:
+        return false;
     }
 }
 

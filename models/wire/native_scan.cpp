@@ -9,6 +9,8 @@
 #include "models/wire/kafka_error.h"
 #include "models/wire/scan_worker.h"
 
+#include <future>
+
 namespace models::wire {
 namespace {
 
@@ -69,6 +71,7 @@ Result<NativeScan::Layout> NativeScan::layout(const QString& topic) {
     request.allowAutoTopicCreation = false;
     Error last{ErrorCode::Invalid, what, Reason::tr("no bootstrap servers"), 0};
     for (const auto& candidate : candidates) {
+        const auto askedAt = Clock::now();
         auto answer = m_runtime.wait<protocol::MetadataResponse>(candidate, request, what, kAnswerTimeout,
                                                                  {.first = 4}); // older ones would create it
         if (!answer) {
@@ -77,6 +80,7 @@ Result<NativeScan::Layout> NativeScan::layout(const QString& topic) {
                 break;
             continue;
         }
+        m_roundTrip = std::min(m_roundTrip.load(), Clock::now() - askedAt);
         Layout layout;
         for (const auto& broker : answer->brokers)
             layout.brokers[broker.nodeId] = {QString::fromStdString(broker.host), broker.port};
@@ -143,8 +147,8 @@ Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const
             if (leader != kNoLeader)
                 byLeader[leader].append(partition);
         }
-        for (const auto& [leader, partitions] : byLeader) {
-            const Address& address = found.brokers[leader];
+        std::mutex spansMutex;
+        const auto ask = [&](const Address& address, const QList<int>& partitions) {
             // Where the local log begins at 0, nothing is remote, and the same answer gives the first offset.
             Result<std::map<int, std::pair<qint64, std::optional<Error>>>> locals;
             if (query.findsLocalBegin)
@@ -159,6 +163,7 @@ Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const
             auto ends = begins ? offsetsAt(address, topic, partitions, -1, query.readCommitted) : begins;
             auto froms =
                 ends && query.fromMs ? offsetsAt(address, topic, partitions, *query.fromMs, query.readCommitted) : ends;
+            const std::lock_guard lock(spansMutex);
             for (const int partition : partitions) {
                 auto& span = all[partition];
                 if (!froms) {
@@ -179,6 +184,15 @@ Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const
                     span.begin =
                         (*froms)[partition].first < 0 ? end : std::clamp((*froms)[partition].first, span.begin, end);
             }
+        };
+        { // The leaders are asked side by side, because each takes several round trips.
+            std::vector<std::future<void>> asked;
+            asked.reserve(byLeader.size());
+            for (const auto& [leader, partitions] : byLeader)
+                asked.push_back(std::async(byLeader.size() > 1 ? std::launch::async : std::launch::deferred, ask,
+                                           found.brokers[leader], partitions));
+            for (auto& each : asked)
+                each.get();
         }
         bool again = false;
         for (const auto& span : all)

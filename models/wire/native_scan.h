@@ -35,6 +35,11 @@ private:
     using Clock = std::chrono::steady_clock;
     static constexpr int kNoLeader = -1;
     static constexpr int kInFlightMax = 3; ///< fetches a connection
+    /// The way to a distant broker holds many bytes, so it gets more and larger fetches for as long as it answers
+    /// quickly.
+    static constexpr std::chrono::milliseconds kDistantFrom{8};
+    static constexpr std::size_t kDistantInFlightMax = 48;
+    static constexpr int kDistantFetchBytesMax = 15 << 20; ///< A FrameBuffer keeps a frame of this size.
     static constexpr int kStrikesMax = 3;
     static constexpr int kWaitMsMin =
         500; ///< Kafka's own choice: shorter waits end before a broker has fetched old segments from remote storage
@@ -86,6 +91,8 @@ private:
                    std::chrono::milliseconds quiet);
     void scanBatches(Worker& worker, PartitionScan* part);
     void scanBatch(Worker& worker, PartitionScan* part, const protocol::RecordBatchView& batch);
+    /// Fits the size and number of fetches to how long the last one took.
+    void adapt(Worker& worker, PartitionScan* part) const;
     void strike(PartitionScan* part, const Error& error);
     /// An answer without the partition because of a quota: the same again when the broker listens again.
     void throttled(Worker& worker, PartitionScan* part, std::chrono::milliseconds quiet);
@@ -110,6 +117,7 @@ private:
     std::atomic<bool> m_stopping{false};
     std::atomic<bool> m_cancelled{false};
     std::atomic<qint64> m_bytesRead{0};
+    std::atomic<Clock::duration> m_roundTrip{Clock::duration::max()}; ///< The quickest request for metadata so far.
 
     mutable std::mutex m_mutex; ///< guards what follows
     std::condition_variable m_changed;

@@ -83,7 +83,7 @@ std::unique_ptr<NativeScan::Worker> NativeScan::workerFor(int leader, const Addr
 void NativeScan::work(Worker& worker) {
     const std::size_t inFlight = inFlightOf(worker.leader);
     while (!m_stopping) {
-        while (!worker.failed && worker.inFlight < inFlight) {
+        while (!worker.failed && worker.inFlight < inFlight + worker.moreInFlight) {
             auto* part = takeReady(worker.leader);
             if (part == nullptr)
                 break;
@@ -165,6 +165,24 @@ Result<std::vector<std::byte>> NativeScan::Fetch::frame(const BrokerVersions& ve
     return frameOf(request, m_version, correlation);
 }
 
+void NativeScan::adapt(Worker& worker, PartitionScan* part) const {
+    const auto roundTrip = m_roundTrip.load();
+    const auto took = Clock::now() - part->sentAt - roundTrip;
+    // A caller that limits its reading must not get more than it asked for.
+    const bool isDistant = roundTrip >= kDistantFrom && m_options.bytesMax <= 0 && m_options.bytesPerSecond <= 0;
+    const bool mayExceed = isDistant && m_options.fetchBytesMax >= ScanOptions().fetchBytesMax;
+    if (took > 1000ms) {
+        part->fetchBytes = std::max(kFetchBytesMin, part->fetchBytes / 2);
+        worker.moreInFlight /= 2;
+    } else if (took < 150ms) {
+        const qint64 grown = qint64{part->fetchBytes} * (isDistant ? 8 : 2);
+        const qint64 most = mayExceed ? kDistantFetchBytesMax : m_options.fetchBytesMax;
+        part->fetchBytes = std::max(part->fetchBytes, static_cast<int>(std::min(grown, most)));
+        if (isDistant)
+            worker.moreInFlight = std::min(worker.moreInFlight + 3, kDistantInFlightMax);
+    }
+}
+
 /// With a cap on the rate: waits until the bytes that came are paid for.
 void NativeScan::pace(qint64 bytes) {
     if (m_options.bytesPerSecond <= 0)
@@ -215,12 +233,7 @@ Result<std::chrono::milliseconds> NativeScan::Fetch::answer(const broker::Slice&
         m_scan.strike(m_partitionScan, error);
         return std::unexpected(error);
     }
-    const auto took = Clock::now() - m_partitionScan->sentAt;
-    if (took < 150ms)
-        m_partitionScan->fetchBytes = std::max(
-            m_partitionScan->fetchBytes, std::min(m_scan.m_options.fetchBytesMax, m_partitionScan->fetchBytes * 2));
-    else if (took > 1000ms)
-        m_partitionScan->fetchBytes = std::max(kFetchBytesMin, m_partitionScan->fetchBytes / 2);
+    m_scan.adapt(m_worker, m_partitionScan);
 
     auto decoded = protocol::FetchResponse::decode(reader, m_version);
     const auto response = decoded

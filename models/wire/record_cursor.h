@@ -10,6 +10,7 @@
 #include "embedded-broker/base/buffer.h"
 
 #include <QtGlobal>
+#include <algorithm>
 #include <cstdint>
 #include <string_view>
 
@@ -106,12 +107,16 @@ public:
     explicit RecordCursor(const ScanBatch& batch) : m_batch(batch), m_reader(batch.records.data(), batch.records.data() + batch.records.size()) {}
 
     /// The next record that is wanted; false at the end and where the bytes are damaged.
-    bool next(RawRecord& record) {
+    [[gnu::always_inline]] bool next(RawRecord& record) {
         while (m_given < m_batch.recordCount) {
             ++m_given;
             const std::string_view body = m_reader.nullable();
             if (m_reader.failed() || body.data() == nullptr)
                 return fail();
+            // Each record's place follows from the one before, so the processor cannot fetch ahead by itself.
+            if (m_reader.left() > kPrefetchDistance + kPrefetchBytes)
+                for (std::size_t at = 0; at < std::min(body.size(), kPrefetchBytes); at += kCacheLine)
+                    __builtin_prefetch(m_reader.at() + kPrefetchDistance + at);
             VarReader inner(body.data(), body.data() + body.size());
             inner.skip(1); // attributes: none are defined
             const auto timestampDelta = inner.number();
@@ -142,6 +147,8 @@ public:
     [[nodiscard]] bool broken() const { return m_broken; }
 
 private:
+    static constexpr std::size_t kCacheLine = 64, kPrefetchDistance = 4096, kPrefetchBytes = 512;
+
     bool fail() {
         m_broken = true;
         m_given = m_batch.recordCount;

@@ -18,6 +18,7 @@ struct NativeScan::Worker {
     ConnectionContext around;
     std::shared_ptr<BrokerConnection> connection;
     std::size_t inFlight = 0;
+    std::size_t moreInFlight = 0;      ///< What it may add to inFlightOf(), because its broker is distant.
     std::optional<Error> failed;       ///< of the connection
     PartitionScan* scanning = nullptr; ///< its next fetch may be lost meanwhile:
     std::optional<Error> lost;

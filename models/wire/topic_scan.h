@@ -36,7 +36,7 @@ struct ScanOptions {
     bool checkCrc = false;             ///< of every batch; those that bring a match are checked in any case
     qint64 bytesMax = 0;               ///< stops after so many bytes from the wire; 0 = no cap
     qint64 bytesPerSecond = 0;         ///< 0 = no cap
-    int fetchBytesMax = 2 << 20;
+    int fetchBytesMax = 2 << 20;       ///< A distant broker gets larger fetches, unless this is lowered.
     std::chrono::milliseconds patience{30'000}; ///< a partition that brings nothing for so long is given up
     bool keepsConnections = false;              ///< Another run follows at once, and need not connect and log in again.
     bool leavesCompressed = false; ///< The sink reads ScanBatch::wire, so `records` is unpacked only by librdkafka.

@@ -8,6 +8,7 @@
 #include "tests/support/wire_broker.h"
 
 #include <QTest>
+#include <QThread>
 
 using namespace models;
 using namespace models::wire;
@@ -407,6 +408,30 @@ private slots:
         QVERIFY(readAll(configOf(broker), kept).end.has_value());
         QCOMPARE(kept.offsets[0], upTo(10));
         QCOMPARE(broker.fetchesTooEarly, 0);
+    }
+
+    void aDistantBrokerGetsLargerFetchesUnlessReadingIsLimited() {
+        WireBroker broker;
+        for (int i = 0; i < 12; ++i)
+            broker.logs[0].push_back(batchOf(i, 1));
+        int largest = 0;
+        broker.onMetadata = [](auto&) { QThread::msleep(200); };
+        broker.rawFetch = [&largest](const auto& request, auto&) {
+            largest = std::max(largest, request.maxBytes);
+            return false;
+        };
+        broker.onFetch = [&broker](int, std::int64_t offset, WireBroker::FetchAnswer& answer) {
+            const auto one = broker.logs[0][static_cast<std::size_t>(offset)].bytes.size();
+            answer.records = broker::protocol::Records(answer.records.slice().sub(0, one));
+        };
+        broker.start();
+        for (const qint64 bytesMax : {1 << 30, 0}) {
+            Kept kept;
+            readAll(configOf(broker), kept, {.bytesMax = bytesMax});
+            QCOMPARE(kept.offsets[0], upTo(12));
+            const auto guard = broker.lock();
+            QCOMPARE(largest > ScanOptions().fetchBytesMax, bytesMax == 0);
+        }
     }
 
     void stopsAtItsBudgetAndGoesOnWhereItWas() {
