@@ -195,7 +195,7 @@ int printReport(const models::replay::Report& report) {
         report.tally.sent == 1 ? u"1 message"_qs : u"%1 messages"_qs.arg(format::count(report.tally.sent)),
         format::bytes(report.tally.bytes), format::count(report.sentNow), format::duration(report.elapsedMs),
         format::rate(static_cast<double>(report.sentNow) / seconds)));
-    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived once"_qs
+    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived once in this replay"_qs
                : report.tally.repeatedMax > 0
                    ? u"none is missing; up to %1 may have arrived twice"_qs.arg(format::count(report.tally.repeatedMax))
                    : u"none is missing, none was sent twice"_qs);

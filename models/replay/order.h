@@ -41,6 +41,7 @@ enum class Placement { ByKey, Keep };
 struct Order {
     QString id;      ///< "r-8f3a1c20"; empty until it is planned
     QString request; ///< identity of what was asked for; empty until it is planned
+    qint64 job = 0;  ///< The same as a number that every computer agrees on, or 0 if that is not known.
     bool named = false; ///< `id` is the user's own: what is done under this name is never done again
     client::ClientConfig source;
     client::ClientConfig target;

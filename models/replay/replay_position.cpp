@@ -32,7 +32,10 @@ Result<QList<client::CommittedOffset>> toCommitted(const TargetPosition& positio
         offset.offset = position.positions.value(it.key(), 0);
         offset.metadata = client::kReplayPositionMark.toString() + it->join(u',');
         if (it.key() == 0)
-            offset.metadata += QStringLiteral(" sent=%1 bytes=%2").arg(position.tally.sent).arg(position.tally.bytes);
+            offset.metadata += QStringLiteral(" sent=%1 bytes=%2 job=%3")
+                                   .arg(position.tally.sent)
+                                   .arg(position.tally.bytes)
+                                   .arg(position.job);
         if (offset.metadata.size() > kMetadataBytesMax)
             return fail(ErrorCode::Invalid, Attempt::tr("replay to %1").arg(targetTopic),
                         Reason::tr("the source has too many partitions for a target with %1: its position does not fit")
@@ -72,6 +75,8 @@ Result<std::optional<TargetPosition>> fromCommitted(const QList<client::Committe
                 position.tally.sent = *value;
             else if (word.startsWith(u"bytes="))
                 position.tally.bytes = *value;
+            else if (word.startsWith(u"job="))
+                position.job = *value;
         }
     }
     return any ? std::optional(position) : std::nullopt;

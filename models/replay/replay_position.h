@@ -1,9 +1,10 @@
 #pragma once
-// Where a transactional replay keeps its position: as offsets of a group, committed in the same transaction as the messages. They are committed for the
-// target's own partitions, because the cluster accepts none of topics that it does not have; the position itself stands in their metadata text:
+// Where a transactional replay keeps its position: as offsets of a group, committed in the same transaction as the
+// messages. They are committed for the target's own partitions, because the cluster accepts none of topics that it does
+// not have; the position itself stands in their metadata text:
 //
-//     target partition t:  "samsa1 0:1200,3:980"  next offsets of source partitions 0 and 3 (those p with p mod targetPartitions == t)
-//     target partition 0 also  " sent=2180 bytes=318000"
+//     target partition t:  "samsa1 0:1200,3:980"  next offsets of source partitions 0 and 3 (those p with p mod
+//     targetPartitions == t) target partition 0 also  " sent=2180 bytes=318000 job=4711"
 //
 // Pure functions.
 
@@ -18,6 +19,7 @@ namespace models::replay {
 struct TargetPosition {
     QMap<int, qint64> positions;
     Tally tally;
+    qint64 job = 0; ///< The Order::job that the position belongs to. Earlier versions did not write it.
 };
 
 /// Kafka's default of offset.metadata.max.bytes; Invalid when a text would be longer.

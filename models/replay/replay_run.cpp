@@ -21,6 +21,9 @@ using Clock = std::chrono::steady_clock;
 
 constexpr auto kChunkTime = 1s;
 constexpr auto kSlowChunkTime = 4s; ///< more, for a batch that the rate holds up
+constexpr auto kSlowCommit = 150ms;
+constexpr auto kNarrowLinkCommit = 2s;
+constexpr qint64 kDistantScale = 16;
 constexpr auto kCommitTimeout = 60s;
 constexpr auto kStartWaitMax = 60s;
 constexpr auto kStartSlice = 2s; ///< of it, between two looks at whether it is still wished
@@ -85,12 +88,13 @@ private:
         tell();
 
         TRY(openTarget(plan));
+        if (m_prepared.transactional) // Before it is begun, so that a refused replay does not take the name.
+            TRY(positionFromTarget(crashed));
         // How it was begun decides how it goes on, so it is begun when its target is open: one that has no transactions can still be asked to do without.
         if (!m_begun)
             TRY(m_store.begin(m_order, m_order.request, m_prepared.transactional));
         m_begun = true;
         if (m_prepared.transactional) {
-            TRY(positionFromTarget(crashed));
             m_aborted = crashed;
         } else if (crashed) {
             m_tally.repeatedMax += std::min<qint64>(kPlainChunkMessages, offsetsLeft(m_positions));
@@ -167,15 +171,22 @@ private:
         if (!offsets)
             return std::unexpected(offsets.error());
         auto found = TRY(fromCommitted(*offsets, m_order.targetTopic));
+        if (found && found->job != 0 && m_order.job != 0 && found->job != m_order.job)
+            return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(m_order.id),
+                        Text::tr("another command has used this name for %1, perhaps on another computer: run that "
+                                 "command to continue it, or choose a new name to start from the beginning")
+                            .arg(m_order.targetTopic));
         if (found) {
             for (auto it = found->positions.cbegin(); it != found->positions.cend(); ++it)
                 m_positions[it.key()] = it.value();
             m_tally.sent = found->tally.sent;
             m_tally.bytes = found->tally.bytes;
+            if (m_order.job == 0)
+                m_order.job = found->job;
         } else if (m_tally.sent > 0 && offsetsLeft(m_positions) > 0) {
             // Offsets of a group go after offsets.retention.minutes. What this machine remembers is at most one portion behind.
             if (crashed)
-                m_tally.repeatedMax += kChunkMessages;
+                m_tally.repeatedMax += std::min(kDistantScale * kChunkMessages, offsetsLeft(m_positions));
             m_notes.append(
                 crashed
                     ? Text::tr("The position saved on the target has expired, so the one saved on this machine was "
@@ -219,6 +230,7 @@ private:
                 return std::unexpected(withArrivals(error));
             }
             m_aborted = true;
+            m_commitTook = {};
             m_progress.phase = Progress::Phase::Waiting;
             m_progress.waitingFor = error.toString();
             tell();
@@ -269,11 +281,15 @@ private:
     Result<void> portion() {
         m_progress.phase = Progress::Phase::Sending;
         qint64 messages = 0, bytes = 0;
-        const qint64 messagesMax = m_prepared.transactional ? kChunkMessages : kPlainChunkMessages;
+        // A commit takes several round trips. Where those are slow, a transaction holds more, within the same time.
+        // A very slow commit means a narrow link instead, over which more would not arrive before the timeout.
+        const bool isDistant = m_commitTook > kSlowCommit && m_commitTook < kNarrowLinkCommit;
+        const qint64 scale = m_prepared.transactional && isDistant ? kDistantScale : 1;
+        const qint64 messagesMax = scale * (m_prepared.transactional ? kChunkMessages : kPlainChunkMessages);
         const auto until = Clock::now() + kChunkTime;
         bool jump = false;
-        while (messages < messagesMax && bytes < kChunkBytes && Clock::now() < until && !m_reading.isEmpty() && !jump &&
-               !m_control.stopping() && !m_control.paused()) {
+        while (messages < messagesMax && bytes < scale * kChunkBytes && Clock::now() < until && !m_reading.isEmpty() &&
+               !jump && !m_control.stopping() && !m_control.paused()) {
             auto batch =
                 TRY(m_reader->poll(static_cast<int>(std::min<qint64>(1000, messagesMax - messages)), 4 << 20, 100ms));
             TRY(checkReadErrors(batch));
@@ -340,13 +356,16 @@ private:
     }
 
     Result<void> commit(qint64 messages) {
-        auto offsets = TRY(toCommitted({m_positions, m_tally}, m_order.targetTopic, m_prepared.target.partitions));
+        auto offsets =
+            TRY(toCommitted({m_positions, m_tally, m_order.job}, m_order.targetTopic, m_prepared.target.partitions));
+        const auto began = Clock::now();
         TRY(m_producer->commit(groupOf(m_order.id), offsets,
                                m_prepared.transactional ? kCommitTimeout : std::chrono::seconds(320)));
         m_inTransaction = false;
         m_committed = {m_positions, m_tally};
         TRY(checkpoint());
         const auto now = Clock::now();
+        m_commitTook = now - began;
         const double seconds = std::chrono::duration<double>(now - m_lastCommit).count();
         if (seconds > 0)
             m_progress.perSecond = m_progress.perSecond * 0.5 + 0.5 * static_cast<double>(messages) / seconds;
@@ -549,6 +568,7 @@ private:
     QStringList m_notes;
     std::optional<Error> m_lastError;
     qint64 m_sentBefore = 0;
+    Clock::duration m_commitTook{};
     Clock::time_point m_started, m_lastRead, m_lastCommit = Clock::now();
 };
 

@@ -44,6 +44,16 @@ QString requestOf(const Order& order, const QString& sourceCluster, const QStrin
     return timeRangeOf(order).isLimited() ? digest + QStringLiteral(" by-timestamp") : digest;
 }
 
+/// It leaves out how messages are decoded, which can name files and addresses of one computer.
+qint64 jobOf(Order order, const QString& sourceCluster, const QString& targetCluster) {
+    constexpr int kHexDigits = 12; // A request begins with its digest.
+    order.options.key = order.options.value = {};
+    order.options.registry.clear();
+    if (order.edits)
+        order.edits = std::make_shared<const Edits>(Edits{order.edits->list, order.edits->toOriginal, {}, {}, {}});
+    return requestOf(order, sourceCluster, targetCluster).left(kHexDigits).toLongLong(nullptr, 16) + 1;
+}
+
 /// Says why an import cannot be resumed whose request differs from the stored one.
 QString whyOther(const Order& order, const StoredReplay& earlier) {
     const auto now = readImportRequest(order.request), then = readImportRequest(earlier.request);
@@ -79,10 +89,12 @@ Result<void> restoreOptions(Order& order) {
 
 Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString& sourceIdentity) {
     Order& order = prepared.order;
-    if (order.request.isEmpty())
-        order.request =
-            requestOf(order, sourceIdentity,
-                      prepared.target.clusterId.isEmpty() ? order.target.bootstrapServers : prepared.target.clusterId);
+    if (order.request.isEmpty()) {
+        const QString& target =
+            prepared.target.clusterId.isEmpty() ? order.target.bootstrapServers : prepared.target.clusterId;
+        order.request = requestOf(order, sourceIdentity, target);
+        order.job = jobOf(order, sourceIdentity, target);
+    }
     auto earlier = order.id.isEmpty() ? store.unfinished(order.request) : store.find(order.id);
     if (earlier && !*earlier && order.id.isEmpty() &&
         digestOf(order.request) != order.request) // older requests are the digest alone
@@ -119,6 +131,7 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
                     whyOther(order, *prepared.earlier));
     order.id = prepared.earlier->id;
     order.request = prepared.earlier->request;
+    order.job = same ? order.job : 0;
     order.edits = prepared.earlier->edits;
     order.storedOptions = prepared.earlier->options;
     TRY(restoreOptions(order));

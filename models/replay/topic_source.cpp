@@ -19,8 +19,10 @@ public:
         , m_scan(std::move(scan))
         , m_thread([this, topic = owner.m_topic, ranges] {
             platform::nameThread("replay-read");
-            const auto end =
-                m_scan->run(topic, ranges, {.readCommitted = true, .checkCrc = true, .patience = kScanTimeout}, *this);
+            const auto end = m_scan->run(
+                topic, ranges,
+                {.readCommitted = true, .checkCrc = true, .fetchBytesMax = kFetchBytesMax, .patience = kScanTimeout},
+                *this);
             finish(end && *end == wire::ScanEnd::Finished ? State::Finished : State::Broken);
         }) {}
     ~ReadAhead() override {
@@ -50,6 +52,8 @@ public:
 
 private:
     static constexpr std::chrono::seconds kScanTimeout{5};
+    /// librdkafka sends one batch of a partition at a time, so the partitions must take turns in small pieces.
+    static constexpr int kFetchBytesMax = 1536 << 10;
     static constexpr std::size_t kQueuedBytesMax = 8 << 20;
 
     Result<void> take(int worker, const wire::ScanBatch& batch) override {

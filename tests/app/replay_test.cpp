@@ -278,6 +278,21 @@ private slots:
             QVERIFY(arrived > 0);
             QCOMPARE(extent(*counted), arrived);
         }
+        // On another computer, the same job under that name sends nothing, and another job is refused.
+        const QTemporaryDir otherHome;
+        const auto elsewhere = [&](const QStringList& more) {
+            auto other = environment;
+            other.insert(u"SAMSA_HOME"_qs, otherHome.path());
+            return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM),
+                              u"replay -t from --to-topic once --id nightly.1 -b"_qs.split(u' ') +
+                                  QStringList(QString::fromLatin1(servers)) + more,
+                              {}, other);
+        };
+        const auto another = elsewhere({u"--where"_qs, u"offset == 1"_qs});
+        const auto same = elsewhere({}); // The refusal has not taken the name.
+        QVERIFY2(same.code == 0, same.err.constData());
+        QVERIFY2(another.code != 0 && another.err.contains("choose a new name"), another.err.constData());
+        QCOMPARE(extent(*counted), arrived);
         // All of it was sent: asked again, it is a new replay, and a plan alone sends nothing.
         const qint64 before = extent(*watch);
         QProcess plan;
