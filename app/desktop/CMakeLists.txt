@@ -16,5 +16,4 @@ elseif(WIN32) # Started from the Explorer, it opens no console.
   target_sources(samsa-window PRIVATE window.rc)
   target_link_options(samsa-window PRIVATE -mwindows)
 endif()
-add_dependencies(samsa samsa-window)
 samsa_cold(app_desktop samsa-window)
