@@ -1,6 +1,6 @@
 #pragma once
-// Judges what clients do, from the brokers' observations and the timeline (docs/test-suites.md). It has no clock and does
-// no I/O. Where only a log can decide, it has questions, which its owner passes to the partition's leader.
+// Judges what clients do, from the brokers' observations and the timeline (docs/test-suites.md). It has no clock and
+// does no I/O. Where only a log can decide, it has questions, which its owner passes to the partition's leader.
 
 #include "embedded-broker/inspect/checkup_context.h"
 
