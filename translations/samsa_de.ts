@@ -5761,7 +5761,7 @@
   <message><source>broker %1 was killed, but %2 got no new leader within %3</source>
     <translation>Broker %1 wurde hart beendet, aber %2 hat innerhalb von %3 keinen neuen Leader erhalten</translation></message>
   <message><source>broker %1 was unregistered</source>
-    <translation>Broker %1 wurde abgemeldet</translation></message>
+    <translation>Broker %1 wurde ausgetragen</translation></message>
   <message><source>brokers %1</source>
     <translation>Broker %1</translation></message>
   <message><source>commit</source><comment>the marker that ends a transaction</comment>
@@ -9135,11 +9135,11 @@
   <message><source>Undo starts the moves again.</source>
     <translation>Rückgängigmachen startet die Verschiebungen erneut.</translation></message>
   <message><source>Unregister %1</source>
-    <translation>%1 abmelden</translation></message>
+    <translation>%1 austragen</translation></message>
   <message><source>Unregister broker</source>
-    <translation>Broker abmelden</translation></message>
+    <translation>Broker austragen</translation></message>
   <message><source>Unregistered %1</source>
-    <translation>%1 abgemeldet</translation></message>
+    <translation>%1 ausgetragen</translation></message>
   <message><source>Use it for a broker that is new or was drained.</source>
     <translation>Für einen Broker, der neu ist oder geleert wurde.</translation></message>
   <message><source>Users and client IDs take producer_byte_rate, consumer_byte_rate, request_percentage and controller_mutation_rate. IP addresses take connection_creation_rate.</source>
@@ -12075,6 +12075,8 @@
     <translation>und %1 weitere Änderung</translation></message>
   <message><source>and %1 more changes</source>
     <translation>und %1 weitere Änderungen</translation></message>
+  <message><source>another command has used this name for %1, perhaps on another computer: run that command to continue it, or choose a new name to start from the beginning</source>
+    <translation>ein anderer Befehl hat diesen Namen für %1 verwendet, vielleicht auf einem anderen Computer: Führen Sie jenen Befehl aus, um ihn fortzusetzen, oder wählen Sie einen neuen Namen, um von vorn zu beginnen</translation></message>
   <message><source>another process has already finished it</source>
     <translation>ein anderer Prozess hat es bereits beendet</translation></message>
   <message><source>another process is running it</source>
@@ -15429,6 +15431,8 @@
     <translation>%1 hat die Anmeldung abgelehnt</translation></message>
   <message><source>Cannot connect to %1 with these settings</source>
     <translation>Mit diesen Einstellungen ist keine Verbindung zu %1 möglich</translation></message>
+  <message><source>Choose one under Topics.</source>
+    <translation>Wählen Sie eines unter „Topics“.</translation></message>
   <message><source>Connect to see its brokers, topics and groups.</source>
     <translation>Verbinden Sie sich, um seine Broker, Topics und Gruppen zu sehen.</translation></message>
   <message><source>Its data is kept. Start it to continue.</source>
@@ -15437,6 +15441,8 @@
     <translation>Kafka listet nur die Topics und Gruppen auf, die Sie beschreiben dürfen. Bitten Sie einen Administrator um eine ACL mit der Operation Describe.</translation></message>
   <message><source>No secure connection to %1</source>
     <translation>Keine sichere Verbindung zu %1</translation></message>
+  <message><source>No topic is open</source>
+    <translation>Kein Topic geöffnet</translation></message>
   <message><source>Nothing is visible to this login</source>
     <translation>Für diese Anmeldung ist nichts sichtbar</translation></message>
   <message><source>The vault holds the password for %1. Unlock it to connect to %1 automatically.</source>
@@ -16259,7 +16265,7 @@
   <message><source>unread messages</source>
     <translation>ungelesene Nachrichten</translation></message>
   <message><source>unregister broker</source>
-    <translation>Broker abmelden</translation></message>
+    <translation>Broker austragen</translation></message>
   <message><source>vault</source>
     <translation>Tresor</translation></message>
 </context>
@@ -18670,6 +18676,8 @@
     <translation>%1 jetzt %2, höchstens %3</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
+  <message><source>%1, mean of %2</source>
+    <translation>%1, Mittel über %2</translation></message>
   <message><source>%1: no data for the last %2.</source>
     <translation>%1: keine Daten im letzten Zeitraum (%2).</translation></message>
   <message><source>Back to live</source>
@@ -20231,6 +20239,8 @@
     <translation>Diese Nachricht bearbeiten und an ihr ursprüngliches Topic zurücksenden</translation></message>
   <message><source>Failed messages</source>
     <translation>Gescheiterte Nachrichten</translation></message>
+  <message><source>Filter by key or error</source>
+    <translation>Nach Key oder Fehler filtern</translation></message>
   <message><source>Its error, payload and stack trace appear here.</source>
     <translation>Ihr Fehler, ihr Inhalt und ihr Stacktrace erscheinen hier.</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
@@ -20239,6 +20249,10 @@
     <translation>In allen Nachrichten dieses Topics nach Dead Letters suchen</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
     <translation>Die Dead Letters von %1 in einem anderen Topic suchen</translation></message>
+  <message><source>Look in %1 itself</source>
+    <translation>In %1 selbst suchen</translation></message>
+  <message><source>No dead letter matches.</source>
+    <translation>Kein Dead Letter passt.</translation></message>
   <message><source>No dead letters in %1</source>
     <translation>Keine Dead Letters in %1</translation></message>
   <message><source>No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share group.</source>
@@ -20293,12 +20307,16 @@
     <translation>Es gibt keine Nachrichten zum Zurücksenden</translation></message>
   <message><source>There is no stack trace</source>
     <translation>Es gibt keinen Stacktrace</translation></message>
+  <message><source>These are the dead letters in %1.</source>
+    <translation>Dies sind die Dead Letters in %1.</translation></message>
   <message><source>These dead letters could not be masked, so they are not listed.</source>
     <translation>Diese Dead Letters konnten nicht maskiert werden und sind daher nicht aufgeführt.</translation></message>
   <message><source>They could not be masked, or the masking rules cover their error headers. %1</source>
     <translation>Sie konnten nicht maskiert werden, oder die Maskierungsregeln erfassen ihre Fehler-Header. %1</translation></message>
   <message><source>What went wrong</source>
     <translation>Was schiefging</translation></message>
+  <message><source>partition %1, offset %2</source>
+    <translation>Partition %1, Offset %2</translation></message>
   <message><source>reading…</source>
     <translation>wird gelesen…</translation></message>
   <message><source>the stack trace</source>
@@ -22162,7 +22180,7 @@
   <message><source>This cluster does not report a KRaft quorum.</source>
     <translation>Dieser Cluster meldet kein KRaft-Quorum.</translation></message>
   <message><source>Unregister</source>
-    <translation>Abmelden</translation></message>
+    <translation>Austragen</translation></message>
   <message><source>replicas of hidden topics are not counted</source>
     <translation>Replikate verborgener Topics werden nicht gezählt</translation></message>
   <message><source>replication is throttled</source>
@@ -22420,6 +22438,8 @@
     <translation>Key</translation></message>
   <message><source>Key: %1</source>
     <translation>Key: %1</translation></message>
+  <message><source>More</source>
+    <translation>Mehr</translation></message>
   <message><source>No message selected</source>
     <translation>Keine Nachricht ausgewählt</translation></message>
   <message><source>Partition %1, offset %2, %3</source>
@@ -23591,10 +23611,6 @@
     <translation>Änderungen an Produktionsnachrichten oder maskierten Nachrichten werden nicht für ein anderes Ziel übernommen. Geben Sie sie erneut ein.</translation></message>
   <message><source>Choose a topic first</source>
     <translation>Wählen Sie zuerst ein Topic</translation></message>
-  <message><source>Copy</source>
-    <translation>Kopieren</translation></message>
-  <message><source>Copy %1</source>
-    <translation>%1 kopieren</translation></message>
   <message><source>Enter the target topic, or choose another cluster.</source>
     <translation>Geben Sie das Ziel-Topic ein, oder wählen Sie einen anderen Cluster.</translation></message>
   <message><source>It is running</source>
@@ -23613,8 +23629,10 @@
     <translation>Einen gespeicherten Kopiervorgang öffnen oder löschen</translation></message>
   <message><source>Partitioner</source>
     <translation>Partitioner</translation></message>
+  <message><source>Replay</source>
+    <translation>Replay</translation></message>
   <message><source>Replay %1</source>
-    <translation>%1 erneut senden</translation></message>
+    <translation>Replay: %1</translation></message>
   <message><source>Samsa cannot open its database</source>
     <translation>Samsa kann seine Datenbank nicht öffnen</translation></message>
   <message><source>Save template</source>
@@ -23623,8 +23641,6 @@
     <translation>Vorlage %1 gespeichert</translation></message>
   <message><source>Schemas</source>
     <translation>Schemas</translation></message>
-  <message><source>Send back %1</source>
-    <translation>%1 zurücksenden</translation></message>
   <message><source>Send each message to the topic and partition where it failed, without its error headers</source>
     <translation>Jede Nachricht ohne ihre Fehler-Header an das Topic und die Partition senden, wo sie fehlschlug</translation></message>
   <message><source>Several topics can only be copied to another cluster. Choose one as the target.</source>
@@ -23882,8 +23898,6 @@
     <translation>Dieses Feld nicht maskieren</translation></message>
   <message><source>Example: partition %1, offset %2</source>
     <translation>Beispiel: Partition %1, Offset %2</translation></message>
-  <message><source>Field</source>
-    <translation>Feld</translation></message>
   <message><source>Field to mask</source>
     <translation>Zu maskierendes Feld</translation></message>
   <message><source>Hide originals</source>
@@ -23900,8 +23914,6 @@
     <translation>Nächste Nachricht</translation></message>
   <message><source>Nothing is masked.</source>
     <translation>Nichts wird maskiert.</translation></message>
-  <message><source>Rule</source>
-    <translation>Regel</translation></message>
   <message><source>Show originals</source>
     <translation>Originale anzeigen</translation></message>
   <message><source>There is no example yet.</source>
@@ -23980,8 +23992,6 @@
     <translation><numerusform>%n Schema auf %1 registrieren</numerusform><numerusform>%n Schemas auf %1 registrieren</numerusform></translation></message>
   <message><source>Schema IDs are rewritten.</source>
     <translation>Schema-IDs werden umgeschrieben.</translation></message>
-  <message numerus="yes"><source>See %n warning(s) below.</source>
-    <translation><numerusform>Beachten Sie die Warnung unten.</numerusform><numerusform>Beachten Sie die %n Warnungen unten.</numerusform></translation></message>
   <message><source>The error headers are left out, and the dead letters stay.</source>
     <translation>Die Fehler-Header werden ausgelassen, und die Dead Letters bleiben erhalten.</translation></message>
   <message><source>The messages that you tried are left out.</source>
@@ -24019,8 +24029,6 @@
     <translation>Schließen</translation></message>
   <message><source>Continue</source>
     <translation>Fortsetzen</translation></message>
-  <message><source>Copy</source>
-    <translation>Kopieren</translation></message>
   <message><source>Copy %1 to %2</source>
     <translation>%1 nach %2 kopieren</translation></message>
   <message><source>Could not save %1: %2</source>
@@ -24053,6 +24061,8 @@
     <translation>Den ganzen Bereich lesen, um die passenden Nachrichten zu zählen</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
+  <message><source>Replay</source>
+    <translation>Replay</translation></message>
   <message><source>Replay %1</source>
     <translation>%1 erneut senden</translation></message>
   <message><source>Replay progress</source>
@@ -25464,8 +25474,6 @@
     <translation>%1 ist für diese Anmeldung nicht sichtbar</translation></message>
   <message><source>Ask an administrator for an ACL with the Describe operation.</source>
     <translation>Bitten Sie die Administration um eine ACL mit der Operation Describe.</translation></message>
-  <message><source>Choose one under Topics.</source>
-    <translation>Wählen Sie eines unter „Topics“.</translation></message>
   <message><source>It does not exist, or this login may not describe it.</source>
     <translation>Es existiert nicht, oder dieser Anmeldung fehlt dafür das Recht Describe.</translation></message>
   <message><source>It may have been deleted, or does not exist yet.</source>
@@ -25474,8 +25482,6 @@
     <translation>Das Topic wird von %1 geladen</translation></message>
   <message><source>No topic %1 is visible</source>
     <translation>Kein Topic %1 ist sichtbar</translation></message>
-  <message><source>No topic is open</source>
-    <translation>Kein Topic geöffnet</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
   <message><source>Reload this topic</source>
@@ -25679,6 +25685,8 @@
     <translation>Jetzt</translation></message>
   <message><source>On %1. Nothing has been changed yet.</source>
     <translation>Auf %1. Noch wurde nichts geändert.</translation></message>
+  <message numerus="yes"><source>The list continues below with %n more line(s).</source>
+    <translation><numerusform>Die Liste geht unten mit %n weiteren Zeile weiter.</numerusform><numerusform>Die Liste geht unten mit %n weiteren Zeilen weiter.</numerusform></translation></message>
   <message><source>Type “%1” to confirm.</source>
     <translation>Geben Sie zur Bestätigung „%1“ ein.</translation></message>
   <message><source>Unlock…</source>

@@ -891,8 +891,6 @@
     <translation><numerusform>Mask %n field</numerusform><numerusform>Mask %n fields</numerusform></translation></message>
   <message numerus="yes"><source>Register %n schema(s) on %1</source>
     <translation><numerusform>Register %n schema on %1</numerusform><numerusform>Register %n schemas on %1</numerusform></translation></message>
-  <message numerus="yes"><source>See %n warning(s) below.</source>
-    <translation><numerusform>See %n warning below.</numerusform><numerusform>See %n warnings below.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::schemas::SchemasPage</name>
@@ -1006,6 +1004,8 @@
   <name>ui::widgets::PlanDialog</name>
   <message numerus="yes"><source>(%n more)</source>
     <translation><numerusform>(%n more)</numerusform><numerusform>(%n more)</numerusform></translation></message>
+  <message numerus="yes"><source>The list continues below with %n more line(s).</source>
+    <translation><numerusform>The list continues below with %n more line.</numerusform><numerusform>The list continues below with %n more lines.</numerusform></translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
 </context>

@@ -12075,6 +12075,8 @@
     <translation>以及另外 %1 项更改</translation></message>
   <message><source>and %1 more changes</source>
     <translation>以及另外 %1 项更改</translation></message>
+  <message><source>another command has used this name for %1, perhaps on another computer: run that command to continue it, or choose a new name to start from the beginning</source>
+    <translation>另一条命令已对 %1 使用此名称，可能是在另一台计算机上：运行那条命令可继续，或选择新名称从头开始</translation></message>
   <message><source>another process has already finished it</source>
     <translation>另一个进程已将其完成</translation></message>
   <message><source>another process is running it</source>
@@ -15429,6 +15431,8 @@
     <translation>%1 拒绝了登录</translation></message>
   <message><source>Cannot connect to %1 with these settings</source>
     <translation>无法使用这些配置连接到 %1</translation></message>
+  <message><source>Choose one under Topics.</source>
+    <translation>请在“主题”中选择一个。</translation></message>
   <message><source>Connect to see its brokers, topics and groups.</source>
     <translation>连接后可查看其 Broker、主题和组。</translation></message>
   <message><source>Its data is kept. Start it to continue.</source>
@@ -15437,6 +15441,8 @@
     <translation>Kafka 只列出您有权查看的主题和组。请向管理员申请带有 Describe 操作的 ACL。</translation></message>
   <message><source>No secure connection to %1</source>
     <translation>无法与 %1 建立安全连接</translation></message>
+  <message><source>No topic is open</source>
+    <translation>未打开主题</translation></message>
   <message><source>Nothing is visible to this login</source>
     <translation>此登录身份看不到任何内容</translation></message>
   <message><source>The vault holds the password for %1. Unlock it to connect to %1 automatically.</source>
@@ -18670,6 +18676,8 @@
     <translation>%1 当前 %2，最高 %3</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
+  <message><source>%1, mean of %2</source>
+    <translation>%1，%2 平均值</translation></message>
   <message><source>%1: no data for the last %2.</source>
     <translation>%1：最近 %2 没有数据。</translation></message>
   <message><source>Back to live</source>
@@ -20231,6 +20239,8 @@
     <translation>编辑此消息并发回其原主题</translation></message>
   <message><source>Failed messages</source>
     <translation>失败的消息</translation></message>
+  <message><source>Filter by key or error</source>
+    <translation>按键或错误筛选</translation></message>
   <message><source>Its error, payload and stack trace appear here.</source>
     <translation>其错误、内容和堆栈跟踪会显示在这里。</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
@@ -20239,6 +20249,10 @@
     <translation>在此主题的所有消息中查找死信</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
     <translation>在其他主题中查找 %1 的死信</translation></message>
+  <message><source>Look in %1 itself</source>
+    <translation>在 %1 本身中查找</translation></message>
+  <message><source>No dead letter matches.</source>
+    <translation>没有匹配的死信。</translation></message>
   <message><source>No dead letters in %1</source>
     <translation>%1 中没有死信</translation></message>
   <message><source>No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share group.</source>
@@ -20293,12 +20307,16 @@
     <translation>没有可发回的消息</translation></message>
   <message><source>There is no stack trace</source>
     <translation>没有堆栈跟踪</translation></message>
+  <message><source>These are the dead letters in %1.</source>
+    <translation>这些是 %1 中的死信。</translation></message>
   <message><source>These dead letters could not be masked, so they are not listed.</source>
     <translation>这些死信无法脱敏，因此未列出。</translation></message>
   <message><source>They could not be masked, or the masking rules cover their error headers. %1</source>
     <translation>它们无法脱敏，或脱敏规则覆盖了其错误消息头。%1</translation></message>
   <message><source>What went wrong</source>
     <translation>出错原因</translation></message>
+  <message><source>partition %1, offset %2</source>
+    <translation>分区 %1，偏移量 %2</translation></message>
   <message><source>reading…</source>
     <translation>正在读取…</translation></message>
   <message><source>the stack trace</source>
@@ -22420,6 +22438,8 @@
     <translation>键</translation></message>
   <message><source>Key: %1</source>
     <translation>键：%1</translation></message>
+  <message><source>More</source>
+    <translation>更多</translation></message>
   <message><source>No message selected</source>
     <translation>未选择消息</translation></message>
   <message><source>Partition %1, offset %2, %3</source>
@@ -23591,10 +23611,6 @@
     <translation>对生产环境消息或脱敏消息的修改不会保留到其他目标。请重新输入。</translation></message>
   <message><source>Choose a topic first</source>
     <translation>请先选择主题</translation></message>
-  <message><source>Copy</source>
-    <translation>复制</translation></message>
-  <message><source>Copy %1</source>
-    <translation>复制 %1</translation></message>
   <message><source>Enter the target topic, or choose another cluster.</source>
     <translation>请输入目标主题，或选择另一个集群。</translation></message>
   <message><source>It is running</source>
@@ -23613,6 +23629,8 @@
     <translation>打开或删除已保存的复制任务</translation></message>
   <message><source>Partitioner</source>
     <translation>分区器</translation></message>
+  <message><source>Replay</source>
+    <translation>重放</translation></message>
   <message><source>Replay %1</source>
     <translation>重放 %1</translation></message>
   <message><source>Samsa cannot open its database</source>
@@ -23623,8 +23641,6 @@
     <translation>已保存模板 %1</translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
-  <message><source>Send back %1</source>
-    <translation>发回 %1</translation></message>
   <message><source>Send each message to the topic and partition where it failed, without its error headers</source>
     <translation>将每条消息发送到其失败时所在的主题和分区，不带错误消息头</translation></message>
   <message><source>Several topics can only be copied to another cluster. Choose one as the target.</source>
@@ -23882,8 +23898,6 @@
     <translation>不对此字段脱敏</translation></message>
   <message><source>Example: partition %1, offset %2</source>
     <translation>示例：分区 %1，偏移量 %2</translation></message>
-  <message><source>Field</source>
-    <translation>字段</translation></message>
   <message><source>Field to mask</source>
     <translation>要脱敏的字段</translation></message>
   <message><source>Hide originals</source>
@@ -23900,8 +23914,6 @@
     <translation>下一条消息</translation></message>
   <message><source>Nothing is masked.</source>
     <translation>没有脱敏任何内容。</translation></message>
-  <message><source>Rule</source>
-    <translation>规则</translation></message>
   <message><source>Show originals</source>
     <translation>显示原始值</translation></message>
   <message><source>There is no example yet.</source>
@@ -23980,8 +23992,6 @@
     <translation><numerusform>在 %1 上注册 %n 个 Schema</numerusform></translation></message>
   <message><source>Schema IDs are rewritten.</source>
     <translation>Schema ID 将被改写。</translation></message>
-  <message numerus="yes"><source>See %n warning(s) below.</source>
-    <translation><numerusform>请查看下方的 %n 个警告。</numerusform></translation></message>
   <message><source>The error headers are left out, and the dead letters stay.</source>
     <translation>不包含错误消息头，死信会保留。</translation></message>
   <message><source>The messages that you tried are left out.</source>
@@ -24019,8 +24029,6 @@
     <translation>关闭</translation></message>
   <message><source>Continue</source>
     <translation>继续</translation></message>
-  <message><source>Copy</source>
-    <translation>复制</translation></message>
   <message><source>Copy %1 to %2</source>
     <translation>将 %1 复制到 %2</translation></message>
   <message><source>Could not save %1: %2</source>
@@ -24053,6 +24061,8 @@
     <translation>读取整个范围以统计匹配的消息</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
+  <message><source>Replay</source>
+    <translation>重放</translation></message>
   <message><source>Replay %1</source>
     <translation>重放 %1</translation></message>
   <message><source>Replay progress</source>
@@ -25464,8 +25474,6 @@
     <translation>%1 对此登录身份不可见</translation></message>
   <message><source>Ask an administrator for an ACL with the Describe operation.</source>
     <translation>请向管理员申请带有 Describe 操作的 ACL。</translation></message>
-  <message><source>Choose one under Topics.</source>
-    <translation>请在“主题”中选择一个。</translation></message>
   <message><source>It does not exist, or this login may not describe it.</source>
     <translation>它不存在，或此登录身份对它没有 Describe 权限。</translation></message>
   <message><source>It may have been deleted, or does not exist yet.</source>
@@ -25474,8 +25482,6 @@
     <translation>正在从 %1 加载主题</translation></message>
   <message><source>No topic %1 is visible</source>
     <translation>看不到主题 %1</translation></message>
-  <message><source>No topic is open</source>
-    <translation>未打开主题</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Reload this topic</source>
@@ -25679,6 +25685,8 @@
     <translation>当前</translation></message>
   <message><source>On %1. Nothing has been changed yet.</source>
     <translation>在 %1 上。尚未做任何更改。</translation></message>
+  <message numerus="yes"><source>The list continues below with %n more line(s).</source>
+    <translation><numerusform>列表在下方继续，还有 %n 行。</numerusform></translation></message>
   <message><source>Type “%1” to confirm.</source>
     <translation>输入“%1”以确认。</translation></message>
   <message><source>Unlock…</source>

@@ -146,7 +146,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         QList<ui::shell::SidebarCluster> clusters;
         for (const auto& section : m_main->sections())
             clusters += section.clusters;
-        // Of two topics with one name, Enter opens the current cluster's.
+        // Other clusters must not use up the places of the current one's.
         std::stable_partition(clusters.begin(), clusters.end(),
                               [here = m_main->place().cluster](const auto& cluster) { return cluster.key == here; });
         for (const auto& cluster : std::as_const(clusters)) {
@@ -154,24 +154,21 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
             if (!session)
                 continue;
             const QString where = cluster.production ? tr("%1 · production").arg(cluster.name) : cluster.name;
+            const auto add = [&](const QString& what, const QString& kind, const QString& name) {
+                items.append({.kind = what,
+                              .text = name,
+                              .note = where,
+                              .location = {cluster.key, kind, name, {}},
+                              .isElsewhere = cluster.key != m_main->place().cluster});
+            };
             if (session->topics() && m_pages.find(QStringLiteral("messages")))
                 for (const auto& topic : session->topics()->topics)
                     if (items.size() < max && fits(tr("Topic"), topic.name))
-                        items.append({tr("Topic"),
-                                      topic.name,
-                                      where,
-                                      {cluster.key, QStringLiteral("messages"), topic.name, {}},
-                                      {},
-                                      true});
+                        add(tr("Topic"), QStringLiteral("messages"), topic.name);
             if (session->groups() && m_pages.find(QStringLiteral("groups")))
                 for (const auto& group : session->groups()->groups)
                     if (items.size() < max && fits(tr("Group"), group.id))
-                        items.append({tr("Group"),
-                                      group.id,
-                                      where,
-                                      {cluster.key, QStringLiteral("groups"), group.id, {}},
-                                      {},
-                                      true});
+                        add(tr("Group"), QStringLiteral("groups"), group.id);
         }
         return items;
     });

@@ -2,8 +2,10 @@
 
 #include <QCoreApplication>
 #include <QLibraryInfo>
+#include <QMultiHash>
 #include <atomic>
 #include <clocale>
+#include <mutex>
 
 namespace models::language {
 namespace {
@@ -15,6 +17,18 @@ constexpr const char* kAnyContext = "*";
 
 std::atomic<int> foreignTranslations = 0;
 thread_local int englishScopes = 0;
+
+constexpr qsizetype kLabelMax = 48;
+std::mutex labelsMutex;
+QMultiHash<QString, QByteArray> labels; ///< From a translation to its sources.
+
+void rememberLabel(const QString& translated, const char* source) {
+    if (translated.size() > kLabelMax)
+        return;
+    const std::scoped_lock lock(labelsMutex);
+    if (!labels.contains(translated, QByteArray::fromRawData(source, qstrlen(source))))
+        labels.insert(translated, source);
+}
 
 QString lookUp(const QTranslator& catalog, const char* context, const char* source, const char* note, int n) {
     const QString text = catalog.translate(context, source, note, n);
@@ -66,8 +80,10 @@ QString Translation::translate(const char* context, const char* source, const ch
         QString text = m_qt.translate(context, source, note, n);
         if (text.isEmpty())
             text = lookUp(m_own, context, source, note, n);
-        if (!text.isEmpty())
+        if (!text.isEmpty()) {
+            rememberLabel(text, source);
             return text;
+        }
     }
     if (n < 0)
         return {};
@@ -75,6 +91,14 @@ QString Translation::translate(const char* context, const char* source, const ch
     if (InEnglish::isActive()) // Qt would write the number in the default locale.
         text.replace(u"%Ln"_s, QLocale(QLocale::English).toString(n));
     return text;
+}
+
+QStringList englishOf(const QString& translated) {
+    const std::scoped_lock lock(labelsMutex);
+    QStringList sources;
+    for (const QByteArray& source : labels.values(translated))
+        sources.append(QString::fromUtf8(source));
+    return sources;
 }
 
 void ignoreSystemLocale() {

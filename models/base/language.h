@@ -26,6 +26,10 @@ private:
     bool m_isForeign;
 };
 
+/// The English texts that tr() has translated into this short text so far. It lets a search find a label by its
+/// English name. Any thread.
+QStringList englishOf(const QString& translated);
+
 /// For commands: numbers, dates and the system's error messages are English whatever the locale is. Call it once the
 /// QCoreApplication exists, because that applies the locale.
 void ignoreSystemLocale();

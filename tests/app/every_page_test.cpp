@@ -126,6 +126,22 @@ private slots:
         });
     }
 
+    void noPageWaitsForATopicThatWasNotNamed() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = rig.startCluster(u"a"_s);
+            rig.openWindow();
+            rig.connectTo(key);
+            ui::shell::PageRegistry pages;
+            app::desktop::registerPages(pages, rig.services());
+            for (const auto& spec : pages.entries()) {
+                if (!spec.requiresName || !spec.make)
+                    continue;
+                rig.main().go({key, spec.kind, {}, {}});
+                UNTIL(visibleIn<QProgressBar>(*rig.main().page()).isEmpty());
+            }
+        });
+    }
+
     void aCopyIsNotAimedAtALockedCluster() {
         Rig::attempt([](Rig& rig) {
             const QString source = rig.startCluster(u"a"_s);

@@ -41,6 +41,21 @@ QVector<ChartPoint> pointsOf(const QList<models::metrics::Bucket>& buckets) {
     return points;
 }
 
+QList<models::metrics::Bucket> averaged(const QList<models::metrics::Bucket>& buckets) {
+    auto result = buckets;
+    for (qsizetype i = 0; i < buckets.size(); ++i) {
+        double sum = 0;
+        qsizetype count = 0;
+        for (;
+             count <= i && !buckets[i - count].isGap() && buckets[i].endMs - buckets[i - count].startMs <= kRateMeanMs;
+             ++count)
+            sum += buckets[i - count].mean;
+        if (count > 0)
+            result[i].min = result[i].max = result[i].mean = sum / static_cast<double>(count);
+    }
+    return result;
+}
+
 Cut alignedCut(qint64 fromMs, qint64 toMs, int columns) {
     if (columns <= 0 || toMs <= fromMs)
         return {};

@@ -21,6 +21,12 @@ struct ChartPoint {
 /// At most two points for each bucket: its extremes, in the order that keeps the line short. A gap gives one NaN.
 QVector<ChartPoint> pointsOf(const QList<models::metrics::Bucket>& buckets);
 
+/// A rate is counted once a second, so a few messages make it jump. Charts draw its mean over this time.
+inline constexpr qint64 kRateMeanMs = 5000;
+/// Gives each bucket the mean of those that began within kRateMeanMs before it. A gap starts the mean again, and a
+/// bucket that is longer keeps its extremes.
+QList<models::metrics::Bucket> averaged(const QList<models::metrics::Bucket>& buckets);
+
 /// The span of a cut so that columns stand still while the window moves: `from` and `to` lie on multiples of a column's width, and
 /// together they cover [fromMs, toMs) in at most `columns` + 2 columns.
 struct Cut {

@@ -32,6 +32,26 @@ theme::Tone toneOf(int severity) {
     return severity >= 2 ? theme::Tone::Bad : severity == 1 ? theme::Tone::Warn : severity < 0 ? theme::Tone::Good : theme::Tone::Neutral;
 }
 
+bool isRate(Unit unit) {
+    return unit == Unit::MessagesPerSecond || unit == Unit::BytesPerSecond;
+}
+
+/// The value of the point that is nearest to a time.
+double drawnAt(const QVector<ChartPoint>& points, qint64 timeMs) {
+    const auto distance = [timeMs](const ChartPoint& point) {
+        return std::abs(point.key * 1000 - static_cast<double>(timeMs));
+    };
+    return points.isEmpty() ? models::metrics::kGap : std::ranges::min(points, {}, distance).value;
+}
+
+/// A topic or group gets the same color at every start, unless another line has it.
+int preferredColour(const ChartLine& line) {
+    constexpr int kClearColors = 4; // The others, olive and gray, are left for such lines.
+    using models::metrics::Scope;
+    const bool isNamed = line.key.scope == Scope::Topic || line.key.scope == Scope::Group;
+    return isNamed && line.name == line.key.entity ? qChecksum(line.name.toUtf8()) % kClearColors : 0;
+}
+
 } // namespace
 
 TimeChart::TimeChart(const QString& title, Unit unit, const models::metrics::MetricsStore* store, TimeAxis* axis,
@@ -120,14 +140,18 @@ void TimeChart::setLines(const QList<ChartLine>& lines) {
     QStringList names;
     QVector<int> colours;
     const int count = static_cast<int>(theme::of(this).series.size());
+    auto byEntity = lines; // Their order follows the traffic, which must not decide who gets a contested color.
+    std::ranges::stable_sort(byEntity, {}, [](const ChartLine& line) { return line.key.entity; });
+    for (const auto& line : std::as_const(byEntity)) {
+        if (m_colours.contains(line.name))
+            continue;
+        int colour = preferredColour(line);
+        for (int tried = 1; taken.contains(colour) && tried < count; ++tried)
+            colour = (colour + 1) % count;
+        m_colours.insert(line.name, colour);
+        taken.insert(colour);
+    }
     for (const auto& line : lines) {
-        if (!m_colours.contains(line.name)) {
-            int colour = 0;
-            while (taken.contains(colour) && colour < count - 1)
-                ++colour;
-            m_colours.insert(line.name, colour);
-            taken.insert(colour);
-        }
         names.append(line.name);
         colours.append(m_colours.value(line.name));
     }
@@ -212,13 +236,16 @@ void TimeChart::refresh() {
         emit sourceNoteChanged();
     }
     QVector<ChartPlot::Line> lines;
+    m_drawn.clear();
     double highest = 0;
     bool any = false;
     for (qsizetype i = 0; i < m_lines.size(); ++i) {
         ChartPlot::Line line;
         line.colour = m_colours.value(m_lines[i].name);
         line.filled = i == 0;
-        line.points = pointsOf(m_past->cut(m_lines[i].key, cut.fromMs, cut.toMs, cut.columns));
+        const auto buckets = m_past->cut(m_lines[i].key, cut.fromMs, cut.toMs, cut.columns);
+        line.points = pointsOf(isRate(m_unit) ? averaged(buckets) : buckets);
+        m_drawn.append(line.points);
         for (const auto& point : line.points) {
             m_level = m_level && (std::isnan(point.value) || point.value == std::max(0.0, m_newest[i]));
             if (!std::isnan(point.value)) {
@@ -410,8 +437,11 @@ void TimeChart::paintCursor(QPainter* painter, const QRect& plot) const {
     int nameWidth = 0;
     int valueWidth = 0;
     const qint64 column = std::max<qint64>(1, m_axis->spanMs() / std::max(1, plot.width()));
+    const bool isMean = isRate(m_unit) && std::max(column, m_store->stepMs()) * 2 <= kRateMeanMs;
     for (const auto& line : m_lines) {
-        const double value = m_past->valueAt(line.key, time, column);
+        double value = m_past->valueAt(line.key, time, column);
+        if (isMean && !std::isnan(value))
+            value = drawnAt(m_drawn.value(rows.size()), time);
         const QColor colour = t.series[static_cast<std::size_t>(m_colours.value(line.name)) % t.series.size()];
         if (!std::isnan(value)) {
             painter->setPen(QPen(t.panel, 1.5));
@@ -422,7 +452,9 @@ void TimeChart::paintCursor(QPainter* painter, const QRect& plot) const {
         nameWidth = std::max(nameWidth, metrics.horizontalAdvance(rows.last().name));
         valueWidth = std::max(valueWidth, metrics.horizontalAdvance(rows.last().value));
     }
-    const QString clock = momentLabel(time, m_axis->nowMs());
+    QString clock = momentLabel(time, m_axis->nowMs());
+    if (isMean)
+        clock = tr("%1, mean of %2").arg(clock, models::format::duration(kRateMeanMs));
     const int lineHeight = metrics.height() + 3;
     const int width = std::max(16 + nameWidth + 16 + valueWidth, metrics.horizontalAdvance(clock)) + 20;
     const int height = static_cast<int>(rows.size() + 1) * lineHeight + 12;

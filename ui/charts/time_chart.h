@@ -125,6 +125,7 @@ private:
     ChartLegend* m_legend;
     QList<ChartLine> m_lines;
     QHash<QString, int> m_colours;
+    QList<QVector<ChartPoint>> m_drawn; ///< The points of each line.
     ValueScale m_scale{0, 0};
     QString m_emptyText;
     QString m_sourceNote;

@@ -26,6 +26,7 @@ PartEditor::PartEditor(Composer* composer, bool ofKey, QWidget* parent)
     , m_ofKey(ofKey) {
     setAccessibleName(ofKey ? tr("Key") : tr("Value"));
     setFrameShape(QFrame::NoFrame);
+    setLineWrapMode(WidgetWidth); // Indenting a message of one line would change its bytes.
     viewport()->setAutoFillBackground(false);
     setCompleter([this](const QString& text, int position) { return completions(text, position); });
     connect(this, &QPlainTextEdit::textChanged, composer, [this] { takeText(); });

@@ -72,7 +72,8 @@ PreviewCard::PreviewCard(Composer* composer, const Actions& actions, QWidget* pa
     m_seed->setGroupsDigits(false);
     m_seed->setToolTip(tr("The same seed gives the same messages."));
     top->addWidget(m_seed);
-    top->addWidget((new widgets::Button(actions.shuffle, ButtonKind::Quiet, this))->small());
+    m_shuffle = (new widgets::Button(actions.shuffle, ButtonKind::Quiet, this))->small();
+    top->addWidget(m_shuffle);
 
     m_table = new widgets::TableView(this);
     m_table->setAccessibleName(tr("Next messages"));
@@ -146,6 +147,11 @@ void PreviewCard::refresh() {
     m_seed->setNumber(draft.seed);
     m_count->setNumber(draft.count);
     m_rate->setNumber(draft.rate);
+    // A repair of one message has nothing to generate, until the user types a placeholder.
+    const bool isRepair = draft.origin && draft.count <= 1 && numberProblem().isEmpty() &&
+                          !draft.key.text.contains(u"{{") && !draft.value.text.contains(u"{{");
+    for (auto* widget : std::initializer_list<QWidget*>{m_seed, m_shuffle, m_count, m_rate})
+        widget->setVisible(!isRepair);
     m_duration->setText(draft.rate > 0 && draft.count > 1
                             ? tr("Takes %1").arg(models::format::duration(draft.count * 1000 / draft.rate))
                             : QString());

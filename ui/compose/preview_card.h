@@ -53,6 +53,7 @@ private:
     widgets::PlainLabel* m_duration;
     widgets::PlainLabel* m_verdict;
     widgets::Button* m_sendOne;
+    widgets::Button* m_shuffle;
     int m_rowsShown = 0;
 };
 

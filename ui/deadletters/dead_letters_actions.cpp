@@ -43,7 +43,7 @@ void DeadLettersPage::makeActions() {
                                   if (const auto* letter = current())
                                       context().go({m_place.cluster,
                                                     QStringLiteral("messages"),
-                                                    m_place.name,
+                                                    m_topic,
                                                     {{QStringLiteral("partition"), QString::number(letter->partition)},
                                                      {QStringLiteral("offset"), QString::number(letter->offset)},
                                                      {QStringLiteral("partitions"), QStringLiteral("all")}}});
@@ -76,7 +76,9 @@ void DeadLettersPage::makeActions() {
                              .run =
                                  [this] {
                                      m_readsAll = true;
-                                     read();
+                                     m_wantedLetter.clear();
+                                     forget();
+                                     catchUp();
                                  }},
                             this);
     m_related = actions.add({.id = u"deadletters.related"_s,
@@ -111,7 +113,7 @@ void DeadLettersPage::sendBack() {
     if (letters.isEmpty() || m_tools.selections == nullptr)
         return;
     models::replay::Selection selection;
-    selection.topic = m_place.name;
+    selection.topic = m_topic;
     selection.deadLetters = true;
     selection.messages = letters.size();
     selection.what = tr("%1 dead letter(s)", nullptr, widgets::many(letters.size())).arg(format::count(letters.size()));
@@ -120,7 +122,7 @@ void DeadLettersPage::sendBack() {
     selection.ranges = models::replay::joined(selection.ranges);
     context().goInNewTab({m_place.cluster,
                           QStringLiteral("copy"),
-                          m_place.name,
+                          m_topic,
                           {{QStringLiteral("selection"), m_tools.selections->put(selection)}}});
 }
 
@@ -133,7 +135,7 @@ void DeadLettersPage::editAndSend() {
                           m_letters.groups[letter->group].topic,
                           {{QStringLiteral("partition"), QString::number(letter->partition)},
                            {QStringLiteral("offset"), QString::number(letter->offset)},
-                           {QStringLiteral("from"), m_place.name}}});
+                           {QStringLiteral("from"), m_topic}}});
 }
 
 } // namespace ui::deadletters

@@ -1,5 +1,6 @@
 #include "ui/deadletters/dead_letters_page.h"
 
+#include "models/base/failure_names.h"
 #include "models/base/format.h"
 #include "models/base/future_then.h"
 #include "models/base/task.h"
@@ -13,6 +14,7 @@
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/fields.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
@@ -81,45 +83,14 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
                                    {QStringLiteral("first"), 190},
                                    {QStringLiteral("last"), 190}},
                                   QStringLiteral("exception"));
-    m_groupView->setNarrow({{QStringLiteral("exception"), 180},
-                            {QStringLiteral("topic"), 110},
-                            {QStringLiteral("first"), 190},
-                            {QStringLiteral("last"), 190}},
-                           {QStringLiteral("first"), QStringLiteral("consumer")});
     groups->fill(m_groupView);
     split->addWidget(groups);
 
     auto* below = new QSplitter(Qt::Horizontal, split);
     below->setChildrenCollapsible(false);
     below->setHandleWidth(theme::kCardGap);
-    m_listCard = new widgets::Card(below);
-    m_letterView = new widgets::TableView(m_listCard);
-    m_letterView->setSource(m_rows);
-    m_letterView->setAccessibleName(tr("Failed messages"));
-    m_letterView->setInitialWidths({{QStringLiteral("place"), 90},
-                                    {QStringLiteral("time"), 130},
-                                    {QStringLiteral("from"), 90},
-                                    {QStringLiteral("key"), 100},
-                                    {QStringLiteral("sent"), 110}},
-                                   QStringLiteral("said"));
-    m_letterView->setNarrow({{QStringLiteral("time"), 130}, {QStringLiteral("said"), 120}},
-                            {QStringLiteral("from"), QStringLiteral("time")});
-    m_letterView->setCellStyle([](const QModelIndex& index) {
-        widgets::CellStyle look;
-        if (index.column() == LetterTable::KeyColumn)
-            look.face = theme::Face::Mono;
-        if (index.column() == LetterTable::SentColumn)
-            look.ink = theme::Ink::Good;
-        else if (index.data(models::StateRole).toString() == u"sent")
-            look.ink = theme::Ink::Secondary;
-        return look;
-    });
-    m_letterView->setRowMenu([this](QMenu* menu, const QString&) {
-        for (auto* action : {m_edit, m_send, m_open, m_copy})
-            menu->addAction(action);
-    });
-    m_listCard->fill(m_letterView);
-    below->addWidget(m_listCard);
+    makeLetterList(below);
+    fitColumns(false);
     m_details = new LetterDetails(m_copy, below);
     below->addWidget(m_details);
     below->setSizes({600, 500});
@@ -162,7 +133,9 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
         refresh();
     });
     connect(session, &models::session::ClusterSession::topicsChanged, this, [this] {
-        if (isVisible() && !m_reading && !m_read.isEmpty() && m_registryUrl != registryUrlOf(*m_session)) {
+        if (m_topic != topicToList()) {
+            catchUp();
+        } else if (isVisible() && !m_reading && !m_read.isEmpty() && m_registryUrl != registryUrlOf(*m_session)) {
             forget(); // A local cluster's registry starts after its brokers.
             read();
         } else if (isVisible() && !m_stack->showsContent() && !m_reading) {
@@ -179,6 +152,54 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
         });
     showDetails();
     refresh();
+}
+
+void DeadLettersPage::makeLetterList(QWidget* parent) {
+    auto* card = new widgets::Card(parent);
+    auto* content = new QWidget(card);
+    auto* filter = new widgets::SearchField(tr("Filter by key or error"), content);
+    m_filter = filter;
+    m_letterView = new widgets::TableView(content);
+    m_letterView->setSource(m_rows);
+    m_letterView->setAccessibleName(tr("Failed messages"));
+    m_letterView->setEmptyText(tr("No dead letter matches."));
+    m_letterView->setInitialWidths(
+        {{u"place"_s, 90}, {u"time"_s, 130}, {u"from"_s, 90}, {u"key"_s, 100}, {u"sent"_s, 110}}, u"said"_s);
+    m_letterView->setCellStyle([](const QModelIndex& index) {
+        widgets::CellStyle look;
+        if (index.column() == LetterTable::KeyColumn)
+            look.face = theme::Face::Mono;
+        if (index.column() == LetterTable::SentColumn)
+            look.ink = theme::Ink::Good;
+        else if (index.data(models::StateRole).toString() == u"sent")
+            look.ink = theme::Ink::Secondary;
+        return look;
+    });
+    m_letterView->setRowMenu([this](QMenu* menu, const QString&) {
+        for (auto* action : {m_edit, m_send, m_open, m_copy})
+            menu->addAction(action);
+    });
+    auto* top = new QHBoxLayout;
+    top->setContentsMargins(theme::kGap, theme::kGap, theme::kGap, 0);
+    top->addWidget(filter);
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addLayout(top);
+    column->addWidget(m_letterView, 1);
+    card->fill(content);
+    // Not the delayed signal: Send back must never take letters that the text in the field leaves out.
+    connect(filter, &QLineEdit::textChanged, this, [this] { fillLetters(); });
+    connect(filter, &widgets::SearchField::leftDown, m_letterView, qOverload<>(&QWidget::setFocus));
+}
+
+/// In a narrow window the error keeps its room, and a column of marks that is still empty goes first.
+void DeadLettersPage::fitColumns(bool anyWasSent) {
+    const QStringList unused = anyWasSent ? QStringList() : QStringList(u"sent"_s);
+    m_groupView->setNarrow({{u"exception"_s, 180}, {u"topic"_s, 110}, {u"first"_s, 190}, {u"last"_s, 190}},
+                           unused + QStringList{u"first"_s, u"last"_s});
+    m_letterView->setNarrow({{u"time"_s, 110}, {u"key"_s, 80}, {u"said"_s, 200}},
+                            unused + QStringList{u"from"_s, u"place"_s, u"time"_s});
 }
 
 DeadLettersPage::~DeadLettersPage() {
@@ -200,7 +221,12 @@ void DeadLettersPage::open(const shell::Location& place) {
             m_readsAll = false;
             forget();
         }
+        if (other || place.view.contains(u"selected"_s))
+            m_filter->clear();
         m_wantedLetter = place.view.value(u"selected"_s);
+        m_wantedTopic = place.view.value(u"in"_s, place.name);
+        if (!m_wantedLetter.isEmpty())
+            m_readsAll = m_wantedTopic == place.name;
         catchUp();
     }
     emit headerChanged();
@@ -211,6 +237,10 @@ shell::Location DeadLettersPage::location() const {
     place.view.remove(u"selected"_s);
     if (const auto* letter = current(); letter != nullptr || !m_wantedLetter.isEmpty())
         place.view.insert(u"selected"_s, m_wantedLetter.isEmpty() ? LetterTable::keyOf(*letter) : m_wantedLetter);
+    place.view.remove(u"in"_s);
+    if (const QString& topic = m_wantedLetter.isEmpty() ? m_topic : m_wantedTopic;
+        place.view.contains(u"selected"_s) && topic != place.name)
+        place.view.insert(u"in"_s, topic);
     return place;
 }
 
@@ -219,10 +249,19 @@ void DeadLettersPage::showEvent(QShowEvent* event) {
     catchUp();
 }
 
+QString DeadLettersPage::topicToList() const {
+    auto names = relatedTopics();
+    names.removeIf([this](const QString& name) { return !models::isDeadLetterTopicOf(name, m_place.name); });
+    const bool listsItself = m_readsAll || models::isNamedForDeadLetters(m_place.name) || names.size() != 1;
+    return listsItself ? m_place.name : names.first();
+}
+
 void DeadLettersPage::catchUp() {
+    if (const QString topic = topicToList(); std::exchange(m_topic, topic) != topic)
+        forget();
     if (!isVisible() || m_reading || m_place.name.isEmpty())
         refresh();
-    else if (m_read != m_place.name || m_error)
+    else if (m_read != m_topic || m_error)
         read();
     else
         readMarks(); // Another tab may have sent some back.
@@ -250,10 +289,9 @@ models::deadletters::LetterSource DeadLettersPage::sourceNow() const {
         m_session->config().local && !url.isEmpty())
         config.set(u"schema.registry.url"_s, url);
     models::messages::TopicDecoding decoding;
-    decoding.open(
-        config, m_place.name,
-        QJsonDocument::fromJson(context().state(messages, u"decoding/"_s + m_place.name).toByteArray()).object());
-    return {m_place.name, m_tools.masks != nullptr ? m_tools.masks->current() : models::masking::Masks(),
+    decoding.open(config, m_topic,
+                  QJsonDocument::fromJson(context().state(messages, u"decoding/"_s + m_topic).toByteArray()).object());
+    return {m_topic, m_tools.masks != nullptr ? m_tools.masks->current() : models::masking::Masks(),
             decoding.decoder(true), decoding.decoder(false)};
 }
 
@@ -272,7 +310,7 @@ void DeadLettersPage::read() {
         refresh();
         return;
     }
-    const QString topic = m_place.name;
+    const QString topic = m_topic;
     m_source = sourceNow();
     m_registryUrl = registryUrlOf(*m_session);
     // Every topic has this sub-tab, so a click on it must not read a large ordinary topic from its start.
@@ -314,7 +352,7 @@ void DeadLettersPage::read() {
 void DeadLettersPage::readMarks() {
     models::task::run(
         this,
-        [database = m_tools.database, config = m_session->config().client, topic = m_place.name] {
+        [database = m_tools.database, config = m_session->config().client, topic = m_topic] {
             return sentOf(database, config, topic);
         },
         [this, number = m_run](const models::Result<QList<SentBack>>& sent) {
@@ -332,7 +370,8 @@ void DeadLettersPage::setLetters(const Letters& letters, const QList<SentBack>& 
     for (const auto& letter : letters.letters)
         rows[letter.group].sent += m_marks.whenMs(letter) >= 0 ? 1 : 0;
     m_groups->setRows(rows);
-    const auto wanted = m_wantedLetter.isEmpty()
+    fitColumns(std::ranges::any_of(rows, [](const GroupRow& row) { return row.sent > 0; }));
+    const auto wanted = m_wantedLetter.isEmpty() || m_wantedTopic != m_topic
                             ? letters.letters.end()
                             : std::ranges::find(letters.letters, m_wantedLetter,
                                                 [](const Letter& letter) { return LetterTable::keyOf(letter); });
@@ -354,9 +393,13 @@ void DeadLettersPage::fillLetters() {
     QSet<int> wanted;
     for (const auto& key : groups)
         wanted.insert(key.toInt());
+    // A filter looks through all failures, because whoever seeks a key does not know how it failed.
+    const QString filter = m_filter->text().trimmed();
     QList<LetterRow> rows;
     for (const auto& letter : m_letters.letters)
-        if (wanted.contains(letter.group))
+        if (filter.isEmpty() ? wanted.contains(letter.group)
+                             : letter.key.contains(filter, Qt::CaseInsensitive) ||
+                                   letter.message.contains(filter, Qt::CaseInsensitive))
             rows.append({letter, m_marks.whenMs(letter)});
     m_rows->setRows(rows);
 }
@@ -387,13 +430,15 @@ void DeadLettersPage::showDetails() {
     m_detailsOf = key;
     const quint64 number = ++m_request;
     m_copy->setRefusal(tr("Select a single message first"));
+    m_details->setNote(letter == nullptr
+                           ? QString()
+                           : tr("partition %1, offset %2").arg(letter->partition).arg(format::count(letter->offset)));
     if (letter == nullptr) {
         m_details->showNone(tr("Select a single message"), tr("Its error, payload and stack trace appear here."));
         return;
     }
     m_details->showLoading();
-    auto fetched =
-        models::replay::fetchMessage(m_session->config().client, m_place.name, letter->partition, letter->offset);
+    auto fetched = models::replay::fetchMessage(m_session->config().client, m_topic, letter->partition, letter->offset);
     models::task::then(fetched, this, [this, number](const models::Result<models::client::Record>& record) {
         if (number != m_request)
             return;
@@ -431,10 +476,16 @@ void DeadLettersPage::refresh() {
     const auto related = relatedTopics();
     m_related->setText(related.size() == 1 ? tr("Open %1").arg(related.first()) : tr("Open a dead-letter topic"));
     m_related->setRefusal(related.isEmpty() ? tr("No topic is named as this topic's dead-letter topic") : QString());
-    m_readAll->setRefusal(m_letters.sampled && !m_reading ? QString() : tr("The whole topic is already covered"));
+    const bool listsOther = m_topic != m_place.name;
+    m_readAll->setText(listsOther ? tr("Look in %1 itself").arg(m_place.name) : tr("Read the whole topic"));
+    m_readAll->setRefusal(listsOther || (m_letters.sampled && !m_reading) ? QString()
+                                                                          : tr("The whole topic is already covered"));
     auto* state = m_stack->state();
     if (!m_letters.groups.isEmpty()) {
         m_stack->showContent();
+    } else if (m_place.name.isEmpty()) {
+        shell::showNoTopic(state, context().actions());
+        m_stack->showState();
     } else if (m_error) {
         state->showFailed(tr("Could not read the dead letters"), shell::whatFailed(*m_error), shell::nextStep(*m_error),
                           m_again);
@@ -444,10 +495,10 @@ void DeadLettersPage::refresh() {
                                m_again);
         m_stack->showState();
     } else {
-        if (m_read == m_place.name && !m_reading && !m_read.isEmpty())
-            showNoLetters(related);
+        if (m_read == m_topic && !m_reading && !m_read.isEmpty())
+            showNoLetters(m_topic == m_place.name ? related : QStringList());
         else if (!m_reading)
-            state->showLoading(tr("Reading %1").arg(m_place.name));
+            state->showLoading(tr("Reading %1").arg(m_topic));
         m_stack->showState();
     }
     emit headerChanged();
@@ -469,17 +520,17 @@ void DeadLettersPage::showNoLetters(const QStringList& related) {
                   .arg(format::count(m_letters.others))
             : tr("No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share "
                  "group.")
-                  .arg(m_place.name);
+                  .arg(m_topic);
     if (!related.isEmpty())
         text += u' ' + tr("Judging by the names, its failed messages go to %1.")
                            .arg(QLocale().createSeparatedList(related.mid(0, 6)));
     const QString title = !related.isEmpty()  ? tr("Look for the dead letters of %1 in another topic")
                           : m_letters.sampled ? tr("No recent dead letters in %1")
                                               : tr("No dead letters in %1");
-    state->showEmpty(title.arg(m_place.name), text,
-                     !related.isEmpty()  ? m_related
-                     : m_letters.sampled ? m_readAll
-                                         : nullptr,
+    state->showEmpty(title.arg(m_topic), text,
+                     !related.isEmpty()       ? m_related
+                     : m_readAll->isEnabled() ? m_readAll
+                                              : nullptr,
                      u"message"_s);
     if (!related.isEmpty() && m_letters.sampled)
         state->setOther(m_readAll);
@@ -504,12 +555,18 @@ shell::PageHeader DeadLettersPage::header() const {
         header.pills.append({tr("%1 sent back").arg(format::count(sent)), theme::Tone::Good});
     header.actions = {m_again, m_open, m_edit, m_send};
     header.quiet = {m_again, m_open};
+    if (m_topic != m_place.name) {
+        header.actions.prepend(m_readAll);
+        header.quiet.prepend(m_readAll);
+    }
     header.primary = m_send;
     return header;
 }
 
 QStringList DeadLettersPage::status() const {
     QStringList parts;
+    if (m_topic != m_place.name)
+        parts << tr("These are the dead letters in %1.").arg(m_topic);
     if (m_reading)
         parts << tr("reading…");
     if (m_letters.count > m_letters.letters.size())

@@ -1,7 +1,7 @@
 #pragma once
 // Messages that a consumer could not process: what went wrong, how often, and since when; the stack trace of each; and
-// the way back to where they came from. The Location's name is the topic, and the view's key "selected" is a
-// letter's partition and offset, as in "0:17".
+// the way back to where they came from. The Location's name is the topic, or one that has a single dead-letter topic.
+// The view's key "selected" is a letter's partition and offset, as in "0:17", and "in" is its topic if that is another.
 
 #include "models/base/job.h"
 #include "models/replay/selection.h"
@@ -9,6 +9,8 @@
 #include "ui/shell/page.h"
 
 #include <QPointer>
+
+class QLineEdit;
 
 namespace models::masking {
 class ClusterMasks;
@@ -58,6 +60,10 @@ protected:
 
 private:
     void makeActions();
+    void makeLetterList(QWidget* parent);
+    void fitColumns(bool anyWasSent);
+    /// The topic whose messages are to be listed.
+    [[nodiscard]] QString topicToList() const;
     void catchUp();
     /// Drops everything that was read, because the topic or the masking rules have changed.
     void forget();
@@ -80,13 +86,14 @@ private:
     models::session::ClusterSession* m_session;
     DeadLettersTools m_tools;
     shell::Location m_place;
+    QString m_topic; ///< The topic that is listed.
+    QLineEdit* m_filter = nullptr;
     models::deadletters::Letters m_letters;
     SentMarks m_marks;
     GroupTable* m_groups;
     LetterTable* m_rows;
     widgets::TableView* m_groupView;
-    widgets::TableView* m_letterView;
-    widgets::Card* m_listCard;
+    widgets::TableView* m_letterView = nullptr;
     widgets::StateStack* m_stack;
     LetterDetails* m_details = nullptr;
     shell::Action* m_readAll = nullptr;
@@ -103,6 +110,7 @@ private:
     QString m_registryUrl;                      ///< The one that the session had when the topic was read.
     QString m_detailsOf;                        ///< The key of the letter that m_details shows or waits for.
     QString m_wantedLetter;                     ///< It is selected as soon as it has been read.
+    QString m_wantedTopic;                      ///< The topic that this letter is in.
     bool m_readsAll = false;
     bool m_reading = false;
     quint64 m_run = 0;     ///< of reading: what an older one still tells is dropped

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/code_editor.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
@@ -18,6 +19,7 @@ namespace {
 constexpr qsizetype kTraceMax = 200'000; ///< In characters.
 constexpr qsizetype kSaidMax = 600;
 constexpr int kTabSpaces = 4;
+constexpr int kTextHeightMin = 48;
 
 QPlainTextEdit* readOnlyText(const QString& name, QWidget* parent) {
     auto* text = new QPlainTextEdit(parent);
@@ -25,7 +27,7 @@ QPlainTextEdit* readOnlyText(const QString& name, QWidget* parent) {
     text->setTabChangesFocus(true);
     text->setLineWrapMode(QPlainTextEdit::NoWrap);
     text->setAccessibleName(name);
-    text->setMinimumHeight(48);
+    text->setMinimumHeight(kTextHeightMin);
     widgets::setMono(text);
     text->setTabStopDistance(kTabSpaces *
                              QFontMetricsF(theme::of(parent).font(theme::Face::Mono)).horizontalAdvance(u' '));
@@ -59,7 +61,10 @@ LetterDetails::LetterDetails(QAction* copyTrace, QWidget* parent)
     bar->addStretch();
     column->addLayout(bar);
     auto* texts = new QStackedWidget(content);
-    m_payload = readOnlyText(tr("Payload"), texts);
+    m_payload = new widgets::CodeEditor(widgets::Syntax::Plain, texts);
+    m_payload->setReadOnly(true);
+    m_payload->setAccessibleName(tr("Payload"));
+    m_payload->setMinimumHeight(kTextHeightMin);
     m_trace = readOnlyText(tr("Stack trace"), texts);
     texts->addWidget(m_payload);
     texts->addWidget(m_trace);
@@ -119,7 +124,9 @@ void LetterDetails::setTexts(const models::deadletters::DeadLetter& letter,
     m_facts->setText(facts.join(QStringLiteral(", ")));
     m_trace->setPlainText(models::serdes::safeText(letter.stackTrace.left(kTraceMax), true));
     m_trace->setPlaceholderText(letter.topic.isEmpty() ? QString() : tr("There is no stack trace to show."));
-    m_payload->setPlainText(payload.text);
+    const bool isJson = payload.text.startsWith(u'{') || payload.text.startsWith(u'[');
+    m_payload->setSyntax(isJson ? widgets::Syntax::Json : widgets::Syntax::Plain);
+    m_payload->setText(payload.text);
     m_payload->setPlaceholderText(payload.note);
     m_payloadNote->setText(payload.text.isEmpty() ? QString() : payload.note);
 }

@@ -7,8 +7,9 @@
 class QPlainTextEdit;
 
 namespace ui::widgets {
+class CodeEditor;
 class StateStack;
-}
+} // namespace ui::widgets
 
 namespace ui::deadletters {
 
@@ -32,7 +33,7 @@ private:
     widgets::PlainLabel* m_said;
     widgets::PlainLabel* m_facts;
     widgets::PlainLabel* m_payloadNote;
-    QPlainTextEdit* m_payload;
+    widgets::CodeEditor* m_payload;
     QPlainTextEdit* m_trace;
 };
 

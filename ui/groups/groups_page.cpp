@@ -462,7 +462,8 @@ shell::PageHeader GroupsPage::header() const {
     header.title = tr("Groups");
     header.tools = m_search;
     if (const auto groups = m_session->groups()) {
-        if (!groups->groups.isEmpty() || groups->completeness.isExact()) // "At least 0 groups" says nothing.
+        // The sub-tab has the exact count, and "at least 0 groups" says nothing.
+        if (!groups->groups.isEmpty() && !groups->completeness.isExact())
             header.pills.append({models::qualified(tr("%Ln group(s)", nullptr, static_cast<int>(groups->groups.size())),
                                                    groups->completeness),
                                  theme::Tone::Neutral, models::explanation(groups->completeness)});

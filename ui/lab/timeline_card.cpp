@@ -317,7 +317,7 @@ void TimelineCard::fit() {
     m_rangeAction->setText(rangeName(m_range));
     const int title = theme::textWidth(theme::of(this).font(theme::Face::Strong), accessibleName());
     m_filter->setVisible(width() >= title + m_filter->sizeHint().width() + m_rangeButton->sizeHint().width() + 56);
-    if (m_filter->isHidden() && m_filter->current() > 0)
+    if (m_filter->isHidden())
         m_rangeAction->setText(filterNames().at(m_filter->current()) + u" · "_s + rangeName(m_range));
     m_lanes->setVisible(height() >= m_lanes->sizeHint().height() + 40 + 4 * theme::of(this).rowHeight());
 }

@@ -22,6 +22,8 @@ using namespace Qt::StringLiterals;
 using models::masking::kMethods;
 using models::masking::Rule;
 
+constexpr double kSideBySideScaleMax = 1.2; ///< With larger text, half of the width cuts the fields' names.
+
 class MaskDialog : public changes::ChangeForm {
     Q_DECLARE_TR_FUNCTIONS(MaskDialog)
 public:
@@ -33,8 +35,12 @@ public:
         , m_options(options) {
         setObjectName(u"maskDialog"_s);
         addForm();
+        body()->addLayout(m_tables, 1);
+        m_tables->setSpacing(theme::kPad);
+        if (theme::of(this).textScale > kSideBySideScaleMax)
+            m_tables->setDirection(QBoxLayout::TopToBottom);
         m_remove = widgets::localAction(this, tr("Remove…"), [this] { removeSelected(); });
-        m_rules = addTable(tr("Rules"), rulesTable({}), {{u"topic"_s, 200}, {u"method"_s, 110}}, u"field"_s, m_remove);
+        m_rules = addTable(tr("Rules"), rulesTable({}), {{u"topic"_s, 110}, {u"method"_s, 110}}, u"field"_s, m_remove);
         m_accept = widgets::localAction(this, tr("Mask selected…"), [this] { maskSelected(); });
         m_suggest = widgets::localAction(this, tr("Sample the topic"), [this] { suggest(); });
         m_suggested = addTable(tr("Suggestions"), suggestionsTable({}), {{u"field"_s, 200}, {u"method"_s, 100}},
@@ -42,7 +48,7 @@ public:
         m_sampleNote = new widgets::PlainLabel({}, this);
         m_sampleNote->setWordWrap(true);
         body()->addWidget(m_sampleNote);
-        setPanelSize({760, 620});
+        setPanelSize({980, 620});
 
         connect(masks, &models::masking::ClusterMasks::changed, this, [this] { showRules(); });
         connect(masks, &QObject::destroyed, this, &QObject::deleteLater);
@@ -79,8 +85,10 @@ private:
         for (auto* action : {other, forSelection})
             if (action != nullptr)
                 head->addWidget((new widgets::Button(action, theme::ButtonKind::Normal, this))->small());
-        body()->addLayout(head);
-        body()->addWidget(table, 1);
+        auto* column = new QVBoxLayout;
+        column->addLayout(head);
+        column->addWidget(table, 1);
+        m_tables->addLayout(column, other != nullptr ? 5 : 4);
         table->setMinimumHeight(4 * table->verticalHeader()->defaultSectionSize());
         table->setSelectionMode(QAbstractItemView::ExtendedSelection);
         table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
@@ -191,6 +199,7 @@ private:
 
     models::masking::ClusterMasks* m_masks;
     const MaskDialogOptions m_options;
+    QHBoxLayout* m_tables = new QHBoxLayout; ///< Side by side, each has room for a dozen rows.
     QLineEdit* m_topic = nullptr;
     QLineEdit* m_field = nullptr;
     QComboBox* m_method = nullptr; ///< In the order of kMethods.

@@ -17,6 +17,7 @@
 
 #include <QDateTime>
 #include <QEvent>
+#include <QMenu>
 #include <QStackedWidget>
 
 namespace ui::messages {
@@ -50,6 +51,16 @@ Inspector::Inspector(QWidget* parent)
     m_footer = new QHBoxLayout(footer);
     m_footer->setContentsMargins(4, 5, 7, 5);
     m_footer->setSpacing(0);
+    auto* more = widgets::localAction(this, tr("More"), [this] {
+        auto* menu = new QMenu(this);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        for (const auto* tool : std::as_const(m_quietTools))
+            if (tool->isHidden())
+                menu->addAction(tool->action());
+        menu->popup(m_more->mapToGlobal(m_more->rect().bottomLeft()));
+    });
+    m_more = (new widgets::Button(more, QStringLiteral("\u22ef"), theme::ButtonKind::Quiet, footer))->small();
+    m_footer->addWidget(m_more);
     m_footer->addStretch(1);
     m_column->addWidget(footer);
     setSource(new models::messages::TopicDecoding(this));
@@ -146,13 +157,19 @@ void Inspector::addTool(QAction* action, const QString& text, theme::ButtonKind 
         return m_footer->addWidget(button);
     m_footer->insertWidget(static_cast<int>(m_quietTools.size()), button);
     m_quietTools.append(button);
+    setTabOrder(button, m_more);
 }
 
 void Inspector::resizeEvent(QResizeEvent* event) {
     Card::resizeEvent(event);
     int room = width() - 2 - m_footer->contentsMargins().left() - m_footer->contentsMargins().right();
-    for (auto i = static_cast<int>(m_quietTools.size()); i < m_footer->count(); ++i)
+    for (auto i = static_cast<int>(m_quietTools.size()) + 1; i < m_footer->count(); ++i)
         room -= m_footer->itemAt(i)->sizeHint().width();
+    int needed = 0;
+    for (const auto* tool : std::as_const(m_quietTools))
+        needed += tool->sizeHint().width();
+    m_more->setVisible(needed > room);
+    room -= needed > room ? m_more->sizeHint().width() : 0;
     for (auto* tool : std::as_const(m_quietTools)) {
         room -= tool->sizeHint().width();
         tool->setVisible(room >= 0);

@@ -14,6 +14,7 @@ class QTreeWidget;
 class QTreeWidgetItem;
 
 namespace ui::widgets {
+class Button;
 class SegmentedChoice;
 class StateStack;
 } // namespace ui::widgets
@@ -90,7 +91,8 @@ private:
     widgets::PlainLabel* m_bytesNote = nullptr;
     HexView* m_hex = nullptr;
     QHBoxLayout* m_footer = nullptr;
-    QList<QWidget*> m_quietTools;
+    QList<widgets::Button*> m_quietTools;
+    widgets::Button* m_more = nullptr; ///< Its menu has the quiet tools that do not fit.
     /// The sections that the user keeps open. They stay so from message to message.
     std::array<bool, SectionCount> m_open{true, true, true, false};
     QVariant m_place;         ///< The first byte of the field to select when the same message is read again.

@@ -89,9 +89,9 @@ void MessagesPage::makeWidgets() {
     auto* top = new QHBoxLayout;
     top->setSpacing(theme::kGap);
     m_bar = new query::QueryBar(query::kAllLimits, this);
-    m_bar->addTool(
-        (new widgets::Button(m_actions.value("searchSaved"_L1), tr("Saved ▾"), theme::ButtonKind::Quiet, m_bar))
-            ->small());
+    auto* saved =
+        new widgets::Button(m_actions.value("searchSaved"_L1), tr("Saved ▾"), theme::ButtonKind::Quiet, m_bar);
+    m_bar->addTool(saved->small());
     top->addWidget(m_bar, 1, Qt::AlignTop);
     auto* run = new widgets::Button(m_actions.value("search"_L1), theme::ButtonKind::Primary, this);
     run->setMinimumHeight(m_bar->sizeHint().height());
@@ -137,6 +137,14 @@ void MessagesPage::makeWidgets() {
     m_split->setStretchFactor(1, 0);
     page->addWidget(m_split, 1);
 
+    // Enter in the field does what the button does, and Tab reaches the messages before the tools above them.
+    run->setFocusPolicy(Qt::NoFocus);
+    setTabOrder(saved, m_view);
+    setTabOrder(m_view, m_found);
+    connect(m_bar->field(), &query::SearchField::leftDown, this, [this] {
+        if (shownView()->isVisible())
+            shownView()->setFocus(Qt::TabFocusReason);
+    });
     connect(m_split, &QSplitter::splitterMoved, this, [this] { m_splitMoved = true; });
     connect(m_bar, &query::QueryBar::submitted, this, [this] { submit(false); });
     connect(m_bar, &query::QueryBar::limitsEdited, this, [this] { submit(true); });
@@ -383,7 +391,8 @@ void MessagesPage::resizeEvent(QResizeEvent* event) {
 
 shell::PageHeader MessagesPage::header() const {
     shell::PageHeader header{m_place.name.isEmpty() ? tr("Messages") : m_place.name};
-    header.quiet = {m_actions.value("export"_L1), m_actions.value("copyToCluster"_L1), m_actions.value("replay"_L1)};
+    header.quiet = {m_actions.value("masks"_L1), m_actions.value("export"_L1), m_actions.value("copyToCluster"_L1),
+                    m_actions.value("replay"_L1)};
     header.actions = header.quiet + QList{m_actions.value("live"_L1)};
     if (m_showsOriginals)
         header.pills.append({tr("Originals shown"), theme::Tone::Warn});

@@ -254,6 +254,7 @@ void MessagesPage::compareMessages() {
         return;
     auto& kept = comparing().kept;
     if (kept && !isKept(*current)) {
+        context().notify({}); // This withdraws the request to select a message.
         showComparison(*kept, pinned(view->currentRow()), this);
         kept.reset();
     } else if (kept) {

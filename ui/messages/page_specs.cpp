@@ -22,6 +22,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .make = shell::clusterPage(services, make),
              .about = shell::kAboutTopic,
              .requiresName = true,
+             .commands = {{u"messages.masks"_s, MessagesPage::tr("Masking rules…")}},
              .section = shell::Section::Data,
              .icon = u"message"_s,
              .subTab = {u"topic"_s, MessagesPage::tr("Messages"), 0}},

@@ -8,6 +8,7 @@
 #include "ui/messages/search_histogram.h"
 #include "ui/query/chosen_decoding.h"
 #include "ui/shell/error_text.h"
+#include "ui/shell/unreachable.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/plain_table_view.h"
 #include "ui/widgets/state_view.h"
@@ -118,8 +119,11 @@ void ProfilePage::open(const shell::Location& place) {
     m_stop->setRefusal(tr("Nothing is being read"));
     m_profile = {};
     m_isOutdated = true;
-    m_stack->state()->showEmpty(tr("Nothing has been read yet"),
-                                tr("The profile appears once the cluster is connected."));
+    if (place.name.isEmpty())
+        shell::showNoTopic(m_stack->state(), context().actions());
+    else
+        m_stack->state()->showEmpty(tr("Nothing has been read yet"),
+                                    tr("The profile appears once the cluster is connected."));
     m_stack->showState();
     if (isVisible() && !place.name.isEmpty() && !m_changes->refusal())
         read(false);

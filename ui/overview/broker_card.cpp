@@ -20,6 +20,7 @@ using State = BrokerFacts::State;
 
 namespace {
 constexpr int kNarrow = 320;
+constexpr int kPillBesideAddressMax = 104; ///< In a narrow card, a longer state takes the place of the address.
 
 /// Rounds a duration down to whole days, hours, minutes or seconds.
 qint64 inLargestUnit(qint64 ms) {
@@ -49,6 +50,7 @@ BrokerCard::BrokerCard(int id, QWidget* parent) : Card(parent) {
     head->addWidget(m_dot);
     head->addWidget(m_name);
     head->addWidget(m_address, 1);
+    head->addStretch(0);
     head->addWidget(m_pill);
     body()->addLayout(head);
     body()->addSpacing(6);
@@ -126,9 +128,11 @@ void BrokerCard::show(const BrokerFacts& facts, qint64 nowMs) {
     const bool narrow = width() < kNarrow;
     const auto colon = facts.address.lastIndexOf(u':');
     m_address->setText(narrow && !state.pill.isEmpty() && colon > 0 ? facts.address.mid(colon) : facts.address);
+    m_address->setVisible(!narrow || state.pill.isEmpty() || m_pill->sizeHint().width() <= kPillBesideAddressMax);
     m_address->setToolTip(
         QStringLiteral("<span>%1</span>").arg(facts.address.toHtmlEscaped())); // a remote cluster says what it likes
     m_grid->setColumnMinimumWidth(2, narrow ? 2 : 18);
+    m_grid->setColumnStretch(4, narrow ? 4 : 3);
     setTone(facts.isFailing()              ? theme::Tone::Bad
             : facts.state == State::Paused ? theme::Tone::Warn
                                            : theme::Tone::Neutral);

@@ -31,15 +31,18 @@ QSize CardRows::minimumSizeHint() const { return {m_minWidth, height()}; }
 void CardRows::place() {
     const int count = static_cast<int>(m_cards.size());
     int rowHeight = 0;
-    for (const auto* card : m_cards)
+    for (const auto* card : m_cards) {
         rowHeight = std::max(rowHeight, card->sizeHint().height());
+        m_minWidth = std::max(m_minWidth, card->minimumSizeHint().width()); // It only grows, so cards do not jump.
+    }
     const int columns = columnsFor(width(), count, m_minWidth, m_gap);
     for (int i = 0; i < count; ++i) {
         const int row = i / columns;
-        const int column = layoutDirection() == Qt::RightToLeft ? columns - 1 - i % columns : i % columns;
+        const int inRow = std::min(columns, count - row * columns); // A shorter last row leaves no hole.
+        const int column = layoutDirection() == Qt::RightToLeft ? inRow - 1 - i % columns : i % columns;
         // Whole pixels, the same gap everywhere: edges are computed, widths follow.
-        const int left = column * (width() + m_gap) / columns;
-        const int right = (column + 1) * (width() + m_gap) / columns - m_gap;
+        const int left = column * (width() + m_gap) / inRow;
+        const int right = (column + 1) * (width() + m_gap) / inRow - m_gap;
         m_cards[i]->setGeometry(left, row * (rowHeight + m_gap), right - left, rowHeight);
     }
     const int rows = (count + columns - 1) / columns;

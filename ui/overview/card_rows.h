@@ -1,5 +1,5 @@
 #pragma once
-// Cards of equal width in as few even rows as fit: five where four fit become three and two. As high as its rows need.
+// Cards in as few even rows as fit: five where four fit become three and two. As high as its rows need.
 
 #include <QList>
 #include <QWidget>

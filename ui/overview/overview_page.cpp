@@ -33,7 +33,7 @@ using BrokerCommand = BrokerCard::BrokerCommand;
 
 namespace {
 
-constexpr int kCardWidthMin = 290;
+constexpr int kCardWidthMin = 260;
 
 BrokerAction::Kind kindOf(BrokerCommand wish) {
     switch (wish) {

@@ -12,6 +12,7 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
+#include <QRegularExpression>
 
 namespace ui::query {
 
@@ -64,6 +65,8 @@ struct QueryBar::Private : QObject {
     QStringList topicChoices;
     int partitionCount = 0;
     bool isSetting = false;
+    bool isKindChosen = false; ///< The user chose the kind, so it is not guessed.
+    QString guessedFrom;       ///< How the text began when it was taken for a condition. It is empty otherwise.
     QWidget* box = nullptr;
     QList<Chip*> chips;
     SearchField* field = nullptr;
@@ -97,6 +100,25 @@ struct QueryBar::Private : QObject {
         field->setFocus(Qt::OtherFocusReason);
         emit bar->edited();
         emit bar->limitsEdited();
+    }
+
+    /// A text that reads as a condition becomes one while it is typed, and a text again when its beginning changes.
+    void guessKind(const QString& text) {
+        static const QRegularExpression operand(u"^\\S+?(?=[\\s=<>!~])"_s);
+        if (!guessedFrom.isEmpty() && operand.match(text.trimmed()).captured() != guessedFrom) {
+            guessedFrom.clear();
+            field->setKind(PatternKind::Text);
+        }
+        // A comparison with a mistake counts too, so that the bar names the mistake instead of finding nothing.
+        static const QRegularExpression comparison(
+            uR"(^((value|key|headers)[.\[]\S*\s*[=<>]|[\w.]+\s+([=!]=|[<>]=?)\s))"_s);
+        if (isKindChosen || field->kind() != PatternKind::Text ||
+            !(comparison.match(text.trimmed()).hasMatch() ||
+              models::search::Pattern::make(PatternKind::Condition, text)))
+            return;
+        guessedFrom = operand.match(text.trimmed()).captured();
+        if (!guessedFrom.isEmpty())
+            field->setKind(PatternKind::Condition);
     }
 
     void showProblem() const {
@@ -177,7 +199,7 @@ struct QueryBar::Private : QObject {
         arrange();
     }
 
-    /// Chips first drop their obvious labels, and the optional buttons move into the Filter menu. Then chips wrap.
+    /// Chips first drop their obvious labels, and the page's buttons move into the Filter menu. Then chips wrap.
     void arrange() {
         const int right = bar->width() - kBarInset;
         QList<QWidget*> buttons = QList<QWidget*>{kindButton, filterButton} + tools;
@@ -190,10 +212,13 @@ struct QueryBar::Private : QObject {
         for (auto* chip : std::as_const(chips))
             chip->setCompact(false);
         const bool compact = kBarIconWidth + widthOf(chips, kChipGap) + kFieldWanted + widthOf(buttons, 0) > right;
-        for (auto* button : std::as_const(buttons))
-            button->setVisible(!compact || button == filterButton);
+        const auto all = buttons;
         if (compact)
+            buttons = {kindButton, filterButton};
+        if (kBarIconWidth + kFieldLeast + widthOf(buttons, 0) > right)
             buttons = {filterButton};
+        for (auto* button : all)
+            button->setVisible(buttons.contains(button));
         const int line = std::max(theme::kChipHeight, field->fontMetrics().height() + 4);
         int x = kBarIconWidth, y = kBarInset;
         const auto place = [&](QWidget* widget, int width, int height) {
@@ -231,6 +256,8 @@ struct QueryBar::Private : QObject {
     void addKinds(QMenu* menu) {
         for (const auto kind : {PatternKind::Text, PatternKind::Regex, PatternKind::Condition}) {
             auto* action = menu->addAction(kindName(kind), this, [this, kind] {
+                isKindChosen = true;
+                guessedFrom.clear();
                 field->setKind(kind);
                 field->setFocus(Qt::OtherFocusReason);
             });
@@ -283,6 +310,7 @@ QueryBar::QueryBar(Limits offered, QWidget* parent)
         if (!d->isSetting)
             emit edited();
     });
+    connect(d->field, &QLineEdit::textEdited, d, &Private::guessKind);
     connect(d->field, &QLineEdit::returnPressed, this, &QueryBar::submitted);
     d->arrange();
 }
@@ -304,6 +332,8 @@ void QueryBar::setQuery(const Query& query) {
         d->editor->close(); // It would apply its copy of the earlier query.
     d->isSetting = true;
     d->limits = query;
+    if (query.kind != d->field->kind() || query.text != d->field->text())
+        d->guessedFrom.clear();
     d->field->setKind(query.kind);
     if (d->field->text() != query.text) {
         d->field->setText(query.text);

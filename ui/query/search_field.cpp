@@ -27,7 +27,6 @@ SearchField::SearchField(QWidget* parent)
     setAccessibleName(tr("Search for"));
     m_completer->setModel(m_offers);
     m_completer->setWidget(this);
-    m_completer->popup()->setFrameShape(QFrame::Box);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     connect(this, &QLineEdit::textChanged, this, [this] { judge(); });
     connect(this, &QLineEdit::textEdited, this, [this] { offerNames(); });
@@ -160,8 +159,11 @@ void SearchField::keyPressEvent(QKeyEvent* event) {
         }
         m_completer->popup()->hide();
     }
-    if (event->key() == Qt::Key_Down && text().isEmpty()) {
-        offerRecent();
+    if (event->key() == Qt::Key_Down && !open) {
+        if (text().isEmpty() && !m_recent.isEmpty())
+            offerRecent();
+        else
+            emit leftDown();
         return;
     }
     if (event->key() == Qt::Key_Escape && !text().isEmpty()) {

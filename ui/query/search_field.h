@@ -27,7 +27,8 @@ public:
     void setRecent(const QStringList& recent); ///< newest first
 
 signals:
-    void judged(); ///< pattern() has changed.
+    void judged();   ///< pattern() has changed.
+    void leftDown(); ///< The user pressed Down, so the results should take the focus.
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

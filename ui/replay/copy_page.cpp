@@ -72,7 +72,7 @@ CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const 
         const auto order = sourceOrder(m_source->topics().value(0));
         return order ? std::optional(*order) : std::nullopt;
     });
-    useRateField(m_source->rate());
+    finishForm(m_source->rate());
 
     m_templates = addAction(u"templates"_s, tr("Templates…"), tr("Open or delete a saved copy"), [this] {
         chooseTemplate({this->tools().database, this->cluster()}, this,
@@ -418,16 +418,13 @@ shell::Location CopyPage::link() const {
 }
 
 QWidget* CopyPage::firstFocus() {
-    return m_source->topics().isEmpty() || sendsBack() ? static_cast<QWidget*>(m_source) : m_topic;
+    if (m_source->topics().isEmpty())
+        return m_source;
+    return sendsBack() ? static_cast<QWidget*>(m_edits) : m_topic;
 }
 
 QString CopyPage::tabTitle() const {
-    if (m_source->topics().isEmpty())
-        return tr("Copy");
-    return (sendsBack()                        ? tr("Send back %1")
-            : m_source->cluster() == cluster() ? tr("Replay %1")
-                                               : tr("Copy %1"))
-        .arg(m_source->topics().first());
+    return m_source->topics().isEmpty() ? tr("Replay") : tr("Replay %1").arg(m_source->topics().first());
 }
 
 } // namespace ui::replay

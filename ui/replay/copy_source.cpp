@@ -117,6 +117,9 @@ void CopySource::load(const CopyForm& form) {
         m_selection.reset();
     if (!m_selectionName.isEmpty())
         m_topics = m_topics.mid(0, 1);
+    // Another source would discard the selection, which one arrow key must not do.
+    m_clusterBox->setEnabled(!m_selection);
+    m_topicBox->setEnabled(!m_selection);
     m_startProblem.clear();
     m_offered.reset();
     auto shown = form.query;

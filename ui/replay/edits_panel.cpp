@@ -71,7 +71,9 @@ EditsPanel::EditsPanel(QWidget* parent)
         m_lines.last().place->setFocus();
     });
     add->setToolTip(tr("Change a field, the key or a header of every message"));
-    column->addWidget((new widgets::Button(add, theme::ButtonKind::Normal, this))->small(), 0, Qt::AlignLeft);
+    auto* addButton = (new widgets::Button(add, theme::ButtonKind::Normal, this))->small();
+    column->addWidget(addButton, 0, Qt::AlignLeft);
+    setFocusProxy(addButton);
     m_note = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
     m_note->setAccessibleName(tr("About the preview"));
     m_note->setWordWrap(true);
@@ -149,6 +151,7 @@ void EditsPanel::addLine() {
         emit changed();
     });
     m_lineRows->addWidget(row);
+    tabBefore(row, focusProxy());
     m_lines.append(made);
     fit(made);
     refresh();

@@ -72,6 +72,15 @@ QHBoxLayout* controlRow() {
     return row;
 }
 
+void tabBefore(const QWidget* row, QWidget* next) {
+    for (auto* control : row->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+        if (control->focusPolicy() == Qt::NoFocus)
+            continue;
+        QWidget::setTabOrder(next, control);
+        QWidget::setTabOrder(control, next);
+    }
+}
+
 void offerNames(QLineEdit* field, const QStringList& names) {
     if (field->completer() == nullptr) {
         auto* completer = new QCompleter(new QStringListModel(field), field);

@@ -24,6 +24,8 @@ widgets::PlainLabel* wrappedLabel(const QString& text, QWidget* parent, theme::F
 /// An icon as high as a line of text.
 QWidget* iconMark(const QString& icon, theme::Ink ink, QWidget* parent);
 QHBoxLayout* controlRow();
+/// Lets Tab reach the controls of a row that was added later just before `next`, instead of at the window's end.
+void tabBefore(const QWidget* row, QWidget* next);
 /// Makes the field complete any part of these names.
 void offerNames(QLineEdit* field, const QStringList& names);
 /// Messages per second; 0 means no limit.

@@ -56,7 +56,6 @@ ImportPage::ImportPage(shell::PageContext& context, const ReplayTools& tools, co
     row->addWidget(m_topic, 1);
     row->addWidget(m_rate);
     section->addLayout(row);
-    useRateField(m_rate);
 
     section = addSection(tr("Schemas"));
     m_value = addEncoding(section, false);
@@ -86,6 +85,7 @@ ImportPage::ImportPage(shell::PageContext& context, const ReplayTools& tools, co
                 kept.insert(name, toJson(choiceOf(encoding).value_or(models::replay::SchemaChoice())).toVariantMap());
         this->context().setTabState(kImportFormKey, kept);
     });
+    finishForm(m_rate);
 }
 
 void ImportPage::makeFileSection() {

@@ -24,30 +24,11 @@ void addMethods(QComboBox* box) {
         box->addItem(models::masking::toTitle(each), models::masking::toId(each));
 }
 
-/// The head and each line have the same columns, whatever they contain. The second is as wide as a rule needs.
-void addColumns(QWidget* row, const QList<QWidget*>& cells, QWidget* end) {
-    constexpr std::array shares{7, 0, 5, 7};
-    auto* layout = controlRow();
-    row->setLayout(layout);
-    for (std::size_t i = 0; i < shares.size(); ++i) {
-        QWidget* cell = cells[static_cast<qsizetype>(i)];
-        if (shares[i] > 0)
-            cell->setSizePolicy(QSizePolicy::Ignored, cell->sizePolicy().verticalPolicy());
-        layout->addWidget(cell, shares[i]);
-    }
-    QComboBox measured;
-    addMethods(&measured);
-    cells[1]->setFixedWidth(measured.sizeHint().width());
-    end->setFixedWidth(theme::kFieldHeight);
-    layout->addWidget(end);
-}
-
 } // namespace
 
 MaskingSection::MaskingSection(QWidget* parent)
     : QWidget(parent)
     , m_title(wrappedLabel({}, this))
-    , m_head(new QWidget(this))
     , m_rows(new QVBoxLayout)
     , m_suggestion(new QWidget(this)) {
     const auto button = [](QAction* action, theme::ButtonKind kind, QWidget* owner) {
@@ -64,16 +45,11 @@ MaskingSection::MaskingSection(QWidget* parent)
         m_lines.last().field->setFocus();
     });
     m_title->setMinimumHeight(theme::kFieldHeight);
-    auto* top = controlRow();
-    top->addWidget(m_title, 1);
+    auto* top = new widgets::FlowLayout(theme::kGap);
+    setFocusProxy(button(add, theme::ButtonKind::Normal, this));
+    top->addWidget(focusProxy());
     top->addWidget(button(m_next, theme::ButtonKind::Quiet, this));
     top->addWidget(button(m_originals, theme::ButtonKind::Quiet, this));
-    top->addWidget(button(add, theme::ButtonKind::Normal, this));
-
-    QList<QWidget*> titles;
-    for (const auto& title : {tr("Field"), tr("Rule"), tr("Before"), tr("After")})
-        titles << new widgets::PlainLabel(title, m_head, theme::Face::SmallMedium, theme::Ink::Secondary);
-    addColumns(m_head, titles, new QWidget(m_head));
 
     m_suggestionText = wrappedLabel({}, m_suggestion, theme::Face::Text, theme::Ink::Primary);
     auto* leave = widgets::localAction(this, tr("Leave it"), [this] {
@@ -94,14 +70,14 @@ MaskingSection::MaskingSection(QWidget* parent)
     suggestion->addWidget(button(leave, theme::ButtonKind::Quiet, m_suggestion));
     suggestion->addWidget(button(accept, theme::ButtonKind::Normal, m_suggestion));
 
-    m_rows->setSpacing(theme::kGap / 2);
-    m_rows->addWidget(m_head);
+    m_rows->setSpacing(theme::kGap);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(theme::kGap);
-    column->addLayout(top);
+    column->addWidget(m_title);
     column->addLayout(m_rows);
     column->addWidget(m_suggestion);
+    column->addLayout(top);
     showPlanned({});
 }
 
@@ -136,7 +112,24 @@ void MaskingSection::addLine(const QString& field, Method method, bool ofSource)
         end = (new widgets::Button(remove, u"×"_s, theme::ButtonKind::Quiet, row))->small();
         end->setAccessibleName(remove->text());
     }
-    addColumns(row, {line.field, line.method, line.before->shrinkable(), line.after->shrinkable()}, end);
+    end->setFixedWidth(theme::kFieldHeight);
+    auto* rule = controlRow();
+    rule->addWidget(line.field, 1);
+    rule->addWidget(line.method);
+    rule->addWidget(end);
+    // The example has a line of its own, so that the field's name keeps the width.
+    auto* example = controlRow();
+    example->setContentsMargins(theme::kGap, 0, 0, 0);
+    for (const auto& [title, value] : {std::pair(tr("Before"), line.before), std::pair(tr("After"), line.after)}) {
+        example->addWidget(new widgets::PlainLabel(title, row, theme::Face::Small, theme::Ink::Secondary));
+        value->shrinkable()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        example->addWidget(value, value == line.after ? 3 : 2);
+    }
+    auto* both = new QVBoxLayout(row);
+    both->setContentsMargins({});
+    both->setSpacing(2);
+    both->addLayout(rule);
+    both->addLayout(example);
     const auto changed = [this, line] {
         line.before->setText({}); // They showed another rule.
         line.after->setText({});
@@ -146,7 +139,8 @@ void MaskingSection::addLine(const QString& field, Method method, bool ofSource)
     connect(line.method, &QComboBox::currentIndexChanged, this, changed);
     const qsizetype at = ofSource ? std::ranges::count_if(m_lines, &Line::ofSource) : m_lines.size();
     m_lines.insert(at, line);
-    m_rows->insertWidget(static_cast<int>(at) + 1, row);
+    tabBefore(row, focusProxy());
+    m_rows->insertWidget(static_cast<int>(at), row);
 }
 
 void MaskingSection::removeLines(const std::function<bool(const Line&)>& which) {
@@ -241,7 +235,6 @@ void MaskingSection::showExample() {
     m_next->setVisible(m_examples.size() > 1);
     m_originals->setVisible(example != nullptr && m_masks);
     m_originals->setText(isRevealed ? tr("Hide originals") : tr("Show originals"));
-    m_head->setVisible(!m_lines.isEmpty());
     for (const auto& line : std::as_const(m_lines)) {
         const auto rule = models::masking::parseRule(u"*"_s, line.field->text().trimmed());
         const bool isShown = example != nullptr && rule && example->fields.contains(rule->field);

@@ -71,7 +71,6 @@ private:
 
     widgets::PlainLabel* m_title;
     QAction *m_next, *m_originals;
-    QWidget* m_head;
     QVBoxLayout* m_rows;
     QWidget* m_suggestion;
     widgets::PlainLabel* m_suggestionText;

@@ -56,7 +56,7 @@ QList<shell::PageSpec> pageSpecs(Services& services) {
              .about = shell::kAboutTopic,
              .section = shell::Section::Data,
              .icon = u"copy"_s,
-             .subTab = {u"send"_s, CopyPage::tr("Copy"), 1}},
+             .subTab = {u"send"_s, CopyPage::tr("Replay"), 1}},
             {.kind = u"import"_s,
              .title = {},
              .make = shell::clusterPage(services, makeImport),

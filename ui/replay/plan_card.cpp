@@ -141,18 +141,18 @@ void PlanCard::showPlan(const QList<Prepared>& parts, const QString& source, con
             if (finding.level == level)
                 addRemark(block, icon, ink, finding.text);
     };
-    // What stops the plan comes first, so that it is seen without scrolling.
+    // What stops the plan comes first and then the warnings, so that both are seen without scrolling.
     const bool isBlocked = std::ranges::any_of(parts, &Prepared::blocked);
     if (isBlocked)
         addFindings(addBlock(), Finding::Level::Blocker, u"failed"_s, theme::Ink::Bad);
     else if (!refusal.isEmpty())
         addRemark(addBlock(), u"failed"_s, theme::Ink::Bad, refusal);
-    else
-        addSteps(parts, source, target);
-    auto* block = addBlock();
-    addFindings(block, Finding::Level::Warning, u"warning"_s, theme::Ink::Warn);
+    if (std::ranges::count(findings, Finding::Level::Warning, &Finding::level) > 0)
+        addFindings(addBlock(), Finding::Level::Warning, u"warning"_s, theme::Ink::Warn);
     if (isBlocked || !refusal.isEmpty())
         return;
+    addSteps(parts, source, target);
+    auto* block = addBlock();
     const Prepared& first = parts.first();
     const bool isAcross = first.order.file.isEmpty() && !first.withinCluster;
     if (isAcross)
@@ -217,11 +217,6 @@ void PlanCard::addHeadline(const QList<Prepared>& parts, const QString& source, 
     addEnd(tr("From"), order.file.isEmpty() ? source : QString(), from);
     addEnd(tr("To"), target, to);
     block->addLayout(ends);
-    // In a low window, the warnings are out of sight while the button is not.
-    const auto findings = models::replay::findingsOf(parts);
-    if (const auto warnings = static_cast<int>(std::ranges::count(findings, Finding::Level::Warning, &Finding::level)))
-        block->addWidget(wrappedLabel(tr("See %n warning(s) below.", nullptr, warnings), m_content, theme::Face::Text,
-                                      theme::Ink::Warn));
 }
 
 void PlanCard::addSteps(const QList<Prepared>& parts, const QString& source, const QString& target) {

@@ -34,6 +34,19 @@ constexpr int kProgressSteps = 1000;
 constexpr int kSectionTitleWidth = 92;
 constexpr int kPlanWidth = 348, kNarrowPlanWidth = 260;
 
+/// The titles have one width, so that the fields line up. It follows the text size, and grows for a longer title.
+class SectionTitle : public widgets::PlainLabel {
+public:
+    SectionTitle(const QString& title, QWidget* parent)
+        : PlainLabel(title, parent, theme::Face::Strong) {
+        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    }
+    [[nodiscard]] QSize sizeHint() const override {
+        const QSize usual(qRound(kSectionTitleWidth * theme::of(this).textScale), theme::kFieldHeight);
+        return usual.expandedTo(PlainLabel::sizeHint() + QSize(theme::kGap, 0));
+    }
+};
+
 /// A trial leaves its ranges in `tried`. A run that finished leaves its topics without any.
 bool formWasSent(const QMap<QString, QList<models::replay::Range>>& tried) {
     return !tried.isEmpty() && std::ranges::all_of(tried, [](const auto& ranges) { return ranges.isEmpty(); });
@@ -67,10 +80,9 @@ ReplayPage::ReplayPage(shell::PageContext& context, ReplayTools tools, QString c
     sections->setAutoFillBackground(false);
     scroll->viewport()->setAutoFillBackground(false);
     form->fill(scroll);
-    m_card = new PlanCard(this);
+    m_card = new PlanCard(nullptr); // finishForm() places it.
     auto* row = widgets::cardRow();
     row->addWidget(form, 1);
-    row->addWidget(m_card);
     widgets::pageLayout(this)->addLayout(row, 1);
 
     m_delay->setSingleShot(true);
@@ -172,9 +184,7 @@ QVBoxLayout* ReplayPage::addSection(const QString& title) {
     auto* row = new QHBoxLayout;
     row->setContentsMargins(theme::kPad, theme::kPad, theme::kPad, theme::kPad);
     row->setSpacing(0);
-    auto* label = new widgets::PlainLabel(title, whole, theme::Face::Strong);
-    label->setFixedSize(qRound(kSectionTitleWidth * theme::of(this).textScale), theme::kFieldHeight);
-    row->addWidget(label->shrinkable(), 0, Qt::AlignTop);
+    row->addWidget(new SectionTitle(title, whole), 0, Qt::AlignTop);
     auto* content = new QVBoxLayout;
     content->setSpacing(theme::kGap);
     row->addLayout(content, 1);
@@ -187,7 +197,9 @@ void ReplayPage::showSection(const QVBoxLayout* section, bool shown) {
     section->parentWidget()->setVisible(shown);
 }
 
-void ReplayPage::useRateField(QSpinBox* rate) {
+void ReplayPage::finishForm(QSpinBox* rate) {
+    // A widget that joins the page comes last for Tab, so the plan and its buttons follow the form.
+    static_cast<QBoxLayout*>(layout()->itemAt(0)->layout())->addWidget(m_card);
     m_rate = rate;
     connect(rate, &QSpinBox::valueChanged, this, [this](int perSecond) {
         if (isRunning())
@@ -388,7 +400,7 @@ QString ReplayPage::applyText() const {
     const auto* session = target().session;
     const bool isImport = m_kind == u"import";
     if (!m_plan || session == nullptr)
-        return isImport ? tr("Import") : tr("Copy");
+        return isImport ? tr("Import") : tr("Replay");
     const auto& first = m_parts.first();
     if (first.earlier)
         return tr("Continue");

@@ -53,8 +53,8 @@ protected:
     void formEdited();
     /// Drops the plan, because something else has changed.
     void replan();
-    /// Makes the rate follow the field during a run, and keeps that field usable.
-    void useRateField(QSpinBox* rate);
+    /// Call it once all sections exist. The rate follows this field during a run, and the field stays usable.
+    void finishForm(QSpinBox* rate);
 
     [[nodiscard]] const ReplayTools& tools() const { return m_tools; }
     [[nodiscard]] const QString& cluster() const { return m_cluster; }

@@ -113,6 +113,14 @@ void HeaderBar::showMore() {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(tr("More"));
     menu->setToolTipsVisible(true);
+    for (qsizetype i = 0; i < m_pillCount; ++i) {
+        if (!m_pills[i]->isHidden())
+            continue;
+        const Location place = m_pillLocations[i];
+        menu->addAction(plainMenuText(m_pills[i]->text()), this, [this, place] { emit locationChosen(place); })
+            ->setEnabled(!place.isEmpty());
+    }
+    menu->addSeparator();
     for (const auto* button : m_subTabButtons)
         if (button->isHidden())
             menu->addAction(button->action());
@@ -255,6 +263,11 @@ void HeaderBar::show(const PageHeader& header, const QList<HeaderSubTab>& subTab
     const auto bordered = std::ranges::find_if(
         m_buttons, [](const auto* button) { return theme::buttonKind(button) != theme::ButtonKind::Quiet; });
     m_actionLayout->insertWidget(static_cast<int>(bordered - m_buttons.begin()), m_moreButton);
+    QWidget* before = m_subTabButtons.isEmpty() ? m_crumb : m_subTabButtons.last();
+    for (int i = 0; i < m_actionLayout->count(); ++i) {
+        QWidget* button = m_actionLayout->itemAt(i)->widget();
+        setTabOrder(std::exchange(before, button), button);
+    }
     fit();
 }
 
@@ -303,8 +316,16 @@ void HeaderBar::fit() {
             m_moreButton->show();
         }
     }
+    int widthOfPills = 0;
+    for (const auto* each : m_pills.first(m_pillCount))
+        widthOfPills += each->sizeHint().width() + kHeaderSpacing;
+    if (widthOfButtons() + widthOfPills > room && m_pillCount > 1 && m_moreButton->isHidden()) {
+        m_moreButton->show();
+        m_moreButton->setVisible(widthOfButtons() + pill <= room); // It must not displace the most important pill.
+    }
     room -= widthOfButtons();
-    // A narrow window drops whole pills, the last ones first: a word cut in half says nothing. What they said is in the title's tooltip.
+    // A narrow window drops whole pills, the last ones first: a word cut in half says nothing. What they said is in the
+    // menu and in the title's tooltip.
     QStringList dropped;
     bool fits = true;
     for (qsizetype i = 0; i < m_pills.size(); ++i) {

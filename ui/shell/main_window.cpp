@@ -26,6 +26,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+void pressButtonOfNotice(const Page& page) {
+    for (const auto* state : page.findChildren<widgets::StateView*>())
+        if (auto* button = state->findChild<widgets::Button*>(); button != nullptr && button->isVisible())
+            return button->click();
+}
+
 class TopBar : public QWidget {
 public:
     explicit TopBar(QWidget* parent)
@@ -379,6 +385,11 @@ bool MainWindow::event(QEvent* event) {
         [[fallthrough]];
     case QEvent::Resize:
         rememberGeometry();
+        break;
+    case QEvent::KeyPress: // A page that shows only a notice has the focus itself.
+        if (const int key = static_cast<QKeyEvent*>(event)->key();
+            (key == Qt::Key_Return || key == Qt::Key_Enter) && page() != nullptr && page()->hasFocus())
+            pressButtonOfNotice(*page());
         break;
     case QEvent::ActivationChange:
         fitToScreen();

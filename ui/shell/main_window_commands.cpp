@@ -277,7 +277,7 @@ void MainWindow::showTabMenu(Tab* tab, const QPoint& globalPosition) {
 QList<PaletteItem> MainWindow::placesForPalette() {
     const Location here = place();
     const bool onTopic = m_pages.familyOf(here.kind) == kTopicFamily;
-    QList<PaletteItem> own, others; // Among equal names, those of the current cluster come first.
+    QList<PaletteItem> own, clusters, others;
     for (const auto& section : sections()) {
         for (const auto& cluster : section.clusters) {
             auto& items = cluster.key == here.cluster ? own : others;
@@ -296,7 +296,7 @@ QList<PaletteItem> MainWindow::placesForPalette() {
                 items.append(
                     {tr("Go"), spec.subTab.title, u"%1 · %2"_s.arg(parent, where), {cluster.key, spec.kind, name, {}}});
             }
-            items.append(
+            clusters.append(
                 {.kind = tr("Cluster"), .text = cluster.name, .note = cluster.note, .run = [this, key = cluster.key] {
                      showCluster(key);
                  }});
@@ -305,12 +305,15 @@ QList<PaletteItem> MainWindow::placesForPalette() {
     for (Tab* tab : tabs()) {
         const SidebarCluster* cluster = m_sidebar->cluster(tab->cluster());
         if (tab != currentTab())
-            others.append({.kind = tr("Tab"),
-                           .text = tab->label().title,
-                           .note = cluster != nullptr ? cluster->name : QString(),
-                           .run = [this, tab] { showTab(tab); }});
+            (tab->cluster() == here.cluster ? own : others)
+                .append({.kind = tr("Tab"),
+                         .text = tab->label().title,
+                         .note = cluster != nullptr ? cluster->name : QString(),
+                         .run = [this, tab] { showTab(tab); }});
     }
-    return own + others;
+    for (auto& item : others)
+        item.isElsewhere = !here.cluster.isEmpty();
+    return own + clusters + others;
 }
 
 } // namespace ui::shell

@@ -1,5 +1,6 @@
 #include "ui/shell/palette.h"
 
+#include "models/base/language.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/label.h"
@@ -19,6 +20,7 @@ namespace ui::shell {
 namespace {
 constexpr int kItemsMax = 60;
 constexpr int kRow = 36;
+constexpr int kElsewherePenalty = 450; ///< It is more than a match at the start of a name earns.
 } // namespace
 
 int paletteScore(const QString& text, const QString& words, QList<std::pair<int, int>>* marks) {
@@ -52,9 +54,9 @@ protected:
         painter.fillRect(QRect(foot.left(), foot.top(), foot.width(), 1), t.line);
         int x = foot.left() + 16;
         const bool rtl = layoutDirection() == Qt::RightToLeft;
-        for (const auto& [key, text] :
-             {std::pair(tr("Enter"), Palette::tr("open")), std::pair(QStringLiteral(">"), tr("commands only")),
-              std::pair(tr("Esc"), tr("close"))}) {
+        for (const auto& [key, text] : {std::pair(Palette::tr("Enter"), Palette::tr("open")),
+                                        std::pair(QStringLiteral(">"), Palette::tr("commands only")),
+                                        std::pair(Palette::tr("Esc"), Palette::tr("close"))}) {
             const int cap = QFontMetrics(t.font(theme::Face::MonoSmall)).horizontalAdvance(key) + 10;
             painter.setFont(t.font(theme::Face::Small));
             const int width = painter.fontMetrics().horizontalAdvance(text);
@@ -208,9 +210,13 @@ QList<PaletteItem> Palette::itemsFor(const QString& typed, const QString& contex
     const QString words = (onlyActions ? typed.mid(1) : typed).simplified();
     QList<std::pair<int, PaletteItem>> found;
     const auto consider = [&](PaletteItem item, int bonus) {
-        const int score = std::max(paletteScore(item.text, words), paletteScore(item.kind + u' ' + item.text + u' ' + item.note, words) / 2);
+        int score = std::max(paletteScore(item.text, words),
+                             paletteScore(item.kind + u' ' + item.text + u' ' + item.note, words) / 2);
+        if (score == 0) // The manual is English, so its names are found in every language.
+            for (const QString& english : models::language::englishOf(item.text))
+                score = std::max(score, paletteScore(english, words) / 2);
         if (score > 0)
-            found.append({score + bonus, std::move(item)});
+            found.append({score + bonus - (item.isElsewhere ? kElsewherePenalty : 0), std::move(item)});
     };
     if (!onlyActions)
         for (const auto& source : m_sources)

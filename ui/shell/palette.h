@@ -19,6 +19,7 @@ struct PaletteItem {
     QPointer<Action> action = {};
     bool enabled = true;
     std::function<void()> run = {}; ///< instead of a location or an action
+    bool isElsewhere = false;       ///< It belongs to another cluster than the current one, and ranks lower.
 };
 
 /// What a source gives: at most `max` items that may match; the palette sorts and cuts.

@@ -142,9 +142,18 @@ public:
     }
 
 private:
+    /// In a low window the rows move closer together, so that the other clusters stay in view.
     [[nodiscard]] int heightOf(const SidebarRow& row) const {
-        return theme::of(m_view).rowHeight() + (row.kind == SidebarRow::Kind::Heading ? 4 : 0);
+        const int usual = theme::of(m_view).rowHeight();
+        const auto& rows = m_model->rows();
+        const auto headings = static_cast<int>(std::ranges::count(rows, SidebarRow::Kind::Heading, &SidebarRow::kind));
+        const int missing = static_cast<int>(rows.size()) * usual + headings * kHeadingSpace - m_view->height();
+        // A heading gives twice as much as another row.
+        const int shares = static_cast<int>(rows.size()) + headings;
+        const int cut = std::clamp((missing + shares - 1) / shares, 0, kRowCutMax);
+        return row.kind == SidebarRow::Kind::Heading ? usual + kHeadingSpace - 2 * cut : usual - cut;
     }
+    static constexpr int kHeadingSpace = 4, kRowCutMax = 4;
     Model* m_model;
     QListView* m_view;
 };
@@ -296,6 +305,8 @@ void Sidebar::fill() {
                                {one.key, {}, {}, {}},
                                one.stateText.isEmpty() ? one.name : tr("%1: %2").arg(one.name, one.stateText),
                                troubleOf(one)});
+    std::ranges::stable_partition(others,
+                                  [this](const SidebarRow& row) { return cluster(row.location.cluster)->production; });
     if (!others.isEmpty())
         rows.append({.text = shown != nullptr ? tr("Other clusters") : tr("Clusters"), .atBottom = shown != nullptr});
     rows += others;

@@ -79,6 +79,11 @@ void showNoAnswerYet(widgets::StateView* state, const ActionRegistry& actions,
         state->showLoading(loading);
 }
 
+void showNoTopic(widgets::StateView* state, const ActionRegistry& actions) {
+    state->showEmpty(Text::tr("No topic is open"), Text::tr("Choose one under Topics."),
+                     actions.find(QStringLiteral("go.place.topics")));
+}
+
 bool showHiddenByAcls(widgets::StateView* state, const models::session::ClusterSession& session) {
     if (!session.hasLimitedAccess())
         return false;

@@ -26,6 +26,9 @@ void showNoAnswerYet(widgets::StateView* state, const ActionRegistry& actions,
                      const models::session::ClusterSession& session, const QString& loading, QAction* again,
                      QAction* connect = nullptr);
 
+/// For a topic's page that was opened without a topic.
+void showNoTopic(widgets::StateView* state, const ActionRegistry& actions);
+
 /// For an empty list of topics or groups. True: the login may not see them, and `state` now says so.
 bool showHiddenByAcls(widgets::StateView* state, const models::session::ClusterSession& session);
 

@@ -82,6 +82,8 @@ void Style::polish(QWidget* widget) {
         widget->setAttribute(Qt::WA_TranslucentBackground, true);
         widget->installEventFilter(this); // its shape, below
     }
+    if (auto* list = qobject_cast<QAbstractItemView*>(widget); list && list->windowType() == Qt::Popup)
+        list->setFrameShape(QFrame::Box); // A list of completions needs an edge, above all in the dark theme.
     // The frame paints the field, corners and all: a viewport that fills itself would cover them.
     if (auto* lines = qobject_cast<QPlainTextEdit*>(widget); lines && lines->frameWidth() > 0) {
         lines->viewport()->setAutoFillBackground(false);
@@ -334,6 +336,7 @@ QIcon Style::standardIcon(StandardPixmap which, const QStyleOption* option, cons
 }
 
 void apply(const Theme& theme) {
+    const QFont monoBefore = of(nullptr).font(Face::Mono);
     for (QStyle* style = QApplication::style(); style;) {
         if (auto* ours = qobject_cast<Style*>(style)) {
             ours->setTheme(theme);
@@ -350,8 +353,13 @@ void apply(const Theme& theme) {
         QApplication::setFont(theme.font(Face::Text));
         QToolTip::setFont(theme.font(Face::Small));
     }
-    for (QWidget* widget : QApplication::allWidgets())
+    for (QWidget* widget : QApplication::allWidgets()) {
+        // A field with a font of its own does not follow the application's.
+        if (otherFont && widget->testAttribute(Qt::WA_SetFont) && widget->font().families() == monoBefore.families() &&
+            widget->font().pointSizeF() == monoBefore.pointSizeF())
+            widget->setFont(theme.font(Face::Mono));
         widget->update();
+    }
 }
 
 void install(const Theme& theme) {

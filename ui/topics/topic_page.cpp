@@ -76,7 +76,7 @@ void TopicPage::explainMissingTopic(widgets::StateView* state) const {
         shell::showNoAnswerYet(state, context().actions(), *m_session,
                                tr("Loading the topic from %1").arg(m_session->name()), m_refresh);
     else if (m_place.name.isEmpty())
-        state->showEmpty(tr("No topic is open"), tr("Choose one under Topics."));
+        shell::showNoTopic(state, context().actions());
     else if (m_session->hasLimitedAccess())
         state->showEmpty(tr("No topic %1 is visible").arg(m_place.name),
                          tr("It does not exist, or this login may not describe it."));

@@ -3,6 +3,7 @@
 #include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/alter_config.h"
+#include "models/topics/topic_status.h"
 #include "models/topics/topic_table_model.h"
 #include "ui/topics/topic_actions.h"
 #include "ui/topics/topics_page.h"
@@ -99,7 +100,7 @@ void TopicsPage::setUpTable() {
 
 /// Names and warnings keep their room in a narrow window, and other columns are hidden instead.
 void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
-    constexpr int kNameMin = 170, kNameMax = 340, kCellPadding = 24, kHealthyState = 140, kWarningState = 240;
+    constexpr int kNameMin = 170, kNameMax = 340, kCellPadding = 24, kWarningState = 240;
     QString longest;
     for (const auto& topic : topics.topics)
         if (topic.name.size() > longest.size())
@@ -108,9 +109,13 @@ void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
     const double name =
         QFontMetricsF(look.font(theme::Face::Medium)).horizontalAdvance(longest) / std::max(1.0, look.textScale);
     const bool healthy = topics.health.isExact() && topics.underReplicated + topics.offline + topics.leaderSilent == 0;
-    const QHash<QString, int> least{{u"name"_s, std::clamp(static_cast<int>(name) + kCellPadding, kNameMin, kNameMax)},
-                                    {u"messages"_s, 110},
-                                    {u"state"_s, healthy ? kHealthyState : kWarningState}};
+    const double healthyState = QFontMetricsF(look.font(theme::Face::Text))
+                                    .horizontalAdvance(models::topics::statusOf(models::session::Topic()).text) /
+                                std::max(1.0, look.textScale);
+    const QHash<QString, int> least{
+        {u"name"_s, std::clamp(static_cast<int>(name) + kCellPadding, kNameMin, kNameMax)},
+        {u"messages"_s, 110},
+        {u"state"_s, healthy ? static_cast<int>(healthyState) + kCellPadding : kWarningState}};
     if (std::exchange(m_leastWidths, least) != least)
         m_table->setNarrow(least, {u"byteRate"_s, u"recent"_s, u"replicas"_s, u"keeps"_s, u"partitions"_s, u"rate"_s});
 }

@@ -291,8 +291,9 @@ void CodeEditor::paintGutter(QPainter& painter) {
         const bool marked = problem != m_problemRanges.cend();
         painter.setPen(marked ? theme.toneInk(m_problems.at(problem - m_problemRanges.cbegin()).tone) : theme.ink3);
         const int number = m_lineNumbers.isEmpty() ? block.blockNumber() + 1 : m_lineNumbers.value(block.blockNumber());
+        const int firstLine = box.height() / std::max(1, block.lineCount());
         if (number > 0)
-            theme::drawLine(&painter, marked ? bold : plain, box.adjusted(0, 0, -theme::kGap, 0),
+            theme::drawLine(&painter, marked ? bold : plain, QRect(0, box.top(), box.width() - theme::kGap, firstLine),
                             Qt::AlignRight | Qt::AlignVCenter, QString::number(number));
     });
 }

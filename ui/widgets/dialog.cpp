@@ -24,7 +24,7 @@ protected:
     void paintEvent(QPaintEvent*) override {
         const theme::Theme& t = theme::of(this);
         QPainter painter(this);
-        theme::drawBox(&painter, rect(), t.panel, t.line, 12);
+        theme::drawBox(&painter, rect(), t.panel, t.dark() ? t.line2 : t.line, 12);
     }
 };
 
@@ -46,13 +46,21 @@ public:
     QSize minimumSizeHint() const override { return {std::min(layout->minimumSize().width(), 320), 48}; }
     bool hasHeightForWidth() const override { return layout->hasHeightForWidth(); }
     int heightForWidth(int width) const override { return layout->hasHeightForWidth() ? layout->heightForWidth(width) : layout->sizeHint().height(); }
+    /// A question may be all there is. Then no empty strip stands between two lines.
+    void hideIfEmpty() {
+        setVisible(!layout->isEmpty());
+        lineAbove->setVisible(!layout->isEmpty());
+    }
     QVBoxLayout* layout;
+    QWidget* lineAbove = nullptr;
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override {
         // What the content wants decides how high the panel is.
-        if (watched == widget() && event->type() == QEvent::LayoutRequest)
+        if (watched == widget() && event->type() == QEvent::LayoutRequest) {
+            hideIfEmpty();
             updateGeometry();
+        }
         return QScrollArea::eventFilter(watched, event);
     }
 };
@@ -77,6 +85,7 @@ Dialog::Dialog(const QString& title, const QString& text, QWidget* near) : QWidg
     m_line = hairline(m_panel);
     layout->addWidget(m_line);
     m_area = new Body(m_panel);
+    m_area->lineAbove = m_line;
     m_body = m_area->layout;
     m_body->setSpacing(10);
     setBodyMargins(true);
@@ -134,10 +143,7 @@ void Dialog::setPanelSize(const QSize& size) {
 void Dialog::open() {
     if (auto* focus = QApplication::focusWidget(); focus && !isAncestorOf(focus))
         m_focusBefore = focus;
-    if (m_body->count() == 0) { // a question is all there is: no empty strip between two lines
-        m_area->hide();
-        m_line->hide();
-    }
+    m_area->hideIfEmpty();
     show();
     raise();
     place();

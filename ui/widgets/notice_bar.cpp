@@ -57,6 +57,8 @@ NoticeBar::NoticeBar(QWidget* over) : QWidget(over) {
 }
 
 void NoticeBar::tell(const QString& text, theme::Tone tone, const QString& actionText, std::function<void()> action) {
+    if (text.isEmpty())
+        return hide();
     m_tone = tone;
     m_text->setText(text);
     m_action = std::move(action);

@@ -12,7 +12,8 @@ namespace ui::widgets {
 
 class PlainLabel;
 
-/// Child of the area it floats over; finds its place by itself. One notice at a time, the newest wins.
+/// Child of the area it floats over; finds its place by itself. One notice at a time, the newest wins; an empty one
+/// ends it.
 class NoticeBar : public QWidget {
     Q_OBJECT
 public:

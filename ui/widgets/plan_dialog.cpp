@@ -19,19 +19,20 @@ constexpr qsizetype kLinesMax = 100; ///< The dialog scrolls, but nobody reads m
 constexpr qsizetype kLinesFirstMax = 12;
 constexpr qsizetype kAssumptionsMax = 4;
 constexpr int kPlanNameWidth = 140;
+constexpr QMargins kPinnedMargins{22, 12, 22, 0};
 
-QGridLayout* planGrid(const PlanText& plan, QWidget* parent) {
+QGridLayout* planGrid(const PlanText& plan, const QList<PlanLine>& lines, QWidget* parent) {
     auto* grid = new QGridLayout;
     grid->setHorizontalSpacing(20);
     grid->setVerticalSpacing(4);
     const auto add = [&](const QString& text, int row, int column, theme::Face face, theme::Ink ink) {
         auto* label = new PlainLabel(text, parent, face, ink);
-        if (column == 0) // A long value must not take the room of the names.
+        if (column < 2) // A long value must not take the room of the names and the old values.
             label->setMinimumWidth(std::min(label->sizeHint().width(), kPlanNameWidth));
         grid->addWidget(label, row, column);
     };
     // Something new has no values before, and a column of dashes would say nothing.
-    const bool isNew = std::ranges::all_of(plan.lines, [](const PlanLine& line) { return line.before.isEmpty(); });
+    const bool isNew = std::ranges::all_of(lines, [](const PlanLine& line) { return line.before.isEmpty(); });
     add(PlanDialog::tr("What"), 0, 0, theme::Face::SmallMedium, theme::Ink::Tertiary);
     if (!isNew)
         add(PlanDialog::tr("Now"), 0, 1, theme::Face::SmallMedium, theme::Ink::Tertiary);
@@ -39,7 +40,7 @@ QGridLayout* planGrid(const PlanText& plan, QWidget* parent) {
     const bool harmless = !plan.destructive && plan.losses.isEmpty() && plan.warnings.isEmpty();
     const auto newInk = harmless ? theme::Ink::Good : theme::Ink::Primary;
     int row = 1;
-    for (const auto& line : plan.lines.mid(0, kLinesMax)) {
+    for (const auto& line : lines.mid(0, kLinesMax)) {
         add(line.what, row, 0, theme::Face::Mono, theme::Ink::Primary);
         if (!isNew)
             add(line.before.isEmpty() ? QStringLiteral("\u2013") : line.before, row, 1, theme::Face::Mono,
@@ -50,7 +51,7 @@ QGridLayout* planGrid(const PlanText& plan, QWidget* parent) {
             add(line.note, row, 3, theme::Face::Text, theme::Ink::Secondary);
         ++row;
     }
-    if (const auto more = static_cast<int>(plan.lines.size() - kLinesMax); more > 0)
+    if (const auto more = static_cast<int>(lines.size() - kLinesMax); more > 0)
         add(PlanDialog::tr("and %n more", nullptr, more), row, 0, theme::Face::Small, theme::Ink::Secondary);
     grid->setColumnStretch(3, 1);
     return grid;
@@ -61,11 +62,6 @@ QString assumptionsText(const QStringList& assumptions) {
     if (const auto more = static_cast<int>(assumptions.size() - kAssumptionsMax); more > 0)
         shown.append(PlanDialog::tr("(%n more)", nullptr, more));
     return PlanDialog::tr("Checked again before applying: %1").arg(shown.join(u' '));
-}
-
-void scrollPlanTo(const PlanDialog* dialog, QWidget* widget) {
-    if (auto* area = dialog->findChild<QScrollArea*>())
-        area->ensureWidgetVisible(widget);
 }
 
 } // namespace
@@ -90,41 +86,56 @@ PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
     if (!plan.changed.isEmpty())
         addText(plan.changed, theme::Ink::Warn, theme::Face::Medium);
 
-    const bool linesLast = plan.lines.size() > kLinesFirstMax; // A long list would push the warnings out of sight.
-    if (!plan.lines.isEmpty() && !linesLast)
-        body()->addLayout(planGrid(plan, this));
+    // The facts come first. A long list continues at the end, because it would push the warnings out of sight.
+    if (!plan.lines.isEmpty())
+        body()->addLayout(planGrid(plan, plan.lines.mid(0, kLinesFirstMax), this));
+    const auto laterLines = plan.lines.mid(kLinesFirstMax);
+    if (!laterLines.isEmpty())
+        addText(tr("The list continues below with %n more line(s).", nullptr, static_cast<int>(laterLines.size())),
+                theme::Ink::Secondary, theme::Face::Small);
     for (const auto& text : plan.losses)
         addText(text, theme::Ink::Bad, theme::Face::Strong);
-    for (const auto& text : plan.consequences)
-        addText(text, theme::Ink::Primary);
     for (const auto& text : plan.warnings)
         addText(text, theme::Ink::Warn);
+    for (const auto& text : plan.consequences)
+        addText(text, theme::Ink::Primary);
     if (!plan.undo.isEmpty())
         addText(plan.undo, theme::Ink::Secondary);
     if (!plan.assumptions.isEmpty())
         addText(assumptionsText(plan.assumptions), theme::Ink::Secondary, theme::Face::Small);
-    if (!m_type.isEmpty()) {
-        const QString prompt = tr("Type \u201c%1\u201d to confirm.").arg(m_type);
-        addText(prompt, theme::Ink::Primary);
-        m_name = new QLineEdit(this);
-        m_name->setAccessibleName(prompt);
-        setMono(m_name);
-        connect(m_name, &QLineEdit::textChanged, this, [this] { m_do->setEnabled(canApply()); });
-        connect(m_name, &QLineEdit::textEdited, this, [this] { scrollPlanTo(this, m_name); });
-        body()->addWidget(m_name);
-    }
-    m_problem = addText({}, theme::Ink::Bad);
-    m_problem->hide();
-    // The commands of a batch are long, and would push the name field out of sight.
+    if (!laterLines.isEmpty())
+        body()->addLayout(planGrid(plan, laterLines, this));
     addCommand(tr("With the samsa command"), plan.samsaCommand);
     if (plan.command != plan.samsaCommand)
         addCommand(plan.samsaCommand.isEmpty()        ? tr("Command-line equivalent")
                    : plan.command.startsWith(u"curl") ? tr("With curl")
                                                       : tr("With Kafka's tools"),
                    plan.command);
-    if (linesLast)
-        body()->addLayout(planGrid(plan, this));
     body()->addStretch(1);
+
+    // The name field and a failure stay beside the buttons while the plan scrolls.
+    auto* area = findChild<QScrollArea*>();
+    auto* panel = qobject_cast<QBoxLayout*>(area->parentWidget()->layout());
+    const int below = panel->indexOf(area) + 2; // A line follows the plan.
+    m_problem = new PlainLabel({}, this, theme::Face::Text, theme::Ink::Bad);
+    m_problem->setWordWrap(true);
+    m_problem->setContentsMargins(kPinnedMargins);
+    m_problem->hide();
+    panel->insertWidget(below, m_problem);
+    if (!m_type.isEmpty()) {
+        auto* prompt = new PlainLabel(tr("Type \u201c%1\u201d to confirm.").arg(m_type), this);
+        prompt->setWordWrap(true);
+        m_name = new QLineEdit(this);
+        m_name->setAccessibleName(prompt->text());
+        setMono(m_name);
+        connect(m_name, &QLineEdit::textChanged, this, [this] { m_do->setEnabled(canApply()); });
+        auto* row = new QHBoxLayout;
+        row->setContentsMargins(kPinnedMargins);
+        row->setSpacing(theme::kGap);
+        row->addWidget(prompt, 1);
+        row->addWidget(m_name, 1);
+        panel->insertLayout(below, row);
+    }
 
     setFooterText(tr("Will be recorded in the audit log."));
     if (plan.showLog)

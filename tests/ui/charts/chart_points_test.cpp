@@ -32,6 +32,20 @@ private slots:
         QCOMPARE(highest, 9000.0);
     }
 
+    void aRateIsAveragedButNotAcrossAGap() {
+        Series series(1000);
+        for (int i = 0; i < 10; ++i)
+            series.append(1'000'000 + i * 1000LL, i % 5 == 0 ? 5 : 0);
+        series.append(1'010'000, models::metrics::kGap);
+        series.append(1'011'000, 40);
+        const auto points = pointsOf(averaged(series.cut(1'000'000, 1'020'000, 200)));
+        QCOMPARE(points.size(), 12);
+        for (const auto& point : points.sliced(4, 6))
+            QCOMPARE(point.value, 1.0);
+        QVERIFY(std::isnan(points[10].value));
+        QCOMPARE(points[11].value, 40.0);
+    }
+
     void breaksTheLineWhereSamplesAreMissing() {
         Series series(1000);
         for (int i = 0; i < 10; ++i)

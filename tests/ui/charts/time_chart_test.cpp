@@ -152,7 +152,7 @@ private slots:
             return std::pair(first, last);
         };
         const auto words = rowsOf(theme.toneBg(ui::theme::Tone::Bad)); // "broker 2 killed"
-        const auto line = rowsOf(theme.series[0]);
+        const auto line = rowsOf(theme.series.at(static_cast<std::size_t>(chart.colourOf(u"orders"_qs))));
         QVERIFY(words.first >= 0 && line.first >= 0);
         QVERIFY2(line.first > words.second, qPrintable(QStringLiteral("%1 is not below %2").arg(line.first).arg(words.second)));
     }
@@ -173,6 +173,18 @@ private slots:
                         {QStringLiteral("orders"), topic(QStringLiteral("orders"))}});
         QCOMPARE(chart.colourOf(QStringLiteral("shipments")), shipments);
         QVERIFY(chart.colourOf(QStringLiteral("orders")) != shipments);
+    }
+
+    void aTopicHasItsColorAtEveryStart() {
+        const auto colorAmong = [this](const QStringList& names) {
+            TimeChart chart({}, Unit::MessagesPerSecond, &m_store, &m_axis);
+            QList<ChartLine> lines;
+            for (const auto& name : names)
+                lines.append({name, topic(name)});
+            chart.setLines(lines);
+            return chart.colourOf(u"orders"_qs);
+        };
+        QCOMPARE(colorAmong({u"shipments"_qs, u"payments"_qs, u"orders"_qs}), colorAmong({u"orders"_qs}));
     }
 
     void worksByKeyboardAlone() {

@@ -11,6 +11,8 @@
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
+#include <QLineEdit>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QTemporaryDir>
 #include <QTest>
@@ -107,6 +109,14 @@ private slots:
             QVERIFY(!context.registry.find(id)->isEnabled());
         auto* send = context.registry.find(u"deadletters.send"_s);
         QCOMPARE(send->text(), u"Send 3 back"_s);
+        // Send back takes only what the filter leaves.
+        auto* filter = page.findChild<QLineEdit*>();
+        filter->setText(cell(letters, 1, 3));
+        QTRY_COMPARE(send->text(), u"Send 1 back"_s);
+        filter->setText(u"o-9"_s); // It failed in another way than the selected group.
+        QTRY_COMPARE(cell(letters, 0, 3), u"o-9"_s);
+        filter->clear();
+        QTRY_COMPARE(letters->model()->rowCount(), 3);
         letters->selectKey(u"0:1"_s);
         QTRY_VERIFY_WITH_TIMEOUT(payload->toPlainText().contains(u"\"amount\": -1"), kWaitMs);
         QCOMPARE(page.location().view.value(u"selected"_s), u"0:1"_s);
@@ -147,21 +157,34 @@ private slots:
         QCOMPARE(shelf.find(context.wentInNewTab.view.value(u"selection"_s))->ranges,
                  (QList<replay::Range>{{0, 0, 1}}));
 
-        // An ordinary topic is only sampled, and points to its dead-letter topic.
+        // A topic lists the letters of its dead-letter topic, and they go back from there.
         QVERIFY(failed.topic("orders", 50));
         for (int i = 0; i < 21; ++i)
             QVERIFY(failed.send("orders", "one-key", "{}", i == 0 ? Failed::connect("old", 0, 1) : Failed::Headers()));
         page.open({u"here"_s, u"deadletters"_s, u"orders"_s, {}});
-        QCOMPARE(letters->model()->rowCount(), 0);
-        QVERIFY(!send->isEnabled() && payload->toPlainText().isEmpty());
+        QTRY_COMPARE_WITH_TIMEOUT(send->text(), u"Send 1 back"_s, kWaitMs);
+        QCOMPARE(page.location().name, u"orders"_s);
+        send->trigger();
+        QCOMPARE(shelf.find(context.wentInNewTab.view.value(u"selection"_s))->topic, u"orders.DLT"_s);
+
+        // A link names the topic of its letter, because both topics have this offset.
+        letters->selectKey(u"0:0"_s);
+        QCOMPARE(page.location().view.value(u"in"_s), u"orders.DLT"_s);
+
+        // With several of those, it is only sampled, and points to them.
+        QVERIFY(failed.topic("orders-dlq", 1));
         const auto says = [&page](const QString& words) {
             return std::ranges::any_of(page.findChildren<ui::widgets::PlainLabel*>(), [&words](const auto* label) {
                 return label->isVisible() && label->text().contains(words);
             });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(says(u"None of its newest 20 messages"_s) && says(u"go to orders.DLT"_s), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(says(u"None of its newest 20 messages"_s) && says(u"orders-dlq"_s), kWaitMs);
+        QVERIFY(!send->isEnabled() && payload->toPlainText().isEmpty());
         context.registry.find(u"deadletters.related"_s)->trigger();
-        QCOMPARE(context.went.name, u"orders.DLT"_s);
+        auto* menu = page.findChild<QMenu*>();
+        menu->actions().first()->trigger();
+        QCOMPARE(context.went.name, menu->actions().first()->text());
+        menu->close();
         context.registry.find(u"deadletters.readAll"_s)->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(letters->model()->rowCount(), 1, kWaitMs);
 

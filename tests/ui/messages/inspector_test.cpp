@@ -6,6 +6,7 @@
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 
+#include <QAbstractButton>
 #include <QMenu>
 #include <QTest>
 #include <QTreeWidget>
@@ -61,6 +62,20 @@ private slots:
     }
 
     /// A schema file is chosen for the topic: fields, list and what is kept follow.
+    void toolsWithoutRoomMoveIntoAMenu() {
+        QAction first(u"A tool with a rather long name"_s), second(u"Another one with a long name"_s);
+        for (auto* tool : {&first, &second})
+            m_inspector->addTool(tool, {}, ui::theme::ButtonKind::Quiet);
+        const auto shown = record("{}");
+        m_inspector->show(&shown);
+        m_inspector->resize(300, 400);
+        const auto buttons = m_inspector->findChildren<QAbstractButton*>();
+        auto* more = *std::ranges::find(buttons, u"\u22ef"_s, &QAbstractButton::text);
+        QTRY_VERIFY(more->isVisible());
+        more->click();
+        QCOMPARE(m_inspector->findChild<QMenu*>()->actions(), QList<QAction*>{&second});
+    }
+
     void aSchemaFileDecodes() {
         QFile file(m_folder.filePath(u"order.avsc"_qs));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(kSchema) > 0);

@@ -7,6 +7,7 @@
 #include "ui/theme/style.h"
 
 #include <QLabel>
+#include <QMenu>
 #include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
@@ -82,6 +83,32 @@ private slots:
             QVERIFY(chip->parentWidget()->rect().contains(chip->geometry()));
             QVERIFY(!chip->geometry().intersects(bar.field()->geometry()));
         }
+    }
+
+    void aTypedConditionIsNotSearchedAsText() {
+        using models::search::PatternKind;
+        QueryBar bar(ui::query::kAllLimits);
+        const auto kindOf = [&bar](const QString& typed) {
+            bar.field()->selectAll();
+            QTest::keyClicks(bar.field(), typed);
+            return bar.query().kind;
+        };
+        QCOMPARE(kindOf(u"key"_s), PatternKind::Text);
+        QCOMPARE(kindOf(u"value of the order"_s), PatternKind::Text);
+        QCOMPARE(kindOf(u"value.total > 300 && "_s), PatternKind::Condition);
+        for (const auto& mistake : {u"value.state == NEW"_s, u"total > 300"_s, u"value.a=b"_s}) {
+            QCOMPARE(kindOf(mistake), PatternKind::Condition);
+            QVERIFY(!bar.query().problem().isEmpty());
+        }
+        QCOMPARE(kindOf(u"key == 5\b\b\b\b\bboard"_s), PatternKind::Text);
+        QCOMPARE(kindOf(u"key=abc"_s), PatternKind::Text);
+        QCOMPARE(kindOf(u"A-1042"_s), PatternKind::Text);
+        bar.showFilterMenu();
+        auto* menu = bar.findChild<QMenu*>();
+        const auto actions = menu->actions();
+        (*std::ranges::find(actions, u"Text"_s, &QAction::text))->trigger();
+        menu->close();
+        QCOMPARE(kindOf(u"size > 3"_s), PatternKind::Text);
     }
 
     void timesAreEditedInGermanAndKeptInEnglish() {

@@ -569,10 +569,19 @@ private slots:
         selection.messages = 11;
         selection.deadLetters = true;
         auto at = open(placeOf(selection));
+        for (const auto* box : at->page->findChildren<QComboBox*>()) // An arrow key there would discard the selection.
+            QVERIFY(!box->accessibleName().startsWith(u"From") || !box->isEnabled());
         at->addChange(u"value.amount"_s, u"12.50"_s);
         VERIFY_ON(at, at->comesToSay(u"first 10 message"_s));
         VERIFY_ON(at, at->getsPlan() && at->said().contains(u"billing")); // The group that failed is still down.
         QCOMPARE(at->action("apply")->text(), u"Send 11 back"_s);
+        QStringList reached; // Tab leads through the change, and from the form to the button.
+        for (auto* each = at->page->nextInFocusChain(); each != at->page; each = each->nextInFocusChain())
+            if (const auto* button = qobject_cast<QAbstractButton*>(each))
+                reached << button->text();
+        QVERIFY(reached.indexOf(u"Discard"_s) < reached.indexOf(u"Add a change"_s));
+        QVERIFY2(reached.indexOf(u"Add a change"_s) < reached.indexOf(u"Send 11 back"_s),
+                 qPrintable(reached.join(u',')));
         VERIFY_ON(at, at->start() && at->ends());
         const auto all = contentOf(QStringLiteral("repaired"), 3);
         QVERIFY2(all.size() == 11, qPrintable(at->said()));

@@ -6,7 +6,9 @@
 #include "ui/shell/task_list.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/notice_bar.h"
+#include "ui/widgets/state_view.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QComboBox>
 #include <QMenu>
@@ -108,6 +110,45 @@ private slots:
         QCOMPARE(rig.window->palette().itemsFor(u"partitions"_s, u"messages"_s).first().location,
                  Rig::at("dev", "partitions", "orders"));
         QCOMPARE(rig.window->palette().itemsFor(u"compose"_s, u"messages"_s).first().location, Rig::at("dev", "send"));
+    }
+
+    void thePaletteRanksOtherClustersLower() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "messages", "payments"));
+        rig.window->goInNewTab(Rig::at("prod", "overview"));
+        const auto here = Rig::at("prod", "messages", "eu.payments");
+        rig.window->palette().addSource(
+            [here](const QString&, int) { return QList<ui::shell::PaletteItem>{{u"Topic"_s, here.name, {}, here}}; });
+        QCOMPARE(rig.window->palette().itemsFor(u"payments"_s, u"overview"_s).first().location, here);
+    }
+
+    void enterPressesTheButtonOfAnEmptyPage() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "overview"));
+        auto* state = new ui::widgets::StateView(rig.page());
+        state->showEmpty(u"Nothing"_s, {}, rig.actions->find(u"overview.do"_s));
+        state->setVisible(true);
+        rig.page()->setFocus();
+        QTRY_VERIFY(state->findChild<QPushButton*>()->isVisible());
+        QTest::keyClick(rig.page(), Qt::Key_Return);
+        QCOMPARE(rig.page()->runs, 1);
+    }
+
+    void aLowSidebarStillShowsProduction() {
+        Rig rig;
+        auto sections = rig.window->sections();
+        auto& clusters = sections.first().clusters;
+        for (int i = 1; i < 19; ++i)
+            clusters.first().places.append({{u"dev"_s, u"page-%1"_s.arg(i), {}, {}}, u"Page"_s, {}});
+        for (int i = 0; i < 9; ++i)
+            clusters.insert(1,
+                            {.key = QString::number(i), .name = u"test"_s, .note = {}, .stateText = {}, .places = {}});
+        rig.window->setSidebar(sections);
+        rig.window->go(Rig::at("dev", "overview"));
+        rig.window->resize(1024, 700);
+        const auto* list = qobject_cast<QAbstractItemView*>(rig.window->findChild<ui::shell::Sidebar*>()->list());
+        const auto prod = list->model()->match(list->model()->index(0, 0), Qt::DisplayRole, u"prod"_s).value(0);
+        QTRY_VERIFY(list->height() < 600 && list->rect().contains(list->visualRect(prod)));
     }
 
     void aTaskOutlivesItsTabAndQuittingAsks() {

@@ -5,6 +5,7 @@
 #include "models/base/typed_words.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/shell/shell_rig.h"
+#include "ui/shell/palette.h"
 #include "ui/shell/window_language.h"
 #include "ui/widgets/table_view.h"
 
@@ -52,6 +53,16 @@ private slots:
         QCOMPARE(QCoreApplication::translate("Unknown", "Nobody wrote this."), u"Nobody wrote this."_s);
         QCOMPARE(QDialogButtonBox(QDialogButtonBox::Cancel).button(QDialogButtonBox::Cancel)->text().remove(u'&'),
                  u"Abbrechen"_s);
+    }
+
+    void aLabelIsFoundByItsEnglishName() {
+        const Translation chinese(u"zh_CN"_s);
+        const QString shown = QCoreApplication::translate("Unknown", "Dead letters");
+        QVERIFY(shown != u"Dead letters");
+        ui::shell::ActionRegistry actions;
+        QWidget window;
+        actions.add({.id = u"letters"_s, .text = shown}, &window);
+        QCOMPARE(ui::shell::Palette(actions, &window).itemsFor(u"dead"_s, {}).value(0).text, shown);
     }
 
     void shortcutsAreTheSameInEveryLanguage() {

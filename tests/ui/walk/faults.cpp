@@ -15,6 +15,7 @@
 #include <QHeaderView>
 #include <QPlainTextEdit>
 #include <QRadioButton>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QStyleOptionComboBox>
 #include <QTableView>
@@ -148,6 +149,12 @@ QStringList layoutFaults(QWidget* root, const QStringList& data) {
         if (beside || below)
             faults.append(QStringLiteral("%1 sticks out: %2x%3 of %4x%5 can be seen").arg(nameOf(one.widget)).arg(one.shown.width()).arg(one.shown.height()).arg(one.whole.width()).arg(one.whole.height()));
     }
+    for (const auto* form : root->findChildren<QScrollArea*>())
+        if (form->isVisible() && !form->parentWidget()->inherits("ui::shell::GalleryPage") && form->widgetResizable() &&
+            form->horizontalScrollBar()->isVisible())
+            faults.append(QStringLiteral("a form in %1 is %2 too wide")
+                              .arg(nameOf(form->parentWidget()))
+                              .arg(form->horizontalScrollBar()->maximum()));
     for (qsizetype i = 0; i < all.size(); ++i) {
         for (qsizetype j = i + 1; j < all.size(); ++j) {
             const auto &a = all[i], &b = all[j];

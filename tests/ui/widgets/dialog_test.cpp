@@ -11,9 +11,10 @@
 #include <QApplication>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QScrollArea>
 #include <QSignalSpy>
-#include <QTextLayout>
 #include <QTest>
+#include <QTextLayout>
 
 using namespace ui::widgets;
 
@@ -53,6 +54,52 @@ private slots:
         auto* dialog = new PlanDialog(plan, &window);
         dialog->open();
         QTRY_VERIFY(!dialog->findChild<QLineEdit*>()->visibleRegion().isEmpty());
+    }
+
+    void aLongPlanBeginsWithItsFactsAndWarnings() {
+        QWidget window;
+        window.resize(1024, 700);
+        window.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        PlanText plan;
+        plan.title = plan.doText = u"Send"_qs;
+        for (int i = 0; i < 40; ++i)
+            plan.lines.append({u"line %1"_qs.arg(i), {}, u"value"_qs});
+        plan.warnings = {u"warning"_qs};
+        plan.consequences = QStringList(30, u"consequence"_qs);
+        auto* dialog = new PlanDialog(plan, &window);
+        dialog->open();
+        const auto labels = dialog->findChildren<PlainLabel*>();
+        for (const QString& text : {u"line 0"_qs, u"line 11"_qs, u"warning"_qs})
+            QTRY_VERIFY(!(*std::ranges::find(labels, text, &QLabel::text))->visibleRegion().isEmpty());
+        QVERIFY(std::ranges::count(labels, u"line 39"_qs, &QLabel::text) == 1);
+    }
+
+    void aBodyTakesRoomOnlyWhileItShowsSomething() {
+        QWidget window;
+        window.resize(900, 700);
+        window.show();
+        auto* dialog = new Dialog(u"Sure?"_qs, {}, &window);
+        auto* problem = new PlainLabel(u"It failed."_qs, dialog);
+        problem->hide();
+        dialog->body()->addWidget(problem);
+        dialog->open();
+        QVERIFY(dialog->findChild<QScrollArea*>()->isHidden());
+        problem->show();
+        QTRY_VERIFY(!problem->visibleRegion().isEmpty());
+    }
+
+    void fieldsFollowTheTextSize() {
+        QLineEdit field;
+        setMono(&field);
+        const double before = field.font().pointSizeF();
+        auto large = ui::theme::make(ui::theme::Scheme::Light);
+        large.textScale = 1.5;
+        ui::theme::apply(large);
+        const double after = field.font().pointSizeF();
+        ui::theme::apply(ui::theme::make(ui::theme::Scheme::Light));
+        QCOMPARE(after, before * 1.5);
+        QCOMPARE(field.font().pointSizeF(), before);
     }
 
     void aCommandBreaksBetweenItsOptions() {
