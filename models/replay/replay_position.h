@@ -3,8 +3,10 @@
 // messages. They are committed for the target's own partitions, because the cluster accepts none of topics that it does
 // not have; the position itself stands in their metadata text:
 //
-//     target partition t:  "samsa1 0:1200,3:980"  next offsets of source partitions 0 and 3 (those p with p mod
-//     targetPartitions == t) target partition 0 also  " sent=2180 bytes=318000 job=4711"
+//     target partition t:       "samsa1 0:1200,3:980"
+//     target partition 0 also:  " sent=2180 bytes=318000 job=4711"
+//
+// The pairs are the next offsets of the source partitions p with p mod targetPartitions == t.
 //
 // Pure functions.
 
