@@ -1,7 +1,7 @@
 #pragma once
 // Where a transactional replay keeps its position: as offsets of a group, committed in the same transaction as the
 // messages. They are committed for the target's own partitions, because the cluster accepts none of topics that it does
-// not have; the position itself stands in their metadata text:
+// not have; the position itself is in their metadata text:
 //
 //     target partition t:       "samsa1 0:1200,3:980"
 //     target partition 0 also:  " sent=2180 bytes=318000 job=4711"

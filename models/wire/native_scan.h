@@ -35,8 +35,8 @@ private:
     using Clock = std::chrono::steady_clock;
     static constexpr int kNoLeader = -1;
     static constexpr int kInFlightMax = 3; ///< fetches a connection
-    /// The way to a distant broker holds many bytes, so it gets more and larger fetches for as long as it answers
-    /// quickly.
+    /// A long round trip needs more bytes in flight, so a distant broker gets more and larger fetches for as long as it
+    /// answers them quickly.
     static constexpr std::chrono::milliseconds kDistantFrom{8};
     static constexpr std::size_t kDistantInFlightMax = 48;
     static constexpr int kDistantFetchBytesMax = 15 << 20; ///< A FrameBuffer keeps a frame of this size.

@@ -188,7 +188,7 @@ void DeadLettersPage::makeLetterList(QWidget* parent) {
     column->addLayout(top);
     column->addWidget(m_letterView, 1);
     card->fill(content);
-    // Not the delayed signal: Send back must never take letters that the text in the field leaves out.
+    // The filter applies without the usual delay, because Send back takes the letters that are listed.
     connect(filter, &QLineEdit::textChanged, this, [this] { fillLetters(); });
     connect(filter, &widgets::SearchField::leftDown, m_letterView, qOverload<>(&QWidget::setFocus));
 }
@@ -393,7 +393,7 @@ void DeadLettersPage::fillLetters() {
     QSet<int> wanted;
     for (const auto& key : groups)
         wanted.insert(key.toInt());
-    // A filter looks through all failures, because whoever seeks a key does not know how it failed.
+    // A filter looks through all failures, because the user may not know how a message failed.
     const QString filter = m_filter->text().trimmed();
     QList<LetterRow> rows;
     for (const auto& letter : m_letters.letters)

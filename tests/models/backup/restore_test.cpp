@@ -73,13 +73,13 @@ private slots:
 
     void aTimeWarnsOfWhatHappenedBetweenItsPoints() {
         VERIFY_SCRIPT(
-            "put z.undone 1 3; put z.anew 1 1; dev backup create z -t 'z.*'\n"
-            "dev topic delete z.anew; put z.anew 2 2; time=$(date +%s%3N)\n"
+            "put z.undone 1 3; put z.redo 1 1; dev backup create z -t 'z.*'\n"
+            "dev topic delete z.redo; put z.redo 2 2; time=$(date +%s%3N)\n"
             "dev topic purge z.undone --keep-copy; dev undo; dev backup create z -t 'z.*'\n"
-            "says 'some may come twice' dev backup restore z --until $time --rename z.undone=z1 --rename z.anew=z2 "
+            "says 'some may come twice' dev backup restore z --until $time --rename z.undone=z1 --rename z.redo=z2 "
             "--plan\n"
             "later=$(sed -n 's/.*add --point \\(.*\\)\\.$/\\1/p' out)\n"
-            "dev backup restore z -t z.anew --point $later --until $time --rename z.anew=z2; same $(get z2) 2\n");
+            "dev backup restore z -t z.redo --point $later --until $time --rename z.redo=z2; same $(get z2) 2\n");
     }
 
     void aTimeLeadsBackToBeforeAMistake() {
