@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/base/out_of_descriptors.h"
+#include "embedded-broker/platform/heap.h"
 #include "embedded-broker/storage/pool_keys.h"
 
 #include <algorithm>
@@ -74,6 +75,7 @@ void Flusher::runInPool(std::uint64_t key, Task work, Task done) {
 void Flusher::cancelTimers() {
     m_scheduler.cancel(std::exchange(m_writeBackTimer, 0));
     m_scheduler.cancel(std::exchange(m_retryTimer, 0));
+    m_scheduler.cancel(std::exchange(m_loadTimer, 0));
     for (auto& journal : m_journals) {
         m_scheduler.cancel(std::exchange(journal.timer, 0));
         m_scheduler.cancel(std::exchange(journal.releaseTimer, 0));
@@ -138,6 +140,7 @@ void Flusher::changed(LogCore& log) {
         wantWriteBack(log);
     if (m_context->hotBytesAll > m_context->hotBytesAllMax)
         makeRoom();
+    watchLoad();
 }
 
 void Flusher::wantWriteBack(LogCore& log) {
@@ -177,8 +180,8 @@ std::uint64_t Flusher::tooMuchWaiting() const {
     return m_context->hotBytesAll - std::min(m_context->hotBytesAll, allowed);
 }
 
-void Flusher::makeRoom() {
-    while (!m_warm.empty() && m_context->hotBytesAll > m_context->hotBytesAllMax) {
+void Flusher::dropWritten(std::uint64_t bytes) {
+    while (!m_warm.empty() && m_context->hotBytesAll > bytes) {
         const auto log = m_warm.front().lock();
         m_warm.pop_front();
         if (!log)
@@ -186,8 +189,27 @@ void Flusher::makeRoom() {
         log->warm = false;
         log->trimHotTo(0);
     }
+}
+
+void Flusher::makeRoom() {
+    dropWritten(m_context->hotBytesAllMax);
     if (!m_deferred.empty() && tooMuchWaiting() > 0)
         armWriteBack(m_scheduler.now());
+}
+
+void Flusher::watchLoad() {
+    const std::uint64_t much = m_context->hotBytesAllMax / 4;
+    if (m_loadTimer != 0 || m_draining || m_context->hotBytesAll <= much)
+        return;
+    m_loadTimer = m_scheduler.after(seconds(1), [this, much, before = m_context->appendedBytes] {
+        m_loadTimer = 0;
+        if (m_context->appendedBytes - before < much / 16 && !m_warm.empty()) {
+            const platform::MemoryRelease release;
+            dropWritten(0);
+            platform::MemoryRelease::trim();
+        }
+        watchLoad();
+    });
 }
 
 void Flusher::retire(LogCore& log) {

@@ -168,6 +168,10 @@ private:
     /// there is too much.
     void trimHot(LogCore& log);
     void makeRoom();
+    /// Drops what is on disk too, until at most `bytes` are in memory.
+    void dropWritten(std::uint64_t bytes);
+    /// While much is in memory, it looks every second whether the load is over, and then gives that memory back.
+    void watchLoad();
     /// Bytes in memory beyond the limit, and not on their way to the disk yet.
     [[nodiscard]] std::uint64_t tooMuchWaiting() const;
     void takeDueWriteBacks();
@@ -206,6 +210,7 @@ private:
     bool m_trickleRunning = false;
     Instant m_lastDue{}; ///< the latest turn that was given to a log that can wait
     TimerId m_retryTimer = 0;
+    TimerId m_loadTimer = 0;
     std::list<std::shared_ptr<Job>> m_jobs;
     std::shared_ptr<Flusher*> m_self; ///< emptied at destruction: late callbacks find nothing
 };

@@ -210,6 +210,7 @@ void LogCore::store(const BatchHeader& header, Slice head, Slice rest, const std
     hot.push_back({header.baseOffset, logEnd, &segment, position, std::move(head), std::move(rest)});
     hotBytes += header.size();
     context.hotBytesAll += header.size();
+    context.appendedBytes += header.size();
 }
 
 void LogCore::allowGaps() {

@@ -79,6 +79,7 @@ struct LogContext {
     std::uint64_t hotTailBytes = 4U << 20;
     std::uint64_t hotBytesAllMax = 256U << 20;
     std::uint64_t hotBytesAll = 0;
+    std::uint64_t appendedBytes = 0; ///< to all logs, since the start
     bool synced = true; ///< Durability::Synced
     bool failed = false; ///< a sync failed: nothing is appended any more
     LogChecker* checker = nullptr; ///< null: nobody looks at what was found

@@ -281,6 +281,26 @@ private slots:
                 QCOMPARE(log->read(offset, 1, kRounds + 1)->firstOffset, offset);
     }
 
+    void theMemoryOfALoadIsGivenBackWhenItEnds() {
+        constexpr std::uint64_t kLimit = 256U << 10;
+        LogManagerOptions options;
+        options.hotBytesAll = kLimit;
+        ManyLogs many(options);
+        many.open();
+        const auto inMemory = [log = many.logs.front().get()] { return log->core()->context.hotBytesAll; };
+        constexpr int kRounds = 6;
+        for (int round = 0; round < kRounds; ++round) {
+            for (const auto& log : many.logs)
+                QVERIFY(log->appendAsLeader(makeBatch({.valueBytes = 1000}), 0));
+            many.wait(milliseconds(500));
+        }
+        QVERIFY(inMemory() > kLimit / 2);
+        many.wait(seconds(2));
+        QCOMPARE(inMemory(), 0U);
+        for (const auto& log : many.logs)
+            QCOMPARE(log->read(kRounds - 1, 1, kRounds)->firstOffset, kRounds - 1);
+    }
+
     /// Checkpoints and a clean stop write epochs, snapshots and indexes of each log.
     void checkpointsAndStopsDoNotEither() {
         ManyLogs many;

@@ -236,6 +236,7 @@ Plan Plan::draw(std::uint64_t seed) {
     plan.cluster.set("seed", std::to_string(seed));
     plan.cluster.set("disk", seed % 10 == 3 ? "windows" : (seed % 10 == 7 ? "macos" : "linux"));
     plan.cluster.set("fetchBytes", seed % 10 == 5 ? 50 : 0); // Every batch is larger than what a follower asks for.
+    plan.cluster.set("allHotKb", seed % 10 == 8 ? 2 : 0);    // Brokers run out of memory for the tails of logs.
     plan.cluster.set("queueFrom", dice.oneOf({"earliest", "latest"})).set("queueCommitted", dice.between(0, 1));
     plan.clients = drawClients(dice);
     const int mode = dice.between(0, 99);

@@ -67,6 +67,8 @@ simulation::ClusterOptions optionsOf(const Line& cluster) {
             logs.writeBackDelay = milliseconds(ms);
         if (const int bytes = cluster.number("hotBytes"); bytes > 0)
             logs.hotTailBytes = bytes;
+        if (const int kb = cluster.number("allHotKb"); kb > 0)
+            logs.hotBytesAll = kb << 10;
     };
     return options;
 }
