@@ -7,7 +7,7 @@ namespace models::search {
 namespace {
 
 constexpr std::size_t kAnchorMin = 3; ///< a shorter part stands everywhere
-constexpr std::size_t kPassesMax = 2; ///< so many searches cost less than to look around every hit of a part
+constexpr std::size_t kPassesMax = 2; ///< so many searches cost less than to look around every hit of a short part
 constexpr std::string_view kShort = "\"\\/bfnrt", kShortFor = "\"\\/\b\f\n\r\t";
 
 bool mayBeEscaped(char c) {
@@ -149,16 +149,16 @@ EscapedTextFinder::EscapedTextFinder(std::string text)
             if (auto written = escaped(m_text, way, capitals);
                 std::find(ways.begin(), ways.end(), written) == ways.end())
                 ways.push_back(std::move(written));
-    if (ways.size() > kPassesMax)
-        findAnchor();
+    if (ways.size() > 1)
+        findAnchor(ways.size() > kPassesMax ? kAnchorMin : std::max(kAnchorMin, m_text.size() * 3 / 4));
     if (m_anchor == std::string::npos)
         for (auto& way : ways)
             m_finders.emplace_back(std::move(way));
 }
 
 /// The longest part that is written in one way only, if it is long enough to be rare.
-void EscapedTextFinder::findAnchor() {
-    std::size_t best = kAnchorMin - 1;
+void EscapedTextFinder::findAnchor(std::size_t sizeMin) {
+    std::size_t best = sizeMin - 1;
     for (std::size_t begin = 0; begin < m_text.size();) {
         std::size_t end = begin;
         while (end < m_text.size() && !mayBeEscaped(m_text[end]))

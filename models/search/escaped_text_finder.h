@@ -40,7 +40,7 @@ public:
 
 private:
     [[nodiscard]] std::size_t beginAround(std::string_view in, std::size_t anchor) const;
-    void findAnchor();
+    void findAnchor(std::size_t sizeMin);
     std::string m_text;
     std::vector<TextFinder> m_finders; ///< the text; or all ways to write it; or, where these are many, its longest
                                        ///< part that nobody escapes

@@ -1,6 +1,7 @@
 #include "models/search/pattern.h"
 
 #include "models/base/reason.h"
+#include "models/serdes/text_encoding.h"
 
 #include <re2/re2.h>
 
@@ -118,9 +119,11 @@ bool Matcher::matchesAsShown(const wire::RawRecord& record) {
 }
 
 bool Matcher::needsEachRecord(const wire::ScanBatch& batch) {
-    if (m_converter.isChosen() || (m_decoded && serdes::mayHaveEncodedField(batch.records)) ||
-        std::ranges::any_of(m_otherEncodings, [&](const TextFinder& finder) { return finder.isIn(batch.records); }))
+    if (m_converter.isChosen() || (m_decoded && serdes::mayHaveEncodedField(batch.records)))
         return true;
+    // An ASCII text has other bytes only in UTF-16, which saves most batches a pass.
+    const std::string& text = std::get<EscapedTextFinder>(m_pattern.m_what).text();
+    bool mayDiffer = std::ranges::any_of(text, [](unsigned char c) { return c >= 0x80; });
     // A batch has one producer, so its first value speaks for the others. But a producer may compress only large
     // values.
     m_timestamps.clear();
@@ -130,10 +133,12 @@ bool Matcher::needsEachRecord(const wire::ScanBatch& batch) {
         if (m_decoded && (serdes::mayBeWrapped(record.value) ||
                           (!hasSeenValue && (m_decoded->isBinary(record, false) || m_decoded->isBinary(record, true)))))
             return true;
+        mayDiffer = mayDiffer || serdes::mayBeUtf16(record.value) || serdes::mayBeUtf16(record.key);
         if (m_times.contains(record.timestampMs))
             m_timestamps.push_back(record.timestampMs);
     }
-    return cursor.broken();
+    const auto isThere = [&](const TextFinder& finder) { return finder.isIn(batch.records); };
+    return cursor.broken() || (mayDiffer && std::ranges::any_of(m_otherEncodings, isThere));
 }
 
 template <class Test>

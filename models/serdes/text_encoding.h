@@ -24,6 +24,10 @@ std::optional<std::string> convertText(std::string_view bytes, std::string_view 
 
 /// "UTF-16LE" or "UTF-16BE", by a byte order mark or by starting with Latin letters; else empty.
 std::string_view detectUtf16(std::string_view bytes);
+/// A quick test that holds wherever detectUtf16() finds something.
+inline bool mayBeUtf16(std::string_view bytes) {
+    return bytes.size() > 1 && (bytes[0] == '\0' || bytes[1] == '\0' || static_cast<unsigned char>(bytes[0]) >= 0xFE);
+}
 /// Printable ASCII with a few other bytes in between, as Western European text is.
 bool looksLikeLatin(std::string_view bytes);
 

@@ -35,7 +35,7 @@ struct Unwrapped {
 };
 
 /// It looks at the first bytes only, and is fast enough for every message of a search.
-inline bool mayBeWrapped(std::string_view bytes) {
+[[gnu::always_inline]] inline bool mayBeWrapped(std::string_view bytes) {
     constexpr std::size_t kShortest = 8;
     if (bytes.size() < kShortest)
         return false;

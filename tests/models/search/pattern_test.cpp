@@ -85,6 +85,8 @@ private slots:
         QTest::newRow("quotes") << QStringLiteral("said \"hi\"") << QList<qint64>{7};
         QTest::newRow("as it stands") << QStringLiteral("Z\\u00fcrich") << QList<qint64>{1, 2};
         QTest::newRow("quotes of JSON") << QStringLiteral("\"city\":\"Z") << QList<qint64>{0, 2, 3};
+        QTest::newRow("a word and a quote") << QStringLiteral("said \"") << QList<qint64>{7};
+        QTest::newRow("a word without its quotes") << QStringLiteral("\"example\"") << QList<qint64>{};
         QTest::newRow("HTML") << QStringLiteral("a<b & c") << QList<qint64>{8, 9};
         QTest::newRow("short") << QStringLiteral("/7") << QList<qint64>{2, 6};
         QTest::newRow("none") << QStringLiteral("Züric_") << QList<qint64>{};
@@ -109,6 +111,21 @@ private slots:
             all.push_back({.offset = static_cast<qint64>(all.size()), .value = value});
         const tests::EncodedMessages messages(all, 0);
         QCOMPARE(found(PatternKind::Text, text, messages.batch()), offsets);
+    }
+
+    void findsAsciiTextInUtf16AmongOtherMessages() {
+        const auto wide = [](std::string_view text, bool isBigEndian) {
+            std::string bytes;
+            for (const char c : text)
+                bytes += isBigEndian ? std::string{'\0', c} : std::string{c, '\0'};
+            return bytes;
+        };
+        for (const auto& bytes : {wide("an order", false), wide("an order", true), "\xFF\xFE" + wide("order", false),
+                                  "\xFE\xFF" + wide("order", true)})
+            for (const auto& message : {tests::Message{.offset = 1, .value = bytes}, {.offset = 1, .key = bytes}}) {
+                const tests::EncodedMessages messages({{.offset = 0, .value = "plain"}, message}, 0);
+                QCOMPARE(found(PatternKind::Text, QStringLiteral("order"), messages.batch()), QList<qint64>{1});
+            }
     }
 
     void partsOfABatchAreCountedExactly() {
