@@ -63,7 +63,9 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     auto extra = native::producerSettings(config, transactional || options.idempotent);
     extra.insert({
         {QStringLiteral("delivery.report.only.error"), QStringLiteral("true")},
-        {QStringLiteral("linger.ms"), QStringLiteral("20")},
+        // librdkafka spins while a batch has lingered long enough but the one before it has no response yet. Nobody
+        // waits for a transaction's messages before the commit, which sends them at once.
+        {QStringLiteral("linger.ms"), transactional ? QStringLiteral("200") : QStringLiteral("20")},
         {QStringLiteral("queue.buffering.max.kbytes"), QStringLiteral("65536")},
         {QStringLiteral("queue.buffering.max.messages"), QStringLiteral("100000")},
         {QStringLiteral("message.max.bytes"),
@@ -215,7 +217,7 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
         rd_kafka_error_destroy(error);
         if (keepWaiting && !keepWaiting())
             return fail(ErrorCode::Cancelled, Attempt::tr("send to %1").arg(d->topicName), Reason::tr("cancelled"));
-        rd_kafka_poll(d->handle, 50);
+        rd_kafka_flush(d->handle, 10); // With many partitions, the queue is full before any batch is.
     }
 }
 

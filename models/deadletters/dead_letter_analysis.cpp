@@ -76,14 +76,18 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
     DeadLetterAnalyzer study(source);
     const qint64 sample =
         std::max(kSampleOfPartitionMin, kSampleMessages / std::max<qint64>(1, state.partitions.size()));
-    for (const auto& partition : state.partitions) {
-        const auto extent = TRY(reader->extent(partition.partition, kWaitTimeout));
+    QList<int> partitions;
+    for (const auto& partition : state.partitions)
+        partitions.append(partition.partition);
+    const auto extents = TRY(wire::committedExtents(*reader, topic, partitions, kWaitTimeout));
+    for (const int partition : std::as_const(partitions)) {
+        const auto extent = extents[partition];
         if (extent.first >= extent.second)
             continue;
         const qint64 first = newestOnly ? std::max(extent.first, extent.second - sample) : extent.first;
         study.all.sampled = study.all.sampled || first > extent.first;
-        starts.append({partition.partition, first});
-        ends.insert(partition.partition, extent.second);
+        starts.append({partition, first});
+        ends.insert(partition, extent.second);
         total += extent.second - first;
     }
     if (starts.isEmpty())

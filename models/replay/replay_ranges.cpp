@@ -44,18 +44,16 @@ Result<QMap<int, qint64>> startOffsets(wire::AdminClient& cluster, const QString
 
 Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::RecordReader& reader,
                         const client::TopicState& topic) {
-    QMap<int, std::pair<qint64, qint64>> edges;
     const auto& wanted = order.options.partitions;
     if (order.options.allTopics.isEmpty() && !wanted.isEmpty() && wanted.last() >= topic.partitions.size())
         return fail(
             ErrorCode::Invalid, order.sourceTopic,
             Text::tr("it has no partition %1; its last is %2").arg(wanted.last()).arg(topic.partitions.size() - 1));
-    for (const auto& partition : topic.partitions) {
-        if (!wanted.isEmpty() && !wanted.contains(partition.partition))
-            continue;
-        auto extent = TRY(reader.extent(partition.partition, kExtentTimeout));
-        edges.insert(partition.partition, extent);
-    }
+    QList<int> partitions;
+    for (const auto& partition : topic.partitions)
+        if (wanted.isEmpty() || wanted.contains(partition.partition))
+            partitions.append(partition.partition);
+    const auto edges = TRY(wire::committedExtents(reader, order.sourceTopic, partitions, kExtentTimeout));
     if (order.ranges.isEmpty()) {
         const auto from = TRY(startOffsets(cluster, order.sourceTopic, order.from, edges));
         const qint64 until =

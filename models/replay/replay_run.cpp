@@ -21,9 +21,8 @@ using Clock = std::chrono::steady_clock;
 
 constexpr auto kChunkTime = 1s;
 constexpr auto kSlowChunkTime = 4s; ///< more, for a batch that the rate holds up
-constexpr auto kSlowCommit = 150ms;
 constexpr auto kNarrowLinkCommit = 2s;
-constexpr qint64 kDistantScale = 16;
+constexpr qint64 kLargeScale = 16;
 constexpr auto kCommitTimeout = 60s;
 constexpr auto kStartWaitMax = 60s;
 constexpr auto kStartSlice = 2s; ///< of it, between two looks at whether it is still wished
@@ -186,7 +185,7 @@ private:
         } else if (m_tally.sent > 0 && offsetsLeft(m_positions) > 0) {
             // Offsets of a group go after offsets.retention.minutes. What this machine remembers is at most one portion behind.
             if (crashed)
-                m_tally.repeatedMax += std::min(kDistantScale * kChunkMessages, offsetsLeft(m_positions));
+                m_tally.repeatedMax += std::min(kLargeScale * kChunkMessages, offsetsLeft(m_positions));
             m_notes.append(
                 crashed
                     ? Text::tr("The position saved on the target has expired, so the one saved on this machine was "
@@ -281,10 +280,10 @@ private:
     Result<void> portion() {
         m_progress.phase = Progress::Phase::Sending;
         qint64 messages = 0, bytes = 0;
-        // A commit takes several round trips. Where those are slow, a transaction holds more, within the same time.
-        // A very slow commit means a narrow link instead, over which more would not arrive before the timeout.
-        const bool isDistant = m_commitTook > kSlowCommit && m_commitTook < kNarrowLinkCommit;
-        const qint64 scale = m_prepared.transactional && isDistant ? kDistantScale : 1;
+        // Nothing is sent during a commit, so transactions after the first hold more, within the same time. A very slow
+        // commit means a narrow link, over which more would not arrive before the timeout.
+        const bool isQuick = m_commitTook > Clock::duration::zero() && m_commitTook < kNarrowLinkCommit;
+        const qint64 scale = m_prepared.transactional && isQuick ? kLargeScale : 1;
         const qint64 messagesMax = scale * (m_prepared.transactional ? kChunkMessages : kPlainChunkMessages);
         const auto until = Clock::now() + kChunkTime;
         bool jump = false;

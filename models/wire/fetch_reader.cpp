@@ -435,4 +435,30 @@ Result<std::unique_ptr<client::RecordReader>> openReader(const client::ClientCon
     return std::make_unique<FetchReader>(config, topic, committed, strict, wait);
 }
 
+Result<QMap<int, std::pair<qint64, qint64>>> committedExtents(client::RecordReader& reader, const QString& topic,
+                                                              const QList<int>& partitions,
+                                                              std::chrono::milliseconds timeout) {
+    const auto offsetsAt = [&](client::OffsetAt at, const QList<int>& asked) {
+        QList<client::OffsetQuery> queries;
+        for (const int partition : asked)
+            queries.append({{topic, partition}, at});
+        QMap<int, qint64> offsets;
+        if (!queries.isEmpty())
+            for (const auto& answer : reader.offsets(queries, true).value_or(QList<client::OffsetResult>()))
+                if (!answer.error && answer.offset >= 0)
+                    offsets.insert(answer.partition.partition, answer.offset);
+        return offsets;
+    };
+    const auto firsts = offsetsAt(client::OffsetAt::Earliest, partitions);
+    const auto ends = offsetsAt(client::OffsetAt::Latest, firsts.keys());
+    QMap<int, std::pair<qint64, qint64>> extents;
+    for (const int partition : partitions) {
+        if (firsts.contains(partition) && ends.contains(partition))
+            extents.insert(partition, {firsts[partition], ends[partition]});
+        else // Asked alone, it waits for a leader or says what is wrong.
+            extents.insert(partition, TRY(reader.extent(partition, timeout)));
+    }
+    return extents;
+}
+
 } // namespace models::wire

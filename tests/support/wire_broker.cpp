@@ -292,6 +292,7 @@ std::vector<std::byte> WireBroker::answer(Connection& connection, const broker::
     }
     case ListOffsetsRequest::kApiKey: {
         const auto request = ListOffsetsRequest::decode(reader, head->apiVersion);
+        ++offsetRequests;
         ListOffsetsResponse response;
         auto& each = response.topics.emplace_back();
         each.name = topic;

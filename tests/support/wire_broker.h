@@ -99,6 +99,7 @@ public:
     std::set<std::string> bearerTokens; ///< OAUTHBEARER: those that are taken
     bool endsRefusalsInSilence = false; ///< as no broker should: what follows a refusal has no error
     std::string bearerMessage;          ///< the last one that came
+    std::atomic<int> offsetRequests{0};
     std::atomic<int> fetches{0};
     std::atomic<int> fetchesInFlightMax{0};
 

@@ -78,6 +78,21 @@ private slots:
         QCOMPARE(admin.groups().value().first().id, u"payments"_qs);
     }
 
+    void theExtentsOfManyPartitionsTakeTwoRequests() {
+        WireBroker broker;
+        for (int partition = 0; partition < 5; ++partition)
+            fill(broker, partition);
+        broker.start();
+        const auto reader =
+            wire::openReader({QString::fromStdString(broker.address()), {}, {}}, u"orders"_qs, true).value();
+        const auto extents = wire::committedExtents(*reader, u"orders"_qs, {0, 2, 3, 4}, 60s).value();
+        QCOMPARE(extents.keys(), (QList<int>{0, 2, 3, 4}));
+        for (const auto& extent : extents)
+            QCOMPARE(extent, (std::pair<qint64, qint64>(0, 100)));
+        QCOMPARE(broker.offsetRequests.load(), 2);
+        QVERIFY(!wire::committedExtents(*reader, u"orders"_qs, {0, 7}, 0s));
+    }
+
     void aSeekDiscardsWhatWasOnItsWay() {
         WireBroker broker;
         fill(broker);
