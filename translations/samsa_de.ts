@@ -6464,8 +6464,8 @@
     <translation>mehr als %1 Terme</translation></message>
   <message><source>the string has no closing quote</source>
     <translation>der Zeichenkette fehlt das schließende Anführungszeichen</translation></message>
-  <message><source>there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size</source>
-    <translation>„%1“ gibt es nicht; eine Nachricht hat key, value, headers, timestamp, partition, offset und size</translation></message>
+  <message><source>there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and a text needs quotes</source>
+    <translation>„%1“ gibt es nicht; eine Nachricht hat key, value, headers, timestamp, partition, offset und size, und Text braucht Anführungszeichen</translation></message>
   <message><source>this can never be true: the two sides have different types</source>
     <translation>das kann nie wahr sein: Die beiden Seiten haben verschiedene Typen</translation></message>
   <message><source>this is not a time. %1</source>
@@ -23178,7 +23178,7 @@
   <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
     <translation>Er lief bereits, als Samsa sich verband. Kafka meldet seine Startzeit nicht.</translation></message>
   <message><source>Kill</source>
-    <translation>Hart beenden</translation></message>
+    <translation>Kill</translation></message>
   <message><source>Kill broker %1</source>
     <translation>Broker %1 hart beenden</translation></message>
   <message><source>Last log lines</source>
@@ -23194,7 +23194,7 @@
   <message><source>On disk</source>
     <translation>Belegt</translation></message>
   <message><source>Pause</source>
-    <translation>Anhalten</translation></message>
+    <translation>Pause</translation></message>
   <message><source>Pause broker %1</source>
     <translation>Broker %1 anhalten</translation></message>
   <message><source>Replicas</source>

@@ -36,7 +36,10 @@ public:
             return tr("expected a string in quotes");
         case Kind::ExpectedLiteral:
             return tr("expected a list of values, for example [1, 2]");
-        case Kind::UnknownName: return tr("there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size").arg(word);
+        case Kind::UnknownName:
+            return tr("there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and "
+                      "a text needs quotes")
+                .arg(word);
         case Kind::NoSuchField: return tr("%1 has no fields").arg(word);
         case Kind::HeadersNeedName: return tr("headers needs a name, for example headers.source");
         case Kind::BadRegex:

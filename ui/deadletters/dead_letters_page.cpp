@@ -430,9 +430,12 @@ void DeadLettersPage::showDetails() {
     m_detailsOf = key;
     const quint64 number = ++m_request;
     m_copy->setRefusal(tr("Select a single message first"));
-    m_details->setNote(letter == nullptr
-                           ? QString()
-                           : tr("partition %1, offset %2").arg(letter->partition).arg(format::count(letter->offset)));
+    QStringList note; // A narrow list has no room for these.
+    if (letter != nullptr && letter->timestampMs >= 0)
+        note << format::clockOrDay(letter->timestampMs, QDateTime::currentMSecsSinceEpoch());
+    if (letter != nullptr)
+        note << tr("partition %1, offset %2").arg(letter->partition).arg(format::count(letter->offset));
+    m_details->setNote(note.join(u", "_s));
     if (letter == nullptr) {
         m_details->showNone(tr("Select a single message"), tr("Its error, payload and stack trace appear here."));
         return;

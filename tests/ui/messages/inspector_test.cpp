@@ -3,10 +3,12 @@
 #include "tests/support/test_registry.h"
 #include "ui/messages/decoder_choice.h"
 #include "ui/messages/inspector.h"
+#include "ui/messages/result_line.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 
 #include <QAbstractButton>
+#include <QBoxLayout>
 #include <QMenu>
 #include <QTest>
 #include <QTreeWidget>
@@ -44,6 +46,26 @@ class InspectorTest : public QObject {
     }
 
 private slots:
+    void theListDoesNotCoverAWrappedResultLine() {
+        QWidget window;
+        auto& card = *new QWidget(&window);
+        auto* line = new ui::messages::ResultLine(&card);
+        auto* list = new QWidget(&card);
+        auto* column = new QVBoxLayout(&card);
+        column->setSpacing(0);
+        column->addWidget(line);
+        column->addWidget(list, 1);
+        QAction originals(u"Show the originals of the masked fields"_s);
+        line->addShrinkingButton(&originals, {}, u"visible"_s);
+        card.resize(900, 400);
+        window.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        line->setText({.count = u"800 messages"_s, .sentence = u"loaded, and sorted by time. "_s.repeated(5)});
+        card.resize(520, 400);
+        QTRY_VERIFY(line->height() > 30);
+        QTRY_COMPARE(list->y(), line->y() + line->height());
+    }
+
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
     void init() {
         m_decoding = std::make_unique<messages::TopicDecoding>();
