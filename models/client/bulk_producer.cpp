@@ -38,8 +38,13 @@ struct BulkProducer::Private {
         return other;
     }
     /// Takes the error, and names the reason if it ended the producer.
-    std::unexpected<Error> take(const QString& what, rd_kafka_error_t* error) const {
-        return std::unexpected(native::withFatalReason(handle, native::takeError(what, error)));
+    std::unexpected<Error> take(const QString& what, rd_kafka_error_t* error) {
+        const bool isConsequence = rd_kafka_error_code(error) == RD_KAFKA_RESP_ERR__STATE; // of a refused message
+        const Error taken = native::withFatalReason(handle, native::takeError(what, error));
+        if (!isConsequence)
+            return std::unexpected(taken);
+        rd_kafka_poll(handle, 0);
+        return std::unexpected(firstFailure().value_or(taken));
     }
 };
 
@@ -63,9 +68,11 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     auto extra = native::producerSettings(config, transactional || options.idempotent);
     extra.insert({
         {QStringLiteral("delivery.report.only.error"), QStringLiteral("true")},
-        // librdkafka spins while a batch has lingered long enough but the one before it has no response yet. Nobody
-        // waits for a transaction's messages before the commit, which sends them at once.
-        {QStringLiteral("linger.ms"), transactional ? QStringLiteral("200") : QStringLiteral("20")},
+        // librdkafka spins while a batch has lingered long enough but the one before it has no response yet.
+        {QStringLiteral("linger.ms"), options.fillsBatches ? QStringLiteral("200") : QStringLiteral("20")},
+        // By default this follows linger.ms, and a whole file of messages without keys would go to one partition.
+        {QStringLiteral("sticky.partitioning.linger.ms"), QStringLiteral("10")},
+        {QStringLiteral("batch.size"), QString::number(std::clamp<qint64>(options.batchBytesMax, 1000, 1'000'000))},
         {QStringLiteral("queue.buffering.max.kbytes"), QStringLiteral("65536")},
         {QStringLiteral("queue.buffering.max.messages"), QStringLiteral("100000")},
         {QStringLiteral("message.max.bytes"),

@@ -21,6 +21,9 @@ public:
         QString transactionalId;         ///< empty = without transactions
         qint64 messageBytesMax = 1 << 20; ///< of one message, as the topic's max.message.bytes
         bool idempotent = true;           ///< false where mayNotBeIdempotent() said so; a transaction always is
+        qint64 batchBytesMax = 1'000'000; ///< A batch of several messages is no larger than this either.
+        /// Batches wait until they are full or the commit sends them. It needs limits that are known to hold.
+        bool fillsBatches = false;
     };
     static Result<std::unique_ptr<BulkProducer>> open(const ApprovedPlan& plan, const ClientConfig& config, const Options& options);
     ~BulkProducer(); ///< what was not committed does not arrive (with transactions), or may have (without)

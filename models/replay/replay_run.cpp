@@ -5,7 +5,9 @@
 #include "models/client/bulk_producer.h"
 #include "models/client/producer.h"
 #include "models/replay/copy_checks.h"
+#include "models/replay/edit_preview.h"
 #include "models/replay/replay_position.h"
+#include "models/replay/target_topic.h"
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
 #include "models/wire/admin_client.h"
@@ -21,8 +23,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr auto kChunkTime = 1s;
 constexpr auto kSlowChunkTime = 4s; ///< more, for a batch that the rate holds up
-constexpr auto kNarrowLinkCommit = 2s;
-constexpr qint64 kLargeScale = 16;
+constexpr qint64 kScaleMax = 16;    ///< A transaction holds at most so many times kChunkMessages and kChunkBytes.
 constexpr auto kCommitTimeout = 60s;
 constexpr auto kStartWaitMax = 60s;
 constexpr auto kStartSlice = 2s; ///< of it, between two looks at whether it is still wished
@@ -121,6 +122,16 @@ private:
         options.topic = m_order.targetTopic;
         options.idempotent = m_idempotent;
         options.messageBytesMax = known ? std::max<qint64>(largest, 1000) : std::max<qint64>(1'000'000, m_prepared.source.messageBytesMax);
+        const bool goesBack = m_order.edits && m_order.edits->toOriginal;
+        options.fillsBatches = m_prepared.transactional && known && !goesBack;
+        if (goesBack && m_prepared.editPreview) {
+            wire::AdminClient cluster(m_order.target);
+            for (const auto& topic : m_prepared.editPreview->topics.keys())
+                if (const qint64 limit =
+                        configsOf(cluster, topic).value(QStringLiteral("max.message.bytes")).toLongLong();
+                    limit > 0)
+                    options.batchBytesMax = std::min(options.batchBytesMax, limit);
+        }
         if (m_prepared.transactional)
             options.transactionalId = groupOf(m_order.id);
         m_producer.reset();
@@ -185,7 +196,7 @@ private:
         } else if (m_tally.sent > 0 && offsetsLeft(m_positions) > 0) {
             // Offsets of a group go after offsets.retention.minutes. What this machine remembers is at most one portion behind.
             if (crashed)
-                m_tally.repeatedMax += std::min(kLargeScale * kChunkMessages, offsetsLeft(m_positions));
+                m_tally.repeatedMax += std::min(kScaleMax * kChunkMessages, offsetsLeft(m_positions));
             m_notes.append(
                 crashed
                     ? Text::tr("The position saved on the target has expired, so the one saved on this machine was "
@@ -229,7 +240,7 @@ private:
                 return std::unexpected(withArrivals(error));
             }
             m_aborted = true;
-            m_commitTook = {};
+            m_scale = 1;
             m_progress.phase = Progress::Phase::Waiting;
             m_progress.waitingFor = error.toString();
             tell();
@@ -280,15 +291,11 @@ private:
     Result<void> portion() {
         m_progress.phase = Progress::Phase::Sending;
         qint64 messages = 0, bytes = 0;
-        // Nothing is sent during a commit, so transactions after the first hold more, within the same time. A very slow
-        // commit means a narrow link, over which more would not arrive before the timeout.
-        const bool isQuick = m_commitTook > Clock::duration::zero() && m_commitTook < kNarrowLinkCommit;
-        const qint64 scale = m_prepared.transactional && isQuick ? kLargeScale : 1;
-        const qint64 messagesMax = scale * (m_prepared.transactional ? kChunkMessages : kPlainChunkMessages);
-        const auto until = Clock::now() + kChunkTime;
+        const qint64 messagesMax = m_prepared.transactional ? m_scale * kChunkMessages : kPlainChunkMessages;
+        const auto began = Clock::now(), until = began + kChunkTime;
         bool jump = false;
-        while (messages < messagesMax && bytes < scale * kChunkBytes && Clock::now() < until && !m_reading.isEmpty() &&
-               !jump && !m_control.stopping() && !m_control.paused()) {
+        while (messages < messagesMax && bytes < m_scale * kChunkBytes && Clock::now() < until &&
+               !m_reading.isEmpty() && !jump && !m_control.stopping() && !m_control.paused()) {
             auto batch =
                 TRY(m_reader->poll(static_cast<int>(std::min<qint64>(1000, messagesMax - messages)), 4 << 20, 100ms));
             TRY(checkReadErrors(batch));
@@ -329,6 +336,11 @@ private:
             if (!m_producer->idempotent())
                 noteUnseenRetries(messages);
             TRY(commit(messages));
+            // Nothing is sent during a commit, so the next transaction holds what the link has just carried in two
+            // seconds.
+            const auto tookMs = std::max<qint64>(1, (Clock::now() - began) / 1ms);
+            if (m_prepared.transactional)
+                m_scale = std::clamp<qint64>(bytes * 2000 / tookMs / kChunkBytes, 1, kScaleMax);
         } else {
             m_committed.positions = m_positions;
         }
@@ -357,14 +369,12 @@ private:
     Result<void> commit(qint64 messages) {
         auto offsets =
             TRY(toCommitted({m_positions, m_tally, m_order.job}, m_order.targetTopic, m_prepared.target.partitions));
-        const auto began = Clock::now();
         TRY(m_producer->commit(groupOf(m_order.id), offsets,
                                m_prepared.transactional ? kCommitTimeout : std::chrono::seconds(320)));
         m_inTransaction = false;
         m_committed = {m_positions, m_tally};
         TRY(checkpoint());
         const auto now = Clock::now();
-        m_commitTook = now - began;
         const double seconds = std::chrono::duration<double>(now - m_lastCommit).count();
         if (seconds > 0)
             m_progress.perSecond = m_progress.perSecond * 0.5 + 0.5 * static_cast<double>(messages) / seconds;
@@ -567,7 +577,7 @@ private:
     QStringList m_notes;
     std::optional<Error> m_lastError;
     qint64 m_sentBefore = 0;
-    Clock::duration m_commitTook{};
+    qint64 m_scale = 1; ///< of the next transaction
     Clock::time_point m_started, m_lastRead, m_lastCommit = Clock::now();
 };
 

@@ -10,8 +10,8 @@
 
 namespace models::replay {
 
-/// Messages of one portion to a near cluster. Without transactions a portion is what may arrive twice, so it is smaller
-/// there.
+/// Messages of one portion. Transactions grow beyond it on a fast link. Without transactions a portion is what may
+/// arrive twice, so it is smaller there.
 inline constexpr qint64 kChunkMessages = 100'000;
 inline constexpr qint64 kPlainChunkMessages = 5'000;
 inline constexpr qint64 kChunkBytes = 16 << 20;

@@ -20,6 +20,30 @@ class ImportCommandTest : public QObject {
     }
 
 private slots:
+    void batchesSpreadOverPartitionsAndFitTheirTopic() {
+        ClusterHome home;
+        qunsetenv("SAMSA_BROKER");
+        const auto up = command(u"cluster up dev --brokers 1 --port %1"_s.arg(ClusterHome::freePorts()));
+        QVERIFY2(up.code == 0, up.err);
+        const auto count = [](const QString& options) {
+            return command(u"search -c dev -q --count --committed "_s + options).out.trimmed().toInt();
+        };
+        for (const auto& topic : {u"wide --partitions 12"_s, u"small --partitions 1"_s, u"dlq --partitions 1"_s})
+            QCOMPARE(command(u"topic create %1 -c dev -y"_s.arg(topic)).code, 0);
+        QCOMPARE(command(u"topic set small max.message.bytes=65536 -c dev -y"_s).code, 0);
+
+        QCOMPARE(command(u"import - -t wide -c dev -y"_s, QByteArray("{\"n\":1}\n").repeated(90'000)).code, 0);
+        for (int partition = 0; partition < 12; ++partition)
+            QVERIFY(count(u"-t wide --where partition==%1"_s.arg(partition)) < 90'000);
+
+        QByteArray letter = "{'value':'" + QByteArray(500, 'x') + "','headers':{'kafka_dlt-original-topic':'small'}}\n";
+        letter.replace('\'', '"');
+        QCOMPARE(command(u"import - -t dlq -c dev -y"_s, letter.repeated(3000)).code, 0);
+        const auto back = command(u"replay -t dlq --to-original -c dev -y"_s);
+        QVERIFY2(back.code == 0, back.err);
+        QCOMPARE(count(u"-t small --text xxx"_s), 3000);
+    }
+
     void sendsAndImportsWithTheTopicsSchema() {
         ClusterHome home;
         qunsetenv("SAMSA_BROKER");
