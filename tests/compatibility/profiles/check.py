@@ -10,52 +10,17 @@ import socket
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from commands import PATIENCE_SECONDS, SAMSA, ask, drift, expect, fields, messages, samsa
+from lab_cluster import check_lab
 from profile_folder import query, unpack, window_settings
 
-SAMSA = Path(os.environ["SAMSA"]).resolve()
-RELEASES = {1: "56a0bf2", 2: "44a1f58"}
+RELEASES = {1: "56a0bf2", 2: "44a1f58", 3: "ef14bb4b"}
 VAULT_PASSWORD = "open sesame 2026"
 CERTIFICATES_VALID = (datetime(2026, 12, 27, tzinfo=UTC), datetime(2036, 12, 23, tzinfo=UTC))
-PATIENCE_SECONDS = 120
-
-
-def samsa(*words: object) -> str:
-    command = [str(word) for word in (SAMSA, *words)]
-    ended = subprocess.run(command, capture_output=True, encoding="utf-8", timeout=300, input="", check=False)
-    assert ended.returncode == 0, f"{' '.join(command)}: {ended.returncode}\n{ended.stdout}{ended.stderr}"
-    return ended.stdout
-
-
-def ask(command: str, cluster: str = "") -> Any:
-    return json.loads(samsa(*command.split(), *(["-c", cluster] if cluster else []), "--json"))
-
-
-def fields(rows: list[Any], *names: str) -> list[tuple[Any, ...]]:
-    return sorted(tuple(row[name] for name in names) for row in rows)
-
-
-def expect(what: str, read: Callable[[], object], expected: object) -> None:
-    """Reads again until the value is right, because coordinators and the window load their data in the background."""
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while True:
-        try:
-            found = read()
-        except (AssertionError, OSError, ValueError) as error:
-            found = error
-        if found == expected:
-            return
-        assert time.monotonic() < deadline, f"{what}:\n  found    {found}\n  expected {expected}"
-        time.sleep(0.2)
-
-
-def messages(cluster: str, topics: str, *options: str) -> list[Any]:
-    output = samsa("search", "-c", cluster, "-t", topics, "--regex", "", "-q", *options)
-    return [json.loads(line) for line in output.split("\n") if line]
 
 
 def as_recorded(message: Any) -> bytes:
@@ -93,7 +58,7 @@ def renew_certificates(home: Path) -> None:
 
 def check_messages(version: int, recorded: Path) -> None:
     """The recording has every message as the release served it, once for each isolation level."""
-    topics = "orders,payments,prices,logs" + (",visits" if version == 2 else "")
+    topics = "orders,payments,prices,logs" + (",visits" if version >= 2 else "")
     expected = sorted(recorded.read_bytes().splitlines())
 
     def differences() -> object:
@@ -107,13 +72,13 @@ def check_messages(version: int, recorded: Path) -> None:
 def check_state(version: int, folder: Path) -> None:
     """The files in expected/ list the topics, settings, ACLs, quotas and schemas."""
     for cluster in ("shop", "safe"):
-        state = folder / "expected" / f"format-{version}-{cluster}.yaml"
+        state = folder / "expected" / f"format-{min(version, 2)}-{cluster}.yaml"
         expect(state.name, lambda state=state, cluster=cluster: drift(state, cluster), [])
     expect("offsets", lambda: (offsets("billing"), offsets("warehouse")), ([40] * 3, [100] * 3))
     expect("replicas out of sync", lambda: set(fields(ask("topic list", "shop")["topics"], "underReplicated")), {(0,)})
     users = fields(ask("user list", "safe")["users"], "user", "mechanism", "iterations")
     assert users[4:] == [("carol", "SCRAM-SHA-512", 8192), ("dave", "SCRAM-SHA-256", 4096)], users
-    if version == 2:
+    if version >= 2:
         expect("subjects", subjects, [("notes-value", "PROTOBUF", 1, 3), ("visits-value", "AVRO", 2, 2)])
         [visit] = messages("shop", "visits", "--decode")
         assert visit["decodedValue"] == {"page": "/cart", "ms": 42}, visit
@@ -121,10 +86,6 @@ def check_state(version: int, folder: Path) -> None:
         assert racks == [(1, "rack-1"), (2, "rack-2"), (3, "rack-3")], racks
         disks = ask("broker disks", "shop")["directories"]
         assert len(disks) == 6 and all(disk["online"] and disk["replicas"] for disk in disks), disks
-
-
-def drift(state: Path, cluster: str) -> Any:
-    return json.loads(samsa("state", "plan", state, "--prune", "-c", cluster, "--json"))["drift"]
 
 
 def check_connections() -> None:
@@ -141,7 +102,7 @@ def check_alerts(version: int) -> None:
     rules = ask("alert list", "shop")["rules"]
     lag = fields([rule for rule in rules if rule["alert"] == "lag"], "group", "threshold", "unit", "for")
     assert lag == [("billing", 50, "messages", 0), ("warehouse", 300, "seconds", 60000)], rules
-    if version == 2:
+    if version >= 2:
         disk = fields([rule for rule in rules if rule["alert"] == "disk"], "threshold", "silencedUntil")
         assert disk == [(97, "2100-01-01T00:00:00.000Z")], rules
         assert fields(ask("alert list", "Production")["webhooks"], "format") == [("slack",)]
@@ -162,11 +123,11 @@ def check_audit_log(version: int, stored: list[Any]) -> None:
 def check_resuming(version: int, home: Path, port: int) -> None:
     """The release was killed during a replay and interrupted during an import. Each message must arrive once."""
     servers = f"127.0.0.1:{port}"
-    edits = ["--set", "headers.again=yes"] if version == 2 else []
+    edits = ["--set", "headers.again=yes"] if version >= 2 else []
     samsa("replay", "-b", servers, "-t", "orders", "--to", servers, "--to-topic", "orders-again", *edits, "-y")
     orders = fields(messages("shop", "orders"), "key", "value")
     expect("the replay", lambda: fields(messages("shop", "orders-again", "--committed"), "key", "value"), orders)
-    if version == 2:
+    if version >= 2:
         samsa("import", home / "people.ndjson", "-b", servers, "-t", "people", "--key-field", "id", "-y")
         keys = sorted((str(number),) for number in range(1, 101))
         expect("the import", lambda: fields(messages("shop", "people", "--committed"), "key"), keys)
@@ -207,15 +168,18 @@ def check_window(version: int, home: Path) -> None:
             expect("the committed payments on the last page", counts, [40])
             assert shown()["dark"] and "/messages/payments" in shown()["place"], shown()
             samsa("samsa:local%3Ashop/topics")
-            last = "visits" if version == 2 else "scratch"
+            last = "visits" if version >= 2 else "scratch"
             expect("the sort order of topics", lambda: [row[0] for row in rows()[:1]], [last])
             expect("internal topics", lambda: "__consumer_offsets" in [row[0] for row in rows()], True)
             samsa("samsa:local%3Ashop/overview")
             expect("stored events", lambda: any(set(event) <= set(row) for row in rows() for event in events), True)
-            if version == 2:
+            if version >= 2:
                 samsa("samsa:local%3Ashop/messages/prices")
                 expect("the chosen decoder", lambda: any({"milk", "34"} <= set(row) for row in rows()), True)
                 expect("stored throttles", lambda: [name for name in topic_settings("logs") if "throttled" in name], [])
+            if version >= 3:
+                samsa("samsa:local%3Alab/send/jobs")
+                expect("the draft of a stored tab", lambda: "job from a draft" in json.dumps(shown()), True)
             window.terminate()
             assert window.wait(PATIENCE_SECONDS) == 0
         finally:
@@ -238,6 +202,8 @@ def check_profile(version: int, folder: Path) -> None:
             renew_certificates(home)
         samsa("cluster", "up", "shop")
         samsa("cluster", "up", "safe")
+        if version >= 3:
+            samsa("cluster", "up", "lab")
         check_messages(version, folder / "recorded/messages")
         check_state(version, here)
         check_connections()
@@ -245,8 +211,10 @@ def check_profile(version: int, folder: Path) -> None:
         check_audit_log(version, audit_log)
         check_window(version, home)
         check_resuming(version, home, port)
-        if version == 2:
+        if version >= 2:
             check_undo()
+        if version >= 3:
+            check_lab(folder / "recorded")
     finally:
         samsa("cluster", "down", "--all", "--delete")
 

@@ -14,7 +14,7 @@ from typing import Any
 
 STORED_FOLDER = "/tmp/profile"
 STORED_PORT = 18100
-PORTS = 40
+PORTS = 60
 SECONDS_PER_SLOT = (1, 10, 60, 900, 3600)
 
 
@@ -41,7 +41,7 @@ def free_ports() -> int:
 
 def relocate(home: Path, port: int) -> None:
     def moved(text: str) -> str:
-        text = re.sub(r"(?<=[: ])181[0-3]\d\b", lambda old: str(int(old[0]) - STORED_PORT + port), text)
+        text = re.sub(r"(?<=[: ])181[0-5]\d\b", lambda old: str(int(old[0]) - STORED_PORT + port), text)
         return text.replace(STORED_FOLDER, str(home))
 
     for pattern in ("*/cluster.json", "*/security/*.conf", "*/security/*.properties"):
@@ -82,7 +82,7 @@ def window_settings(home: Path) -> dict[tuple[str, str], Any]:
     return {
         (section, name): value
         for section, values in sections.items()
-        if isinstance(values, dict)
+        if isinstance(values, dict) and section != "tabs"
         for name, value in values.items()
         if name not in ("place", "position", "size", "messages/topic")
     }
