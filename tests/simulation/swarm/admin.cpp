@@ -245,11 +245,8 @@ Async<> Admin::readWhole(std::string topic, int partition, bool committedOnly) {
         read.begin = begin;
         read.end = stage.now();
         read.whole = true;
+        // Even an empty log is fetched. ListOffsets names the topic, so only a fetch proves that it was not recreated.
         for (bool fetched = start && end; fetched;) {
-            if (read.next >= *end) {
-                stage.history.reads.push_back(std::move(read));
-                co_return true;
-            }
             const Offset from = read.next;
             const auto highWatermark = co_await fetch(read, from);
             m_waitsFor = fmt::format("offset {} of {}-{} from broker {}, {}", from, topic, partition, to.node,
@@ -257,6 +254,10 @@ Async<> Admin::readWhole(std::string topic, int partition, bool committedOnly) {
                                      : committedOnly ? "behind an open transaction"
                                                      : "below the high watermark");
             fetched = highWatermark.has_value();
+            if (fetched && read.next >= *end) {
+                stage.history.reads.push_back(std::move(read));
+                co_return true;
+            }
             if (fetched && read.next == from)
                 co_await backOff();
         }
