@@ -6464,7 +6464,7 @@
     <translation>mehr als %1 Terme</translation></message>
   <message><source>the string has no closing quote</source>
     <translation>der Zeichenkette fehlt das schließende Anführungszeichen</translation></message>
-  <message><source>there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and a text needs quotes</source>
+  <message><source>there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and strings need quotes</source>
     <translation>„%1“ gibt es nicht; eine Nachricht hat key, value, headers, timestamp, partition, offset und size, und Text braucht Anführungszeichen</translation></message>
   <message><source>this can never be true: the two sides have different types</source>
     <translation>das kann nie wahr sein: Die beiden Seiten haben verschiedene Typen</translation></message>

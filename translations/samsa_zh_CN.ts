@@ -6464,7 +6464,7 @@
     <translation>超过 %1 项</translation></message>
   <message><source>the string has no closing quote</source>
     <translation>字符串缺少结束引号</translation></message>
-  <message><source>there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and a text needs quotes</source>
+  <message><source>there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and strings need quotes</source>
     <translation>没有“%1”；消息具有 key、value、headers、timestamp、partition、offset 和 size，文本需要加引号</translation></message>
   <message><source>this can never be true: the two sides have different types</source>
     <translation>此条件永远不会成立：两侧类型不同</translation></message>

@@ -72,7 +72,6 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
         {QStringLiteral("linger.ms"), options.fillsBatches ? QStringLiteral("200") : QStringLiteral("20")},
         // By default this follows linger.ms, and a whole file of messages without keys would go to one partition.
         {QStringLiteral("sticky.partitioning.linger.ms"), QStringLiteral("10")},
-        {QStringLiteral("batch.size"), QString::number(std::clamp<qint64>(options.batchBytesMax, 1000, 1'000'000))},
         {QStringLiteral("queue.buffering.max.kbytes"), QStringLiteral("65536")},
         {QStringLiteral("queue.buffering.max.messages"), QStringLiteral("100000")},
         {QStringLiteral("message.max.bytes"),
@@ -81,6 +80,10 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
         {QStringLiteral("message.timeout.ms"), transactional ? QStringLiteral("60000") : QStringLiteral("300000")},
         {QStringLiteral("allow.auto.create.topics"), QStringLiteral("false")},
     });
+    const QString batchSize = QStringLiteral("batch.size"); // The connection may have a smaller one.
+    if (const qint64 own = config.properties.value(batchSize).toLongLong();
+        options.batchBytesMax < Options().batchBytesMax && (own <= 0 || own > options.batchBytesMax))
+        extra.insert(batchSize, QString::number(std::max<qint64>(options.batchBytesMax, 1000)));
     if (transactional) {
         extra.insert(QStringLiteral("enable.idempotence"), QStringLiteral("true"));
         extra.remove(QStringLiteral("max.in.flight.requests.per.connection"));

@@ -336,8 +336,8 @@ private:
             if (!m_producer->idempotent())
                 noteUnseenRetries(messages);
             TRY(commit(messages));
-            // Nothing is sent during a commit, so the next transaction holds what the link has just carried in two
-            // seconds.
+            // Nothing is sent during a commit, so the next transaction grows to two seconds' worth of data at
+            // the speed of this one.
             const auto tookMs = std::max<qint64>(1, (Clock::now() - began) / 1ms);
             if (m_prepared.transactional)
                 m_scale = std::clamp<qint64>(bytes * 2000 / tookMs / kChunkBytes, 1, kScaleMax);

@@ -38,7 +38,7 @@ public:
             return tr("expected a list of values, for example [1, 2]");
         case Kind::UnknownName:
             return tr("there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and "
-                      "a text needs quotes")
+                      "strings need quotes")
                 .arg(word);
         case Kind::NoSuchField: return tr("%1 has no fields").arg(word);
         case Kind::HeadersNeedName: return tr("headers needs a name, for example headers.source");

@@ -83,7 +83,7 @@ void ResultLine::resizeEvent(QResizeEvent*) {
     constexpr int kWideEnough = 800;
     const bool isWide = width() >= kWideEnough * theme::of(this).textScale;
     for (const auto& [wide, narrow] : std::as_const(m_shrinking)) {
-        // The layout that is resizing this line goes on with the height that it had before, so it must run again.
+        // The parent's layout is still running with this line's old height, so it needs another pass.
         if (wide->isHidden() == isWide)
             QMetaObject::invokeMethod(this, &QWidget::updateGeometry, Qt::QueuedConnection);
         wide->setVisible(isWide);
