@@ -111,19 +111,38 @@ Offset firstBase(const LoadInput& input) {
     return first && end >= start ? first->baseOffset : start;
 }
 
-/// From the batch headers. Damage in an old segment is left to the checker, which loses nothing that follows it.
+/// Reads the epochs that precede the known ones from the batch headers. Damage in an old segment is left to the
+/// checker, which loses nothing that follows it.
 Result<void> rebuildEpochs(LogCore& core, Offset recoveryPoint) {
+    const auto known = core.epochs.entries();
+    const Offset until = known.empty() ? core.logEnd : known.front().start;
     core.epochs.clear();
-    for (auto at = core.segments.begin(); at != core.segments.end(); ++at) {
+    bool justBegun = false;
+    const auto note = [&](LeaderEpoch epoch, Offset start) {
+        // No checksum covers an epoch. One that rises for a single batch would hide all later ones, so that batch
+        // counts as part of the next epoch, and the checker reports it.
+        if (justBegun && epoch >= 0 && epoch < core.epochs.latest()) {
+            const Offset begun = core.epochs.entries().back().start;
+            if (epoch >= core.epochs.epochAt(begun - 1)) {
+                core.epochs.truncateFromEnd(begun);
+                start = begun;
+            }
+        }
+        justBegun = core.epochs.assign(epoch, start);
+    };
+    for (auto at = core.segments.begin(); at != core.segments.end() && at->first < until; ++at) {
         const auto next = std::next(at);
         const auto end = next == core.segments.end() ? core.logEnd : next->first;
         auto walked = core.walk(at->first, end, [&](const BatchHeader& header, Segment&, std::uint64_t) {
-            core.epochs.assign(header.leaderEpoch, header.baseOffset);
-            return true;
+            if (header.baseOffset < until)
+                note(header.leaderEpoch, header.baseOffset);
+            return header.nextOffset() < until;
         });
         if (!walked && (walked.error().code != ErrorCode::Corrupt || end >= std::min(recoveryPoint, core.logEnd)))
             return walked;
     }
+    for (const auto& entry : known)
+        note(entry.epoch, entry.start);
     return {};
 }
 

@@ -211,6 +211,35 @@ private slots:
         QVERIFY(log->appendAsLeader(makeBatch({.records = 5}), 1));
     }
 
+    void aFlippedEpochHidesNoLaterOne_data() {
+        QTest::addColumn<QString>("checkpoint");
+        QTest::addColumn<int>("batch");
+        QTest::newRow("an empty checkpoint, the first batch") << "" << 0;
+        QTest::newRow("an empty checkpoint, the second batch") << "" << 1;
+        QTest::newRow("a checkpoint that starts right after it") << "0\n2\n1 10\n2 15\n" << 1;
+        QTest::newRow("a checkpoint that starts late and covers it") << "0\n2\n1 5\n2 15\n" << 4;
+    }
+    void aFlippedEpochHidesNoLaterOne() {
+        QFETCH(QString, checkpoint);
+        QFETCH(int, batch);
+        StorageRig rig(withoutJournal());
+        QVERIFY(rig.open());
+        const auto log = rig.create("precious", 0);
+        for (const LeaderEpoch epoch : {1, 1, 1, 2, 2})
+            QVERIFY(log->appendAsLeader(makeBatch({.records = 5}), epoch));
+        rig.settle();
+        QVERIFY(rig.manager->shutdown(7));
+        rig.kill();
+        const std::string path = "/data/1/precious-0/00000000000000000000.log";
+        auto segment = rig.disk.content(path).value();
+        segment[segment.size() / 5 * static_cast<std::size_t>(batch) + 14] ^= 64;
+        rig.disk.setContent(path, segment);
+        rig.disk.setContent("/data/1/precious-0/leader-epoch-checkpoint", checkpoint.toStdString());
+        QVERIFY(rig.open());
+        QCOMPARE(rig.log("precious", 0)->latestEpoch(), LeaderEpoch{2});
+        QCOMPARE(rig.log("precious", 0)->endOffsetForEpoch(1).endOffset, Offset{15});
+    }
+
     void aDeletedTopicIsNotMissed() {
         StorageRig rig(withoutJournal());
         QVERIFY(rig.open());
