@@ -69,11 +69,15 @@ void CoordinatorLog::loadSome(std::shared_ptr<Loading> loading) {
         if (*alive)
             loadSome(loading);
     };
-    if (replica->highWatermark() < loading->end || !replica->log().prefetch(loading->next, kLoadBytes, loading->end)) {
+    // Only verified batches are read: a damaged header could make the log seem to end early, or hide a batch.
+    const auto verified = replica->log().read(loading->next, kLoadBytes, loading->end);
+    if (!verified)
+        return loading->done(std::unexpected(verified.error()));
+    if (verified->checking || replica->highWatermark() < loading->end) {
         m_scheduler.after(kCommitPoll, again);
         return;
     }
-    const auto bytes = replica->log().readBytes(loading->next, kLoadBytes, loading->end);
+    const auto bytes = replica->log().readBytes(loading->next, verified->bytes, loading->end);
     if (!bytes)
         return loading->done(std::unexpected(bytes.error()));
     protocol::BatchWalker walker(bytes->bytes());

@@ -75,6 +75,8 @@ Result<EpochCache> EpochCache::decode(std::string_view text) {
         const auto start = parseInt(words[1]);
         if (!epoch || !start || *epoch < 0 || *epoch > INT32_MAX || *start < 0)
             return fail(ErrorCode::Corrupt, "a leader-epoch-checkpoint line is not 'epoch offset'");
+        if (!cache.m_entries.empty() && (*epoch <= cache.latest() || *start < cache.m_entries.back().start))
+            return fail(ErrorCode::Corrupt, "the lines of leader-epoch-checkpoint are out of order");
         cache.assign(static_cast<LeaderEpoch>(*epoch), *start);
     }
     cache.markSaved();

@@ -164,10 +164,8 @@ public:
     /// outside [logStartOffset, logEndOffset]; Corrupt where the disk does not give back what was written. Hot data are
     /// slices; older data regions of files already written. Does not wait for the disk: see `checking`.
     Result<ReadResult> read(Offset offset, std::uint64_t maxBytes, Offset upTo, bool minOneBatch = true);
-    /// The same, in memory: for coordinators, the metadata loader and tests. Blocks for cold data.
+    /// The same, in memory. It blocks for cold data and follows unverified headers, unless `read` has just succeeded.
     Result<Slice> readBytes(Offset offset, std::uint64_t maxBytes, Offset upTo, bool minOneBatch = true);
-    /// Whether readBytes would return at once. If not, the data are being loaded: ask again.
-    bool prefetch(Offset offset, std::uint64_t maxBytes, Offset upTo);
 
     /// First record whose timestamp is >= `timestamp`, below `upTo`; nothing = nullopt.
     Result<std::optional<TimestampOffset>> offsetForTimestamp(WallMs timestamp, Offset upTo);

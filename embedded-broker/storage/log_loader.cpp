@@ -136,7 +136,7 @@ Result<void> rebuildEpochs(LogCore& core, Offset recoveryPoint) {
         auto walked = core.walk(at->first, end, [&](const BatchHeader& header, Segment&, std::uint64_t) {
             if (header.baseOffset < until)
                 note(header.leaderEpoch, header.baseOffset);
-            return header.nextOffset() < until;
+            return true;
         });
         if (!walked && (walked.error().code != ErrorCode::Corrupt || end >= std::min(recoveryPoint, core.logEnd)))
             return walked;

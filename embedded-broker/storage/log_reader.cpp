@@ -473,10 +473,9 @@ Result<ReadResult> readLog(LogCore& core, Offset offset, std::uint64_t maxBytes,
 }
 
 /// The same without waiting for the disk: cold data are loaded in the pool, and the result says `checking`.
-Result<ReadResult> readIfCached(LogCore& core, Offset offset, std::uint64_t maxBytes, Offset upTo, bool minOneBatch,
-                                bool looked) {
+Result<ReadResult> readIfCached(LogCore& core, Offset offset, std::uint64_t maxBytes, Offset upTo, bool minOneBatch) {
     Result<ReadResult> result;
-    const auto read = [&] { result = readLog(core, offset, maxBytes, upTo, minOneBatch, looked); };
+    const auto read = [&] { result = readLog(core, offset, maxBytes, upTo, minOneBatch, true); };
     if (core.context.checker == nullptr || core.metadataLog()) { // the quorum does not come again
         read();
     } else if (const auto missed = core.context.cold.attempt(read)) {
@@ -510,12 +509,7 @@ Result<void> checkBatches(LogCore& core, Segment& segment, std::uint64_t positio
 } // namespace
 
 Result<ReadResult> Log::read(Offset offset, std::uint64_t maxBytes, Offset upTo, bool minOneBatch) {
-    return readIfCached(*m_core, offset, maxBytes, upTo, minOneBatch, true);
-}
-
-bool Log::prefetch(Offset offset, std::uint64_t maxBytes, Offset upTo) {
-    const auto result = readIfCached(*m_core, offset, maxBytes, upTo, true, false);
-    return !result || !result->checking;
+    return readIfCached(*m_core, offset, maxBytes, upTo, minOneBatch);
 }
 
 Result<Slice> Log::readBytes(Offset offset, std::uint64_t maxBytes, Offset upTo, bool minOneBatch) {

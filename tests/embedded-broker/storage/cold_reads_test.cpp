@@ -74,7 +74,7 @@ private slots:
     }
 
     void coordinatorLoad() {
-        retry([&] { return m_rig->log()->prefetch(7, 1 << 20, 10); });
+        retry([&] { return !m_rig->log()->read(7, 1 << 20, 10).value().checking; });
         const auto before = m_rig->disk.coldReads();
         QCOMPARE(m_rig->log()->readBytes(7, 1 << 20, 10).value().size() / 50'000, 3);
         QCOMPARE(m_rig->disk.coldReads(), before);

@@ -71,6 +71,8 @@ private slots:
         QVERIFY(cache.truncateFromEnd(20));
         QCOMPARE(cache.latest(), 3);
         QVERIFY(EpochCache::decode(cache.encode()).value().entries() == cache.entries());
+        QVERIFY(!EpochCache::decode("0\n2\n7 7\n5 40\n"));
+        QVERIFY(!EpochCache::decode("0\n2\n3 47\n5 40\n"));
     }
     void producerSnapshot() {
         const auto bytes = fromHex("0001b84b6b8500000001000000000000000000000000000700000000000000070000"

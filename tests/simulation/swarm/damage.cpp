@@ -37,6 +37,14 @@ bool isBaseOffset(const std::string& segment, std::size_t byte) {
     return false;
 }
 
+std::string flipIn(FakeDisk& disk, const std::string& path, std::size_t byte, broker::Random& random) {
+    auto content = *disk.content(path);
+    const auto bit = random.below(8);
+    content[byte] = static_cast<char>(content[byte] ^ (1 << bit));
+    disk.setContent(path, content);
+    return fmt::format("bit {} of byte {} of {}", bit, byte, path);
+}
+
 std::string flipBit(FakeDisk& disk, broker::Random& random) {
     const bool segment = random.below(2) == 0;
     const auto path = anyFile(disk, random, [segment](const std::string& each) {
@@ -45,15 +53,29 @@ std::string flipBit(FakeDisk& disk, broker::Random& random) {
     });
     if (path.empty())
         return "nothing";
-    auto content = *disk.content(path);
+    const auto content = *disk.content(path);
     // The last bytes of quorum-state are its version, and a node refuses one that it does not know.
     const auto byte = random.below(usedBytes(content) - (path.ends_with("quorum-state") ? 2 : 0));
     if (path.ends_with(".log") && !path.contains("/log-") && isBaseOffset(content, byte))
         return "nothing";
-    const auto bit = random.below(8);
-    content[byte] = static_cast<char>(content[byte] ^ (1 << bit));
-    disk.setContent(path, content);
-    return fmt::format("bit {} of byte {} of {}", bit, byte, path);
+    return flipIn(disk, path, byte, random);
+}
+
+/// Aims at what a reader follows before it verifies a batch: the fields from its length to its last offset delta.
+std::string flipHeaderBit(FakeDisk& disk, broker::Random& random) {
+    const auto path = anyFile(disk, random, [](const std::string& each) { return each.ends_with(".log"); });
+    if (path.empty())
+        return "nothing";
+    const auto content = *disk.content(path);
+    std::vector<std::size_t> starts;
+    protocol::BatchWalker walker(broker::asBytes(content));
+    for (std::size_t start = 0; walker.next(); start = walker.position())
+        starts.push_back(start);
+    if (starts.empty())
+        return "nothing";
+    const auto start = random.below(2) == 0 ? starts.front() : starts[random.below(starts.size())];
+    constexpr std::size_t kFrom = protocol::batch_layout::kLength, kTo = protocol::batch_layout::kLastOffsetDelta + 4;
+    return flipIn(disk, path, start + kFrom + random.below(kTo - kFrom), random);
 }
 
 std::string loseJournal(FakeDisk& disk, broker::Random& random) {
@@ -182,6 +204,7 @@ std::optional<std::string> Damage::inflict(const std::string& verb, int node, br
     disk.setFull(false);
     syncAll(disk);
     std::string what = verb == "flip-bit"         ? flipBit(disk, random)
+                       : verb == "flip-header"    ? flipHeaderBit(disk, random)
                        : verb == "lose-journal"   ? loseJournal(disk, random)
                        : verb == "lose-partition" ? losePartition(disk, random)
                                                   : "the whole disk";

@@ -114,7 +114,7 @@ const std::vector<Family> kFamilies{
     {10, {"disk-full", "disk-free", "disk-free", "start"}},
     {10, {"fail-sync", "drop-cache", "start", "start"}},
     {20, {"replace-disk", "lose-disk", "start", "start"}},
-    {15, {"flip-bit", "lose-journal", "lose-partition", "start", "start", "start"}},
+    {15, {"flip-bit", "flip-header", "lose-journal", "lose-partition", "start", "start", "start", "start"}},
     {10, {"copy-disk", "older-disk", "kill-all", "start", "start", "start"}},
     {25, {"error", "lose-response", "hold"}},
     {15, {"rebalance", "fence", "expire-transaction", "loading", "crash-client", "crash-client"}},

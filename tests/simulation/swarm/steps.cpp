@@ -161,8 +161,8 @@ Steps::Taken Steps::onDisks(const Target& target) {
         disk.dropCache();
     } else if (verb == "copy-disk") {
         damage.copyDisk(target.node);
-    } else if (verb == "replace-disk" || verb == "lose-disk" || verb == "flip-bit" || verb == "lose-journal" ||
-               verb == "lose-partition" || verb == "older-disk") {
+    } else if (verb == "replace-disk" || verb == "lose-disk" || verb == "flip-bit" || verb == "flip-header" ||
+               verb == "lose-journal" || verb == "lose-partition" || verb == "older-disk") {
         const auto what = damage.inflict(verb, target.node, *target.random);
         m_stage.print(0, "damaged " + what.value_or("nothing, because too much would be at stake"));
         return what.has_value();
