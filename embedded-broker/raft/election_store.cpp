@@ -19,9 +19,10 @@ Result<std::int64_t> numberOf(std::string_view json, std::string_view name, std:
             return *otherwise;
         return fail(ErrorCode::Corrupt, fmt::format("quorum-state has no {}.", name));
     }
-    at += key.size();
-    while (at < json.size() && (json[at] == ' ' || json[at] == ':' || json[at] == '\n' || json[at] == '\t'))
-        ++at;
+    at = json.find_first_not_of(" \n\t", at + key.size());
+    if (at == std::string_view::npos || json[at] != ':')
+        return fail(ErrorCode::Corrupt, fmt::format("quorum-state has no colon after {}.", name));
+    at = std::min(json.find_first_not_of(" \n\t", at + 1), json.size());
     std::int64_t value = 0;
     const auto [end, problem] = std::from_chars(json.data() + at, json.data() + json.size(), value);
     if (problem != std::errc{})

@@ -31,7 +31,7 @@ void DamageRepair::look(const std::shared_ptr<Partition>& partition) {
     const bool inSync = std::ranges::count(facts.isr, m_seams.self) > 0;
     const auto isOther = [this](NodeId replica) { return replica != m_seams.self; };
     // An eligible replica has all committed records, too. It could never catch up across the damage.
-    const auto mayTakeOver = [&](NodeId replica) { return isOther(replica) && m_seams.isActive(replica); };
+    const auto mayTakeOver = [&](NodeId replica) { return isOther(replica) && m_seams.isActive(replica, -1); };
     const bool others = std::ranges::any_of(facts.isr, isOther) || std::ranges::any_of(facts.elr, mayTakeOver);
     if (std::exchange(damage.out, damage.left && !inSync) && inSync)
         damage.left = false; // It was elected again before it was repaired.
@@ -46,17 +46,21 @@ void DamageRepair::look(const std::shared_ptr<Partition>& partition) {
     // Also when it is not in sync: it may be eligible all the same (KIP-966).
     if (!damage.left) {
         damage.left = true;
+        damage.leftIn = m_seams.selfEpoch();
+        m_seams.stopFetching(partition);
         log::warning(kRepairLog,
                      "{}-{} is damaged from offset {} on: this broker will leave the in-sync sets and repair it from "
                      "another replica",
                      tp.topic, tp.partition, damage.from);
         return m_seams.leaveInSyncSets();
     }
-    if (inSync || facts.recovering)
+    const BrokerEpoch epoch = m_seams.selfEpoch();
+    if (inSync || facts.recovering || epoch <= damage.leftIn || !m_seams.isActive(m_seams.self, epoch))
         return; // What was told is on its way, or the new leader may yet need these records.
     const auto from = damage.from;
     m_damages.erase(found);
     cut(partition, from);
+    m_seams.fetchAgain(partition);
 }
 
 void DamageRepair::cut(const std::shared_ptr<Partition>& partition, Offset from) {
@@ -78,7 +82,6 @@ void DamageRepair::cut(const std::shared_ptr<Partition>& partition, Offset from)
     timeline::add(
         {"repair", fmt::format("Broker {} found {}-{} damaged and copies it from broker {}, from offset {} on",
                                m_seams.self, tp.topic, tp.partition, partition->facts().leader, log.logEndOffset())});
-    m_seams.fetchAgain(partition);
 }
 
 } // namespace broker::replication

@@ -8,6 +8,9 @@
 //                                      -> in sync again
 //                \-> nobody else is in sync: nothing is cut; who reads there is told, until another replica is back
 //
+// The replica does not fetch between leaving and the cut. Otherwise its leader would count it as caught up under the
+// new registration, and take it back with records that it no longer has.
+//
 // An eligible replica (KIP-966) that runs counts as in sync here. Loop thread only.
 
 #include "embedded-broker/replication/partition.h"
@@ -22,8 +25,10 @@ class DamageRepair {
 public:
     struct Seams {
         NodeId self = kNoNode;
-        std::function<bool(NodeId)> isActive;
+        std::function<bool(NodeId, BrokerEpoch)> isActive; ///< with the epoch -1, under any registration
+        std::function<BrokerEpoch()> selfEpoch;
         std::function<void()> leaveInSyncSets;
+        std::function<void(const std::shared_ptr<Partition>&)> stopFetching;
         std::function<void(const std::shared_ptr<Partition>&)> fetchAgain; ///< its log ends earlier now
     };
     explicit DamageRepair(Seams seams)
@@ -33,6 +38,7 @@ public:
     void found(const TopicPartition& tp, Offset from, const std::shared_ptr<Partition>& partition);
     /// After each change of what the metadata say of it.
     void look(const std::shared_ptr<Partition>& partition);
+    [[nodiscard]] bool awaitsCut(const TopicPartition& tp) const { return m_damages.contains(tp); }
     void forget(const TopicPartition& tp) { m_damages.erase(tp); }
 
 private:
@@ -41,6 +47,7 @@ private:
         bool alone = false; ///< said that nobody else has it
         bool left = false;  ///< the controller was told
         bool out = false;   ///< and has acted on it
+        BrokerEpoch leftIn = -1;
     };
     void cut(const std::shared_ptr<Partition>& partition, Offset from);
 

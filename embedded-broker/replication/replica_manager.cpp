@@ -30,8 +30,10 @@ ReplicaManager::ReplicaManager(Seams seams, ReplicaManagerSettings settings)
                                yieldRefused(*partition, proposal);
                        }})
     , m_repair({.self = m_seams.self,
-                .isActive = [this](NodeId node) { return m_seams.eligible(node, -1); },
+                .isActive = m_seams.eligible,
+                .selfEpoch = m_seams.selfEpoch,
                 .leaveInSyncSets = m_seams.leaveInSyncSets,
+                .stopFetching = [this](const std::shared_ptr<Partition>& partition) { setFetcher(partition, kNoNode); },
                 .fetchAgain =
                     [this](const std::shared_ptr<Partition>& partition) {
                         setFetcher(partition, partition->facts().leader);

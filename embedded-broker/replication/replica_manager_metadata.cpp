@@ -244,7 +244,7 @@ void ReplicaManager::setFetcher(const std::shared_ptr<Partition>& partition, Nod
             m_fetchers.erase(fetcher);
         m_followed.erase(it);
     }
-    if (leader == kNoNode)
+    if (leader == kNoNode || m_repair.awaitsCut(tp))
         return;
     auto& fetcher = m_fetchers[leader];
     if (!fetcher)

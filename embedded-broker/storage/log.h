@@ -181,8 +181,8 @@ public:
     /// A new leader notes where its epoch starts, before its first append.
     void assignEpochStart(LeaderEpoch epoch, Offset start);
     /// No checksum covers a batch's epoch, and nothing local can contradict the last one's. If that is above `current`,
-    /// the partition's epoch in up-to-date metadata, a bit of it has flipped, and the batch is written again without
-    /// it.
+    /// the partition's epoch in up-to-date metadata, a bit has flipped in the batch or in leader-epoch-checkpoint,
+    /// and this corrects it.
     Result<void> correctLastEpoch(LeaderEpoch current);
 
     // --- cutting ---------------------------------------------------------------------------------------------------

@@ -50,7 +50,7 @@ void removeSnapshotsAbove(LogCore& core, Offset offset) {
         core.pending.emplace_back(RemoveFilesOp{std::move(paths), true}); // a snapshot of another branch must never come back
 }
 
-/// Of the last batch there is; nothing where there is none, or it cannot be read.
+/// The epoch of the last batch: kNoEpoch if there is none, and nothing if it cannot be read.
 std::optional<LeaderEpoch> lastEpoch(LogCore& core) {
     for (auto at = core.segments.rbegin(); at != core.segments.rend(); ++at) {
         auto& segment = *at->second;
@@ -66,7 +66,7 @@ std::optional<LeaderEpoch> lastEpoch(LogCore& core) {
         });
         return scanned ? epoch : std::nullopt;
     }
-    return std::nullopt;
+    return kNoEpoch;
 }
 
 } // namespace
@@ -153,7 +153,15 @@ Result<void> Log::correctLastEpoch(LeaderEpoch current) {
     const Offset start = core.epochs.entries().back().start;
     const auto batch = TRY(readBytes(start, 1, core.logEnd));
     const auto header = parseBatchHeader(batch.bytes());
-    if (!header || header->leaderEpoch <= current || header->nextOffset() != core.logEnd)
+    if (header && header->leaderEpoch <= current) {
+        log::notice("storage", "{}: corrected the last epoch of leader-epoch-checkpoint", core.directory);
+        core.epochs.truncateFromEnd(start);
+        core.epochs.assign(header->leaderEpoch, start);
+        core.putEpochs();
+        core.context.flusher.changed(core);
+        return {};
+    }
+    if (!header || header->nextOffset() != core.logEnd)
         return {}; // no flipped bit explains that
     const auto epoch = epochBeforeFlip(header->leaderEpoch, core.epochs.epochAt(start - 1), current);
     if (!epoch)

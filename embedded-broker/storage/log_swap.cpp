@@ -66,6 +66,9 @@ void LogCore::finishSwap() {
     }
     const auto first = done->bases.front();
     for (const auto base : done->bases) {
+        // Compaction copies leader epochs without checking them, so the checker still has to see these batches.
+        if (const auto old = segments.find(base); old != segments.end() && old->second->found.firstUnknown())
+            done->segment->found.found(done->segment->size);
         segments.erase(base);
         if (base != first)
             snapshots.erase(base);

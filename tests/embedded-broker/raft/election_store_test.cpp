@@ -27,6 +27,7 @@ private slots:
     }
     void refusesWhatIsNotOne() {
         QVERIFY(!parseElectionState(""));
+        QVERIFY(!parseElectionState(R"({"leaderEpoch"21,"data_version":0})")); // One flipped bit makes a colon a 2.
         QVERIFY(!parseElectionState(R"({"leaderEpoch":1})"));
         QVERIFY(!parseElectionState(R"({"leaderEpoch":-4,"data_version":0})"));
         QVERIFY(!parseElectionState(R"({"leaderEpoch":1,"data_version":9})"));

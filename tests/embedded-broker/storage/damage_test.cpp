@@ -240,6 +240,32 @@ private slots:
         QCOMPARE(rig.log("precious", 0)->endOffsetForEpoch(1).endOffset, Offset{15});
     }
 
+    void aRaisedEpochInTheCheckpointLosesNothing_data() {
+        QTest::addColumn<bool>("clean");
+        QTest::newRow("after a clean stop") << true;
+        QTest::newRow("after a kill") << false;
+    }
+    void aRaisedEpochInTheCheckpointLosesNothing() {
+        QFETCH(bool, clean);
+        StorageRig rig;
+        QVERIFY(rig.open());
+        QVERIFY(rig.create("precious", 0)->appendAsLeader(makeBatch({.records = 5}), 1));
+        rig.settle();
+        QVERIFY(rig.manager->shutdown(7));
+        rig.kill();
+        QVERIFY(rig.open());
+        QVERIFY(rig.log("precious", 0)->appendAsLeader(makeBatch({.records = 5}), 1));
+        rig.settle();
+        QVERIFY(!clean || rig.manager->shutdown(8));
+        rig.kill();
+        rig.disk.setContent("/data/1/precious-0/leader-epoch-checkpoint", "0\n1\n9 0\n");
+        QVERIFY(rig.open());
+        const auto log = rig.log("precious", 0);
+        QVERIFY(log->correctLastEpoch(2));
+        QCOMPARE(log->logEndOffset(), Offset{10});
+        QCOMPARE(log->latestEpoch(), LeaderEpoch{1});
+    }
+
     void aDeletedTopicIsNotMissed() {
         StorageRig rig(withoutJournal());
         QVERIFY(rig.open());

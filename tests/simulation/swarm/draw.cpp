@@ -227,6 +227,21 @@ std::vector<Line> drawSteps(Dice& dice, const Plan& plan, const std::vector<Fami
     return steps;
 }
 
+/// Rounds of damage, each followed by changes of the leader while the broker checks and repairs its logs.
+void narrowToRepairs(Dice& dice, Plan& plan) {
+    const int replicas = dice.between(2, 3);
+    plan.cluster.set("brokers", 3).set("voters", 3).set("replicas", replicas).set("partitions", 1);
+    plan.cluster.set("minIsr", dice.between(1, replicas - 1)).set("fetchBytes", dice.oneOf({0, 50}));
+    plan.steps = drawSteps(dice, plan, {{100, {"move-leader", "move-leader", "move-leader", "compact"}}});
+    plan.steps.resize(10);
+    for (const std::size_t round : {0, 5}) {
+        plan.steps[round].verb = dice.oneOf({"flip-header", "flip-header", "flip-bit"});
+        plan.steps[round].set("after", dice.between(2500, 4000));
+        plan.steps[round + 1].verb = "start";
+        plan.steps[round + 3].set("after", dice.between(500, 1200)); // The first check comes a second after the start.
+    }
+}
+
 } // namespace
 
 Plan Plan::draw(std::uint64_t seed) {
@@ -253,6 +268,8 @@ Plan Plan::draw(std::uint64_t seed) {
         plan.steps.front().verb = "kill";
         plan.steps.front().set("node", "follower").set("after", dice.between(1000, 4000));
         plan.steps.at(1).set("after", dice.between(1000, 5000));
+    } else if (mode >= 94 && mode < 98) {
+        narrowToRepairs(dice, plan);
     } else if (mode >= 98) {
         narrowToRetries(dice, plan);
         plan.steps = drawSteps(dice, plan, kRetryFamilies);
