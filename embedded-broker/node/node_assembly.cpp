@@ -255,7 +255,8 @@ Result<void> Node::Impl::buildController() {
         std::ranges::any_of(m_config.logDirs, std::bind_front(ignoresCase, std::ref(m_seams.disk)));
     options.diskReservesDeviceNames = m_seams.disk.reservesDeviceNames();
     auto records = firstRecords(m_config, m_seams.disk);
-    if (!records && records.error().code == ErrorCode::Corrupt && m_raftLog->endOffset() > 0) {
+    if (!records && records.error().code == ErrorCode::Corrupt &&
+        (m_raftLog->endOffset() > 0 || isEmptied(m_config, m_seams.disk))) {
         log::warning("node", "{} The cluster has started before and does not need it.", records.error().message);
         records = metadata::bootstrapRecords(m_config.givenValues());
     }
