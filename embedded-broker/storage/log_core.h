@@ -244,6 +244,9 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     /// From the newest snapshot at or below `end`, and the batches behind it.
     Result<ProducerStates> producersAt(Offset end);
     Result<void> rebuildProducers(Offset end);
+    /// The caller knows that no batch below `end` has an epoch above `highest`. If the last cached epoch is above it
+    /// while that epoch's first batch is not, leader-epoch-checkpoint was damaged. Returns whether it was corrected.
+    bool lowerLastEpoch(LeaderEpoch highest, Offset end);
     /// The last entry of its time index is about the batch that it names.
     bool namesLargestTimestamp(Segment& segment);
     /// Recomputes maxTimestamp from the time index and what follows its last entry.

@@ -146,22 +146,35 @@ Result<void> Log::truncateTo(Offset offset) {
     return {};
 }
 
+bool LogCore::lowerLastEpoch(LeaderEpoch highest, Offset end) {
+    if (highest < 0 || epochs.latest() <= highest)
+        return false;
+    const Offset start = epochs.entries().back().start;
+    LeaderEpoch written = kNoEpoch;
+    const auto walked = walk(start, end, [&](const BatchHeader& header, Segment&, std::uint64_t) {
+        written = header.leaderEpoch;
+        return false;
+    });
+    if (start >= end || !walked || written < 0 || written > highest)
+        return false;
+    log::notice("storage", "{}: corrected the last epoch of leader-epoch-checkpoint", directory);
+    epochs.truncateFromEnd(start);
+    epochs.assign(written, start);
+    return true;
+}
+
 Result<void> Log::correctLastEpoch(LeaderEpoch current) {
     auto& core = *m_core;
+    if (core.lowerLastEpoch(current, core.logEnd)) {
+        core.putEpochs();
+        core.context.flusher.changed(core);
+    }
     if (core.epochs.latest() <= current || core.epochs.entries().back().start >= core.logEnd)
         return {};
     const Offset start = core.epochs.entries().back().start;
     const auto batch = TRY(readBytes(start, 1, core.logEnd));
     const auto header = parseBatchHeader(batch.bytes());
-    if (header && header->leaderEpoch <= current) {
-        log::notice("storage", "{}: corrected the last epoch of leader-epoch-checkpoint", core.directory);
-        core.epochs.truncateFromEnd(start);
-        core.epochs.assign(header->leaderEpoch, start);
-        core.putEpochs();
-        core.context.flusher.changed(core);
-        return {};
-    }
-    if (!header || header->nextOffset() != core.logEnd)
+    if (!header || header->leaderEpoch <= current || header->nextOffset() != core.logEnd)
         return {}; // no flipped bit explains that
     const auto epoch = epochBeforeFlip(header->leaderEpoch, core.epochs.epochAt(start - 1), current);
     if (!epoch)

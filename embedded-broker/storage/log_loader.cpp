@@ -62,22 +62,12 @@ Result<Segment*> adopt(LogCore& core, Offset base) {
     return placed.get();
 }
 
-/// The journal's checksums cover epochs. A checkpoint that names later ones would have its batches dropped as stale.
-bool overstatesEpochs(const EpochCache& epochs, const JournaledPartition* journaled) {
-    return journaled != nullptr && std::ranges::any_of(journaled->batches, [&](const Slice& entry) {
-               const auto header = parseBatchHeader(entry.bytes());
-               return header && header->leaderEpoch >= 0 && header->leaderEpoch < epochs.epochAt(header->baseOffset);
-           });
-}
-
 /// True when the epochs could be read.
-bool loadSmallFiles(LogCore& core, const Found& found, const JournaledPartition* journaled) {
+bool loadSmallFiles(LogCore& core, const Found& found) {
     bool epochsRead = false;
     const auto epochs = readWholeFile(core.context.disk, core.directory + "/leader-epoch-checkpoint");
     if (epochs) {
         auto cache = EpochCache::decode(*epochs);
-        if (cache && overstatesEpochs(*cache, journaled))
-            cache = fail(ErrorCode::Corrupt, "it contradicts the journal");
         epochsRead = cache.has_value() && !epochs->empty();
         if (epochsRead)
             core.epochs = std::move(*cache);
@@ -210,7 +200,7 @@ Result<LoadReport> readLog(LogCore& core, const LoadInput& input) {
     report.empty = core.segments.empty();
     if (report.empty)
         core.addSegment(firstBase(input));
-    const bool epochsRead = loadSmallFiles(core, found, input.journaled);
+    const bool epochsRead = loadSmallFiles(core, found);
     report.logStart = epochsRead && !report.empty ? startOf(core, input) : input.logStart;
 
     core.logEnd = core.active().base;

@@ -61,6 +61,7 @@ Result<void> replay(LogCore& core, const LoadInput& input, Offset recoveryPoint,
                     rewriter.write(*header, batch);
                 continue;
             }
+            core.lowerLastEpoch(header->leaderEpoch, core.logEnd);
             // A gap means lost records, unless a compacted log was truncated inside one and is otherwise whole.
             const bool mayHaveGap = core.cleanOffset && !report.empty && report.cutBytes == 0 && !journaled.incomplete;
             if ((header->baseOffset > core.logEnd && !mayHaveGap) || header->baseOffset < core.logEnd ||

@@ -59,6 +59,9 @@ public:
             if (whole.empty())
                 break;
             auto header = *parseBatchHeader(whole.bytes());
+            if (position == from && header.baseOffset >= expected &&
+                m_core.lowerLastEpoch(header.leaderEpoch, expected))
+                epoch = m_core.epochs.latest();
             // After a cut old bytes may stand behind new ones; they are whole, but their epoch is older or their offset
             // does not follow.
             if (header.baseOffset < expected || header.baseOffset < m_segment.base ||
