@@ -35,6 +35,12 @@ void DamageRepair::look(const std::shared_ptr<Partition>& partition) {
     const bool others = std::ranges::any_of(facts.isr, isOther) || std::ranges::any_of(facts.elr, mayTakeOver);
     if (std::exchange(damage.out, damage.left && !inSync) && inSync)
         damage.left = false; // It was elected again before it was repaired.
+    if (facts.recovering && facts.leader != kNoNode) {
+        // The new leader compares logs by their fetches, and may need these records. The broker leaves afterwards.
+        if (std::exchange(damage.left, false) && facts.leader != m_seams.self)
+            m_seams.fetchAgain(partition);
+        return;
+    }
     if (!others || facts.leader == kNoNode) {
         if (!std::exchange(damage.alone, true))
             log::notice(kRepairLog,
@@ -55,12 +61,17 @@ void DamageRepair::look(const std::shared_ptr<Partition>& partition) {
         return m_seams.leaveInSyncSets();
     }
     const BrokerEpoch epoch = m_seams.selfEpoch();
-    if (inSync || facts.recovering || epoch <= damage.leftIn || !m_seams.isActive(m_seams.self, epoch))
-        return; // What was told is on its way, or the new leader may yet need these records.
+    if (inSync || epoch <= damage.leftIn || !m_seams.isActive(m_seams.self, epoch))
+        return; // The metadata do not show the new registration yet.
     const auto from = damage.from;
     m_damages.erase(found);
     cut(partition, from);
     m_seams.fetchAgain(partition);
+}
+
+bool DamageRepair::awaitsCut(const TopicPartition& tp) const {
+    const auto found = m_damages.find(tp);
+    return found != m_damages.end() && found->second.left;
 }
 
 void DamageRepair::cut(const std::shared_ptr<Partition>& partition, Offset from) {

@@ -29,7 +29,7 @@ public:
         std::function<BrokerEpoch()> selfEpoch;
         std::function<void()> leaveInSyncSets;
         std::function<void(const std::shared_ptr<Partition>&)> stopFetching;
-        std::function<void(const std::shared_ptr<Partition>&)> fetchAgain; ///< its log ends earlier now
+        std::function<void(const std::shared_ptr<Partition>&)> fetchAgain;
     };
     explicit DamageRepair(Seams seams)
         : m_seams(std::move(seams)) {}
@@ -38,7 +38,7 @@ public:
     void found(const TopicPartition& tp, Offset from, const std::shared_ptr<Partition>& partition);
     /// After each change of what the metadata say of it.
     void look(const std::shared_ptr<Partition>& partition);
-    [[nodiscard]] bool awaitsCut(const TopicPartition& tp) const { return m_damages.contains(tp); }
+    [[nodiscard]] bool awaitsCut(const TopicPartition& tp) const;
     void forget(const TopicPartition& tp) { m_damages.erase(tp); }
 
 private:
