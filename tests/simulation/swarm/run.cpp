@@ -1,6 +1,7 @@
 #include "tests/simulation/swarm/run.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/storage/log_manager.h"
 #include "tests/simulation/swarm/steps.h"
 
@@ -176,6 +177,20 @@ private:
             [&] { return fmt::format("node {} {}", late, m_nodes.running(late) ? "to be ready" : m_lastFailure); });
     }
 
+    /// A deposed leader that has not heard of it yet would report good health, and serve an old end of its log.
+    bool awaitMetadata() {
+        const auto latest = m_steps.lab.image().offset();
+        for (int node = 1; node <= m_nodes.nodeCount(); ++node) {
+            const auto isCurrent = [&] {
+                const auto* parts = m_steps.lab.partsOf(node);
+                return parts != nullptr && parts->image->offset() >= latest;
+            };
+            if (!await(isCurrent, [&] { return fmt::format("the latest metadata on node {}", node); }))
+                return false;
+        }
+        return true;
+    }
+
     bool awaitAdmin(Async<> work) {
         auto& admin = *m_steps.admin;
         admin.spawn(std::move(work));
@@ -227,7 +242,7 @@ private:
         m_stage.history.healed = m_stage.now();
         // Recreations that overlap may leave a topic deleted, and the first round waits for them to end.
         if (!awaitNodes() || !awaitAdmin(m_steps.admin->createTopics()) || !awaitAdmin(m_steps.admin->createTopics()) ||
-            !awaitClients())
+            !awaitClients() || !awaitMetadata())
             return;
         // Each replica leads in turn, because only then does it show what it has.
         for (std::size_t round = 0, rounds = 1; round < rounds; ++round) {
