@@ -22,7 +22,7 @@ namespace broker::replication {
 enum class Doubt : std::uint8_t {
     None,
     Stopped, ///< the broker stopped cleanly; it checks with one in-sync replica if there is any
-    Crashed, ///< it must compare, and waits for brokers that are down if it has to
+    Crashed, ///< it crashed or dropped committed records; it compares, and waits for brokers that are down
 };
 
 struct LogPosition {

@@ -59,6 +59,8 @@ public:
     [[nodiscard]] const PartitionFacts& facts() const { return m_isr.facts(); }
     [[nodiscard]] LeaderEpoch leaderEpoch() const { return m_isr.facts().leaderEpoch; }
     [[nodiscard]] const IsrCore& isr() const { return m_isr; }
+    /// In sync or eligible. An unclean election leaves no replica but the leader so.
+    [[nodiscard]] bool countedOn() const;
 
     /// Until it has caught up with a leader or compared logs, it is a Follower even where the metadata say it leads.
     [[nodiscard]] Doubt doubt() const { return m_doubt; }
@@ -144,8 +146,6 @@ private:
 
     std::expected<storage::AppendInfo, AppendOutcome> append(const Slice& records,
                                                              const storage::AppendOptions& options, bool all);
-    /// In sync or eligible. An unclean election leaves no replica but the leader so.
-    [[nodiscard]] bool countedOn() const;
     void onSynced(Offset end);
     void advance();
     void setHighWatermark(Offset offset);

@@ -382,6 +382,7 @@ void ReplicaFetcher::copyFromStart(const Key& key, State& state, Offset leaderSt
     const auto& [topic, index] = partition.topicPartition();
     log::info(kFetcherLog, "{}-{}: leader {} has compacted beyond offset {}: copying its log from the start", topic,
               index, m_leader, partition.log().logEndOffset());
+    partition.setDoubt(Doubt::Crashed);
     // The truncation removes the last segment first, so a crash leaves no log that lacks its beginning. The restart
     // forgets the producers.
     const Offset start = partition.log().logStartOffset();
@@ -430,6 +431,9 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
                   });
     if (verdict != Partition::Truncation::Allowed)
         return;
+    // A flipped epoch makes a replica drop committed records while it is in sync, so it may be elected without them.
+    if (target < std::min(end, leaderCommitted))
+        partition.setDoubt(Doubt::Crashed);
     state.copiedWhole = false;
     state.since = m_sent;
     if (target < partition.highWatermark() && endOffset < partition.highWatermark())

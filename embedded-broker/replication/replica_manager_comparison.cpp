@@ -8,9 +8,11 @@
 namespace broker::replication {
 
 bool ReplicaManager::doubtsCrashedLogs() const {
-    return m_settings.doubtAtStart == Doubt::Crashed &&
-           (!m_started || !m_doubted.empty() ||
-            std::ranges::any_of(m_partitions, [](const auto& each) { return each.second->doubt() != Doubt::None; }));
+    const bool crashed = m_settings.doubtAtStart == Doubt::Crashed;
+    const auto inDoubt = [crashed](const auto& each) {
+        return each.second->doubt() == Doubt::Crashed && (crashed || each.second->countedOn());
+    };
+    return (crashed && (!m_started || !m_doubted.empty())) || std::ranges::any_of(m_partitions, inDoubt);
 }
 
 void ReplicaManager::beginComparison(Partition& partition) {
@@ -96,11 +98,11 @@ void ReplicaManager::compare(Partition& partition) {
                   tp.partition, replica, comparing.logs.heard.at(replica).end, comparing.logs.own.end);
         proposal.isr.emplace_back(replica, -1);
     } else if (m_awaiting.insert(tp).second && m_awaiting.size() == 1) {
-        log::notice(
-            "replication",
-            "partitions such as {}-{} have no leader: this broker crashed, and broker {}, which is down, may have "
-            "records that it lacks. Start broker {}, or give those records up with an unclean election.",
-            tp.topic, tp.partition, replica, replica);
+        log::notice("replication",
+                    "partitions such as {}-{} have no leader: this broker {}, and broker {}, which is down, may have "
+                    "records that it lacks. Start broker {}, or give those records up with an unclean election.",
+                    tp.topic, tp.partition,
+                    m_settings.doubtAtStart == Doubt::Crashed ? "crashed" : "was repairing its log", replica, replica);
     }
     comparing.yieldedIn = facts.partitionEpoch;
     m_isrSender.propose({partition.topicId(), tp.partition}, std::move(proposal));
