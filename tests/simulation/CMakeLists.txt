@@ -13,8 +13,8 @@ samsa_test(operator_simulation_test LABEL simulation TIMEOUT 600
 # Everything at once: README.md.
 find_package(CLI11 REQUIRED)
 add_executable(swarm
-  swarm/client.cpp swarm/producers.cpp swarm/reader.cpp swarm/groups.cpp swarm/queue.cpp swarm/admin.cpp
-  swarm/lab.cpp swarm/damage.cpp swarm/steps.cpp swarm/run.cpp
+  swarm/client.cpp swarm/producers.cpp swarm/reader.cpp swarm/group_member.cpp swarm/groups.cpp
+  swarm/queue.cpp swarm/admin.cpp swarm/lab.cpp swarm/damage.cpp swarm/steps.cpp swarm/run.cpp
   swarm/plan.cpp swarm/draw.cpp swarm/checker.cpp swarm/shrink.cpp swarm/main.cpp)
 target_link_libraries(swarm PRIVATE project_warnings test_simulated_cluster test_simulated_snapshots broker_control broker_lab CLI11::CLI11)
 target_compile_options(swarm PRIVATE ${SAMSA_TEST_FLAGS})

@@ -255,13 +255,27 @@ private:
     Verdict checkOffsets() {
         constexpr std::int64_t kOffsetsRetentionMs = 7 * kDayMs;
         for (const auto& fetched : m_history.fetchedOffsets) {
+            Instant deletableUntil = {};
+            for (const auto& deletion : m_history.deletions) {
+                const bool whole = deletion.partition == Deletion::kAll;
+                if (deletion.group != fetched.group || (!whole && deletion.partition != fetched.partition) ||
+                    deletion.outcome == Outcome::Refused || deletion.begin > fetched.end)
+                    continue;
+                deletableUntil = std::max(deletableUntil, deletion.end);
+                // A deposed coordinator also confirms the deletion of a single offset, if it knows of none.
+                if (whole && deletion.end < fetched.freshAsOf && fetched.commit >= 0 &&
+                    m_history.commits.at(fetched.commit).end < deletion.begin)
+                    return finding("offset", "{} had the offset {} at {} ms, after the group was deleted",
+                                   fetched.group, fetched.commit, msOf(fetched.end));
+            }
             for (const auto& [id, commit] : m_history.commits) {
                 if (commit.group != fetched.group || commit.partition != fetched.partition ||
                     commit.outcome != Outcome::Done || !m_committed.contains(commit.transaction) ||
                     commit.end > fetched.freshAsOf)
                     continue;
                 const bool forgotten = fetched.commit < 0
-                                           ? jumpedMs(m_history, commit.begin, fetched.end) < kOffsetsRetentionMs
+                                           ? deletableUntil < commit.begin &&
+                                                 jumpedMs(m_history, commit.begin, fetched.end) < kOffsetsRetentionMs
                                            : m_history.commits.at(fetched.commit).end < commit.begin;
                 if (forgotten)
                     return finding("offset", "{} had the offset {} for partition {} at {} ms, after {} was committed",
@@ -275,11 +289,14 @@ private:
         for (const auto& [id, commit] : m_history.commits) {
             if (commit.outcome != Outcome::Done || commit.member.empty())
                 continue;
+            // Epochs start again when an empty group is deleted, expires or changes its protocol. Then only an epoch
+            // that began while this member was in the group is known to be a later one.
+            const bool restarts = commit.group == kMixedGroup || jumpedMs(m_history, Instant{}, commit.end) != 0 ||
+                                  std::ranges::count(m_history.deletions, commit.group, &Deletion::group) > 0;
             for (const auto& other : m_history.assignments)
-                // An empty group may be deleted when the clock jumps, and its epochs then start again.
                 if (other.group == commit.group && other.partition == commit.partition &&
                     other.member != commit.member && other.epoch > commit.epoch && other.at < commit.begin &&
-                    jumpedMs(m_history, Instant{}, commit.end) == 0)
+                    (!restarts || other.notBefore > commit.epochSince))
                     return finding("owners",
                                    "{} accepted commit {} from epoch {}, after it had given partition {} to "
                                    "another member in epoch {}",

@@ -2,6 +2,7 @@
 // that meet often find more than all of them at once.
 
 #include "embedded-broker/base/random.h"
+#include "tests/simulation/swarm/history.h"
 #include "tests/simulation/swarm/plan.h"
 
 #include <algorithm>
@@ -197,7 +198,7 @@ std::vector<Line> drawSteps(Dice& dice, const Plan& plan, const std::vector<Fami
         const auto kind = client.word("kind");
         if (kind == "transactional" && dice.chance(50))
             topics.emplace_back("__transaction_state");
-        if (kind == "classic" || kind == "consumer")
+        if (!groupOf(client).empty())
             topics.emplace_back("__consumer_offsets");
         if (kind == "queue")
             topics.emplace_back("__share_group_state");
@@ -225,6 +226,34 @@ std::vector<Line> drawSteps(Dice& dice, const Plan& plan, const std::vector<Fami
         step.set("pick", dice.between(0, 999));
     }
     return steps;
+}
+
+const std::vector<Family> kGroupFamilies{
+    {80, {"rebalance", "loading", "crash-client", "crash-client"}},
+    {60, {"move-leader"}},
+    {40, {"kill", "power-cut", "start", "start"}},
+    {30, {"cut", "isolate", "cut-client", "heal", "heal"}},
+    {30, {"error", "lose-response", "hold"}},
+    {20, {"compact", "clock"}},
+};
+
+/// One group whose members come and go while its coordinator moves.
+void narrowToOneGroup(Dice& dice, Plan& plan) {
+    const std::string group = dice.oneOf({"classic", "consumer", "streams", "streams", kMixedGroup, kMixedGroup});
+    plan.cluster.set("partitions", dice.oneOf({1, 2, 3}));
+    plan.clients.clear();
+    const int leaves = dice.oneOf({5, 15, 40});
+    for (int count = dice.between(1, 4); count > 0; --count) {
+        Line& line = plan.clients.emplace_back(Line{"client", {}});
+        const std::string kind = group == kMixedGroup ? dice.oneOf({"classic", "consumer"}) : group;
+        line.set("kind", kind).set("group", group).set("topic", "log").set("timeout", dice.oneOf({200, 1000}));
+        line.set("pause", dice.oneOf({150, 600})).set("leaves", dice.chance(70) ? leaves : 0);
+        for (const char* option : {"static", "deletes", "describes"})
+            line.set(option, dice.chance(35) ? 1 : 0);
+        if (kind == "consumer")
+            line.set("regex", dice.between(0, 1)).set("assignor", dice.oneOf({"uniform", "range"}));
+    }
+    plan.steps = drawSteps(dice, plan, kGroupFamilies);
 }
 
 /// Rounds of damage, each followed by changes of the leader while the broker checks and repairs its logs.
@@ -268,6 +297,8 @@ Plan Plan::draw(std::uint64_t seed) {
         plan.steps.front().verb = "kill";
         plan.steps.front().set("node", "follower").set("after", dice.between(1000, 4000));
         plan.steps.at(1).set("after", dice.between(1000, 5000));
+    } else if (mode >= 86 && mode < 94) {
+        narrowToOneGroup(dice, plan);
     } else if (mode >= 94 && mode < 98) {
         narrowToRepairs(dice, plan);
     } else if (mode >= 98) {

@@ -5,6 +5,7 @@
 #include "embedded-broker/base/time.h"
 #include "embedded-broker/base/uuid.h"
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -25,6 +26,8 @@ inline constexpr std::int64_t kDayMs = 86'400'000;
 /// No broker's clock is off by more than this.
 inline constexpr std::int64_t kSkewMaxMs = 200;
 inline constexpr int kDeliveryLimit = 10;
+/// The group whose members use both the classic and the consumer protocol.
+inline constexpr const char* kMixedGroup = "mixed";
 
 /// A partition. A topic that is created again has another ID.
 struct Place {
@@ -83,6 +86,17 @@ struct Commit {
     Instant begin = {};
     Instant end = kNever;
     Outcome outcome = Outcome::Unknown;
+    Instant epochSince = {}; ///< When the member learned its epoch.
+};
+
+/// A request to delete a committed offset, or a whole group.
+struct Deletion {
+    static constexpr int kAll = -1;
+    std::string group;
+    int partition = kAll;
+    Instant begin = {};
+    Instant end = kNever;
+    Outcome outcome = Outcome::Unknown;
 };
 
 /// A committed offset as a coordinator reported it. The offset is the ID of its commit, or -1.
@@ -99,6 +113,7 @@ struct Assignment {
     int partition = 0;
     std::string member;
     int epoch = 0;
+    Instant notBefore = {}; ///< The member had an older epoch, or none, at this time.
     Instant at = {};
 };
 
@@ -129,6 +144,7 @@ struct History {
     std::map<Id, Transaction> transactions;
     std::vector<Read> reads; ///< In the order in which they ended.
     std::map<Id, Commit> commits;
+    std::deque<Deletion> deletions;
     std::vector<FetchedOffset> fetchedOffsets;
     std::vector<Assignment> assignments;
 

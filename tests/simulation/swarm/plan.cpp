@@ -49,6 +49,11 @@ std::string Plan::text() const {
     return all;
 }
 
+std::string groupOf(const Line& client) {
+    const auto kind = client.word("kind");
+    return kind == "classic" || kind == "consumer" || kind == "streams" ? client.word("group", kind) : "";
+}
+
 broker::Result<Plan> Plan::parse(std::string_view text) {
     Plan plan;
     std::istringstream lines{std::string(text)};

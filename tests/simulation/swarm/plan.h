@@ -25,6 +25,9 @@ struct Line {
     [[nodiscard]] std::string text() const;
 };
 
+/// The classic, consumer or streams group of a client, or nothing.
+std::string groupOf(const Line& client);
+
 struct Plan {
     Line cluster{"cluster", {}};
     std::vector<Line> clients;

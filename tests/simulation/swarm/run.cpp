@@ -20,6 +20,8 @@ std::string settingsOf(const Line& cluster) {
                        "group.share.min.record.lock.duration.ms=1000\n"
                        "group.share.record.lock.duration.ms=1500\n"
                        "group.share.initialize.retry.interval.ms=2000\n"
+                       "group.streams.initial.rebalance.delay.ms=300\n"
+                       "group.streams.num.standby.replicas=1\n"
                        "log.cleaner.min.cleanable.ratio=0.1\n"
                        "log.index.interval.bytes=200\n";
     const auto set = [&text](std::initializer_list<std::string_view> names, int value) {
@@ -27,10 +29,12 @@ std::string settingsOf(const Line& cluster) {
             text += value > 0 ? fmt::format("{}={}\n", name, value) : "";
     };
     set({"group.consumer.min.session.timeout.ms", "group.consumer.session.timeout.ms",
-         "group.share.min.session.timeout.ms", "group.share.session.timeout.ms"},
+         "group.share.min.session.timeout.ms", "group.share.session.timeout.ms", "group.streams.min.session.timeout.ms",
+         "group.streams.session.timeout.ms"},
         2500);
     set({"group.consumer.min.heartbeat.interval.ms", "group.consumer.heartbeat.interval.ms",
-         "group.share.min.heartbeat.interval.ms", "group.share.heartbeat.interval.ms"},
+         "group.share.min.heartbeat.interval.ms", "group.share.heartbeat.interval.ms",
+         "group.streams.min.heartbeat.interval.ms", "group.streams.heartbeat.interval.ms"},
         300);
     set({"group.share.delivery.count.limit"}, kDeliveryLimit);
     set({"offsets.topic.num.partitions", "transaction.state.log.num.partitions",

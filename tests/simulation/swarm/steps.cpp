@@ -27,10 +27,10 @@ Steps::Steps(Stage& stage)
 void Steps::startClient(std::size_t index) {
     const Line& spec = m_stage.plan.clients[index];
     const auto kind = spec.word("kind");
-    const auto make = kind == "reader"                          ? makeReader
-                      : kind == "classic" || kind == "consumer" ? makeGroupMember
-                      : kind == "queue"                         ? makeQueueMember
-                                                                : makeProducer;
+    const auto make = kind == "reader"         ? makeReader
+                      : !groupOf(spec).empty() ? makeGroupMember
+                      : kind == "queue"        ? makeQueueMember
+                                               : makeProducer;
     clients[index].reset();
     clients[index] = make(m_stage, spec, static_cast<int>(index));
     clients[index]->start();
@@ -206,7 +206,7 @@ Steps::Taken Steps::onClients(const Target& target) {
     std::vector<std::size_t> chosen;
     for (std::size_t index = 0; index < clients.size(); ++index) {
         const Line& spec = clients[index]->spec();
-        const bool member = spec.word("kind") == "classic" || spec.word("kind") == "consumer";
+        const bool member = !groupOf(spec).empty();
         if (verb == "crash-client" || (verb == "prompt" && spec.number("pause") == 0) ||
             ((verb == "fence" || verb == "expire-transaction") && spec.word("kind") == "transactional") ||
             ((verb == "rebalance" || verb == "loading") && member))
@@ -222,9 +222,9 @@ Steps::Taken Steps::onClients(const Target& target) {
     else if (verb == "prompt")
         clients[index]->prompt();
     else if (verb == "rebalance")
-        lab.act({verb, clients[index]->spec().word("kind")});
+        lab.act({verb, groupOf(clients[index]->spec())});
     else if (verb == "loading")
-        lab.addRule({verb, clients[index]->spec().word("kind"), "1s"}, seconds(1));
+        lab.addRule({verb, groupOf(clients[index]->spec()), "1s"}, seconds(1));
     else
         lab.act({verb, clients[index]->name()});
     return true;
