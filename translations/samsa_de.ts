@@ -5888,8 +5888,8 @@
     <translation>nur mit acks=all</translation></message>
   <message><source>partition %1</source>
     <translation>Partition %1</translation></message>
-  <message><source>partitions such as %1 have no leader: this broker crashed, and broker %2, which is down, may have records that it lacks. Start broker %3, or give those records up with an unclean election.</source>
-    <translation>Partitionen wie %1 haben keinen Leader: Dieser Broker ist abgestürzt, und der ausgefallene Broker %2 hat möglicherweise Records, die hier fehlen. Starten Sie Broker %3, oder geben Sie diese Records auf, indem Sie einen nicht synchronen Leader wählen.</translation></message>
+  <message><source>partitions such as %1 have no leader: this broker's log may be incomplete, and broker %2, which is down, may have records that it lacks. Start broker %3, or give those records up with an unclean election.</source>
+    <translation>Partitionen wie %1 haben keinen Leader: Das Log dieses Brokers ist vielleicht unvollständig, und der ausgefallene Broker %2 hat möglicherweise Records, die hier fehlen. Starten Sie Broker %3, oder geben Sie diese Records auf, indem Sie einen nicht synchronen Leader wählen.</translation></message>
   <message><source>paused</source><comment>after "broker 1 is"</comment>
     <translation>angehalten</translation></message>
   <message><source>process %1</source>

@@ -5888,8 +5888,8 @@
     <translation>仅限 acks=all</translation></message>
   <message><source>partition %1</source>
     <translation>分区 %1</translation></message>
-  <message><source>partitions such as %1 have no leader: this broker crashed, and broker %2, which is down, may have records that it lacks. Start broker %3, or give those records up with an unclean election.</source>
-    <translation>%1 等分区没有 Leader：此 Broker 曾崩溃，而已宕机的 Broker %2 可能有它缺少的记录。请启动 Broker %3，或选举未同步的 Leader 以放弃这些记录。</translation></message>
+  <message><source>partitions such as %1 have no leader: this broker's log may be incomplete, and broker %2, which is down, may have records that it lacks. Start broker %3, or give those records up with an unclean election.</source>
+    <translation>%1 等分区没有 Leader：此 Broker 的日志可能不完整，而已宕机的 Broker %2 可能有它缺少的记录。请启动 Broker %3，或选举未同步的 Leader 以放弃这些记录。</translation></message>
   <message><source>paused</source><comment>after "broker 1 is"</comment>
     <translation>已暂停</translation></message>
   <message><source>process %1</source>

@@ -23,7 +23,8 @@ void peekBatch(PeerLink& link, NodeId replica, const Uuid& topicId, PartitionInd
         const auto batch = protocol::RecordBatchView::parse(bytes.bytes());
         if (data.errorCode != 0 || !batch)
             return done(std::nullopt);
-        done(PeekedBatch{batch->baseOffset(), batch->partitionLeaderEpoch(), batch->crc(), data.highWatermark});
+        done(PeekedBatch{batch->baseOffset(), batch->partitionLeaderEpoch(), batch->crc(), data.highWatermark,
+                         data.records.payload});
     });
 }
 

@@ -14,6 +14,7 @@ struct PeekedBatch {
     LeaderEpoch epoch = kNoEpoch;
     std::uint32_t checksum = 0;
     Offset highWatermark = kNoOffset; ///< As far as that replica knows.
+    Payload records = {};
 };
 
 /// `done` gets nothing if the replica cannot say now.

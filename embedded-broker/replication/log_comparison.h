@@ -22,7 +22,7 @@ namespace broker::replication {
 enum class Doubt : std::uint8_t {
     None,
     Stopped, ///< the broker stopped cleanly; it checks with one in-sync replica if there is any
-    Crashed, ///< it crashed or dropped committed records; it compares, and waits for brokers that are down
+    Crashed, ///< after a crash, or a cut below the leader's committed offset; it waits for brokers if it has to
 };
 
 struct LogPosition {

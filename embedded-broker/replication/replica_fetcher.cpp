@@ -29,20 +29,32 @@ std::pair<Offset, Offset> firstBatchOffsets(const Payload& records) {
     return {kUnknown, kUnknown};
 }
 
-/// Whether compaction has removed a record from these batches, or one between `end` and them.
-bool lacksRecords(const Payload& records, Offset end) {
+template <class Predicate>
+bool anyBatch(const Payload& records, Predicate matches) {
     for (const auto& part : records.parts()) {
         const auto* slice = std::get_if<Slice>(&part);
         protocol::BatchWalker walker(slice != nullptr ? slice->bytes() : Bytes());
-        while (const auto batch = walker.next()) {
-            if (batch->lastOffset() < end)
-                continue;
-            if (batch->baseOffset() > end || batch->recordCount() <= batch->lastOffsetDelta())
+        while (const auto batch = walker.next())
+            if (matches(*batch))
                 return true;
-            end = batch->nextOffset();
-        }
     }
     return false;
+}
+
+/// Whether compaction has removed a record from these batches, or one between `end` and them.
+bool lacksRecords(const Payload& records, Offset end) {
+    return anyBatch(records, [&end](const auto& batch) {
+        return batch.lastOffset() >= end && (batch.baseOffset() > std::exchange(end, batch.nextOffset()) ||
+                                             batch.recordCount() <= batch.lastOffsetDelta());
+    });
+}
+
+/// Whether the batch at `offset` differs from `other` only in its epoch.
+bool differsInEpoch(storage::Log& log, Offset offset, const PeekedBatch& other) {
+    const auto bytes = log.readBytes(offset, 1, log.logEndOffset()).value_or(Slice());
+    const auto own = protocol::RecordBatchView::parse(bytes.bytes());
+    return own && own->baseOffset() == other.baseOffset && own->crc() == other.checksum &&
+           log.epochAt(offset) != other.epoch;
 }
 
 Duration grown(Duration backoff, const FetcherSettings& settings) {
@@ -337,7 +349,8 @@ void ReplicaFetcher::take(const Key& key, State& state, const PartitionAnswer& a
         return copyFromStart(key, state, answer.logStartOffset);
     if (answer.divergingEpoch.endOffset >= 0 || answer.divergingEpoch.epoch >= 0) {
         const auto before = std::pair(partition.log().logEndOffset(), partition.log().latestEpoch());
-        cut(key, state, answer.divergingEpoch.epoch, answer.divergingEpoch.endOffset, answer.highWatermark);
+        cut(key, state, answer.divergingEpoch.epoch, answer.divergingEpoch.endOffset, answer.logStartOffset,
+            answer.highWatermark);
         waitForSync(key, state);
         if (before == std::pair(partition.log().logEndOffset(), partition.log().latestEpoch()))
             return backOff(key, state); // nothing could be cut: asking again at once would only turn in circles
@@ -363,6 +376,9 @@ void ReplicaFetcher::append(const Key& key, State& state, const Payload& records
     const auto [first, last] = firstBatchOffsets(records);
     if (last < before)
         return; // what we have already: the answer to a request that was sent before we appended it
+    // A damaged leader serves a batch whose epoch has flipped. No later leader could tell where that epoch ends.
+    if (anyBatch(records, [&](const auto& batch) { return batch.partitionLeaderEpoch() > state.leaderEpoch; }))
+        return backOff(key, state);
     // DeleteRecords may leave the leader's log start inside a batch. An empty replica takes that batch whole.
     if (first >= 0 && first < before && partition.log().logStartOffset() == before && !partition.restartAt(first))
         return backOff(key, state);
@@ -397,7 +413,8 @@ void ReplicaFetcher::copyFromStart(const Key& key, State& state, Offset leaderSt
     backOff(key, state);
 }
 
-void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderCommitted) {
+void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderStart,
+                         Offset leaderCommitted) {
     Partition& partition = *state.partition;
     const auto& log = partition.log();
     const Offset end = log.logEndOffset();
@@ -420,9 +437,18 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
     if (log.mayHaveGaps() && target < partition.highWatermark() && partition.highWatermark() < end &&
         endOffset >= partition.highWatermark())
         target = partition.highWatermark();
-    const auto verdict = partition.judgeTruncation(target, leaderCommitted, std::exchange(state.peeked, std::nullopt));
+    const auto peeked = std::exchange(state.peeked, std::nullopt);
+    auto verdict = partition.judgeTruncation(target, leaderCommitted, peeked);
+    // If a bit has flipped in the epoch of the leader's last batch, all its followers drop that batch at once. So one
+    // that can be elected first gets the leader's copy, and puts that in its place.
+    const Offset from = std::max(target, log.logStartOffset());
+    const bool mayBeCommitted = from < std::min(end, leaderCommitted);
+    const bool agreesBelow = from <= partition.highWatermark() || (epoch >= 0 && log.epochAt(from - 1) == epoch);
+    if (verdict == Partition::Truncation::Allowed && mayBeCommitted && agreesBelow && from >= leaderStart &&
+        partition.countedOn() && !peeked)
+        verdict = Partition::Truncation::NeedsLeadersBatch;
     if (verdict == Partition::Truncation::NeedsLeadersBatch)
-        peekBatch(m_seams.link, m_leader, key.first, key.second, std::max(target, log.logStartOffset()),
+        peekBatch(m_seams.link, m_leader, key.first, key.second, from,
                   [this, alive = m_alive, key, asked = state.leaderEpoch](std::optional<PeekedBatch> batch) {
                       if (!*alive)
                           return;
@@ -431,9 +457,9 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
                   });
     if (verdict != Partition::Truncation::Allowed)
         return;
-    // A flipped epoch makes a replica drop committed records while it is in sync, so it may be elected without them.
-    if (target < std::min(end, leaderCommitted))
+    if (mayBeCommitted)
         partition.setDoubt(Doubt::Crashed);
+    const bool replaces = agreesBelow && peeked && differsInEpoch(partition.log(), from, *peeked);
     state.copiedWhole = false;
     state.since = m_sent;
     if (target < partition.highWatermark() && endOffset < partition.highWatermark())
@@ -447,6 +473,8 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
     if (const auto done = partition.truncate(target); !done)
         log::error(kFetcherLog, "{}-{}: cannot truncate the log: {}", partition.topicPartition().topic,
                    partition.topicPartition().partition, done.error().message);
+    else if (replaces)
+        append(key, state, peeked->records);
     if (const Offset left = log.logEndOffset(); left < end)
         m_truncations = {partition.topicPartition(), left, m_truncations.partitions + 1,
                          m_truncations.offsets + end - left};

@@ -104,7 +104,7 @@ public:
     void damaged(const TopicPartition& tp, Offset from) { m_repair.found(tp, from, find(tp)); }
     /// Some partition that this broker is to lead may not be served yet.
     [[nodiscard]] bool takingOver() const { return !m_due.empty() || !m_comparing.empty(); }
-    /// Some log has not been confirmed since a crash, or since it dropped committed records. A clean stop keeps that.
+    /// Some log has not been confirmed since a crash, or since a cut while it was in sync. A clean stop keeps that.
     [[nodiscard]] bool doubtsCrashedLogs() const;
     /// No new appends, no fetchers: before the logs are closed.
     void stop();

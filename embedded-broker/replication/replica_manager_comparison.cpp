@@ -98,11 +98,12 @@ void ReplicaManager::compare(Partition& partition) {
                   tp.partition, replica, comparing.logs.heard.at(replica).end, comparing.logs.own.end);
         proposal.isr.emplace_back(replica, -1);
     } else if (m_awaiting.insert(tp).second && m_awaiting.size() == 1) {
-        log::notice("replication",
-                    "partitions such as {}-{} have no leader: this broker {}, and broker {}, which is down, may have "
-                    "records that it lacks. Start broker {}, or give those records up with an unclean election.",
-                    tp.topic, tp.partition,
-                    m_settings.doubtAtStart == Doubt::Crashed ? "crashed" : "was repairing its log", replica, replica);
+        log::notice(
+            "replication",
+            "partitions such as {}-{} have no leader: this broker's log may be incomplete, and broker {}, which "
+            "is down, may have records that it lacks. Start broker {}, or give those records up with an "
+            "unclean election.",
+            tp.topic, tp.partition, replica, replica);
     }
     comparing.yieldedIn = facts.partitionEpoch;
     m_isrSender.propose({partition.topicId(), tp.partition}, std::move(proposal));

@@ -87,8 +87,9 @@ std::span<const EngineTemplate> noticeTemplates() {
         {Notice,
          {QT_TRANSLATE_NOOP(
              "Engine",
-             "partitions such as %1 have no leader: this broker crashed, and broker %2, which is down, may have "
-             "records that it lacks. Start broker %3, or give those records up with an unclean election.")},
+             "partitions such as %1 have no leader: this broker's log may be incomplete, and broker %2, which is "
+             "down, may have records that it lacks. Start broker %3, or give those records up with an unclean "
+             "election.")},
          {Word, Number, Number}},
         {Notice, {QT_TRANSLATE_NOOP("Engine", "no partition is waiting for another broker any more")}},
         {Notice,
