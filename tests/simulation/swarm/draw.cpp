@@ -261,7 +261,8 @@ void narrowToRepairs(Dice& dice, Plan& plan) {
     const int replicas = dice.between(2, 3);
     plan.cluster.set("brokers", 3).set("voters", 3).set("replicas", replicas).set("partitions", 1);
     plan.cluster.set("minIsr", dice.between(1, replicas - 1)).set("fetchBytes", dice.oneOf({0, 50}));
-    plan.steps = drawSteps(dice, plan, {{100, {"move-leader", "move-leader", "move-leader", "compact"}}});
+    plan.steps = drawSteps(
+        dice, plan, {{100, {"move-leader", "move-leader", "move-leader", "compact"}}, {30, {"reassign", "kill"}}});
     plan.steps.resize(10);
     for (const std::size_t round : {0, 5}) {
         plan.steps[round].verb = dice.oneOf({"flip-header", "flip-header", "flip-bit"});
