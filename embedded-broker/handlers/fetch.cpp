@@ -93,12 +93,13 @@ PartitionAnswer answerOf(const BrokerContext& broker, const SessionPartition& me
 
 /// Whether an incremental answer has to say this; notes what is said.
 bool mustRespond(SessionPartition& partition, const PartitionAnswer& answer) {
-    const bool error = answer.errorCode != 0;
-    const bool news = error || !answer.records.empty() || answer.preferredReadReplica != kNoNode ||
-                      answer.divergingEpoch.epoch >= 0 || answer.divergingEpoch.endOffset >= 0 ||
+    const bool refused =
+        answer.errorCode != 0 || answer.divergingEpoch.epoch >= 0 || answer.divergingEpoch.endOffset >= 0;
+    const bool news = refused || !answer.records.empty() || answer.preferredReadReplica != kNoNode ||
                       partition.reportedHighWatermark != answer.highWatermark ||
                       partition.reportedLogStart != answer.logStartOffset;
-    partition.reportedHighWatermark = error ? kNoOffset : answer.highWatermark; // after an error everything is news
+    // A reader takes no high watermark from an error or a divergence, so the next answer repeats it.
+    partition.reportedHighWatermark = refused ? kNoOffset : answer.highWatermark;
     partition.reportedLogStart = answer.logStartOffset;
     return news;
 }

@@ -377,8 +377,11 @@ void ReplicaFetcher::append(const Key& key, State& state, const Payload& records
     if (last < before)
         return; // what we have already: the answer to a request that was sent before we appended it
     // A damaged leader serves a batch whose epoch has flipped. No later leader could tell where that epoch ends.
-    if (anyBatch(records, [&](const auto& batch) { return batch.partitionLeaderEpoch() > state.leaderEpoch; }))
+    if (anyBatch(records, [&](const auto& batch) { return batch.partitionLeaderEpoch() > state.leaderEpoch; })) {
+        log::warning(kFetcherLog, "{}-{}: leader {} sent a batch whose epoch is above its own",
+                     partition.topicPartition().topic, key.second, m_leader);
         return backOff(key, state);
+    }
     // DeleteRecords may leave the leader's log start inside a batch. An empty replica takes that batch whole.
     if (first >= 0 && first < before && partition.log().logStartOffset() == before && !partition.restartAt(first))
         return backOff(key, state);
@@ -443,7 +446,9 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
     // that can be elected first gets the leader's copy, and puts that in its place.
     const Offset from = std::max(target, log.logStartOffset());
     const bool mayBeCommitted = from < std::min(end, leaderCommitted);
-    const bool agreesBelow = from <= partition.highWatermark() || (epoch >= 0 && log.epochAt(from - 1) == epoch);
+    const bool agreesBelow =
+        (from <= partition.highWatermark() && partition.facts().uncleanEpoch <= log.epochAt(from)) ||
+        (epoch >= 0 && log.epochAt(from - 1) == epoch);
     if (verdict == Partition::Truncation::Allowed && mayBeCommitted && agreesBelow && from >= leaderStart &&
         partition.countedOn() && !peeked)
         verdict = Partition::Truncation::NeedsLeadersBatch;
@@ -459,7 +464,7 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
         return;
     if (mayBeCommitted)
         partition.setDoubt(Doubt::Crashed);
-    const bool replaces = agreesBelow && peeked && differsInEpoch(partition.log(), from, *peeked);
+    const bool replaces = target == from && agreesBelow && peeked && differsInEpoch(partition.log(), from, *peeked);
     state.copiedWhole = false;
     state.since = m_sent;
     if (target < partition.highWatermark() && endOffset < partition.highWatermark())

@@ -113,7 +113,7 @@ struct Assignment {
     int partition = 0;
     std::string member;
     int epoch = 0;
-    Instant notBefore = {}; ///< The member had an older epoch, or none, at this time.
+    Instant notBefore = {}; ///< When the member sent its last answered heartbeat or join before this epoch.
     Instant at = {};
 };
 
