@@ -458,7 +458,7 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
                       if (!*alive)
                           return;
                       if (const auto it = m_states.find(key); it != m_states.end() && it->second.leaderEpoch == asked)
-                          it->second.peeked = batch;
+                          it->second.peeked = std::move(batch);
                   });
     if (verdict != Partition::Truncation::Allowed)
         return;
