@@ -61,7 +61,7 @@ Async<> GroupMember::main() {
     co_return true;
 }
 
-/// The members go on until there has been a moment in which each partition had exactly one owner.
+/// Members keep sending heartbeats until they report exactly one owner for each partition.
 void GroupMember::settle(bool member) {
     auto& owners = stage.owners[group()];
     owners[name()] = member ? owned : std::vector<int>();
