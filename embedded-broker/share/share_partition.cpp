@@ -293,8 +293,9 @@ void SharePartition::confirm(Done done, bool mayRepeat) {
         return done(fencedOutcome());
     if (m_provenAt && m_seams.scheduler.now() - *m_provenAt <= kProofLasts)
         return done({});
-    if (m_afterResetCheck) // A write would pass this start offset on to a new group of the same name.
-        return m_afterResetCheck->push_back(std::move(done));
+    // A write during a check would pass this start offset on to a new group of the same name.
+    if (const auto waiting = m_afterResetCheck.lock())
+        return waiting->push_back(std::move(done));
     write({}, [this, mayRepeat, done = std::move(done)](ShareOutcome outcome) mutable {
         // The process may have been paused while this write was under way. A second slow one is just slow.
         if (m_fenced || (outcome.ok() && mayRepeat))
@@ -305,21 +306,22 @@ void SharePartition::confirm(Done done, bool mayRepeat) {
 
 void SharePartition::noticeReset() {
     const Instant now = m_seams.scheduler.now();
-    if (m_fenced || m_busy > 0 || m_afterResetCheck || now < m_nextResetCheck ||
+    if (m_fenced || m_busy > 0 || !m_afterResetCheck.expired() || now < m_nextResetCheck ||
         (m_provenAt && now - *m_provenAt < kResetCheckInterval))
         return;
-    m_afterResetCheck.emplace();
+    const auto waiting = std::make_shared<std::vector<Done>>();
+    m_afterResetCheck = waiting;
     // A group that was deleted and created again may have the same state epoch, but it has no start offset yet.
     const bool storedStart = m_provenAt && m_written.startOffset >= 0;
-    m_seams.persister.summary(m_key, [self = shared_from_this(), storedStart](const StateResult& result) {
+    m_seams.persister.summary(m_key, [self = shared_from_this(), waiting, storedStart](const StateResult& result) {
         self->m_nextResetCheck = self->m_seams.scheduler.now() + kResetCheckInterval;
         if (result.ok() &&
             (result.state.stateEpoch != self->m_written.stateEpoch || (storedStart && result.state.startOffset < 0))) {
             self->notify();
             self->fence();
         }
-        auto waiting = std::exchange(self->m_afterResetCheck, std::nullopt).value_or(std::vector<Done>());
-        for (auto& done : waiting)
+        self->m_afterResetCheck.reset();
+        for (auto& done : std::exchange(*waiting, {}))
             self->confirmLeadership(std::move(done));
     });
 }

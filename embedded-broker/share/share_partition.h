@@ -171,7 +171,8 @@ private:
     StoredState m_written;             ///< the epochs, and the progress that the next write without batches repeats
     std::optional<Instant> m_provenAt; ///< when the latest committed write began
     Instant m_nextResetCheck;
-    std::optional<std::vector<Done>> m_afterResetCheck; ///< the confirmations that wait, while a check is under way
+    /// The confirmations that wait while a check is under way. The check owns them, because they may own this object.
+    std::weak_ptr<std::vector<Done>> m_afterResetCheck;
     std::function<void()> m_changed;
     TimerId m_lockTimer = 0;
     Instant m_lockTimerAt;

@@ -69,6 +69,18 @@ private slots:
         }
     }
 
+    void isFreedWhenACheckIsNeverAnswered() {
+        QueueRig rig;
+        start(rig, {5});
+        rig.scheduler.advance(seconds(3));
+        rig.partition->noticeReset();
+        QCOMPARE(std::ssize(rig.summaries), 1);
+        rig.partition->confirmLeadership([owner = rig.partition](const ShareOutcome&) {});
+        const std::weak_ptr partition = std::exchange(rig.partition, nullptr);
+        rig.summaries.clear();
+        QVERIFY(partition.expired());
+    }
+
     void answersOnlyWhenTheWriteIsCommitted() {
         QueueRig rig;
         start(rig, {10});
