@@ -467,11 +467,7 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
     const bool replaces = target == from && agreesBelow && peeked && differsInEpoch(partition.log(), from, *peeked);
     state.copiedWhole = false;
     state.since = m_sent;
-    if (target < partition.highWatermark() && endOffset < partition.highWatermark())
-        log::notice(kFetcherLog,
-                    "{}-{}: the committed records from offset {} to {} were replaced by what leader {} has",
-                    partition.topicPartition().topic, partition.topicPartition().partition, target,
-                    partition.highWatermark(), m_leader);
+    const Offset committed = partition.highWatermark();
     log::info(kFetcherLog, "{}-{}: truncating the log from {} to {}: leader {} ends epoch {} at {}",
               partition.topicPartition().topic, partition.topicPartition().partition, end, target, m_leader, epoch,
               endOffset);
@@ -480,6 +476,10 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
                    partition.topicPartition().partition, done.error().message);
     else if (replaces)
         append(key, state, peeked->records);
+    if (std::max({target, endOffset, log.logEndOffset()}) < committed)
+        log::notice(
+            kFetcherLog, "{}-{}: the committed records from offset {} to {} were replaced by what leader {} has",
+            partition.topicPartition().topic, partition.topicPartition().partition, target, committed, m_leader);
     if (const Offset left = log.logEndOffset(); left < end)
         m_truncations = {partition.topicPartition(), left, m_truncations.partitions + 1,
                          m_truncations.offsets + end - left};

@@ -524,6 +524,40 @@ private slots:
         QCOMPARE(ends.topics[0].partitions[0].endOffset, Offset{4});
     }
 
+    /// A follower takes no high watermark from a divergence, and an idle partition has no other news.
+    void aSessionRepeatsTheHighWatermarkAfterADivergence() {
+        ReplicaHandlersRig rig;
+        const auto id = rig.createTopic("t", {1, 2});
+        rig.ask<protocol::ProduceResponse>(produceOf("t", makeBatch({.records = 4})), kProduce);
+        rig.storage.settle();
+        rig.elect("t", 1, 1, {1});
+        auto request = fetchOf(id, 6, 2);
+        request.maxWaitMs = 0;
+        request.sessionEpoch = 0;
+        request.topics[0].partitions[0].lastFetchedEpoch = 0;
+        const auto diverged = rig.call<protocol::FetchResponse>(request, kFetch);
+        QCOMPARE(only(diverged).divergingEpoch.endOffset, Offset{4});
+        QCOMPARE(only(diverged).highWatermark, Offset{4});
+
+        request.sessionId = diverged.sessionId;
+        request.sessionEpoch = 1;
+        request.topics[0].partitions[0].fetchOffset = 4;
+        const auto next = rig.call<protocol::FetchResponse>(request, kFetch);
+        QCOMPARE(next.responses.size(), std::size_t{1});
+        QCOMPARE(only(next).highWatermark, Offset{4});
+    }
+
+    void aCleanStopKeepsTheDoubtOfAnInSyncFollower() {
+        ReplicaHandlersRig rig;
+        rig.createTopic("t", {1, 2, 3});
+        rig.elect("t", 2, 1, {1, 2, 3});
+        QVERIFY(!rig.replicas->doubtsCrashedLogs());
+        rig.replicas->find({"t", 0})->setDoubt(replication::Doubt::Crashed);
+        QVERIFY(rig.replicas->doubtsCrashedLogs());
+        rig.elect("t", 2, 2, {2, 3});
+        QVERIFY(!rig.replicas->doubtsCrashedLogs());
+    }
+
     void sessionsSayOnlyWhatIsNew() {
         ReplicaHandlersRig rig;
         const auto a = rig.createTopic("a");

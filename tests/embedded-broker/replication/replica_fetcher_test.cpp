@@ -1,5 +1,6 @@
 // A follower's fetcher against a leader that the test plays: answers that come too late must not touch what was begun since.
 
+#include "embedded-broker/base/log.h"
 #include "embedded-broker/protocol/kafka_error.h"
 #include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/replication/replica_fetcher.h"
@@ -120,6 +121,27 @@ struct Follower {
                     epoch = each.currentLeaderEpoch;
         return epoch;
     }
+    /// Answers the next fetch with a divergence. If the follower then asks for the leader's batch, it gets `shown`, and
+    /// the same divergence again.
+    void diverge(LeaderEpoch epoch, Offset endOffset, Offset leaderCommitted, const Slice& shown = {}) {
+        const auto divergence = about(0, [&](auto& p) {
+            p.divergingEpoch.epoch = epoch;
+            p.divergingEpoch.endOffset = endOffset;
+            p.highWatermark = leaderCommitted;
+        });
+        take().done(divergence);
+        settle();
+        if (leader.asked.empty() || leader.asked.front().request.replicaState.replicaId == kSelf)
+            return;
+        take().done(about(0, [&](auto& p) { p.records = protocol::Records(shown); }));
+        scheduler.advance(seconds(1));
+        while (leader.asked.front().request.topics.empty()) {
+            take().done(answer(0));
+            settle();
+        }
+        take().done(divergence);
+        settle();
+    }
     void append(const char* value, LeaderEpoch epoch) {
         protocol::RecordBatchBuilder builder;
         const auto bytes = asBytes(std::string_view(value));
@@ -129,6 +151,12 @@ struct Follower {
         settle();
     }
 };
+
+Slice batchAt(Offset offset, LeaderEpoch epoch, std::string_view value) {
+    protocol::RecordBatchBuilder builder({.baseOffset = offset, .partitionLeaderEpoch = epoch});
+    builder.append(1'700'000'000'000, std::nullopt, asBytes(value));
+    return builder.build();
+}
 
 } // namespace
 
@@ -294,6 +322,57 @@ private slots:
             QVERIFY(f.partition->judgeTruncation(1, 50, leaders) ==
                     (same ? Partition::Truncation::Allowed : Partition::Truncation::Refused));
         }
+    }
+
+    void aBatchWhoseEpochHasFlippedIsReplacedInOneStepAndWithoutANotice() {
+        Follower f;
+        f.append("one", 3);
+        f.append("two", 3);
+        f.partition->takeLeaderOffsets(2, 0);
+        f.follow(7);
+        int notices = 0;
+        log::onNotice([&](std::string_view) { ++notices; });
+        f.diverge(3, 1, 2, batchAt(1, 5, "two"));
+        log::onNotice({});
+        QCOMPARE(f.partition->log().logEndOffset(), Offset{2});
+        QCOMPARE(f.partition->log().latestEpoch(), LeaderEpoch{5});
+        QCOMPARE(notices, 0);
+    }
+
+    /// The records before that batch may differ from the leader's, which the batch would then hide.
+    void aBatchIsNotReplacedOnTopOfRecordsFromBeforeAnUncleanElection() {
+        const auto endAfter = [](LeaderEpoch uncleanEpoch) {
+            Follower f;
+            f.append("one", 1);
+            f.append("two", 3);
+            f.partition->takeLeaderOffsets(2, 0);
+            f.partition->follow({.leader = kLeader,
+                                 .leaderEpoch = 7,
+                                 .partitionEpoch = 9,
+                                 .replicas = {1, 2, 3},
+                                 .isr = {kLeader, kSelf},
+                                 .uncleanEpoch = uncleanEpoch});
+            f.fetcher->add(f.partition);
+            f.settle();
+            f.diverge(2, 1, 2, batchAt(1, 5, "two"));
+            return f.partition->log().logEndOffset();
+        };
+        QCOMPARE(endAfter(0), Offset{2});
+        QCOMPARE(endAfter(4), Offset{1});
+    }
+
+    void aFollowerIsInDoubtAfterItDropsWhatMayBeCommitted() {
+        const auto doubtAfter = [](LeaderEpoch epoch, Offset leaderCommitted) {
+            Follower f(epoch == kCompactedPast);
+            f.append("one", 3);
+            f.append("two", 3);
+            f.follow(7);
+            f.diverge(epoch, 1, leaderCommitted, batchAt(1, 5, "other"));
+            return std::pair(f.partition->log().logEndOffset(), f.partition->doubt());
+        };
+        QVERIFY(doubtAfter(3, 1) == std::pair(Offset{1}, Doubt::None));
+        QVERIFY(doubtAfter(3, 2) == std::pair(Offset{1}, Doubt::Crashed));
+        QVERIFY(doubtAfter(kCompactedPast, 2) == std::pair(Offset{0}, Doubt::Crashed));
     }
 
     void aFollowerStartsOverOnlyIfItsLeaderHasCompactedPastIt() {
