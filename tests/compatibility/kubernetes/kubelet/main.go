@@ -7,6 +7,7 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -67,6 +68,14 @@ func (pair streamPair) relay(pod string, sessionEnded <-chan struct{}) {
 	}
 }
 
+// The HTTP server may have read the first bytes of a connection that it hands over.
+type hijackedConn struct {
+	net.Conn
+	reader io.Reader
+}
+
+func (conn hijackedConn) Read(into []byte) (int, error) { return conn.reader.Read(into) }
+
 func forward(response http.ResponseWriter, request *http.Request) {
 	if !strings.EqualFold(request.Header.Get("Upgrade"), "SPDY/3.1") {
 		http.Error(response, "only SPDY/3.1 is supported", http.StatusUpgradeRequired)
@@ -77,13 +86,14 @@ func forward(response http.ResponseWriter, request *http.Request) {
 	response.Header().Set("Upgrade", "SPDY/3.1")
 	response.Header().Set("X-Stream-Protocol-Version", "portforward.k8s.io")
 	response.WriteHeader(http.StatusSwitchingProtocols)
-	socket, _, err := response.(http.Hijacker).Hijack()
+	socket, buffer, err := response.(http.Hijacker).Hijack()
 	if err != nil {
 		log.Print(err)
 		return
 	}
 	defer socket.Close()
-	session, err := spdystream.NewConnection(socket, true)
+	early, _ := buffer.Peek(buffer.Reader.Buffered())
+	session, err := spdystream.NewConnection(hijackedConn{socket, io.MultiReader(bytes.NewReader(early), socket)}, true)
 	if err != nil {
 		log.Print(err)
 		return
