@@ -1,5 +1,6 @@
 #include "embedded-broker/node/socket_server.h"
 
+#include "embedded-broker/base/descriptor_budget.h"
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/metadata/metadata_image.h"
 
@@ -66,6 +67,9 @@ void SocketServer::serve(handlers::BrokerContext& broker, handlers::Sessions& se
 }
 
 void SocketServer::holdBack(std::shared_ptr<Connection> connection, const handlers::Sessions::ListenerFacts& facts) {
+    // A connection that is not read from does not notice that its client has given up.
+    if (m_heldBack.size() >= descriptorBudget().connections)
+        m_heldBack.pop_front();
     connection->setReading(false);
     auto open = std::make_shared<bool>(true);
     connection->setHandler({.onFrame = [](const Slice&) {}, .onClosed = [open](CloseReason) { *open = false; }});

@@ -7,6 +7,7 @@
 #include "embedded-broker/node/broker_config.h"
 #include "embedded-broker/node/security_setup.h"
 
+#include <deque>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -41,7 +42,7 @@ private:
     handlers::Sessions* m_sessions = nullptr;
     std::vector<handlers::Sessions::ListenerFacts> m_facts; ///< beside m_listeners
     std::function<bool()> m_knowsCluster;
-    std::vector<HeldBack> m_heldBack;
+    std::deque<HeldBack> m_heldBack;
     std::vector<std::unique_ptr<Listener>> m_listeners;
 };
 

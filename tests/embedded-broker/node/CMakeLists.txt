@@ -1,4 +1,5 @@
-samsa_test(broker_node_test LABEL unit SOURCES broker_config_test.cpp controller_channel_test.cpp format_test.cpp peer_channel_test.cpp LIBS broker_node broker_net)
+samsa_test(broker_node_test LABEL unit SOURCES broker_config_test.cpp controller_channel_test.cpp format_test.cpp peer_channel_test.cpp
+  socket_server_test.cpp LIBS broker_node broker_net)
 
 # A program of its own, because it replaces operator new.
 samsa_test(broker_request_cost_test LABEL unit TIMEOUT 300 SOURCES request_cost_test.cpp schema_requests.cpp LIBS broker_node)
