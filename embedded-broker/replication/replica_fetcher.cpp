@@ -467,7 +467,10 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
     const bool replaces = target == from && agreesBelow && peeked && differsInEpoch(partition.log(), from, *peeked);
     state.copiedWhole = false;
     state.since = m_sent;
+    // A leader whose epoch reaches further has the committed records too, unless an unclean election came between.
     const Offset committed = partition.highWatermark();
+    const bool leaderLacksThem = std::max(target, endOffset) < committed ||
+                                 (from < committed && log.latestEpoch() < partition.facts().uncleanEpoch);
     log::info(kFetcherLog, "{}-{}: truncating the log from {} to {}: leader {} ends epoch {} at {}",
               partition.topicPartition().topic, partition.topicPartition().partition, end, target, m_leader, epoch,
               endOffset);
@@ -476,7 +479,7 @@ void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset
                    partition.topicPartition().partition, done.error().message);
     else if (replaces)
         append(key, state, peeked->records);
-    if (std::max({target, endOffset, log.logEndOffset()}) < committed)
+    if (leaderLacksThem && log.logEndOffset() < committed)
         log::notice(
             kFetcherLog, "{}-{}: the committed records from offset {} to {} were replaced by what leader {} has",
             partition.topicPartition().topic, partition.topicPartition().partition, target, committed, m_leader);

@@ -339,6 +339,26 @@ private slots:
         QCOMPARE(notices, 0);
     }
 
+    void droppedRecordsAreReportedAlsoIfTheLeadersEpochEndsBeyondThem() {
+        Follower f;
+        f.append("one", 1);
+        f.append("two", 3);
+        f.partition->takeLeaderOffsets(2, 0);
+        f.partition->follow({.leader = kLeader,
+                             .leaderEpoch = 4,
+                             .partitionEpoch = 9,
+                             .replicas = {1, 2, 3},
+                             .isr = {kLeader},
+                             .uncleanEpoch = 4});
+        f.fetcher->add(f.partition);
+        f.settle();
+        std::string notice;
+        log::onNotice([&](std::string_view sentence) { notice = sentence; });
+        f.diverge(2, 12, 12);
+        log::onNotice({});
+        QVERIFY2(notice.contains("committed records from offset 1 to 2"), notice.c_str());
+    }
+
     /// The records before that batch may differ from the leader's, which the batch would then hide.
     void aBatchIsNotReplacedOnTopOfRecordsFromBeforeAnUncleanElection() {
         const auto endAfter = [](LeaderEpoch uncleanEpoch) {
