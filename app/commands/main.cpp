@@ -1,9 +1,11 @@
 // samsa-commands: every command that needs Qt Core but no window.
 #include "app/commands/dispatch.h"
 #include "app/common/interrupts.h"
+#include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/signals.h"
 #include "embedded-broker/platform/system.h"
 #include "models/base/language.h"
+#include "models/base/task.h"
 
 #include <QCoreApplication>
 
@@ -16,5 +18,7 @@ int main(int argc, char** argv) {
     Q_INIT_RESOURCE(samsa_translations);
     models::language::ignoreSystemLocale();
     const models::language::Translation plurals(QStringLiteral("en"));
-    return app::commands::dispatch(argc, argv);
+    const int code = app::commands::dispatch(argc, argv);
+    models::task::waitForIdle(models::task::Lane::Pool);
+    platform::ProgramEnd::exit(code);
 }

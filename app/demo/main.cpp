@@ -2,6 +2,7 @@
 #include "app/common/exit_code.h"
 #include "app/demo/target.h"
 #include "embedded-broker/platform/process.h"
+#include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/system.h"
 #include "embedded-broker/platform/thread.h"
 
@@ -95,9 +96,7 @@ private:
     Progress m_before;
 };
 
-} // namespace
-
-int main(int argc, char** argv) {
+int runDemo(int argc, char** argv) {
     platform::allowNoDump();
     CLI::App app("Produce orders, payments and shipments, and consume them in the groups billing and warehouse.\n"
                  "On a local cluster, the share group couriers also works through the shipments.",
@@ -171,4 +170,10 @@ int main(int argc, char** argv) {
         return seen.error().code == broker::ErrorCode::Fenced ? app::kRefused : kFailure; // The cluster is locked.
     }
     return gExitCode;
+}
+
+} // namespace
+
+int main(int argc, char** argv) {
+    platform::ProgramEnd::exit(runDemo(argc, argv));
 }

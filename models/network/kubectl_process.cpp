@@ -1,6 +1,7 @@
 #include "models/network/kubectl_process.h"
 
 #include "embedded-broker/platform/desktop.h"
+#include "embedded-broker/platform/program_end.h"
 #include "models/base/reason.h"
 
 #include <QDeadlineTimer>
@@ -48,13 +49,11 @@ RunningKubectls& runningKubectls() {
 }
 
 /// kubectl ends with its thread, but a plug-in that waits for a login would stay.
-struct KubectlExitHandler {
-    ~KubectlExitHandler() {
-        // The mutex stays locked, so that no thread reports these deaths while the program is being torn down.
-        runningKubectls().mutex.lock();
-        killWithPlugIns(runningKubectls().pids);
-    }
-};
+void killRunningKubectls() {
+    // The mutex stays locked, so that no thread reports these deaths while the program is being torn down.
+    runningKubectls().mutex.lock();
+    killWithPlugIns(runningKubectls().pids);
+}
 
 platform::Ending reapKubectl(platform::Pid pid) {
     {
@@ -129,7 +128,8 @@ Result<std::unique_ptr<KubectlProcess>> KubectlProcess::start(const QString& con
 
 KubectlProcess::KubectlProcess(ChildProcess child)
     : m_child(std::move(child)) {
-    static const KubectlExitHandler exitHandler;
+    static std::once_flag once;
+    std::call_once(once, platform::ProgramEnd::add, killRunningKubectls);
     const std::lock_guard lock(runningKubectls().mutex);
     runningKubectls().pids.insert(m_child.pid);
 }

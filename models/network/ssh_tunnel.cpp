@@ -1,6 +1,7 @@
 #include "models/network/ssh_tunnel.h"
 
 #include "embedded-broker/platform/files.h"
+#include "embedded-broker/platform/program_end.h"
 #include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/network/ssh_process.h"
@@ -89,13 +90,11 @@ Shared& shared() {
 }
 
 /// For a program that ends while ssh still logs in; ssh itself ends with its thread.
-struct AtExit {
-    ~AtExit() {
-        const std::lock_guard lock(shared().mutex);
-        for (auto& [name, tunnel] : shared().all)
-            tunnel->removeFolder();
-    }
-};
+void removeTunnelFolders() {
+    const std::lock_guard lock(shared().mutex);
+    for (auto& [name, tunnel] : shared().all)
+        tunnel->removeFolder();
+}
 
 /// "channel 3: open failed: connect failed: Connection refused" -> "connect failed: Connection refused"
 QString sshErrorOf(const QString& line) {
@@ -110,7 +109,8 @@ void SshTunnel::start() {
     running = true;
     leaving = false;
     words.clear();
-    static const AtExit atExit;
+    static std::once_flag once;
+    std::call_once(once, platform::ProgramEnd::add, removeTunnelFolders);
     task::startThread("ssh", [self = shared_from_this()] { self->serve(); });
 }
 

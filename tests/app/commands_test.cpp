@@ -49,6 +49,18 @@ private slots:
         m_servers = u"127.0.0.1:%1"_s.arg(port);
         QVERIFY(succeeds(u"cluster up dev --brokers 1 --port %1"_s.arg(port)));
     }
+    /// Threads that nobody joins still use static objects then. The loader tells when it finalizes a library.
+    void aCommandEndsWithoutDestroyingStaticObjects() {
+#ifndef __GLIBC__
+        QSKIP("This test needs the loader of the GNU C library.");
+#endif
+        const auto outcome = tests::run(u"env"_s, {u"LD_DEBUG=libs"_s, QStringLiteral(SAMSA_TEST_PROGRAM), u"group"_s,
+                                                   u"list"_s, u"-c"_s, u"dev"_s, u"--json"_s});
+        QCOMPARE(outcome.code, 0);
+        QVERIFY(outcome.out.contains("groups") && outcome.err.contains("calling init"));
+        QVERIFY(!outcome.err.contains("calling fini"));
+    }
+
     void cleanupTestCase() { m_home.reset(); }
 
     void mistakesAreExplained_data() {
