@@ -175,5 +175,11 @@ int runDemo(int argc, char** argv) {
 } // namespace
 
 int main(int argc, char** argv) {
-    platform::ProgramEnd::exit(runDemo(argc, argv));
+    int code = kFailure;
+    try {
+        code = runDemo(argc, argv);
+    } catch (const std::exception& error) {
+        std::fprintf(stderr, "samsa demo: %s\n", error.what());
+    }
+    platform::ProgramEnd::exit(code);
 }
