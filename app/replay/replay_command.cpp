@@ -6,6 +6,7 @@
 #include "app/common/open_cluster.h"
 #include "app/common/terminal.h"
 #include "app/replay/standard_input.h"
+#include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/terminal.h"
 #include "models/base/format.h"
 #include "models/replay/duplicates.h"
@@ -334,8 +335,7 @@ int run(Request request) {
     const int code = ended ? *ended : failed(ended.error());
     // Everything is on disk by now. Closing the connections would take another second, and a caller that killed the
     // program during that second would not learn that all messages had arrived.
-    std::fflush(nullptr);
-    std::_Exit(code);
+    platform::ProgramEnd::exit(code);
 }
 
 } // namespace app::replay
