@@ -7,6 +7,7 @@
 #include "app/common/interrupts.h"
 #include "app/common/terminal.h"
 #include "app/common/text.h"
+#include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/terminal.h"
 #include "embedded-broker/platform/thread.h"
 #include "models/changes/outcome_text.h"
@@ -51,7 +52,7 @@ void stopApplying(models::workbench::Cluster& cluster, const Plan& plan) {
     common::printToStderr(Text::tr("interrupted; the change may have been applied, see 'samsa audit list'"));
     platform::startThread("deadline", [] {
         std::this_thread::sleep_for(std::chrono::seconds(kInterruptGraceSeconds));
-        std::_Exit(kInterrupted);
+        platform::ProgramEnd::abandon(kInterrupted);
     });
     cluster.cancel();
 }

@@ -3,6 +3,7 @@
 #include "app/commands/syntax.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
+#include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/terminal.h"
 #include "embedded-broker/platform/thread.h"
 #include "models/connect/connect_queries.h"
@@ -197,7 +198,7 @@ int runCompletion(const QByteArrayList& words) {
     platform::startThread("deadline", [] {
         std::this_thread::sleep_for(std::chrono::seconds(kCompletionSeconds));
         ending.lock();
-        std::_Exit(kOk);
+        platform::ProgramEnd::abandon(kOk);
     });
 
     const TypedLine line = splitLine(words.value(0));
@@ -213,7 +214,7 @@ int runCompletion(const QByteArrayList& words) {
         }
         platform::writeAll(output.get(), text.toStdString() + '\n');
     }
-    std::_Exit(kOk); // The shell is waiting, and nothing needs to be saved.
+    platform::ProgramEnd::abandon(kOk); // The shell is waiting, and nothing needs to be saved.
 }
 
 } // namespace app::commands

@@ -1,11 +1,11 @@
 #include "app/common/interrupts.h"
 
 #include "app/common/exit_code.h"
+#include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/signals.h"
 #include "embedded-broker/platform/terminal.h"
 #include "embedded-broker/platform/thread.h"
 
-#include <cstdlib>
 #include <future>
 #include <mutex>
 
@@ -30,7 +30,7 @@ void handleInterrupts() {
     while (interrupts.watch && interrupts.watch->take()) {
         if (!interrupts.stop) {
             platform::restoreTerminal();
-            std::_Exit(kInterrupted);
+            platform::ProgramEnd::abandon(kInterrupted);
         }
         interrupts.stopping = std::async(std::launch::async, std::exchange(interrupts.stop, nullptr));
     }

@@ -33,7 +33,7 @@ void exitAtDeadline() {
     const int code = gExitCode;
     if (code == kUnfinished && platform::waitFor(platform::kStandardError, platform::kWritable, 0))
         platform::writeAll(platform::kStandardError, "samsa demo: stopped without waiting for the cluster's answer\n");
-    std::_Exit(code == kUnfinished ? kFailure : code);
+    platform::ProgramEnd::abandon(code == kUnfinished ? kFailure : code);
 }
 
 /// librdkafka can wait without end for a cluster that has gone. Only the first call counts.

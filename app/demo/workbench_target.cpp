@@ -19,11 +19,16 @@ namespace {
 using namespace models;
 using namespace Qt::StringLiterals;
 
-struct OpenTarget {
+/// It is never destroyed, because network threads may still translate an error while the program exits.
+struct Application {
     int argc = 1;
     std::string program = "samsa-demo";
     std::array<char*, 2> argv{program.data(), nullptr};
     QCoreApplication application{argc, argv.data()};
+};
+
+struct OpenTarget {
+    Application* application = new Application;
     workbench::Workbench workbench{common::commandLineOptions()};
     std::shared_ptr<workbench::Cluster> cluster;
 };

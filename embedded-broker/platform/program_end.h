@@ -12,7 +12,7 @@ namespace platform {
 
 class ProgramEnd {
 public:
-    /// `work` runs once, in exit() below or when main() returns. Any thread may call this.
+    /// `work` runs once, in exit() or abandon() below, or when main() returns. Any thread may call this.
     static void add(std::function<void()> work) {
         const std::lock_guard lock(state().mutex);
         if (state().work.empty())
@@ -27,8 +27,16 @@ public:
         std::_Exit(code);
     }
 
+    /// For a signal or a deadline. It does not flush, because another thread may be stuck in a write to a full pipe.
+    [[noreturn]] static void abandon(int code) {
+        state().running.lock(); // It stays locked, so that no other thread ends the program with another code.
+        runAll();
+        std::_Exit(code);
+    }
+
 private:
     struct State {
+        std::recursive_mutex running; ///< A second thread that ends the program waits for the first one's work.
         std::mutex mutex;
         std::vector<std::function<void()>> work;
     };
@@ -37,6 +45,7 @@ private:
         return *shared;
     }
     static void runAll() {
+        const std::lock_guard alone(state().running);
         std::unique_lock lock(state().mutex);
         const auto all = std::exchange(state().work, {});
         lock.unlock();

@@ -1,6 +1,7 @@
 // What all generated commands have in common, through the real program: output, confirmation, the lock, undo, secrets
 // and Ctrl+C. tests/app/operations takes each operation through its example.
 #include "app/common/terminal.h"
+#include "embedded-broker/platform/process.h"
 #include "models/search/search.h"
 #include "tests/app/terminal_run.h"
 #include "tests/support/cluster_home.h"
@@ -257,6 +258,28 @@ private slots:
             QVERIFY(process.waitForFinished(60'000));
             QVERIFY2(process.exitStatus() == QProcess::NormalExit && process.exitCode() == 130, qPrintable(line));
         }
+    }
+
+    void anInterruptEndsALoginPlugInOfKubectl() {
+        const QString kubectl = written(u"kubectl"_s, "#!/bin/sh\nsleep 300 &\necho $! >\"$0.pid\"\nwait\n");
+        QVERIFY(QFile::setPermissions(kubectl, QFile::ReadOwner | QFile::ExeOwner));
+        const QString settings =
+            written(u"routed.properties"_s, "bootstrap.servers=kafka:9092\nsamsa.proxy=kubernetes://waits/kafka\n");
+        QProcess process;
+        process.start(u"env"_s, {u"PATH=%1:%2"_s.arg(m_home->path(), qEnvironmentVariable("PATH")),
+                                 QStringLiteral(SAMSA_TEST_PROGRAM), u"topic"_s, u"list"_s, u"-F"_s, settings});
+        QFile noted(kubectl + u".pid"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(noted.size() > 0, 60'000);
+        QVERIFY(noted.open(QIODevice::ReadOnly));
+        const auto runs = [plugIn = noted.readAll().trimmed().toInt()] {
+            return std::ranges::any_of(platform::livingProcesses(),
+                                       [&](const auto& each) { return each.pid == plugIn; });
+        };
+        QVERIFY(runs());
+        ::kill(static_cast<pid_t>(process.processId()), SIGINT);
+        QVERIFY(process.waitForFinished(60'000));
+        QCOMPARE(process.exitCode(), 130);
+        QTRY_VERIFY_WITH_TIMEOUT(!runs(), 30'000);
     }
 
     void aFullDiskIsAFailure() {

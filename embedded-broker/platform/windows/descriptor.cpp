@@ -1,4 +1,5 @@
 #include "embedded-broker/platform/native_socket.h"
+#include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/thread.h"
 
 #include <algorithm>
@@ -19,14 +20,13 @@ constexpr std::size_t kTransferBytesMax = 1 << 30;
 
 /// Every program reads and writes UTF-8 with plain line feeds, and may use sockets.
 struct ProgramSetup {
-    UINT codePageBefore = ::GetConsoleOutputCP();
-
     ProgramSetup() {
         // GCC 12 frees a thread's variables before it destroys them, unless a destructor was registered first (80816).
         abi::__cxa_thread_atexit([](void*) {}, nullptr, nullptr);
         WSADATA winsock{};
         ::WSAStartup(MAKEWORD(2, 2), &winsock);
         ::SetErrorMode(SEM_FAILCRITICALERRORS | SEM_NOGPFAULTERRORBOX);
+        ProgramEnd::add([before = ::GetConsoleOutputCP()] { ::SetConsoleOutputCP(before); });
         ::SetConsoleOutputCP(CP_UTF8);
         for (const int stream : {kStandardInput, kStandardOutput, kStandardError}) {
             ::_setmode(stream, _O_BINARY);
@@ -34,7 +34,6 @@ struct ProgramSetup {
                 ::SetConsoleMode(handleOf(stream), mode | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
         }
     }
-    ~ProgramSetup() { ::SetConsoleOutputCP(codePageBefore); }
 };
 [[gnu::init_priority(101)]] const ProgramSetup kSetup;
 
