@@ -82,7 +82,7 @@ void GroupCoordinator::load(PartitionIndex partition, LeaderEpoch epoch) {
             slot->shard->start();
             slot->shard->topicsDeleted(
                 [this, gone = std::exchange(slot->deletedMeanwhile, {})](const std::string& topic, const Uuid& id) {
-                    return gone.contains(topic) || (m_topicExists && !m_topicExists(topic)) ||
+                    return (id.isZero() && gone.contains(topic)) || (m_topicExists && !m_topicExists(topic)) ||
                            wasRecreated(*m_cluster, topic, id);
                 });
         });

@@ -12,6 +12,7 @@ GroupShard::GroupShard(PartitionIndex partition, const GroupConfig& config, Sche
     , m_config(config)
     , m_scheduler(scheduler)
     , m_log(log)
+    , m_cluster(cluster)
     , m_members(config,
                 {.scheduler = scheduler,
                  .random = random,
@@ -81,19 +82,35 @@ void GroupShard::eraseIfUnused(const std::string& groupId) {
     m_groups.erase(groupId);
 }
 
+void GroupShard::append(OffsetsBatch batch, Function<void(GroupError)> done, Task settled) {
+    auto kept = batch; // slices: this copies reference counts
+    m_log.append(m_partition, std::move(batch),
+                 [this, alive = m_alive, kept = std::move(kept), done = std::move(done),
+                  settled = std::move(settled)](GroupError error, Offset at) mutable {
+                     if (!*alive)
+                         return done(GroupError::NotCoordinator);
+                     const bool timedOut = error == GroupError::CoordinatorNotAvailable && at != kNoOffset;
+                     if (error != GroupError::None && !timedOut) {
+                         settled();
+                         return done(error);
+                     }
+                     m_unapplied.emplace_back(
+                         [this, kept = std::move(kept), settled = std::move(settled), at]() mutable {
+                             for (const auto& record : kept.records)
+                                 apply(record, at++, kept.producer ? kept.producer->id : kNoProducerId);
+                             if (kept.end)
+                                 applyEnd(kept.end->producer.id, kept.end->commit);
+                             settled();
+                         });
+                     if (!timedOut)
+                         for (auto& applyBatch : std::exchange(m_unapplied, {}))
+                             applyBatch();
+                     done(error);
+                 });
+}
+
 void GroupShard::write(std::vector<GroupRecord> records, Function<void(GroupError)> done) {
-    auto kept = records; // slices: this copies reference counts
-    m_log.append(m_partition, {std::move(records), std::nullopt, std::nullopt},
-        [this, alive = m_alive, kept = std::move(kept), done = std::move(done)](GroupError error, Offset at) mutable {
-            if (!*alive) {
-                done(GroupError::NotCoordinator);
-                return;
-            }
-            if (error == GroupError::None)
-                for (const auto& record : kept)
-                    apply(record, at++, kNoProducerId);
-            done(error);
-        });
+    append({std::move(records), std::nullopt, std::nullopt}, std::move(done), [] {});
 }
 
 void GroupShard::writeAll(std::vector<GroupRecord> records, Function<void(GroupError)> done) {
@@ -153,6 +170,7 @@ void GroupShard::resign() {
         m_members.resign(entry->group);
     m_groups.clear();
     m_open.clear();
+    m_unapplied.clear();
 }
 
 } // namespace broker::groups

@@ -150,6 +150,9 @@ private:
     /// Partitions that have an offset in the log, or soon will, that is not in Entry::offsets yet.
     [[nodiscard]] static std::set<TopicPartition> partitionsWithPendingOffsets(const Entry& entry);
     [[nodiscard]] std::vector<TopicPartition> expiredOffsets(const Entry& entry) const;
+    /// Every batch goes through here. `settled` runs once its records are applied or refused: before `done`, or after
+    /// a timeout only when a later batch is committed.
+    void append(OffsetsBatch batch, Function<void(GroupError)> done, Task settled);
     void write(std::vector<GroupRecord> records, Function<void(GroupError)> done);
     /// Any number of records that need not be written together, in batches of a size that every log takes. `done` when
     /// all are committed, or with the first error: then some may be.
@@ -168,6 +171,8 @@ private:
     void releaseOffset(const std::string& groupId, const TopicPartition& tp);
     void forgetOpen(const std::string& groupId, const TopicPartition& tp);
     [[nodiscard]] GroupError checkCommitter(const CommitRequest& request, Entry*& entry, bool transactional);
+    /// Answers a commit: the write's error goes to each item that has none of its own.
+    [[nodiscard]] static WriteDone answering(std::vector<GroupError> errors, CommitReply reply);
     [[nodiscard]] std::vector<GroupRecord> recordsOf(const CommitRequest& request, std::vector<GroupError>& errors) const;
     void apply(const GroupEntry& entry);
 
@@ -175,8 +180,10 @@ private:
     const GroupConfig& m_config;
     Scheduler& m_scheduler;
     OffsetsLog& m_log;
+    const ClusterView& m_cluster;
     std::unordered_map<std::string, std::unique_ptr<Entry>> m_groups;
     std::unordered_map<ProducerId, OpenOffsets> m_open; ///< by the producer of the transaction
+    std::vector<Task> m_unapplied; ///< Each applies a batch that is in the log, but not known to be committed.
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true); ///< callbacks of a shard that is gone do nothing
     GroupMembers m_members;
     GroupStore m_store;

@@ -147,6 +147,13 @@ std::vector<GroupRecord> GroupShard::recordsOf(const CommitRequest& request, std
     return records;
 }
 
+WriteDone GroupShard::answering(std::vector<GroupError> errors, CommitReply reply) {
+    return [errors = std::move(errors), reply = std::move(reply)](GroupError error) mutable {
+        std::ranges::replace(errors, GroupError::None, error);
+        reply(std::move(errors));
+    };
+}
+
 void GroupShard::commit(CommitRequest request, CommitReply reply) {
     Entry* entry = nullptr;
     if (const auto error = checkCommitter(request, entry, false); error != GroupError::None)
@@ -162,17 +169,11 @@ void GroupShard::commit(CommitRequest request, CommitReply reply) {
         return reply(std::move(errors));
     const auto items = std::make_shared<const std::vector<CommitRequest::Item>>(std::move(request.items));
     entry->inFlight.push_back(items);
-    write(std::move(records), [this, alive = m_alive, groupId = request.groupId, items, errors = std::move(errors),
-                               reply = std::move(reply)](GroupError error) mutable {
-        if (*alive)
-            if (Entry* current = find(groupId))
-                std::erase(current->inFlight, items);
-        if (error != GroupError::None)
-            for (auto& each : errors)
-                if (each == GroupError::None)
-                    each = error;
-        reply(std::move(errors));
-    });
+    append({std::move(records), std::nullopt, std::nullopt}, answering(std::move(errors), std::move(reply)),
+           [this, groupId = request.groupId, items] {
+               if (Entry* current = find(groupId))
+                   std::erase(current->inFlight, items);
+           });
 }
 
 const OffsetMap* GroupShard::offsets(const std::string& groupId) const {
@@ -258,15 +259,20 @@ void GroupShard::deleteOffsets(const std::string& groupId, std::vector<TopicPart
 }
 
 void GroupShard::topicsDeleted(const std::function<bool(const std::string& topic, const Uuid& id)>& deleted) {
+    // A tombstone would also remove the offset of an open transaction, which may belong to a new topic of that name.
+    std::set<std::pair<std::string, TopicPartition>> spared;
+    for (const auto& [producer, groups] : m_open)
+        for (const auto& [id, open] : groups)
+            for (const auto& [tp, committed] : open)
+                if (!deleted(tp.topic, committed.topicId))
+                    spared.emplace(id, tp);
     std::vector<Orphan> orphans;
     for (const auto& [id, entry] : m_groups) {
-        // A tombstone would also remove a pending offset, which may belong to the new topic of the same name.
-        const auto pending = partitionsWithPendingOffsets(*entry);
         for (const auto& [tp, committed] : entry->offsets)
-            if (deleted(tp.topic, pending.contains(tp) ? Uuid{} : committed.topicId))
+            if (deleted(tp.topic, committed.topicId) && !spared.contains({id, tp}))
                 orphans.push_back({id, tp, committed.recordOffset});
-        for (const auto& tp : pending)
-            if (deleted(tp.topic, Uuid{}) && !entry->offsets.contains(tp))
+        for (const auto& tp : partitionsWithPendingOffsets(*entry))
+            if (deleted(tp.topic, Uuid{}) && !entry->offsets.contains(tp) && !spared.contains({id, tp}))
                 orphans.push_back({id, tp, kNoOffset});
     }
     forget(std::move(orphans));
@@ -289,14 +295,18 @@ void GroupShard::forget(std::vector<Orphan> orphans) {
         m_scheduler.after(kForgetBackoff, [this, alive, orphans = std::move(orphans)]() mutable {
             if (!*alive)
                 return;
-            // What was committed anew since then stays: it may be of a new topic with that name.
-            std::erase_if(orphans, [this](const Orphan& orphan) {
+            // What was committed since then, or is about to be, stays: it may belong to a new topic with that name.
+            std::map<std::string, std::set<TopicPartition>> pending;
+            for (const auto& [id, entry] : m_groups)
+                pending[id] = partitionsWithPendingOffsets(*entry);
+            std::erase_if(orphans, [&](const Orphan& orphan) {
                 const Entry* entry = find(orphan.groupId);
                 if (!entry)
                     return true;
+                if (pending.at(orphan.groupId).contains(orphan.tp))
+                    return m_cluster.topic(std::string_view(orphan.tp.topic)).has_value();
                 const auto found = entry->offsets.find(orphan.tp);
-                return found == entry->offsets.end() ? orphan.recordOffset >= 0 || !entry->unstable.contains(orphan.tp)
-                                                     : found->second.recordOffset != orphan.recordOffset;
+                return found == entry->offsets.end() || found->second.recordOffset != orphan.recordOffset;
             });
             forget(std::move(orphans));
         });

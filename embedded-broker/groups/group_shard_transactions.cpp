@@ -74,33 +74,15 @@ void GroupShard::commitInTransaction(TransactionalCommitRequest request, CommitR
     const std::string groupId = request.commit.groupId;
     for (const auto& tp : held)
         hold(groupId, tp);
-    auto kept = records;
-    m_log.append(m_partition, {std::move(records), request.producer, std::nullopt},
-        [this, alive = m_alive, groupId, held = std::move(held), kept = std::move(kept), producer = request.producer.id, errors = std::move(errors),
-            reply = std::move(reply)](GroupError error, Offset at) mutable {
-            if (!*alive)
-                error = GroupError::NotCoordinator;
-            if (*alive) {
-                if (error == GroupError::None)
-                    for (const auto& record : kept)
-                        apply(record, at++, producer);
-                for (const auto& tp : held)
-                    releaseOffset(groupId, tp);
-            }
-            if (error != GroupError::None)
-                for (auto& each : errors)
-                    if (each == GroupError::None)
-                        each = error;
-            reply(std::move(errors));
-        });
+    append({std::move(records), request.producer, std::nullopt}, answering(std::move(errors), std::move(reply)),
+           [this, groupId, held = std::move(held)] {
+               for (const auto& tp : held)
+                   releaseOffset(groupId, tp);
+           });
 }
 
 void GroupShard::endTransaction(const TransactionEnd& end, Function<void(GroupError)> done) {
-    m_log.append(m_partition, {{}, std::nullopt, end}, [this, alive = m_alive, end, done = std::move(done)](GroupError error, Offset) mutable {
-        if (error == GroupError::None && *alive)
-            applyEnd(end.producer.id, end.commit);
-        done(error);
-    });
+    append({{}, std::nullopt, end}, std::move(done), [] {});
 }
 
 } // namespace broker::groups

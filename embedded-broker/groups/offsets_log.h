@@ -52,6 +52,7 @@ public:
     /// committed (synced on all in-sync replicas), NotCoordinator when leadership was lost, CoordinatorNotAvailable
     /// when too few replicas are in sync or the write timed out, InvalidProducerEpoch and CoordinatorFenced where the
     /// log knows newer ones. After NotEnoughReplicas and InvalidCommitOffsetSize the batch is certainly not in the log.
+    /// CoordinatorNotAvailable comes with an offset if the batch is in the log, where it is committed before the next.
     virtual void append(PartitionIndex partition, OffsetsBatch batch,
                         Function<void(GroupError, Offset first)> done) = 0;
     /// Reads `partition` from its start to the log end at the time of the call, once that is committed, and hands each data

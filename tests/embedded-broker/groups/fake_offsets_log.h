@@ -20,7 +20,8 @@ public:
             const auto first = static_cast<Offset>(log.size());
             if (batch.records.size() > recordsMax)
                 return done(GroupError::InvalidCommitOffsetSize, kNoOffset);
-            if (nextError == GroupError::None || keepsFailedWrites) {
+            const bool kept = nextError == GroupError::None || keepsFailedWrites;
+            if (kept) {
                 for (auto& record : batch.records)
                     log.push_back({static_cast<Offset>(log.size()),
                                    batch.producer ? batch.producer->id : kNoProducerId,
@@ -30,7 +31,7 @@ public:
                 if (batch.end)
                     log.push_back({first, batch.end->producer.id, batch.end->commit, {}, {}});
             }
-            done(nextError, first);
+            done(nextError, kept ? first : kNoOffset);
         };
         if (hold)
             m_held.push_back(std::move(commit));

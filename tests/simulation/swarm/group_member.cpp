@@ -146,10 +146,11 @@ Async<> GroupMember::commitOne() {
     const auto error = answer ? static_cast<KafkaError>(answer->topics.at(0).partitions.at(0).errorCode)
                               : KafkaError::NetworkException;
     trace("commit {} for partition {} on {}: {}", id, commit.partition, node, protocol::name(error));
+    if (answer) // Even if it failed, it cannot overtake a later commit or deletion.
+        commit.end = stage.now();
     if (isRetriable(error))
         co_return false;
     commit.outcome = error == KafkaError::None ? Outcome::Done : Outcome::Refused;
-    commit.end = stage.now();
     if (error == KafkaError::None)
         co_await fetchOffsets(node, group(), commit.begin);
     co_return error == KafkaError::None;
