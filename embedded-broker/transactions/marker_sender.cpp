@@ -17,18 +17,10 @@ constexpr int kInFlightMax = 5;
 /// A backlog goes in several requests, because a broker refuses one that lists too much (handlers/request_limits.h).
 constexpr std::size_t kItemsARequest = 5000;
 
-enum class Outcome { Written, Again, Fenced };
-
-Outcome judge(protocol::KafkaError error) {
-    using protocol::KafkaError;
-    switch (error) {
-    case KafkaError::None: return Outcome::Written;
-    // A newer epoch of the producer is known there: its older transaction cannot be open.
-    case KafkaError::InvalidProducerEpoch: return Outcome::Written;
-    // A newer coordinator is at work: it will finish what is left.
-    case KafkaError::TransactionCoordinatorFenced: return Outcome::Fenced;
-    default: return Outcome::Again;
-    }
+/// Every other answer is tried again. That includes a fenced coordinator, which may be elected again before it resigns.
+bool isWritten(protocol::KafkaError error) {
+    // Where a newer epoch of the producer is known, its older transaction cannot be open.
+    return error == protocol::KafkaError::None || error == protocol::KafkaError::InvalidProducerEpoch;
 }
 
 } // namespace
@@ -61,6 +53,12 @@ void MarkerSender::send(PartitionIndex owner, const std::string& transactionalId
 void MarkerSender::drop(PartitionIndex owner) {
     std::erase_if(m_jobs, [&](const auto& item) { return item.second.owner == owner; });
     std::erase_if(m_parked, [&](const Item& item) { return !m_jobs.contains(item.job); });
+}
+
+void MarkerSender::setEpoch(PartitionIndex owner, LeaderEpoch epoch) {
+    for (auto& [number, job] : m_jobs)
+        if (job.owner == owner)
+            job.markers.coordinatorEpoch = epoch;
 }
 
 void MarkerSender::recheck() {
@@ -166,21 +164,13 @@ void MarkerSender::answered(NodeId node, const std::vector<Item>& items, const R
             continue;
         const auto found = errors.find({job->second.markers.producer.id, item.tp});
         const auto error = found == errors.end() ? protocol::KafkaError::NetworkException : found->second;
-        switch (judge(error)) {
-        case Outcome::Written:
+        if (isWritten(error)) {
             m_backoff = Duration{0};
             settle(item);
-            break;
-        case Outcome::Again:
+        } else {
             log::debug("transactions", "{}-{}: will resend the marker: {}", item.tp.topic, item.tp.partition,
                        protocol::name(error));
             m_parked.push_back(item);
-            break;
-        case Outcome::Fenced:
-            log::info("transactions", "{}-{}: a newer coordinator is completing the transaction of producer {}",
-                      item.tp.topic, item.tp.partition, job->second.markers.producer.id);
-            m_jobs.erase(job);
-            break;
         }
     }
     armRetry();

@@ -35,6 +35,8 @@ public:
     void send(PartitionIndex owner, const std::string& transactionalId, EndMarkers markers, Function<void()> done);
     /// This broker does not lead `owner` any more: nothing more is sent, `done` of its transactions never runs.
     void drop(PartitionIndex owner);
+    /// This broker leads `owner` in a newer epoch, which the markers that are not written yet must carry.
+    void setEpoch(PartitionIndex owner, LeaderEpoch epoch);
     /// The metadata changed, or a peer is back.
     void recheck();
     [[nodiscard]] bool idle() const { return m_jobs.empty(); }

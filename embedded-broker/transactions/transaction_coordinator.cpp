@@ -31,6 +31,7 @@ void TransactionCoordinator::elected(PartitionIndex partition, LeaderEpoch epoch
     slot.epoch = epoch;
     if (slot.shard && slot.loaded) {
         slot.shard->setEpoch(epoch); // still leader in a newer epoch: nobody else can have written in between
+        m_markers.setEpoch(partition, epoch);
         return;
     }
     slot.loaded = false;

@@ -81,6 +81,8 @@ public:
                         const TopicPartition tp{topic.name, index};
                         if (leaders[tp] != node)
                             partition.errorCode = protocol::code(protocol::KafkaError::NotLeaderOrFollower);
+                        else if (marker.coordinatorEpoch < coordinatorEpoch)
+                            partition.errorCode = protocol::code(protocol::KafkaError::TransactionCoordinatorFenced);
                         else if (const auto refused = refusals.find(tp); refused != refusals.end())
                             partition.errorCode = protocol::code(refused->second);
                         else
@@ -102,6 +104,7 @@ public:
     std::set<NodeId> down;
     std::vector<Written> written;
     int requests = 0;
+    std::int32_t coordinatorEpoch = -1; ///< Markers of older epochs are refused.
 
 private:
     Scheduler& m_scheduler;
@@ -297,6 +300,20 @@ private slots:
         bench.restart();
         SAME(bench.state(), State::CompleteCommit);
         SAME(bench.end(producer, true)->error, TransactionError::None); // the answer was lost with the old coordinator
+    }
+
+    void aFencedCoordinatorGoesOnWhenItIsElectedAgain() {
+        Bench bench;
+        const auto producer = bench.init()->producer;
+        bench.add(producer, {kOrders, kBills});
+        bench.brokers.coordinatorEpoch = 2;
+        bench.end(producer, true);
+        bench.scheduler.advance(seconds(5));
+        SAME(bench.state(), State::PrepareCommit);
+        bench.coordinator->elected(0, 3);
+        bench.scheduler.advance(seconds(5));
+        SAME(bench.state(), State::CompleteCommit);
+        QCOMPARE(bench.brokers.written.size(), 2U);
     }
 
     void completionIsWrittenAgainWhenItCouldNotBe() {
