@@ -51,6 +51,12 @@ std::vector<Record> difference(const ConfigResource& resource, const ConfigMap& 
     return records;
 }
 
+/// A partition without a leader may then get one.
+bool changesUncleanElections(const Record& record) {
+    const auto* config = record.get<protocol::ConfigRecord>();
+    return config != nullptr && config->name == "unclean.leader.election.enable";
+}
+
 /// A replica is eligible to lead because nothing is committed while too few are in sync. A new min.insync.replicas
 /// may end that, so the partitions it applies to forget their eligible replicas.
 void addMinIsrEffects(const MetadataImage& image, const ConfigResource& resource, const ConfigMap& before,
@@ -229,6 +235,8 @@ void QuorumController::Impl::incrementalAlterConfigs(const protocol::Incremental
         return reply(response);
     if (request.validateOnly)
         records.clear();
+    if (std::ranges::any_of(records, changesUncleanElections))
+        sweepPartitionsSoon();
     write(std::move(records), [response = std::move(response), reply = std::move(reply)](bool committed) { answerAll(response, reply, committed); });
 }
 
@@ -282,6 +290,8 @@ void QuorumController::Impl::alterConfigs(const protocol::AlterConfigsRequest& r
         return reply(response);
     if (request.validateOnly)
         records.clear();
+    if (std::ranges::any_of(records, changesUncleanElections))
+        sweepPartitionsSoon();
     write(std::move(records), [response = std::move(response), reply = std::move(reply)](bool committed) { answerAll(response, reply, committed); });
 }
 

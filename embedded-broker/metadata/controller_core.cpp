@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/base/timeline.h"
+#include "embedded-broker/metadata/features.h"
 
 #include <algorithm>
 #include <iterator>
@@ -122,6 +123,11 @@ void QuorumController::Impl::activate(QuorumEpoch epoch) {
         for (const auto& record : m_options.bootstrap)
             records.push_back(*record);
         write(std::move(records), [](bool) {});
+        Records settings; // Eligible leader replicas need one min.insync.replicas for all nodes.
+        if (state().feature(kElrVersionFeature) > 0)
+            addElrSettings(settings);
+        if (!settings.empty())
+            write(std::move(settings), [](bool) {});
     }
     const Instant now = m_seams.scheduler.now();
     for (const auto& [id, broker] : state().brokers()) {

@@ -52,13 +52,11 @@ PartitionChangeOptions QuorumController::Impl::changeOptions(const TopicImage& t
     options.minIsr = minIsr(topic.name);
     options.elrEnabled = state().feature(kElrVersionFeature) > 0;
     auto unclean = state().topicConfig(topic.name, "unclean.leader.election.enable");
-    if (!unclean) {
-        const auto& cluster = state().config(ResourceType::Broker, "");
-        if (const auto it = cluster.find("unclean.leader.election.enable"); it != cluster.end())
+    // As in Kafka, the active controller's own setting counts, not that of the partition's brokers.
+    for (const ConfigMap* layer : {&state().config(ResourceType::Broker, std::to_string(m_options.nodeId)),
+                                   &state().config(ResourceType::Broker, ""), &m_options.staticConfig})
+        if (const auto it = layer->find("unclean.leader.election.enable"); !unclean && it != layer->end())
             unclean = it->second;
-        else if (const auto fixed = m_options.staticConfig.find("unclean.leader.election.enable"); fixed != m_options.staticConfig.end())
-            unclean = fixed->second;
-    }
     if (unclean && *unclean == "true")
         options.election = Election::Unclean;
     return options;

@@ -15,6 +15,11 @@ struct Chosen {
     bool lastKnown = false;
 };
 
+/// A partition that lost its last in-sync replica before the feature was turned off still depends on its eligible ones.
+bool usesEligibleReplicas(const PartitionState& partition, const PartitionChangeOptions& options) {
+    return options.elrEnabled || partition.isr.empty();
+}
+
 Chosen chooseLeader(const PartitionState& partition, const std::vector<NodeId>& isr, const PartitionChangeOptions& options) {
     const auto inSync = [&](NodeId node) { return contains(isr, node) && options.mayLead(node); };
     if (options.election == Election::Preferred && !partition.replicas.empty() && inSync(partition.replicas.front()))
@@ -24,7 +29,7 @@ Chosen chooseLeader(const PartitionState& partition, const std::vector<NodeId>& 
     for (const NodeId node : partition.replicas)
         if (inSync(node))
             return {node};
-    if (options.elrEnabled) {
+    if (usesEligibleReplicas(partition, options)) {
         for (const NodeId node : partition.replicas)
             if (contains(partition.elr, node) && !options.uncleanReplicas.contains(node) && options.mayLead(node))
                 return {node, true};
@@ -87,11 +92,11 @@ std::optional<protocol::PartitionChangeRecord> changeLeaderAndIsr(const Uuid& to
         changed = true;
     }
 
-    if (options.elrEnabled) {
+    if (usesEligibleReplicas(partition, options)) {
         const auto minIsr = std::min<std::size_t>(static_cast<std::size_t>(std::max(options.minIsr, 1)), partition.replicas.size());
         std::vector<NodeId> elr;
         std::vector<NodeId> lastKnown;
-        if (isr.size() < minIsr && !chosen.unclean) {
+        if (isr.size() < (options.elrEnabled ? minIsr : 1) && !chosen.unclean) {
             for (const auto* from : {&partition.elr, &partition.isr})
                 for (const NodeId node : *from)
                     if (!contains(isr, node) && !contains(elr, node) && !options.uncleanReplicas.contains(node))
@@ -120,8 +125,11 @@ std::optional<protocol::PartitionChangeRecord> changeLeaderAndIsr(const Uuid& to
             record.lastKnownElr = lastKnown;
             changed = true;
         }
-    } else if (chosen.unclean && !partition.lastKnownElr.empty()) {
-        record.lastKnownElr.emplace(); // left from a time with the feature
+    } else { // Both lists may be left from a time with the feature.
+        if (chosen.unclean && !partition.lastKnownElr.empty())
+            record.lastKnownElr.emplace();
+        if (!partition.elr.empty())
+            record.eligibleLeaderReplicas.emplace();
     }
     if (!changed)
         return std::nullopt;

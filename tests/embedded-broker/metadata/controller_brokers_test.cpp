@@ -44,6 +44,18 @@ Uuid createTopic(SimController& sim, const std::string& name, std::vector<NodeId
     return response.topics.front().errorCode == 0 ? response.topics.front().topicId : Uuid{};
 }
 
+/// Returns the error code.
+int setElrVersion(SimController& sim, int level) {
+    protocol::UpdateFeaturesRequest request;
+    auto& update = request.featureUpdates.emplace_back();
+    update.feature = "eligible.leader.replicas.version";
+    update.maxVersionLevel = static_cast<std::int16_t>(level);
+    update.upgradeType = level == 0 ? 2 : 1;
+    return sim
+        .ask<protocol::UpdateFeaturesResponse>([&](auto reply) { sim.controller().updateFeatures(request, 2, reply); })
+        .errorCode;
+}
+
 protocol::AlterPartitionResponse alterIsr(SimController& sim, NodeId leader, const Uuid& topic, std::vector<NodeId> isr,
                                           std::optional<std::int32_t> partitionEpoch = {},
                                           std::optional<BrokerEpoch> memberEpoch = {},
@@ -483,17 +495,53 @@ private slots:
         const Uuid topic = createTopic(sim, "led", {1, 2});
         sim.heartbeat(2, false, true);
         QCOMPARE(sim.image().partition(topic, 0)->elr, std::vector<NodeId>{2});
-        for (const int level : {0, 1}) {
-            protocol::UpdateFeaturesRequest request;
-            auto& update = request.featureUpdates.emplace_back();
-            update.feature = "eligible.leader.replicas.version";
-            update.maxVersionLevel = static_cast<std::int16_t>(level);
-            update.upgradeType = level == 0 ? 2 : 1;
-            const auto answer = sim.ask<protocol::UpdateFeaturesResponse>(
-                [&](auto reply) { sim.controller().updateFeatures(request, 2, reply); });
-            QVERIFY2(answer.errorCode == 0, answer.errorMessage.value_or("").c_str());
-        }
+        for (const int level : {0, 1})
+            QCOMPARE(setElrVersion(sim, level), 0);
         QVERIFY(sim.image().partition(topic, 0)->elr.empty());
+    }
+
+    void anEligibleReplicaLeadsAlsoAfterTheFeatureIsTurnedOff() {
+        SimController sim(ConfigMap{{"min.insync.replicas", "2"}});
+        for (const NodeId id : {1, 2})
+            sim.join(id);
+        const Uuid topic = createTopic(sim, "offline", {1, 2});
+        for (const NodeId id : {2, 1})
+            sim.heartbeat(id, false, true);
+        QVERIFY(sim.image().partition(topic, 0)->isr.empty());
+        QCOMPARE(setElrVersion(sim, 0), 0);
+        sim.heartbeat(1);
+        QCOMPARE(sim.image().partition(topic, 0)->leader, 1);
+        QVERIFY(sim.image().partition(topic, 0)->elr.empty());
+    }
+
+    void theFirstControllerStoresMinIsrEvenIfNobodyGaveIt() {
+        const SimController sim;
+        QVERIFY((sim.image().config(ResourceType::Broker, "") == ConfigMap{{"min.insync.replicas", "1"}}));
+    }
+
+    void allowingUncleanElectionsGivesAnOfflinePartitionALeader() {
+        const std::string controller = std::to_string(SimController::kNode);
+        for (const auto& [type, name] : {ConfigResource{ResourceType::Topic, "t"},
+                                         {ResourceType::Broker, ""},
+                                         {ResourceType::Broker, controller}}) {
+            SimController sim;
+            for (const NodeId id : {1, 2, SimController::kNode})
+                sim.join(id);
+            const Uuid topic = createTopic(sim, "t", {1, 2});
+            alterIsr(sim, 1, topic, {1});
+            sim.heartbeat(1, false, true);
+            QCOMPARE(sim.image().partition(topic, 0)->leader, kNoLeader);
+            protocol::IncrementalAlterConfigsRequest request;
+            auto& resource = request.resources.emplace_back();
+            resource.resourceType = static_cast<std::int8_t>(type);
+            resource.resourceName = name;
+            resource.configs.emplace_back().name = "unclean.leader.election.enable";
+            resource.configs.back().value = "true";
+            sim.ask<protocol::IncrementalAlterConfigsResponse>(
+                [&](auto reply) { sim.controller().incrementalAlterConfigs(request, reply); });
+            sim.run(milliseconds(100));
+            QCOMPARE(sim.image().partition(topic, 0)->leader, 2);
+        }
     }
 
     void whoLostADirectoryIsNotInSync() {
