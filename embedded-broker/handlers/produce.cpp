@@ -117,6 +117,7 @@ struct Waiting {
     std::vector<storage::BatchCheck> checks; ///< of the batches that this broker leads; its entries point into it
     std::size_t unchecked = 0;               ///< of them, still in the pool
     std::vector<ObservedAppend> observed;    ///< Empty unless the lab is watching.
+    Offset metadataOffset = kNoOffset;       ///< of the image in which its topics were looked up
     RequestOrder::Turn turn;                 ///< none: it was not necessary to wait
 };
 
@@ -239,7 +240,16 @@ void leaveOutInjected(BrokerContext& broker, Waiting& waiting) {
     }
 }
 
+/// Entries are appended by name, which may belong to a new topic after a wait.
+void leaveOutDeletedTopics(const BrokerContext& broker, Waiting& waiting) {
+    for (std::size_t i = waiting.places.size(); i-- > 0;)
+        if (broker.image->topic(waiting.response.responses[waiting.places[i].first].topicId) == nullptr)
+            leaveOut(waiting, i, KafkaError::UnknownTopicId, {});
+}
+
 void appendAll(BrokerContext& broker, const std::shared_ptr<Waiting>& waiting) {
+    if (waiting->request.version() >= kTopicIdsFrom && waiting->metadataOffset != broker.image->offset())
+        leaveOutDeletedTopics(broker, *waiting);
     if (hasInjectedError(waiting->request))
         leaveOutInjected(broker, *waiting);
     if (broker.observer != nullptr && !waiting->request.origin().interBroker)
@@ -359,6 +369,7 @@ void handle(BrokerContext& broker, Request<protocol::ProduceRequest> request) {
     const std::int16_t version = request.version();
     broker.quotas.chargeBytes(request, metadata::kProducerByteRate, request.frame().size());
     auto waiting = std::make_shared<Waiting>(request);
+    waiting->metadataOffset = broker.image->offset();
     auto& append = waiting->append;
     const WallMs now = broker.scheduler.wallNow();
     std::size_t partitions = 0;

@@ -41,6 +41,14 @@ struct PendingPartition {
     std::shared_ptr<const storage::TransactionWatch> watch;
 };
 
+/// The partition, if this broker leads it and the producer has no open transaction there.
+std::shared_ptr<replication::Partition> unverified(BrokerContext& broker, const TopicPartition& tp, ProducerId producer,
+                                                   ProducerEpoch epoch) {
+    auto partition = broker.replicas->find(tp);
+    return partition && partition->isLeader() && !partition->log().hasOpenTransaction(producer, epoch) ? partition
+                                                                                                       : nullptr;
+}
+
 } // namespace
 
 void checkTransaction(BrokerContext& broker, const std::string& transactionalId, ProducerId producer,
@@ -49,12 +57,15 @@ void checkTransaction(BrokerContext& broker, const std::string& transactionalId,
     std::vector<TransactionVerdict> verdicts(batches.size());
     const bool adding = dialect == TransactionDialect::Adding;
     std::vector<PendingPartition> asked;
+    std::vector<std::size_t> skipped;
     TransactionGate::VerifyRequest question{transactionalId, producer, epoch, {}, adding};
     if (adding || broker.settings.transactionVerification) {
         for (std::size_t i = 0; i < batches.size(); ++i) {
-            auto partition = broker.replicas->find(batches[i].tp);
-            if (!partition || !partition->isLeader() || partition->log().hasOpenTransaction(producer, epoch))
+            auto partition = unverified(broker, batches[i].tp, producer, epoch);
+            if (!partition) {
+                skipped.push_back(i);
                 continue;
+            }
             const LeaderEpoch leaderEpoch = partition->leaderEpoch();
             auto watch = partition->log().watchTransaction(producer, epoch, batches[i].sequence);
             asked.push_back({i, std::move(partition), leaderEpoch, std::move(watch)});
@@ -63,8 +74,19 @@ void checkTransaction(BrokerContext& broker, const std::string& transactionalId,
     }
     if (asked.empty())
         return done(std::move(verdicts));
-    broker.transactionGate->ask(question, [asked = std::move(asked), verdicts = std::move(verdicts), dialect, adding,
+    broker.transactionGate->ask(question, [&broker, transactionalId, producer, epoch, batches, asked = std::move(asked),
+                                           skipped = std::move(skipped), verdicts = std::move(verdicts), dialect,
+                                           adding,
                                            done = std::move(done)](const std::vector<KafkaError>& codes) mutable {
+        const TransactionVerdict outside{KafkaError::InvalidTxnState, "Record was not part of an ongoing transaction"};
+        // Meanwhile, this broker may have become the leader of a skipped partition, or its transaction may have ended.
+        for (const std::size_t i : skipped) {
+            if (!unverified(broker, batches[i].tp, producer, epoch))
+                continue;
+            if (adding)
+                return checkTransaction(broker, transactionalId, producer, epoch, batches, dialect, std::move(done));
+            verdicts[i] = outside; // A new answer could be about the next transaction, which has the same epoch.
+        }
         for (std::size_t n = 0; n < asked.size(); ++n) {
             auto& verdict = verdicts[asked[n].index];
             verdict = verdictOf(codes.at(n), dialect);
@@ -72,7 +94,7 @@ void checkTransaction(BrokerContext& broker, const std::string& transactionalId,
             // that came meanwhile says so, and another leader's marker the epoch.
             if (verdict.error == KafkaError::None && !adding &&
                 (!asked[n].watch->goesOn || asked[n].partition->leaderEpoch() != asked[n].leaderEpoch))
-                verdict = {KafkaError::InvalidTxnState, "Record was not part of an ongoing transaction"};
+                verdict = outside;
         }
         done(std::move(verdicts));
     });

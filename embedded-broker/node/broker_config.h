@@ -7,6 +7,7 @@
 #include "embedded-broker/base/time.h"
 #include "embedded-broker/node/listener_config.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -15,6 +16,12 @@
 #include <vector>
 
 namespace broker::node {
+
+/// Ten years. People write the largest number to mean "never", which would overflow a Duration.
+inline constexpr std::int64_t kSettingMsMax = 10LL * 365 * 86'400'000;
+inline Duration durationOfSetting(std::int64_t ms) {
+    return milliseconds(std::min(ms, kSettingMsMax));
+}
 
 struct NamedListener {
     std::string name;  ///< "PLAINTEXT"
@@ -70,7 +77,7 @@ public:
     [[nodiscard]] std::int64_t number(std::string_view name) const;
     [[nodiscard]] bool flag(std::string_view name) const;
     [[nodiscard]] std::string text(std::string_view name) const; ///< "" when there is neither a value nor a default
-    [[nodiscard]] Duration durationMs(std::string_view name) const { return milliseconds(number(name)); }
+    [[nodiscard]] Duration durationMs(std::string_view name) const { return durationOfSetting(number(name)); }
     [[nodiscard]] bool given(std::string_view name) const { return m_values.contains(std::string(name)); }
     [[nodiscard]] std::optional<std::string> value(std::string_view name) const; ///< as DescribeConfigs shows it
 

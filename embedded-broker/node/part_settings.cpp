@@ -133,7 +133,8 @@ metadata::ControllerOptions controllerOptions(const BrokerConfig& config, const 
     options.defaultPartitions = static_cast<std::int32_t>(config.number("num.partitions"));
     options.defaultReplicationFactor = static_cast<std::int16_t>(config.number("default.replication.factor"));
     options.staticConfig = config.givenValues();
-    options.leaderImbalanceCheck = seconds(config.number("leader.imbalance.check.interval.seconds"));
+    options.leaderImbalanceCheck =
+        seconds(std::min(config.number("leader.imbalance.check.interval.seconds"), kSettingMsMax / 1000));
     options.autoLeaderRebalance = config.flag("auto.leader.rebalance.enable");
     return options;
 }

@@ -1,5 +1,6 @@
 #include "embedded-broker/node/topic_config.h"
 
+#include "embedded-broker/node/broker_config.h"
 #include "embedded-broker/settings/values.h"
 
 #include <algorithm>
@@ -67,7 +68,6 @@ storage::LogConfig TopicConfigs::make(const metadata::MetadataImage& image, cons
     set("index.interval.bytes", config.indexIntervalBytes);
     set("retention.bytes", config.retentionBytes);
     set("retention.ms", config.retentionMs);
-    set("file.delete.delay.ms", config.fileDeleteDelayMs);
     set("delete.retention.ms", config.deleteRetentionMs);
     set("min.compaction.lag.ms", config.minCompactionLagMs);
     set("max.compaction.lag.ms", config.maxCompactionLagMs);
@@ -93,7 +93,7 @@ storage::CleanerOptions TopicConfigs::cleaner(const metadata::MetadataImage& ima
     storage::CleanerOptions options;
     options.enabled = ofBroker(image, "log.cleaner.enable") != "false";
     if (const auto backoff = settings::wholeNumber(ofBroker(image, "log.cleaner.backoff.ms")))
-        options.backoff = milliseconds(*backoff);
+        options.backoff = durationOfSetting(*backoff);
     if (const auto bytes = settings::wholeNumber(ofBroker(image, "log.cleaner.dedupe.buffer.size"));
         bytes && *bytes > 0)
         options.mapBytesMax = static_cast<decltype(options.mapBytesMax)>(*bytes);

@@ -441,6 +441,7 @@ FetchOutcome Partition::read(const FetchParams& params, const FetchEntry& entry,
     }
     outcome.loading = read->checking;
     outcome.bytes = read->bytes;
+    outcome.stoppedEarly = read->stoppedEarly;
     outcome.more = read->bytes == 0 && !minOneBatch; // The next batch is too large, and the session must come back.
     outcome.records = std::move(read->records);
     if (params.isolation == Isolation::ReadCommitted && outcome.bytes > 0)
@@ -467,14 +468,14 @@ void Partition::deleteRecords(Offset before, std::function<void(ReplicaError, Of
     if (target > m_log->logStartOffset())
         if (const auto deleted = m_log->deleteRecordsBefore(target); !deleted)
             return done(ReplicaError::StorageError, kNoOffset);
-    Deletion deletion{target, std::move(done), 0};
+    Deletion deletion{target, std::move(done), 0, ++m_lastDeletion};
     if (m_isr.lowWatermark(m_log->logStartOffset()) >= target)
         return deletion.done(ReplicaError::None, m_isr.lowWatermark(m_log->logStartOffset()));
-    deletion.timer = m_seams.scheduler.after(timeout, [weak = weak_from_this(), target] {
+    deletion.timer = m_seams.scheduler.after(timeout, [weak = weak_from_this(), number = deletion.number] {
         const auto self = weak.lock();
         if (!self)
             return;
-        const auto it = std::ranges::find(self->m_deletions, target, &Deletion::before);
+        const auto it = std::ranges::find(self->m_deletions, number, &Deletion::number);
         if (it == self->m_deletions.end())
             return;
         auto expired = std::move(*it);

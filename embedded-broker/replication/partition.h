@@ -142,6 +142,7 @@ private:
         Offset before = 0;
         std::function<void(ReplicaError, Offset)> done;
         TimerId timer = 0;
+        std::uint64_t number = 0;
     };
 
     std::expected<storage::AppendInfo, AppendOutcome> append(const Slice& records,
@@ -173,6 +174,7 @@ private:
     std::list<Waiter> m_waitCommitted; ///< by end, ascending
     std::list<Waiter> m_waitSynced;    ///< by end, ascending
     std::vector<Deletion> m_deletions;
+    std::uint64_t m_lastDeletion = 0;
     RefusedBatches m_refused;
     FetchMember m_watchers;                ///< head of the list of those who fetch from here
     Offset m_reportedLogStart = kNoOffset; ///< the log's start that they know of

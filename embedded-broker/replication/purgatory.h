@@ -84,6 +84,7 @@ struct FetchOutcome {
     Payload records;
     std::uint64_t bytes = 0;
     bool more = false;    ///< there are records, and no room for them was left
+    bool stoppedEarly = false; ///< As in storage::ReadResult: waiting for `minBytes` would bring no more.
     bool loading = false; ///< there are records, on their way from the disk
     Offset highWatermark = kNoOffset;
     Offset lastStableOffset = kNoOffset;
@@ -161,7 +162,7 @@ struct PendingFetch : std::enable_shared_from_this<PendingFetch> {
     TimerId timer = 0;
     std::vector<std::size_t> stale; ///< looks at which something happened
     std::uint64_t bytes = 0;        ///< in all outcomes
-    std::size_t urgent = 0;         ///< outcomes that do not wait: errors, divergences
+    std::size_t urgent = 0;         ///< outcomes that do not wait: errors, divergences, reads that stopped early
     bool overdue = false;           ///< it has waited as long as the client asked for
     bool wakePosted = false;
     bool finished = false;

@@ -196,7 +196,8 @@ void ReplicaManager::look(PendingFetch& fetch, std::size_t index, bool arrived) 
         if (!look.read)
             return;
         fetch.bytes += bytes * look.outcome.bytes;
-        if (look.member->refused || look.outcome.error != ReplicaError::None || look.outcome.diverging)
+        if (look.member->refused || look.outcome.error != ReplicaError::None || look.outcome.diverging ||
+            look.outcome.stoppedEarly)
             fetch.urgent += urgent;
     };
     constexpr auto kTakeAway = static_cast<std::uint64_t>(-1);

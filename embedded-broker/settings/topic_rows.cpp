@@ -26,7 +26,7 @@ constexpr auto kTopic = std::to_array<Setting>({
     {"errors.deadletterqueue.group.enable", Boolean, "false", any(), None, Medium, ClusterWide,
      "Whether share groups may use this topic as their dead-letter queue."},
     {"file.delete.delay.ms", Long, "60000", atLeast(0), Milliseconds, Medium, ClusterWide,
-     "How long the file of a removed segment stays on disk.", "", "log.segment.delete.delay.ms"},
+     "How long the file of a removed segment stays on disk.", "removed segments are deleted at once", "log.segment.delete.delay.ms"},
     {"flush.messages", Long, "9223372036854775807", atLeast(1), None, Medium, ClusterWide,
      "How many messages are written before a log is flushed to disk.", "every acknowledged record is already on disk",
      "log.flush.interval.messages"},

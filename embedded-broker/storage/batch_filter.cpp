@@ -72,6 +72,11 @@ Slice emptyBatchOf(const RecordBatchView& batch) {
     return Slice::take(std::move(bytes));
 }
 
+/// Older releases stored a negative horizon when a huge delete.retention.ms overflowed.
+static std::optional<WallMs> horizonOf(const RecordBatchView& batch) {
+    return batch.deleteHorizon().value_or(-1) >= 0 ? batch.deleteHorizon() : std::nullopt;
+}
+
 bool BatchFilter::keeps(const RecordBatchView& batch, const RecordView& record) const {
     if (record.offset > m_newest.latest())
         return true; // another round's
@@ -85,7 +90,7 @@ bool BatchFilter::keeps(const RecordBatchView& batch, const RecordView& record) 
 }
 
 bool BatchFilter::isPastHorizon(const RecordBatchView& batch) const {
-    const auto horizon = batch.deleteHorizon();
+    const auto horizon = horizonOf(batch);
     if (!horizon || batch.lastOffset() >= m_rules.keepTombstonesFrom)
         return false;
     const WallMs setAt = *horizon - m_rules.deleteRetentionMs; // Only the clock's later jumps bring it nearer.
@@ -95,7 +100,7 @@ bool BatchFilter::isPastHorizon(const RecordBatchView& batch) const {
 Result<BatchFilter::Outcome> BatchFilter::apply(const RecordBatchView& batch, const LastProducerRecords& last,
                                                 std::vector<AbortedTransaction>& keptAborted) {
     const bool control = batch.isControl();
-    const auto horizon = batch.deleteHorizon();
+    const auto horizon = horizonOf(batch);
     const bool discardable = control ? m_transactions.onControl(batch, &keptAborted) : m_transactions.onBatch(batch);
     const bool discard = discardable && (!control || isPastHorizon(batch));
 
@@ -129,7 +134,8 @@ Result<BatchFilter::Outcome> BatchFilter::apply(const RecordBatchView& batch, co
         const bool same = empty.text() == asText(batch.bytes());
         return Outcome{same ? Fate::Kept : Fate::Rewritten, std::move(empty), 0};
     }
-    const bool setHorizon = !horizon && (tombstones || (control && discardable));
+    const bool keptForEver = m_rules.deleteRetentionMs > std::numeric_limits<WallMs>::max() - m_rules.now;
+    const bool setHorizon = !horizon && !keptForEver && (tombstones || (control && discardable));
     if (kept == stay.size() && !setHorizon)
         return Outcome{Fate::Kept, {}, kept};
 

@@ -44,7 +44,7 @@ Result<CleanState> cleanState(LogCore& core, WallMs now) {
     if (core.config.minCompactionLagMs > 0) {
         for (auto at = dirty; at != active && at->first < bound; ++at) {
             TRY(core.loadIndex(*at->second));
-            if (clock.aged(at->second->maxTimestamp) > now - core.config.minCompactionLagMs) {
+            if (clock.aged(at->second->newestMs()) > now - core.config.minCompactionLagMs) {
                 bound = at->first;
                 break;
             }

@@ -88,6 +88,8 @@ struct ReadResult {
     Offset firstOffset = kNoOffset;    ///< base offset of the first batch, <= the offset asked for
     std::uint64_t bytes = 0;
     bool checking = false; ///< nothing yet: the data are being loaded or checked; onChecked() says when
+    bool stoppedEarly =
+        false; ///< More could be read at once: it ended at a segment's end, or before a batch that did not fit.
     Offset endOffset =
         kNoOffset; ///< nothing at or above it is in `records`; of older data it may be somewhat higher than it must
 };

@@ -20,7 +20,6 @@ struct LogConfig {
     std::int64_t indexIntervalBytes = 4096;                ///< index.interval.bytes
     std::int64_t retentionBytes = -1;                      ///< retention.bytes; -1 = no limit
     std::int64_t retentionMs = 7LL * 24 * 3600 * 1000;     ///< retention.ms; -1 = no limit
-    std::int64_t fileDeleteDelayMs = 60'000;               ///< file.delete.delay.ms
     std::int64_t deleteRetentionMs = 24LL * 3600 * 1000;   ///< delete.retention.ms
     std::int32_t maxMessageBytes = 1'048'588;              ///< max.message.bytes: of a batch as stored
     std::int64_t timestampBeforeMaxMs = std::numeric_limits<std::int64_t>::max(); ///< message.timestamp.before.max.ms

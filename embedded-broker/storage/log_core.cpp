@@ -192,6 +192,8 @@ void LogCore::store(const BatchHeader& header, Slice head, Slice rest, const std
     epochs.assign(header.leaderEpoch, header.baseOffset);
     noteInIndex(segment, header, position);
     producers.apply(header, marker);
+    if (header.maxTimestamp < 0)
+        segment.untimedAppendMs = context.scheduler.wallNow();
 
     auto* write = pending.empty() ? nullptr : std::get_if<WriteOp>(&pending.back());
     if (!write || write->file != segment.file || write->position + write->bytes != position) {

@@ -39,10 +39,15 @@ struct Segment {
     Offset maxTimestampOffset = kNoOffset;      ///< last offset of the batch that has it
     std::optional<WallMs> firstTimestamp;       ///< of the first batch: segment.ms counts from it
     WallMs createdMs = 0;
+    WallMs untimedAppendMs = 0; ///< when the last batch without a timestamp was appended
     std::size_t offsetEntriesWritten = 0;
     bool indexDirty = false;                    ///< memory has more than the files
     bool indexWritten = false;                  ///< there are files: Kafka takes a segment without them for a damaged one
 
+    /// What its age counts from. Records without a timestamp count from their append.
+    [[nodiscard]] WallMs newestMs() const {
+        return maxTimestamp >= 0 ? maxTimestamp : std::max(createdMs, untimedAppendMs);
+    }
     [[nodiscard]] std::string path(const std::string& directory, std::string_view suffix) const;
     /// A batch at `position`: index entries every `indexIntervalBytes`, the largest timestamp.
     void note(const BatchHeader& header, std::uint64_t position, std::int64_t indexIntervalBytes);

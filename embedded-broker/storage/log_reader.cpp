@@ -415,6 +415,7 @@ Result<ReadResult> readLog(LogCore& core, Offset offset, std::uint64_t maxBytes,
             result.records.append(batch->rest);
         }
         give();
+        result.stoppedEarly = result.bytes > 0 && batch != core.hot.end() && batch->next <= upTo;
         return result;
     }
     auto* first = core.segmentOf(offset);
@@ -462,6 +463,9 @@ Result<ReadResult> readLog(LogCore& core, Offset offset, std::uint64_t maxBytes,
             core.context.checker->want(core, segment, *right);
         result.firstOffset = (*start)->header.baseOffset;
         result.bytes = length;
+        result.stoppedEarly = (next != core.segments.end() && next->first < upTo) ||
+                              (right == end && end < segment.size) ||
+                              (!core.hot.empty() && core.hot.front().base < upTo);
         const auto noted = segment.offsets.offsetFrom(position + length);
         result.endOffset = std::min(upTo, noted                         ? segment.base + *noted
                                           : next == core.segments.end() ? core.logEnd

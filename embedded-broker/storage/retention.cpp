@@ -49,7 +49,7 @@ void applyRetention(LogCore& core, WallMs now, std::int64_t producerExpirationMs
         if (!tooMuch && core.config.retentionMs >= 0) {
             if (!core.loadIndex(segment))
                 break;
-            const WallMs newest = segment.maxTimestamp >= 0 ? segment.maxTimestamp : segment.createdMs;
+            const WallMs newest = segment.newestMs();
             tooOld = now - clock.aged(newest) > core.config.retentionMs;
             byJump = now - newest <= core.config.retentionMs;
         }

@@ -64,12 +64,16 @@ Result<bool> TimestampSearch::findBatch() {
         if (segment.maxTimestamp < *m_timestamp)
             continue;
         std::optional<std::pair<BatchHeader, std::uint64_t>> found;
-        const auto from = segment.offsets.positionFor(segment.times.offsetBefore(*m_timestamp));
+        const auto passed = static_cast<std::uint32_t>(std::clamp<Offset>(
+            std::max(m_next, core.logStart) - segment.base, 0, std::numeric_limits<std::int32_t>::max()));
+        const auto from = segment.offsets.positionFor(std::max(segment.times.offsetBefore(*m_timestamp), passed));
         TRY(core.scan(segment, from, [&](const BatchHeader& header, std::uint64_t position) {
             if (header.baseOffset >= upTo)
                 return false;
-            if (header.maxTimestamp < *m_timestamp || header.nextOffset() <= std::max(m_next, core.logStart))
+            if (header.maxTimestamp < *m_timestamp || header.nextOffset() <= std::max(m_next, core.logStart)) {
+                m_next = std::max(m_next, header.nextOffset()); // After a wait for the disk, it goes on from here.
                 return true;
+            }
             found.emplace(header, position);
             return false;
         }));

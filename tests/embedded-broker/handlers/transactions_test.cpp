@@ -30,16 +30,18 @@ public:
     void answer(KafkaError error) {
         auto done = std::move(m_waiting.front());
         m_waiting.erase(m_waiting.begin());
-        done({error});
+        done(std::vector(asked.at(m_answered++).partitions.size(), error));
     }
     std::vector<VerifyRequest> asked;
 
 private:
     std::vector<Function<void(std::vector<KafkaError>)>> m_waiting;
+    std::size_t m_answered = 0;
 };
 
 struct Rig : ReplicaHandlersRig {
     FakeGate gate;
+    std::vector<std::string> topics{"t"}; ///< What a request of produce() writes to.
     Rig() {
         context->transactionGate = &gate;
         createTopic("t");
@@ -49,10 +51,15 @@ struct Rig : ReplicaHandlersRig {
         request.acks = -1;
         request.timeoutMs = 1000;
         request.transactionalId = "tx";
-        auto& data = request.topicData.emplace_back();
-        data.name = "t";
-        auto& partition = data.partitionData.emplace_back();
-        partition.records = protocol::Records(makeBatch({.producerId = producer, .producerEpoch = epoch, .sequence = sequence, .transactional = true}));
+        for (const auto& name : topics) {
+            auto& data = request.topicData.emplace_back();
+            data.name = name;
+            data.partitionData.emplace_back().records =
+                protocol::Records(makeBatch({.producerId = producer,
+                                             .producerEpoch = epoch,
+                                             .sequence = name == "t" ? sequence : 0,
+                                             .transactional = true}));
+        }
         auto pending = ask<protocol::ProduceResponse>(request, version);
         storage.settle();
         return pending;
@@ -197,6 +204,34 @@ private slots:
         rig.storage.settle();
         QCOMPARE(errorOf(late), code(KafkaError::InvalidTxnState));
         QCOMPARE(rig.end(1), rig.end(0));
+    }
+
+    void aTransactionThatEndsWhileAnotherPartitionIsVerifiedRefuses() {
+        Rig rig;
+        rig.produce(kOldest, 0);
+        rig.gate.answer(KafkaError::None);
+        rig.createTopic(rig.topics.emplace_back("u"));
+        const auto late = rig.produce(kOldest, 1);
+        QVERIFY(rig.mark(0, false, 0) == KafkaError::None);
+        rig.gate.answer(KafkaError::None);
+        rig.storage.settle();
+        QCOMPARE(errorOf(late), code(KafkaError::InvalidTxnState));
+        QCOMPARE(rig.end(1), rig.end(0));
+    }
+
+    void aPartitionThatIsTakenOverWhileAnotherIsVerifiedIsAddedToo() {
+        Rig rig;
+        rig.createTopic(rig.topics.emplace_back("u"), {1, 2});
+        rig.elect("u", 2, 1, {1, 2});
+        const auto both = rig.produce(kAdding);
+        QCOMPARE(rig.gate.asked.back().partitions.size(), std::size_t{1});
+        rig.elect("u", 1, 2, {1});
+        rig.gate.answer(KafkaError::None);
+        QCOMPARE(rig.gate.asked.back().partitions.size(), std::size_t{2});
+        rig.gate.answer(KafkaError::None);
+        rig.storage.settle();
+        QCOMPARE(errorOf(both), code(KafkaError::None));
+        QCOMPARE(both.get().responses.at(1).partitionResponses.at(0).errorCode, code(KafkaError::None));
     }
 
     void anEndOfVersionTwoShutsOutItsEpoch() {

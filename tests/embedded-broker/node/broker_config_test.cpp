@@ -42,6 +42,11 @@ private slots:
         QVERIFY(!config->value("log.retention.ms"));
     }
 
+    void theLargestIntervalIsStillALongTime() {
+        const auto config = BrokerConfig::parse(kCombined + "replica.lag.time.max.ms=9223372036854775807\n");
+        QVERIFY(config && config->durationMs("replica.lag.time.max.ms") > std::chrono::days(365));
+    }
+
     /// A listener for containers beside the one of this machine, written as people write it for Kafka.
     void severalListenersForClients() {
         const std::string text =

@@ -94,6 +94,22 @@ private slots:
         QVERIFY(search.result() && *search.result());
         QCOMPARE((*search.result())->offset, 60);
     }
+
+    void aSearchByTimeDoesNotReadDeletedRecords() {
+        const auto waitsFor = [&](WallMs time) {
+            m_rig->advance(seconds(31));
+            m_rig->disk.dropCache(true);
+            TimestampSearch search(*m_rig->log(), time, 100);
+            int waits = 0;
+            for (; waits < kTriesMax && search.next(); search.look(SIZE_MAX))
+                waits += search.needsDisk() ? 1 : 0;
+            return search.result().value().value().offset == 38 ? waits : kTriesMax;
+        };
+        m_rig->log()->setHighWatermark(100);
+        QVERIFY(m_rig->log()->deleteRecordsBefore(38));
+        QVERIFY(waitsFor(kFirstTime + 38) < kTriesMax); // This also loads the index.
+        QCOMPARE(waitsFor(kFirstTime), waitsFor(kFirstTime + 38));
+    }
 };
 
 SAMSA_TEST(ColdReadsTest)

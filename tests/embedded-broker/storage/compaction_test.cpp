@@ -179,6 +179,20 @@ private slots:
         COMPARE_LINES(*log, {"0-1[]: 1=b:1", "5-5[]: 5=x:3"});
     }
 
+    void theLargestDeleteRetentionKeepsTombstones() {
+        CompactionRig rig;
+        rig.config.deleteRetentionMs = std::numeric_limits<std::int64_t>::max();
+        QVERIFY(rig.open());
+        const auto log = rig.create();
+        rig.append(*log, {.records = {{"a", {}}}});
+        for (int round = 0; round < 3; ++round) {
+            rig.append(*log, {.records = {{"x", "1"}}});
+            rig.roll(*log);
+            rig.compact();
+        }
+        COMPARE_LINES(*log, {"0-0[]: 0=a:-", "3-3[]: 3=x:1"});
+    }
+
     void aLiveProducersLastBatchStaysEmpty() {
         CompactionRig rig;
         QVERIFY(rig.open());
@@ -281,6 +295,18 @@ private slots:
         QCOMPARE(log->core()->cleanOffset.value(), Offset{100});
         QCOMPARE(lines.front(), std::string("80-80[]: 80=k0:4"));
         QCOMPARE(lines.size(), std::size_t{20});
+    }
+
+    void recordsWithoutATimestampWaitForTheMinimumLag() {
+        CompactionRig rig;
+        rig.config.minCompactionLagMs = 10'000;
+        QVERIFY(rig.open());
+        const auto log = rig.create();
+        rig.append(*log, {.records = {{"a", "1"}}, .timestamp = -1});
+        rig.roll(*log);
+        const auto now = rig.scheduler->wallNow();
+        QCOMPARE(cleanState(*log->core(), now)->firstUncleanable, Offset{0});
+        QCOMPARE(cleanState(*log->core(), now + 10'001)->firstUncleanable, Offset{1});
     }
 
     void lagAndRatioDecide() {

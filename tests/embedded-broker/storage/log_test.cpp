@@ -496,6 +496,22 @@ private slots:
         QVERIFY((logs == std::vector<std::string>{"/data/1/orders-0/00000000000000000030.log"}));
     }
 
+    void recordsWithoutATimestampAgeFromTheirAppend() {
+        StorageRig rig;
+        rig.config.retentionMs = 60'000;
+        QVERIFY(rig.open());
+        auto log = rig.create();
+        rig.scheduler->advance(seconds(120));
+        QVERIFY(log->appendAsLeader(makeBatch({.timestamp = -1}), 0));
+        rig.settle();
+        log->setHighWatermark(1);
+        rig.manager->applyRetention();
+        QCOMPARE(log->logStartOffset(), Offset{0});
+        rig.scheduler->advance(seconds(61));
+        rig.manager->applyRetention();
+        QCOMPARE(log->logStartOffset(), Offset{1});
+    }
+
     /// KAFKA-20732: after an election, retention by size deleted segments that were within the limit. That takes tiered
     /// storage, which this engine lacks; what a new leader cut off and fetched again must not count twice here either.
     void anElectionDoesNotChangeWhatRetentionCounts() {

@@ -59,24 +59,32 @@ protected:
         return batch;
     }
 
+    /// All batches of a request belong to one topic.
+    void add(protocol::ProduceRequest& request, const Batch& batch) {
+        const Write& write = stage.history.writes.at(batch.writes.front());
+        if (write.transaction != 0)
+            request.transactionalId = name();
+        request.timeoutMs = timeoutMs();
+        if (request.topicData.empty()) {
+            request.topicData.emplace_back().name = write.place.topic;
+            request.topicData.back().topicId = write.place.topicId;
+        }
+        auto& partition = request.topicData.back().partitionData.emplace_back();
+        partition.index = write.place.partition;
+        partition.records = protocol::Records(batch.bytes);
+    }
+
     Pending<Answer> send(const Route& to, const Batch& batch, int version, int acks = -1) {
         protocol::ProduceRequest request;
-        if (stage.history.writes.at(batch.writes.front()).transaction != 0)
-            request.transactionalId = name();
         request.acks = static_cast<std::int16_t>(acks);
-        request.timeoutMs = timeoutMs();
-        auto& topic = request.topicData.emplace_back();
-        topic.name = to.place.topic;
-        topic.topicId = to.place.topicId;
-        topic.partitionData.emplace_back().index = to.place.partition;
-        topic.partitionData.back().records = protocol::Records(batch.bytes);
+        add(request, batch);
         return call<protocol::ProduceResponse>(to.node, request, version);
     }
 
     /// Enters the answer in the history.
-    KafkaError settle(Batch& batch, const Answer& answer, bool promised = true) {
+    KafkaError settle(Batch& batch, const Answer& answer, bool promised = true, std::size_t position = 0) {
         using enum KafkaError;
-        const auto* result = answer ? &answer->responses.at(0).partitionResponses.at(0) : nullptr;
+        const auto* result = answer ? &answer->responses.at(0).partitionResponses.at(position) : nullptr;
         const auto error = result != nullptr ? static_cast<KafkaError>(result->errorCode) : NetworkException;
         trace("write {}: {} at {}", batch.writes.front(), protocol::name(error),
               result != nullptr ? result->baseOffset : -1);
@@ -328,21 +336,46 @@ private:
         co_return false;
     }
 
+    /// Writes to one partition, or to two in one request. That goes to the first one's leader, as if the producer's
+    /// metadata were wrong about the second. What fails is sent again alone.
+    Async<> write(Id id) {
+        const int version = isOld() ? 9 : 12;
+        const Route to = co_await route(spec().word("topic"), anyPartition());
+        std::vector<Place> places{to.place};
+        if (const int other = anyPartition(); other != to.place.partition && between(0, 1) == 0)
+            places.emplace_back(to.place).partition = other;
+        protocol::ProduceRequest request;
+        request.acks = -1;
+        std::vector<Batch> batches;
+        for (const auto& place : places) {
+            bool added = true;
+            if (isOld())
+                added = co_await addPartition(place);
+            if (!added)
+                co_return false;
+            add(request, batches.emplace_back(makeBatch(place, id)));
+        }
+        const Answer answer = co_await call<protocol::ProduceResponse>(to.node, request, version);
+        std::vector<KafkaError> errors;
+        for (auto& batch : batches)
+            errors.push_back(settle(batch, answer, true, errors.size()));
+        for (std::size_t i = 0; i < places.size(); ++i) {
+            std::deque<Batch> again(1, batches[i]);
+            if (isRetriable(errors[i]) || errors[i] == KafkaError::OutOfOrderSequenceNumber)
+                errors[i] = co_await deliver(places[i], again, version);
+            if (errors[i] != KafkaError::None)
+                co_return false;
+        }
+        co_return true;
+    }
+
     /// Returns false if the producer has to begin again.
     Async<> transact() {
         const Id id = ++stage.lastId;
         stage.history.transactions[id] = {};
         for (int count = between(1, 3); count > 0; --count) {
-            const Route to = co_await route(spec().word("topic"), anyPartition());
-            bool added = true;
-            if (isOld())
-                added = co_await addPartition(to.place);
-            if (!added)
-                co_return false;
-            std::deque<Batch> batches;
-            batches.push_back(makeBatch(to.place, id));
-            const auto error = co_await deliver(to.place, batches, isOld() ? 9 : 12);
-            if (error != KafkaError::None)
+            const bool written = co_await write(id);
+            if (!written)
                 co_return false;
             if (between(0, 1) == 0)
                 co_await think();
