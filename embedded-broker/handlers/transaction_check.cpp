@@ -41,13 +41,12 @@ struct PendingPartition {
     std::shared_ptr<const storage::TransactionWatch> watch;
 };
 
-/// The partition, if this broker leads it and the producer has no open transaction there.
-std::shared_ptr<replication::Partition> unverified(BrokerContext& broker, const TopicPartition& tp, ProducerId producer,
-                                                   ProducerEpoch epoch) {
-    auto partition = broker.replicas->find(tp);
-    return partition && partition->isLeader() && !partition->log().hasOpenTransaction(producer, epoch) ? partition
-                                                                                                       : nullptr;
-}
+/// One that it is not asked about, because this broker does not lead it or the transaction is open there.
+struct SkippedPartition {
+    std::size_t index = 0;
+    TransactionalBatch batch;
+    bool wasOpen = false;
+};
 
 } // namespace
 
@@ -57,13 +56,14 @@ void checkTransaction(BrokerContext& broker, const std::string& transactionalId,
     std::vector<TransactionVerdict> verdicts(batches.size());
     const bool adding = dialect == TransactionDialect::Adding;
     std::vector<PendingPartition> asked;
-    std::vector<std::size_t> skipped;
+    std::vector<SkippedPartition> skipped;
     TransactionGate::VerifyRequest question{transactionalId, producer, epoch, {}, adding};
     if (adding || broker.settings.transactionVerification) {
         for (std::size_t i = 0; i < batches.size(); ++i) {
-            auto partition = unverified(broker, batches[i].tp, producer, epoch);
-            if (!partition) {
-                skipped.push_back(i);
+            auto partition = broker.replicas->find(batches[i].tp);
+            const bool leads = partition && partition->isLeader();
+            if (!leads || partition->log().hasOpenTransaction(producer, epoch)) {
+                skipped.push_back({i, batches[i], leads});
                 continue;
             }
             const LeaderEpoch leaderEpoch = partition->leaderEpoch();
@@ -74,18 +74,24 @@ void checkTransaction(BrokerContext& broker, const std::string& transactionalId,
     }
     if (asked.empty())
         return done(std::move(verdicts));
-    broker.transactionGate->ask(question, [&broker, transactionalId, producer, epoch, batches, asked = std::move(asked),
+    broker.transactionGate->ask(question, [&broker, producer, epoch, asked = std::move(asked),
                                            skipped = std::move(skipped), verdicts = std::move(verdicts), dialect,
                                            adding,
                                            done = std::move(done)](const std::vector<KafkaError>& codes) mutable {
         const TransactionVerdict outside{KafkaError::InvalidTxnState, "Record was not part of an ongoing transaction"};
         // Meanwhile, this broker may have become the leader of a skipped partition, or its transaction may have ended.
-        for (const std::size_t i : skipped) {
-            if (!unverified(broker, batches[i].tp, producer, epoch))
+        for (const auto& [index, batch, wasOpen] : skipped) {
+            const auto partition = broker.replicas->find(batch.tp);
+            if (!partition || !partition->isLeader() || partition->log().hasOpenTransaction(producer, epoch))
                 continue;
-            if (adding)
-                return checkTransaction(broker, transactionalId, producer, epoch, batches, dialect, std::move(done));
-            verdicts[i] = outside; // A new answer could be about the next transaction, which has the same epoch.
+            if (wasOpen && !adding) {
+                verdicts[index] = outside; // A retry could enter the next transaction, which has the same epoch.
+                continue;
+            }
+            verdicts[index] = {KafkaError::NotEnoughReplicas,
+                               "The partition changed while the transaction was verified"};
+            // The log notes its sequence, so that the next batch cannot overtake the retry.
+            static_cast<void>(partition->log().watchTransaction(producer, epoch, batch.sequence));
         }
         for (std::size_t n = 0; n < asked.size(); ++n) {
             auto& verdict = verdicts[asked[n].index];

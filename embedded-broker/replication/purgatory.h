@@ -83,9 +83,9 @@ struct FetchOutcome {
     ReplicaError error = ReplicaError::None;
     Payload records;
     std::uint64_t bytes = 0;
-    bool more = false;    ///< there are records, and no room for them was left
+    bool more = false;         ///< there are records, and no room for them was left
     bool stoppedEarly = false; ///< As in storage::ReadResult: waiting for `minBytes` would bring no more.
-    bool loading = false; ///< there are records, on their way from the disk
+    bool loading = false;      ///< there are records, on their way from the disk
     Offset highWatermark = kNoOffset;
     Offset lastStableOffset = kNoOffset;
     Offset logStartOffset = kNoOffset;

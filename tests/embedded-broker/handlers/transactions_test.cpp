@@ -219,19 +219,25 @@ private slots:
         QCOMPARE(rig.end(1), rig.end(0));
     }
 
-    void aPartitionThatIsTakenOverWhileAnotherIsVerifiedIsAddedToo() {
-        Rig rig;
-        rig.createTopic(rig.topics.emplace_back("u"), {1, 2});
-        rig.elect("u", 2, 1, {1, 2});
-        const auto both = rig.produce(kAdding);
-        QCOMPARE(rig.gate.asked.back().partitions.size(), std::size_t{1});
-        rig.elect("u", 1, 2, {1});
-        rig.gate.answer(KafkaError::None);
-        QCOMPARE(rig.gate.asked.back().partitions.size(), std::size_t{2});
-        rig.gate.answer(KafkaError::None);
-        rig.storage.settle();
-        QCOMPARE(errorOf(both), code(KafkaError::None));
-        QCOMPARE(both.get().responses.at(1).partitionResponses.at(0).errorCode, code(KafkaError::None));
+    void aPartitionThatIsTakenOverWhileAnotherIsVerifiedIsSentAgain() {
+        for (const auto version : {kOldest, kAdding}) {
+            Rig rig;
+            rig.elect("t", 2, 1, {2});
+            rig.createTopic(rig.topics.emplace_back("u"));
+            const auto both = rig.produce(version);
+            rig.elect("t", 1, 2, {1});
+            rig.gate.answer(KafkaError::None);
+            rig.storage.settle();
+            QCOMPARE(errorOf(both), code(KafkaError::NotEnoughReplicas));
+            rig.topics.pop_back();
+            for (const auto& [sequence, error] :
+                 {std::pair(1, KafkaError::OutOfOrderSequenceNumber), {0, KafkaError::None}}) {
+                const auto next = rig.produce(version, sequence);
+                rig.gate.answer(KafkaError::None);
+                rig.storage.settle();
+                QCOMPARE(errorOf(next), code(error));
+            }
+        }
     }
 
     void anEndOfVersionTwoShutsOutItsEpoch() {

@@ -8,6 +8,8 @@
 #include "embedded-broker/protocol/messages/end_txn_response.h"
 #include "embedded-broker/protocol/messages/init_producer_id_request.h"
 #include "embedded-broker/protocol/messages/init_producer_id_response.h"
+#include "embedded-broker/protocol/messages/list_transactions_request.h"
+#include "embedded-broker/protocol/messages/list_transactions_response.h"
 #include "embedded-broker/protocol/messages/produce_request.h"
 #include "embedded-broker/protocol/messages/produce_response.h"
 #include "embedded-broker/protocol/messages/txn_offset_commit_request.h"
@@ -143,6 +145,8 @@ protected:
         protocol::InitProducerIdRequest request;
         request.transactionalId = transactional ? std::optional(name()) : std::nullopt;
         request.transactionTimeoutMs = 8000;
+        if (transactional && between(0, 1) == 0) // It recovers from an error (KIP-360) instead of restarting.
+            std::tie(request.producerId, request.producerEpoch) = std::pair(producerId, producerEpoch);
         for (;;) {
             coordinator = anyNode();
             if (transactional)
@@ -157,7 +161,9 @@ protected:
                 beginSession(answer->producerId, answer->producerEpoch);
                 co_return true;
             }
-            if (!isRetriable(errorOf(answer)))
+            if (errorOf(answer) == KafkaError::ProducerFenced && request.producerId != broker::kNoProducerId)
+                std::tie(request.producerId, request.producerEpoch) = std::pair(broker::kNoProducerId, -1);
+            else if (!isRetriable(errorOf(answer)))
                 stage.fail("error", fmt::format("{} cannot begin: {}", name(), protocol::name(errorOf(answer))));
             co_await backOff();
         }
@@ -357,6 +363,7 @@ private:
         }
         const Answer answer = co_await call<protocol::ProduceResponse>(to.node, request, version);
         std::vector<KafkaError> errors;
+        errors.reserve(batches.size());
         for (auto& batch : batches)
             errors.push_back(settle(batch, answer, true, errors.size()));
         for (std::size_t i = 0; i < places.size(); ++i) {
@@ -373,6 +380,8 @@ private:
     Async<> transact() {
         const Id id = ++stage.lastId;
         stage.history.transactions[id] = {};
+        if (!isOld() && !stage.finishing && between(0, 19) == 0)
+            co_return co_await end(id, false); // It aborts before it has written anything.
         for (int count = between(1, 3); count > 0; --count) {
             const bool written = co_await write(id);
             if (!written)
@@ -402,6 +411,8 @@ private:
                 transaction.outcome = commit ? Outcome::Done : Outcome::Refused;
                 if (!isOld())
                     beginSession(answer->producerId, answer->producerEpoch);
+                if (!m_unanswered && between(0, 9) == 0)
+                    co_await checkListing(commit);
                 co_return true;
             }
             if (first && (error == KafkaError::ProducerFenced || error == KafkaError::InvalidTxnState))
@@ -410,6 +421,19 @@ private:
             if (!again)
                 co_return false;
         }
+    }
+
+    /// The coordinator that has just ended the transaction must not list it with the other outcome.
+    Async<> checkListing(bool committed) {
+        const protocol::ListTransactionsRequest request;
+        const auto answer = co_await call<protocol::ListTransactionsResponse>(coordinator, request, 1);
+        if (!answer || !stage.history.destroyed.empty())
+            co_return false;
+        for (const auto& listed : answer->transactionStates)
+            if (listed.transactionalId == name() && listed.transactionState.ends_with(committed ? "Abort" : "Commit"))
+                stage.fail("listing",
+                           fmt::format("broker {} lists {} as {}", coordinator, name(), listed.transactionState));
+        co_return true;
     }
 
     bool m_unanswered = false;
