@@ -163,7 +163,8 @@ void Damage::excuseNoSilentLoss() {
 
 bool Damage::isUnnoticedOn(int node) {
     const auto* registration = m_lab.image().broker(node);
-    return node == m_victim && registration != nullptr && registration->epoch == m_victimEpoch;
+    return node == m_victim && registration != nullptr &&
+           (registration->epoch == m_victimEpoch || (m_flipped && !hasRecovered(node)));
 }
 
 bool Damage::votersAgree() {
@@ -196,6 +197,7 @@ std::optional<std::string> Damage::inflict(const std::string& verb, int node, br
         return {};
     m_any = true;
     m_victim = node;
+    m_flipped = verb.starts_with("flip");
     m_victimEpoch = m_lab.image().broker(node)->epoch;
     m_victimStarted = kNever;
     nodes.kill(node);

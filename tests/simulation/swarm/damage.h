@@ -28,7 +28,8 @@ public:
     /// only in-sync replica was destroyed, if that had just asked for another one to join it.
     void excuseNoSilentLoss();
     /// The controller still has the registration from before the damage. Fetches that the node sent before may yet
-    /// arrive, and make it the only in-sync replica of a partition that is moved to it alone.
+    /// arrive, and make it the only in-sync replica of a partition that is moved to it alone. Or a bit has flipped,
+    /// and the node may not have checked that segment yet.
     [[nodiscard]] bool isUnnoticedOn(int node);
 
 private:
@@ -41,6 +42,7 @@ private:
     int m_victim = 0;
     Instant m_victimStarted = kNever;
     bool m_needsEmptyDisk = false;
+    bool m_flipped = false;
     bool m_any = false;
     broker::BrokerEpoch m_victimEpoch = -1;
     std::set<broker::Uuid> m_topicsWithLoss;
