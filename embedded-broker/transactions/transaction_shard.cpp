@@ -231,6 +231,16 @@ void TransactionShard::endWith(const std::string& id, const EndRequest& request,
         return;
     }
     auto next = transactions::end(entry->now, request, fresh.value_or(kNoProducerId), m_seams.scheduler.wallNow());
+    const bool isAhead =
+        request.producer.id == entry->now.producer.id && request.producer.epoch > entry->now.producer.epoch;
+    if (!next && (isAhead || next.error() == TransactionError::InvalidTransactionState)) {
+        // These refusals are fatal, and a deposed coordinator would give them for a transaction that began on its
+        // successor. Only the current one can write the unchanged state.
+        return write(id, entry->now,
+                     [refusal = next.error(), reply = std::move(reply)](TransactionError error) mutable {
+                         reply(error == TransactionError::None ? refusal : error, {});
+                     });
+    }
     if (!next)
         return reply(next.error(), {});
     if (!*next)
