@@ -2,6 +2,7 @@
 // records believe it. A short segment is read through instead; of a long one each entry is held against the batches
 // that it names.
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/storage/log_loader_impl.h"
 
 #include <algorithm>
@@ -31,7 +32,7 @@ public:
                 log::warning("storage", "{}: {}", m_core.directory, made.error().message);
                 return decodeAborted(text.value_or(""));
             }
-            return encoded(*made) == text.value_or("") ? made : putAgain(std::move(*made));
+            return encoded(*made) == text.value_or("") ? made : replace(text.value_or(""), std::move(*made), false);
         }
         if (text) {
             auto all = decodeAborted(*text);
@@ -40,7 +41,7 @@ public:
             if (m_segment.size <= kReadThroughMax && !m_core.config.compact &&
                 (first || m_core.snapshots.contains(m_segment.base))) {
                 auto made = fromBatches();
-                return !made || encoded(*made) == *text ? made : putAgain(std::move(*made));
+                return !made || encoded(*made) == *text ? made : replace(*text, std::move(*made), true);
             }
             if (&m_segment == &m_core.active()) // what was cut off the log
                 std::erase_if(all, [&](const auto& each) {
@@ -51,7 +52,7 @@ public:
                 return all;
         }
         auto made = fromBatches();
-        return made ? putAgain(std::move(*made)) : made;
+        return made ? replace(text.value_or(""), std::move(*made), text.has_value()) : made;
     }
 
 private:
@@ -62,11 +63,40 @@ private:
         return text;
     }
 
-    std::vector<AbortedTransaction> putAgain(std::vector<AbortedTransaction> made) {
+    /// The batches overrule the file only if they are intact. A damaged marker must not turn its transaction
+    /// into a committed one, because the records before the damage are still served.
+    std::vector<AbortedTransaction> replace(const std::string& text, std::vector<AbortedTransaction> made,
+                                            bool complete) {
+        auto stored = decodeAborted(text);
+        std::erase_if(stored, [this](const auto& each) { return each.lastOffset >= m_end; });
+        const bool onlyBehind = !complete && encoded(made).starts_with(encoded(stored));
+        if (!onlyBehind && !batchesAreIntact()) {
+            const Offset known = stored.empty() ? kNoOffset : stored.back().lastOffset;
+            std::ranges::copy_if(made, std::back_inserter(stored),
+                                 [&](const auto& each) { return !complete && each.lastOffset > known; });
+            return stored;
+        }
         auto path = m_segment.path(m_core.directory, ".txnindex");
         log::info("storage", "{} does not match the records: rebuilding it", path);
         m_core.pending.emplace_back(PutFileOp{std::move(path), encoded(made), true});
         return made;
+    }
+
+    bool batchesAreIntact() {
+        bool intact = true;
+        Offset next = m_segment.base;
+        const auto scanned = m_core.scan(m_segment, 0, [&](const BatchHeader& header, std::uint64_t position) {
+            intact = header.baseOffset >= next && header.baseOffset < m_end; // The checksum does not cover it.
+            next = intact ? header.nextOffset() : next;
+            if (!intact || (!header.hasProducer() && !header.transactional()))
+                return intact;
+            const auto bytes = m_core.readRange(m_segment, position, header.size());
+            const auto batch =
+                bytes ? protocol::RecordBatchView::parse(bytes->bytes()) : std::unexpected(bytes.error());
+            intact = batch && batch->crcValid();
+            return intact;
+        });
+        return scanned && intact;
     }
 
     /// The transaction's end, its beginning, and what was the oldest open one behind it.

@@ -183,6 +183,33 @@ private slots:
                 check(whole.substr(0, length));
     }
 
+    /// The records before a damaged batch are still served, so their transactions must keep their outcome.
+    void aDamagedBatchDoesNotOverruleTheIndexOfAbortedTransactions() {
+        const std::string path = "/data/1/orders-0/00000000000000000000.log";
+        QStringList wrong;
+        for (std::size_t byte = 0, size = 1; byte < size; ++byte) {
+            for (const bool clean : {true, false}) {
+                StorageRig rig;
+                QVERIFY(rig.open());
+                rig.create();
+                fill(rig);
+                rig.advance(milliseconds(60));
+                rig.log()->setHighWatermark(8);
+                rig.advance(seconds(61));
+                QVERIFY(!clean || rig.manager->shutdown(1));
+                rig.kill();
+                auto content = rig.disk.content(path).value();
+                size = content.size();
+                content[byte] = static_cast<char>(content[byte] ^ (clean ? 1 : 0x10));
+                rig.disk.setContent(path, content);
+                QVERIFY(rig.open());
+                if (rig.log()->logEndOffset() == 8 && abortedIn(rig) != kAborted)
+                    wrong << QString::fromStdString(fmt::format("byte {}, clean {}: {}", byte, clean, abortedIn(rig)));
+            }
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+    }
+
     /// The first release wrote the index only along with new entries of the offset index: beside a segment there may be
     /// none, or the beginning of one.
     void directoriesOfTheFirstReleaseAreWhole_data() {
