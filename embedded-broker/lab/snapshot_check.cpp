@@ -4,6 +4,7 @@
 #include "embedded-broker/control/channel.h"
 #include "embedded-broker/protocol/crc32c.h"
 #include "embedded-broker/protocol/record_batch.h"
+#include "embedded-broker/storage/epoch_cache.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -18,7 +19,8 @@ constexpr const char* kChecksumsFile = "/checksums.json";
 constexpr std::uint64_t kChecksumsBytesMax = 1U << 30;
 constexpr std::uint64_t kCheckedBytesAtOnce = 1U << 20;
 
-Result<ReplicaHealth> checkStoredSegment(Disk& disk, const std::string& path, Offset& next) {
+Result<ReplicaHealth> checkStoredSegment(Disk& disk, const std::string& path, const storage::EpochCache& epochs,
+                                         Offset& next) {
     const auto file = TRY(disk.open(path, OpenMode::Read));
     const auto size = TRY(file->size());
     auto health = ReplicaHealth::Whole;
@@ -32,6 +34,9 @@ Result<ReplicaHealth> checkStoredSegment(Disk& disk, const std::string& path, Of
                 return ReplicaHealth::Damaged;
             if (batch->baseOffset() > next)
                 health = ReplicaHealth::Gap;
+            if (const auto epoch = epochs.epochAt(batch->baseOffset());
+                epoch >= 0 && epoch != batch->partitionLeaderEpoch())
+                health = std::max(health, ReplicaHealth::OtherEpoch);
             next = std::max(next, batch->nextOffset());
         }
         at += walker.position();
@@ -109,9 +114,11 @@ ReplicaHealth checkStoredLog(Disk& disk, const std::string& directory, Offset& n
         if (const std::string_view name = entry.name; name.ends_with(".log"))
             if (const auto base = storage::parseInt(name.substr(0, name.size() - 4)))
                 segments.emplace(*base, fmt::format("{}/{}", directory, name));
+    const auto checkpoint = readWholeFile(disk, directory + "/leader-epoch-checkpoint").value_or("");
+    const auto epochs = storage::EpochCache::decode(checkpoint).value_or(storage::EpochCache());
     auto health = ReplicaHealth::Whole;
     for (const auto& [base, path] : segments)
-        health = std::max(health, checkStoredSegment(disk, path, next).value_or(ReplicaHealth::Damaged));
+        health = std::max(health, checkStoredSegment(disk, path, epochs, next).value_or(ReplicaHealth::Damaged));
     if (!segments.empty())
         next = std::max(next, segments.rbegin()->first); // The last segment may be empty.
     return health;

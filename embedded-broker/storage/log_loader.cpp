@@ -212,11 +212,13 @@ Result<LoadReport> readLog(LogCore& core, const LoadInput& input) {
         whole = core.active().indexLoaded = true; // the indexes of nothing need not be read
     } else if (trustsStop) {
         const auto end = endOfWhole(core, core.active());
-        whole = end.has_value();
+        // No checksum covers the last batch's offset, but a clean stop has noted where the log ended.
+        whole = end && (*end <= input.recoveryPoint || input.recoveryPoint <= core.active().base);
         if (whole)
             core.logEnd = *end;
         else
-            log::warning("storage", "{}: stopped cleanly, but {}", core.directory, end.error().message);
+            log::warning("storage", "{}: stopped cleanly, but {}", core.directory,
+                         end ? "it ends beyond its recovery point" : end.error().message);
     }
     if (!whole) {
         TRY(recoverSegments(core, trustsStop ? core.active().base : core.metadataLog() ? 0 : trusted, input, report));
