@@ -32,5 +32,7 @@ if(SAMSA_BUILD_DESKTOP)
   samsa_fuzz(input_fuzz SOURCES "${PROJECT_SOURCE_DIR}/ui/shell/location.cpp"
     LIBS models_alerts models_compose models_connections models_maintenance models_prometheus models_search models_sql
       models_state)
-  samsa_fuzz(services_fuzz LIBS app_commands app_registry models_connect models_deadletters models_ksql models_secrets)
+  samsa_fuzz(services_fuzz SOURCES no_checksum.cpp
+    LIBS app_cli app_commands app_registry broker_protocol models_backup models_changes models_connect models_deadletters
+      models_ksql models_secrets models_wire)
 endif()

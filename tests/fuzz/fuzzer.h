@@ -44,4 +44,10 @@ bool any(const Outcomes&... outcomes) {
     return (static_cast<bool>(outcomes) || ...);
 }
 
+/// Makes one entry of several parsers, which all get the same input.
+template <auto... kParsers>
+bool anyOf(std::string_view input) {
+    return any(kParsers(input)...);
+}
+
 } // namespace tests::fuzz

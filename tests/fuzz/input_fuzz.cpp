@@ -1,4 +1,7 @@
-// What people type, paste or import.
+// What people type, paste or import, and the replies to a new connection.
+#include "embedded-broker/base/jaas.h"
+#include "embedded-broker/base/java_properties.h"
+#include "embedded-broker/platform/socket.h"
 #include "models/alerts/webhook_sender.h"
 #include "models/base/moment.h"
 #include "models/base/typed_words.h"
@@ -8,6 +11,7 @@
 #include "models/maintenance/quotas.h"
 #include "models/masking/masks.h"
 #include "models/network/route.h"
+#include "models/network/socks5.h"
 #include "models/prometheus/prometheus_settings.h"
 #include "models/replay/edits.h"
 #include "models/replay/file_source.h"
@@ -15,10 +19,15 @@
 #include "models/replay/replay_control.h"
 #include "models/search/expression.h"
 #include "models/search/pattern.h"
+#include "models/sql/formula.h"
 #include "models/sql/json_fields.h"
+#include "models/state/saved_plan.h"
 #include "models/state/state_file.h"
+#include "models/wire/sasl.h"
 #include "tests/fuzz/fuzzer.h"
 #include "ui/shell/location.h"
+
+#include <ranges>
 
 namespace tests::fuzz {
 namespace {
@@ -58,11 +67,34 @@ bool parseCondition(std::string_view input) {
     return true;
 }
 
+/// An SQL expression, and the value of the message that it is calculated for.
+bool parseFormula(std::string_view input) {
+    const auto formula = sql::Formula::compile(QString::fromStdString(takeField(input)));
+    sql::JsonFields fields;
+    const auto names = fields.names(input);
+    sql::Rows rows(names.size());
+    rows.addRow();
+    (void)fields.pick(input, false, names, rows, 0);
+    if (!formula)
+        return false;
+    serdes::JsonValue document;
+    const bool isJson = serdes::readJson(bytesOf(input), &document);
+    std::vector<serdes::JsonValue> values;
+    for (const auto& wanted : (*formula)->inputs()) {
+        const auto* field = isJson ? document.find(wanted.name.toStdString()) : nullptr;
+        values.push_back(field != nullptr ? *field : serdes::JsonValue::string(std::string(input)));
+    }
+    return (*formula)->evaluate(values).has_value();
+}
+
 Seeds conditionSeeds() {
     return {joinFields({R"(value.total > 3e2 && !(value.lines[*].sku in ["A", "B"]) or value["a b"] =~ "(?i)x")",
                         R"({"total":301.5,"lines":[{"sku":"\u0041"}],"a b":"X"})"}),
             joinFields({R"(key startsWith "k" && headers.h == "1" && timestamp >= "2 h ago" && size > 1)",
-                        "\x18\0\0\0\2k\2v\2\2h\2\x31"s})};
+                        "\x18\0\0\0\2k\2v\2\2h\2\x31"s}),
+            joinFields({"total * 100 + (value->>'lines[#-1].n')", R"({"total":19.99,"lines":[null,{"n":2}]})"}),
+            joinFields({"json_array(value->'$.text.a'->0, moment('2 h ago'), (SELECT sum(1.5)))",
+                        R"({"text":"{\"a\":[true]}"})"})};
 }
 
 /// A file to import. The first byte chooses its name.
@@ -108,7 +140,7 @@ bool parseState(std::string_view input) {
     const auto read = state::fromFileContent(bytesOf(input));
     if (read)
         (void)state::toYaml(*read);
-    return read.has_value();
+    return any(read, state::readSavedPlan(QString::fromUtf8(bytesOf(input))));
 }
 
 Seeds stateSeeds() {
@@ -121,16 +153,54 @@ acls:
   - {principal: "User:billing", resource: topic, name: orders, operations: [Read]}
 quotas:
   - {user: billing, limits: {consumer_byte_rate: 10MB/s}}
-)"};
+)",
+            R"({"samsaPlan":1,"plan":{},"reliesOn":{},"source":{"kinds":[],"prefixes":["o"],)"
+            R"("state":"version: 1\ntopics:\n  orders: {partitions: 6, replicas: 3}\n"}})"};
+}
+
+/// Whether parsePasted() would find a setting such as ssl.truststore.location, and open a file of this machine.
+/// The escapes of properties and of JAAS can spell that name, so this undoes them in the same steps.
+bool namesFile(QString text) {
+    const auto isLocation = [](const std::string& words) {
+        return QString::fromStdString(words).contains(u"location", Qt::CaseInsensitive);
+    };
+    const auto hasLocationOption = [&](const std::string& entry) {
+        const auto jaas = broker::parseJaas(entry);
+        return jaas && std::ranges::any_of(std::views::keys(jaas->options), isLocation);
+    };
+    const std::string clean = text.remove(QChar(0xFEFF)).replace(u"\r\n"_qs, u"\n"_qs).trimmed().toStdString();
+    return std::ranges::any_of(broker::readJavaProperties(broker::utf8OfProperties(clean)), [&](const auto& setting) {
+        // librdkafka ends a name at a NUL, so it could be plugin.library.paths, which loads a library.
+        return isLocation(setting.name) || setting.name.contains('\0') || hasLocationOption(setting.written) ||
+               hasLocationOption(QString::fromStdString(setting.value).trimmed().toStdString());
+    });
 }
 
 /// What is pasted into a connection. Neither parser connects to anything.
 bool parseConnection(std::string_view input) {
     const QString text = QString::fromUtf8(bytesOf(input));
-    // A setting such as ssl.truststore.location would open a file of this machine, and an escape could spell its name.
-    if (text.contains(u"location", Qt::CaseInsensitive) || text.contains(u'\\'))
+    if (namesFile(text))
         return false;
     return any(connections::parsePasted(text), network::Route::parse(text));
+}
+
+/// A broker's two messages of a SCRAM login.
+bool parseScramReplies(std::string_view input) {
+    wire::ScramClient scram(wire::Security::Sasl::ScramSha256, "alice", "secret", "a");
+    (void)scram.next(bytesOf(takeField(input)));
+    return scram.finish(bytesOf(input)).has_value();
+}
+
+/// All that a SOCKS5 proxy says. It waits in a pair of sockets, which have no address.
+bool parseProxyReplies(std::string_view input) {
+    const auto [ours, proxy] = platform::socketPair();
+    require(ours && proxy, "a pair of sockets can be created");
+    (void)platform::send(proxy.get(), input.data(), input.size());
+    platform::endSending(proxy.get());
+    network::Route route;
+    route.user = u"me"_qs;
+    return network::greet(ours.get(), route, {}, {}, -1) &&
+           network::askFor(ours.get(), u"example.org"_qs, 9092, {}, {}, -1);
 }
 
 Seeds connectionSeeds() {
@@ -140,7 +210,10 @@ Seeds connectionSeeds() {
             "Endpoint=sb://shop.example.org/;SharedAccessKeyName=a;SharedAccessKey=b",
             "socks5://me:p%40ss@example.org:1080",
             "ssh://me@example.org",
-            "kubernetes://prod/kafka?cluster=shop"};
+            "kubernetes://prod/kafka?cluster=shop",
+            "bootstrap\\u002eservers=a.example.org:9093,\\\n  b.example.org:9093\nclient.id=a\\tb\n",
+            joinFields({"r=ab,s=c2FsdA==,i=4096", "v=joKcTQ4hQSCdOxhu9dN4tXEJkuXVkbA+CCpBci9NdQQ="}),
+            "\5\2\1\0\5\0\0\3\1p\0\7"s};
 }
 
 /// The short values of options and fields.
@@ -178,9 +251,12 @@ Seeds wordSeeds() {
 } // namespace
 
 std::vector<Entry> entries() {
-    return {{"conditions", parseCondition, conditionSeeds},    {"imports", parseImport, importSeeds},
-            {"placeholders", parseDraft, draftSeeds},          {"state-files", parseState, stateSeeds},
-            {"connections", parseConnection, connectionSeeds}, {"words", parseWords, wordSeeds}};
+    return {{"conditions", anyOf<parseCondition, parseFormula>, conditionSeeds},
+            {"imports", parseImport, importSeeds},
+            {"placeholders", parseDraft, draftSeeds},
+            {"state-files", parseState, stateSeeds},
+            {"connections", anyOf<parseConnection, parseScramReplies, parseProxyReplies>, connectionSeeds},
+            {"words", parseWords, wordSeeds}};
 }
 
 } // namespace tests::fuzz
