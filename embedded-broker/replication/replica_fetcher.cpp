@@ -49,6 +49,16 @@ bool lacksRecords(const Payload& records, Offset end) {
     });
 }
 
+/// Whether the first of these batches continues the log, but in an earlier epoch than the log ends with.
+bool hasEarlierEpoch(const Payload& records, const storage::Log& log) {
+    const auto* slice = records.empty() ? nullptr : std::get_if<Slice>(&records.parts().front());
+    if (slice == nullptr)
+        return false;
+    const auto batch = protocol::RecordBatchView::parse(slice->bytes());
+    return batch && batch->baseOffset() >= log.logEndOffset() && batch->partitionLeaderEpoch() >= 0 &&
+           batch->partitionLeaderEpoch() < log.latestEpoch();
+}
+
 /// Whether the batch at `offset` differs from `other` only in its epoch.
 bool differsInEpoch(storage::Log& log, Offset offset, const PeekedBatch& other) {
     const auto bytes = log.readBytes(offset, 1, log.logEndOffset()).value_or(Slice());
@@ -357,6 +367,8 @@ void ReplicaFetcher::take(const Key& key, State& state, const PartitionAnswer& a
         state.backoff = Duration{0};
         return present(key, state);
     }
+    if (hasEarlierEpoch(answer.records.payload, held))
+        checkLastEpoch(key, state, answer.logStartOffset, answer.highWatermark);
     if (!answer.records.empty())
         append(key, state, answer.records.payload);
     else
@@ -414,6 +426,30 @@ void ReplicaFetcher::copyFromStart(const Key& key, State& state, Offset leaderSt
     state.since = m_sent; // A late answer for the old end would pass for a log that compaction has left a gap in.
     waitForSync(key, state);
     backOff(key, state);
+}
+
+/// A flipped bit may have raised the last batch's epoch to one that the leader has further on. The leader then sees no
+/// divergence, but its next batch cannot be appended. Its copy of the last batch shows which side is wrong.
+void ReplicaFetcher::checkLastEpoch(const Key& key, State& state, Offset leaderStart, Offset leaderCommitted) {
+    const Offset end = state.partition->log().logEndOffset();
+    const auto compare = [=, this, alive = m_alive, asked = state.leaderEpoch](std::optional<PeekedBatch> batch) {
+        if (!*alive || !batch)
+            return;
+        const auto it = m_states.find(key);
+        if (it == m_states.end() || it->second.leaderEpoch != asked)
+            return;
+        State& now = it->second;
+        auto& log = now.partition->log();
+        const LeaderEpoch epoch = batch->epoch;
+        if (log.logEndOffset() != end || !differsInEpoch(log, batch->baseOffset, *batch) ||
+            log.endOffsetForEpoch(epoch).endOffset != batch->baseOffset)
+            return;
+        now.peeked = std::move(batch);
+        cut(key, now, epoch, end, leaderStart, leaderCommitted);
+        waitForSync(key, now);
+        backOff(key, now);
+    };
+    peekBatch(m_seams.link, m_leader, key.first, key.second, end - 1, compare);
 }
 
 void ReplicaFetcher::cut(const Key& key, State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderStart,
