@@ -150,14 +150,21 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
     }
     for (const auto& [id, write] : m_stage.history.writes)
         if (write.outcome == Outcome::Done && lost.contains(write.place))
-            m_topicsWithLoss.insert(write.place.topicId);
+            m_topicsWithLoss[write.place.topicId].nodes.insert(node);
     m_stage.history.destroyed.merge(lost);
     return true;
 }
 
+void Damage::lossReportedBy(int node) {
+    for (auto& [topic, loss] : m_topicsWithLoss)
+        loss.reported = loss.reported || loss.nodes.contains(node);
+}
+
 void Damage::excuseNoSilentLoss() {
     std::erase_if(m_stage.history.destroyed, [this](const Place& place) {
-        return m_topicsWithLoss.contains(place.topicId) && m_lab.image().topic(place.topicId) != nullptr;
+        const auto loss = m_topicsWithLoss.find(place.topicId);
+        return loss != m_topicsWithLoss.end() && !loss->second.reported &&
+               m_lab.image().topic(place.topicId) != nullptr;
     });
 }
 

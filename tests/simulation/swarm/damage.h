@@ -24,8 +24,9 @@ public:
     /// A rewind has replaced all disks.
     void forget();
     [[nodiscard]] bool any() const { return m_any; }
-    /// For a cluster that has reported no loss: nothing may be missing, then. That is possible although a partition's
-    /// only in-sync replica was destroyed, if that had just asked for another one to join it.
+    void lossReportedBy(int node);
+    /// Nothing may be missing from a topic unless a broker that lost it has said so. That is possible although a
+    /// partition's only in-sync replica was destroyed, if that had just asked for another one to join it.
     void excuseNoSilentLoss();
     /// The controller still has the registration from before the damage. Fetches that the node sent before may yet
     /// arrive, and make it the only in-sync replica of a partition that is moved to it alone. Or a bit has flipped,
@@ -45,7 +46,11 @@ private:
     bool m_flipped = false;
     bool m_any = false;
     broker::BrokerEpoch m_victimEpoch = -1;
-    std::set<broker::Uuid> m_topicsWithLoss;
+    struct Loss {
+        std::set<int> nodes;
+        bool reported = false;
+    };
+    std::map<broker::Uuid, Loss> m_topicsWithLoss;
     std::map<int, std::map<std::string, std::string>> m_copies;
 };
 

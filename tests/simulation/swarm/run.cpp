@@ -91,7 +91,8 @@ public:
         m_nodes.onFailure = [this](int node, const broker::Error& error) {
             m_stage.print(node, "has failed: " + error.message);
             m_lastFailure = error.message;
-            if (!m_steps.damage.followAdvice(node, error.message) && !m_steps.disksHaveFailed())
+            const bool excused = error.code == broker::ErrorCode::NoSpace || m_steps.failedSyncs().contains(node);
+            if (!m_steps.damage.followAdvice(node, error.message) && !excused)
                 m_stage.fail("exit", fmt::format("node {} has failed: {}", node, error.message));
         };
         broker::log::onNotice([this](std::string_view sentence) { hear(sentence); });
@@ -152,9 +153,11 @@ private:
         m_torn = m_torn || std::ranges::any_of(m_nodes.disk(node).torn(), [&](const std::string& path) {
                      return path.ends_with(".log") && sentence.starts_with(path.substr(0, path.rfind('/')) + " ");
                  });
-        m_lossReported = m_lossReported || sentence.contains("are lost") || sentence.contains("may be lost");
-        const bool harmless = sentence.contains("have no leader") || sentence.contains("no partition is waiting");
-        if (!harmless && !m_torn && !m_steps.disksHaveFailed() && !m_steps.damage.any() && m_alarm.empty())
+        if (sentence.contains("are lost") || sentence.contains("may be lost"))
+            m_steps.damage.lossReportedBy(node);
+        const bool harmless = sentence.contains("have no leader") || sentence.contains("no partition is waiting") ||
+                              sentence.starts_with("the disk is full");
+        if (!harmless && !m_torn && m_steps.failedSyncs().empty() && !m_steps.damage.any() && m_alarm.empty())
             m_alarm = sentence;
     }
 
@@ -254,7 +257,7 @@ private:
                 return;
             rounds = moveAllLeaders();
         }
-        if (awaitQueue() && !m_lossReported)
+        if (awaitQueue())
             m_steps.damage.excuseNoSilentLoss();
     }
 
@@ -277,7 +280,6 @@ private:
     Report m_report;
     std::string m_lastFailure;
     std::string m_alarm;
-    bool m_lossReported = false;
     bool m_torn = false;
 };
 

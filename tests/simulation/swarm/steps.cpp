@@ -152,9 +152,11 @@ Steps::Taken Steps::onLinks(const Target& target) {
 Steps::Taken Steps::onDisks(const Target& target) {
     const auto& verb = target.verb;
     auto& disk = m_nodes.disk(target.node);
-    if (verb == "disk-full" || verb == "fail-sync") {
-        m_disksHaveFailed = true;
-        verb == "disk-full" ? disk.setFull(true) : disk.failNextSync();
+    if (verb == "disk-full") {
+        disk.setFull(true);
+    } else if (verb == "fail-sync") {
+        m_failedSyncs.insert(target.node);
+        disk.failNextSync();
     } else if (verb == "disk-free") {
         forAllNodes([this](int node) { m_nodes.disk(node).setFull(false); });
     } else if (verb == "drop-cache") {

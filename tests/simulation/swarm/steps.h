@@ -17,7 +17,8 @@ public:
     /// Ends every fault, and starts every node.
     void heal();
 
-    [[nodiscard]] bool disksHaveFailed() const { return m_disksHaveFailed; }
+    /// The nodes whose disks were told to fail a sync.
+    [[nodiscard]] const std::set<int>& failedSyncs() const { return m_failedSyncs; }
 
     Lab lab;
     Damage damage;
@@ -60,7 +61,7 @@ private:
     std::optional<Saved> m_snapshot;
     simulation::SimRewindMarks m_marks;
     bool m_rewound = false;
-    bool m_disksHaveFailed = false;
+    std::set<int> m_failedSyncs;
 };
 
 } // namespace tests::swarm
