@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
 #include <utility>
 
 namespace broker::storage {
@@ -15,14 +16,57 @@ namespace {
 constexpr std::uint64_t kReadThroughMax = 4U << 20;
 constexpr std::uint64_t kReadOnceMax = 64U << 20;
 
+Offset endOfSegment(const LogCore& core, const Segment& segment) {
+    const auto next = core.segments.upper_bound(segment.base);
+    return next == core.segments.end() ? core.logEnd : next->first;
+}
+
+/// Verifies the batches that transactions depend on. It reads each segment at most once.
+class IntactSegments {
+public:
+    explicit IntactSegments(LogCore& core)
+        : m_core(core) {}
+
+    bool between(Offset from, Offset to) {
+        return std::all_of(m_core.segments.lower_bound(from), m_core.segments.lower_bound(to), [&](const auto& each) {
+            const auto [known, isNew] = m_known.try_emplace(each.first);
+            if (isNew)
+                known->second = verify(*each.second);
+            return known->second;
+        });
+    }
+
+private:
+    bool verify(Segment& segment) {
+        const Offset end = endOfSegment(m_core, segment);
+        bool intact = true;
+        Offset next = segment.base;
+        const auto scanned = m_core.scan(segment, 0, [&](const BatchHeader& header, std::uint64_t position) {
+            intact = header.baseOffset >= next && header.baseOffset < end; // The checksum does not cover it.
+            next = intact ? header.nextOffset() : next;
+            if (!intact || (!header.hasProducer() && !header.transactional()))
+                return intact;
+            const auto bytes = m_core.readRange(segment, position, header.size());
+            const auto batch =
+                bytes ? protocol::RecordBatchView::parse(bytes->bytes()) : std::unexpected(bytes.error());
+            intact = batch && batch->crcValid();
+            return intact;
+        });
+        return scanned && intact;
+    }
+
+    LogCore& m_core;
+    std::map<Offset, bool> m_known;
+};
+
 class AbortedOfSegment {
 public:
-    AbortedOfSegment(LogCore& core, Segment& segment)
+    AbortedOfSegment(LogCore& core, Segment& segment, IntactSegments& intact)
         : m_core(core)
-        , m_segment(segment) {
-        const auto next = core.segments.upper_bound(segment.base);
-        m_end = next == core.segments.end() ? core.logEnd : next->first;
-    }
+        , m_segment(segment)
+        , m_intact(intact)
+        , m_from(segment.base)
+        , m_end(endOfSegment(core, segment)) {}
 
     Result<std::vector<AbortedTransaction>> read(bool complete) {
         const auto text = readWholeFile(m_core.context.disk, m_segment.path(m_core.directory, ".txnindex"));
@@ -70,7 +114,7 @@ private:
         auto stored = decodeAborted(text);
         std::erase_if(stored, [this](const auto& each) { return each.lastOffset >= m_end; });
         const bool onlyBehind = !complete && encoded(made).starts_with(encoded(stored));
-        if (!onlyBehind && !batchesAreIntact()) {
+        if (!onlyBehind && !m_intact.between(m_from, m_end)) {
             const Offset known = stored.empty() ? kNoOffset : stored.back().lastOffset;
             std::ranges::copy_if(made, std::back_inserter(stored),
                                  [&](const auto& each) { return !complete && each.lastOffset > known; });
@@ -80,23 +124,6 @@ private:
         log::info("storage", "{} does not match the records: rebuilding it", path);
         m_core.pending.emplace_back(PutFileOp{std::move(path), encoded(made), true});
         return made;
-    }
-
-    bool batchesAreIntact() {
-        bool intact = true;
-        Offset next = m_segment.base;
-        const auto scanned = m_core.scan(m_segment, 0, [&](const BatchHeader& header, std::uint64_t position) {
-            intact = header.baseOffset >= next && header.baseOffset < m_end; // The checksum does not cover it.
-            next = intact ? header.nextOffset() : next;
-            if (!intact || (!header.hasProducer() && !header.transactional()))
-                return intact;
-            const auto bytes = m_core.readRange(m_segment, position, header.size());
-            const auto batch =
-                bytes ? protocol::RecordBatchView::parse(bytes->bytes()) : std::unexpected(bytes.error());
-            intact = batch && batch->crcValid();
-            return intact;
-        });
-        return scanned && intact;
     }
 
     /// The transaction's end, its beginning, and what was the oldest open one behind it.
@@ -131,13 +158,12 @@ private:
     /// before it say so.
     Result<std::vector<AbortedTransaction>> fromBatches() {
         ProducerStates states;
-        auto from = m_segment.base;
         const auto snapshot = readWholeFile(m_core.context.disk, m_segment.path(m_core.directory, ".snapshot"));
         if (!snapshot || !states.decode(*snapshot, {})) {
             states.clear();
-            from = m_core.segments.begin()->first;
+            m_from = m_core.segments.begin()->first;
         }
-        TRY(m_core.applyBatches(states, from, m_end));
+        TRY(m_core.applyBatches(states, m_from, m_end));
         auto all = states.aborted();
         std::erase_if(all, [&](const auto& each) { return each.lastOffset < m_segment.base; });
         return all;
@@ -145,7 +171,9 @@ private:
 
     LogCore& m_core;
     Segment& m_segment;
-    Offset m_end = 0;
+    IntactSegments& m_intact;
+    Offset m_from; ///< The first offset that fromBatches() has read.
+    Offset m_end;
 };
 
 /// Whether anything says that transactions ended in this log, or began. Most logs never had one.
@@ -173,10 +201,11 @@ Result<void> readAborted(LogCore& core, const std::set<Offset>& indexes, bool co
             had = hadTransactions(core, indexes);
         return *had;
     };
+    IntactSegments intact(core);
     for (const auto& [base, segment] : core.segments) {
         if (!mayHave(base, *segment))
             continue;
-        const auto all = TRY(AbortedOfSegment(core, *segment).read(complete));
+        const auto all = TRY(AbortedOfSegment(core, *segment, intact).read(complete));
         for (const auto& each : all)
             core.producers.addAborted(each);
     }

@@ -45,10 +45,11 @@ private:
 /// One segment is read from `from` on. Returns where the last whole, right batch ends.
 class SegmentCheck {
 public:
-    SegmentCheck(LogCore& core, Segment& segment, Offset recoveryPoint, JournalCursor& journal)
+    SegmentCheck(LogCore& core, Segment& segment, Offset recoveryPoint, Offset cleanEnd, JournalCursor& journal)
         : m_core(core)
         , m_segment(segment)
         , m_recoveryPoint(recoveryPoint)
+        , m_cleanEnd(cleanEnd)
         , m_journal(journal) {}
 
     /// `expected` = next offset (kNoOffset = any); on return the next one after the segment.
@@ -106,6 +107,8 @@ private:
         const auto following = TRY(batchAt(position + header.size()));
         const auto next = parseBatchHeader(following.bytes());
         if (oneBitOff) {
+            if (!next && expected + (header.nextOffset() - header.baseOffset) == m_cleanEnd)
+                return false;
             // With nothing behind it, it gets the benefit of the doubt: a compacted log may well end that way.
             const auto later = m_core.segments.upper_bound(m_segment.base);
             return next ? next->baseOffset >= header.nextOffset()
@@ -164,6 +167,7 @@ private:
     LogCore& m_core;
     Segment& m_segment;
     const Offset m_recoveryPoint;
+    const Offset m_cleanEnd; ///< Where the log ended at a clean stop, or kNoOffset.
     JournalCursor& m_journal;
     Slice m_chunk;
     std::uint64_t m_chunkAt = 0;
@@ -214,6 +218,7 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
     LeaderEpoch epoch = kNoEpoch;
     Offset expected = at->first;
     JournalCursor journal(input.journaled);
+    const Offset cleanEnd = input.clean ? input.recoveryPoint : kNoOffset;
     bool whole = true;
     for (; at != core.segments.end(); ++at) {
         auto& segment = *at->second;
@@ -238,7 +243,8 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
         epoch = core.epochs.latest();
         segment.indexLoaded = true;
         segment.indexDirty = true;
-        const auto end = TRY(SegmentCheck(core, segment, recoveryPoint, journal).run(from, expected, epoch, report));
+        const auto end =
+            TRY(SegmentCheck(core, segment, recoveryPoint, cleanEnd, journal).run(from, expected, epoch, report));
         segment.found.noteRight(from, end, expected);
         if (end < segment.size) {
             log::warning("storage", "{}: {} bytes after byte {} are not complete batches: truncated",

@@ -67,11 +67,14 @@ Result<bool> TimestampSearch::findBatch() {
         const auto passed = static_cast<std::uint32_t>(std::clamp<Offset>(
             std::max(m_next, core.logStart) - segment.base, 0, std::numeric_limits<std::int32_t>::max()));
         const auto from = segment.offsets.positionFor(std::max(segment.times.offsetBefore(*m_timestamp), passed));
+        Offset skipped = kNoOffset;
         TRY(core.scan(segment, from, [&](const BatchHeader& header, std::uint64_t position) {
             if (header.baseOffset >= upTo)
                 return false;
             if (header.maxTimestamp < *m_timestamp || header.nextOffset() <= std::max(m_next, core.logStart)) {
-                m_next = std::max(m_next, header.nextOffset()); // After a wait for the disk, it goes on from here.
+                // The search resumes here after a wait for the disk. Headers are unverified, so two have to agree.
+                m_next = std::max(m_next, std::min(skipped, header.baseOffset));
+                skipped = header.nextOffset();
                 return true;
             }
             found.emplace(header, position);

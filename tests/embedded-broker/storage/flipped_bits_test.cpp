@@ -1,4 +1,5 @@
 // A bit of a file is not as it was written when the process comes back.
+#include "embedded-broker/storage/timestamp_search.h"
 #include "tests/embedded-broker/storage/storage_rig.h"
 #include "tests/support/test_registry.h"
 
@@ -212,6 +213,31 @@ private slots:
             QVERIFY2(crashed.rig.log()->logEndOffset() == 13, qPrintable(QString::number(bit)));
             QVERIFY2(crashed.rig.manager->previousBrokerEpoch() == -1, qPrintable(QString::number(bit)));
         }
+    }
+
+    void aCleanStopTellsAFlippedOffsetFromAGapAtTheEnd() {
+        for (std::size_t bit = 0; bit <= 64; ++bit) {
+            Crashed follower{0, 10, 13};
+            QVERIFY(follower.rig.open() && follower.rig.manager->shutdown(7));
+            follower.rig.kill();
+            const bool flips = bit < 64;
+            if (flips)
+                follower.flip(2, bit);
+            QVERIFY(follower.rig.open());
+            QVERIFY2(follower.rig.log()->logEndOffset() == (flips ? 13 : 16), qPrintable(QString::number(bit)));
+            QCOMPARE(follower.rig.manager->previousBrokerEpoch(), BrokerEpoch{flips ? -1 : 7});
+        }
+    }
+
+    void aSearchByTimePassesADamagedHeader() {
+        Stopped stopped;
+        stopped.flip(kSegment, protocol::batch_layout::kLastOffsetDelta + 1, 4);
+        stopped.start();
+        TimestampSearch search(*stopped.rig.log(), 1'700'000'001'000, 30);
+        while (search.next())
+            search.look(SIZE_MAX);
+        QVERIFY(search.result() && *search.result());
+        QCOMPARE((*search.result())->offset, 3);
     }
 
     void aGapIsNotTakenForAFlippedOffset() {

@@ -210,6 +210,29 @@ private slots:
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
     }
 
+    /// Without producer snapshots, as after a rewind, the index is compared with the earlier segments too.
+    void aDamagedEarlierSegmentDoesNotOverruleTheIndex() {
+        StorageRig rig;
+        QVERIFY(rig.open());
+        rig.create();
+        produce(rig, 1, 0);
+        QVERIFY(rig.log()->roll());
+        produce(rig, 1, 1);
+        endTransaction(rig, 1, false);
+        rig.settle();
+        QVERIFY(rig.manager->shutdown(1));
+        rig.kill();
+        for (const auto& file : rig.disk.files())
+            if (file.ends_with(".snapshot"))
+                QVERIFY(rig.disk.remove(file));
+        const std::string path = "/data/1/orders-0/00000000000000000000.log";
+        auto content = rig.disk.content(path).value();
+        content[5] ^= 1; // the first batch's offset
+        rig.disk.setContent(path, content);
+        QVERIFY(rig.open());
+        QCOMPARE(abortedIn(rig), std::string("1:0-2/3 "));
+    }
+
     /// The first release wrote the index only along with new entries of the offset index: beside a segment there may be
     /// none, or the beginning of one.
     void directoriesOfTheFirstReleaseAreWhole_data() {
