@@ -33,10 +33,10 @@ Result<ReplicaHealth> checkStoredSegment(Disk& disk, const std::string& path, co
             if (!batch->crcValid())
                 return ReplicaHealth::Damaged;
             if (batch->baseOffset() > next)
-                health = ReplicaHealth::Gap;
+                health = std::max(health, ReplicaHealth::Gap);
             if (const auto epoch = epochs.epochAt(batch->baseOffset());
                 epoch >= 0 && epoch != batch->partitionLeaderEpoch())
-                health = std::max(health, ReplicaHealth::OtherEpoch);
+                health = ReplicaHealth::OtherEpoch;
             next = std::max(next, batch->nextOffset());
         }
         at += walker.position();

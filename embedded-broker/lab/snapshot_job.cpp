@@ -133,6 +133,13 @@ bool mayHaveForked(const std::vector<const RecoveredReplica*>& replicas, const m
     });
 }
 
+std::unexpected<Error> replicasDiffer(const TopicPartition& partition) {
+    return fail(ErrorCode::Unavailable,
+                fmt::format("the replicas of {} differ, and none is in sync; start all brokers, wait until it has "
+                            "a leader, and try again",
+                            storage::directoryName(partition)));
+}
+
 /// Every in-sync or eligible replica had all committed records, so the one that is ahead of the others has them,
 /// unless its files are damaged. A restore would copy that damage to all replicas.
 Result<const RecoveredReplica*> bestReplica(Disk& disk, RecoveredCluster& cluster, const TopicPartition& partition,
@@ -142,25 +149,28 @@ Result<const RecoveredReplica*> bestReplica(Disk& disk, RecoveredCluster& cluste
         if (replica.topicId == topicId && state.hasReplica(replica.node))
             candidates.push_back(&replica);
     const auto isComplete = [&state](const RecoveredReplica* one) { return hadAllCommittedRecords(state, one->node); };
+    const auto isShort = [&](NodeId node) { return cluster.shortLogs.contains({node, partition}); };
     if (std::ranges::any_of(candidates, isComplete))
         std::erase_if(candidates, std::not_fn(isComplete));
-    else if (mayHaveForked(candidates, state))
-        return fail(ErrorCode::Unavailable,
-                    fmt::format("the replicas of {} differ, and none is in sync; start all brokers, wait until it has "
-                                "a leader, and try again",
-                                storage::directoryName(partition)));
+    else if (mayHaveForked(candidates, state) ||
+             (candidates.size() > 1 && std::ranges::any_of(state.lastKnownElr, isShort)))
+        return replicasDiffer(partition);
     const auto* best = takeFurthestReplica(candidates, state.leader);
     auto health = best == nullptr ? ReplicaHealth::Whole : checkReplica(disk, cluster, partition, *best);
     while (health != ReplicaHealth::Whole && !candidates.empty()) {
         const auto* other = takeFurthestReplica(candidates, state.leader);
-        if (health == ReplicaHealth::Gap && best->position.aheadOf(other->position))
+        const bool isBehind = best->position.aheadOf(other->position);
+        if (isBehind && health == ReplicaHealth::Gap)
             break;
+        if (isBehind && !isComplete(other))
+            return replicasDiffer(partition); // It may lack records that only the damaged replica has.
         if (const auto found = checkReplica(disk, cluster, partition, *other); found < health) {
             best = other;
             health = found;
         }
     }
-    if (health == ReplicaHealth::Damaged)
+    // A lone replica can live with a wrong epoch. Several would each wait for another to repair it.
+    if (health == ReplicaHealth::Damaged || (health == ReplicaHealth::OtherEpoch && state.replicas.size() > 1))
         return fail(
             ErrorCode::Corrupt,
             fmt::format("every in-sync replica of {} is damaged; delete the topic, or rewind to an earlier snapshot",

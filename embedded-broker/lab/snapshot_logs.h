@@ -107,7 +107,7 @@ Result<void> endSessions(OfflineLogs& open, LeaderEpoch epoch, RewindMarks* mark
 
 /// A gap is damage unless the replica fetched records that its leader had compacted. With OtherEpoch, a batch
 /// disagrees with leader-epoch-checkpoint, but its records are intact.
-enum class ReplicaHealth : std::uint8_t { Whole, OtherEpoch, Gap, Damaged };
+enum class ReplicaHealth : std::uint8_t { Whole, Gap, OtherEpoch, Damaged };
 
 /// Reads every batch of a partition's directory. `next` is the first offset to expect, and becomes the log's end.
 ReplicaHealth checkStoredLog(Disk& disk, const std::string& directory, Offset& next);

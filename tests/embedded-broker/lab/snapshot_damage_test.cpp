@@ -3,6 +3,7 @@
 #include "embedded-broker/base/file_copy.h"
 #include "embedded-broker/cluster/rewind_commit.h"
 #include "embedded-broker/cluster/snapshot_copy.h"
+#include "embedded-broker/protocol/record_batch.h"
 #include "tests/embedded-broker/lab/snapshot_rig.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/test_registry.h"
@@ -115,6 +116,40 @@ private slots:
         LAB_OK(m_rig->act(Action::StartNode, 3));
         QVERIFY2(flipped.contains(m_tp.topic + "-0 is damaged"), flipped.c_str());
         QVERIFY2(shortened.contains(m_tp.topic + "-0 is damaged"), shortened.c_str());
+    }
+
+    /// The other replica lacks a record, so neither is fit to be copied to both.
+    void aSnapshotIsRefusedIfTheLastInSyncReplicaIsDamaged() {
+        m_tp.topic += "-pair";
+        LAB_OK(
+            m_rig->client().createTopic(m_tp.topic, {.settings = {{"min.insync.replicas", "1"}}, .replicas = {3, 2}}));
+        LAB_OK(write("a"));
+        LAB_OK(m_rig->act(Action::StopNode, 2));
+        LAB_OK(write("b"));
+        const auto segment = paths().logDirectory(3) + firstSegment();
+        LAB_OK(m_rig->act(Action::StopNode, 3));
+        const auto bytes = LAB_VALUE(broker::cluster::readFile(segment, 1U << 20));
+        auto flipped = bytes;
+        flipped.at(broker::protocol::batch_layout::kPartitionLeaderEpoch + 2) ^= 1;
+        const auto refusalWith = [&](const std::string& content) {
+            std::ofstream(segment, std::ios::binary) << content;
+            auto refused = refusal(snapshot("epoch"));
+            std::ofstream(segment, std::ios::binary) << bytes;
+            return refused;
+        };
+        const auto whileInSync = refusalWith(flipped);
+        // After an unclean start, broker 3 is not even eligible until broker 2 is back.
+        for (const auto* mark : {"/.kafka_cleanshutdown", "/samsa.broker-epoch"})
+            std::filesystem::remove(paths().logDirectory(3) + mark);
+        LAB_OK(m_rig->act(Action::StartNode, 3));
+        LAB_OK(m_rig->client().createTopic("registered", {.replicas = {3}}));
+        LAB_OK(m_rig->stop());
+        const auto withoutLeader = {refusalWith(flipped), refusalWith("")};
+        LAB_OK(m_rig->start());
+        QVERIFY2(whileInSync.contains(m_tp.topic + "-0 is damaged"), whileInSync.c_str());
+        for (const auto& refused : withoutLeader)
+            QVERIFY2(refused.contains(m_tp.topic + "-0 differ, and none is in sync"), refused.c_str());
+        QCOMPARE(values(), "a,b");
     }
 
     void aSnapshotIsRefusedWhileDataIsMissing() {
