@@ -95,6 +95,19 @@ void TransactionShard::write(const std::string& id, Transaction next, ErrorReply
         });
 }
 
+/// A deposed coordinator would give a fatal refusal for a transaction that began on its successor. Where that is
+/// possible, the unchanged state is written first, which only the current coordinator can do.
+void TransactionShard::refuse(const std::string& id, const Producer& producer, TransactionError refusal,
+                              ErrorReply reply) {
+    const Transaction& known = find(id)->now;
+    const bool isAhead = producer.id == known.producer.id && producer.epoch > known.producer.epoch;
+    if (!isAhead && refusal != TransactionError::InvalidTransactionState)
+        return reply(refusal);
+    write(id, known, [refusal, reply = std::move(reply)](TransactionError error) mutable {
+        reply(error == TransactionError::None ? refusal : error);
+    });
+}
+
 /// What waited for this id's move looks again, in the order it came.
 void TransactionShard::settled(const std::string& id) {
     Entry* entry = find(id);
@@ -191,7 +204,7 @@ void TransactionShard::addUntil(const std::string& id, const Producer& producer,
         return reply(TransactionError::ConcurrentTransactions);
     auto next = transactions::addPartitions(entry->now, producer, partitions, version, m_seams.scheduler.wallNow());
     if (!next)
-        return reply(next.error());
+        return refuse(id, producer, next.error(), std::move(reply));
     if (!*next)
         return reply(TransactionError::None);
     write(id, std::move(**next), std::move(reply));
@@ -231,18 +244,9 @@ void TransactionShard::endWith(const std::string& id, const EndRequest& request,
         return;
     }
     auto next = transactions::end(entry->now, request, fresh.value_or(kNoProducerId), m_seams.scheduler.wallNow());
-    const bool isAhead =
-        request.producer.id == entry->now.producer.id && request.producer.epoch > entry->now.producer.epoch;
-    if (!next && (isAhead || next.error() == TransactionError::InvalidTransactionState)) {
-        // These refusals are fatal, and a deposed coordinator would give them for a transaction that began on its
-        // successor. Only the current one can write the unchanged state.
-        return write(id, entry->now,
-                     [refusal = next.error(), reply = std::move(reply)](TransactionError error) mutable {
-                         reply(error == TransactionError::None ? refusal : error, {});
-                     });
-    }
     if (!next)
-        return reply(next.error(), {});
+        return refuse(id, request.producer, next.error(),
+                      [reply = std::move(reply)](TransactionError error) mutable { reply(error, {}); });
     if (!*next)
         return reply(TransactionError::None, entry->now.producer);
     // Of an exhausted id the client learns the next one; the markers still carry the old.

@@ -98,6 +98,7 @@ private:
                   ErrorReply reply);
     /// `then` runs with the outcome; on None the entry has moved.
     void write(const std::string& id, Transaction next, ErrorReply then);
+    void refuse(const std::string& id, const Producer& producer, TransactionError refusal, ErrorReply reply);
     void abort(const std::string& id, ErrorReply then);
     void abortWith(const std::string& id, ProducerId fresh, ErrorReply then);
     void settled(const std::string& id);

@@ -317,16 +317,18 @@ private slots:
     }
 
     /// The transaction began on its successor, in the epoch that it knows or in a later one.
-    void aDeposedCoordinatorGivesNoFatalAnswerToACommit() {
+    void aDeposedCoordinatorGivesNoFatalAnswer() {
         Bench bench;
         const auto known = bench.init()->producer;
         const Producer later{known.id, static_cast<ProducerEpoch>(known.epoch + 1)};
         bench.log.nextError = TransactionError::CoordinatorNotAvailable;
         SAME(bench.end(known, true)->error, TransactionError::CoordinatorNotAvailable);
         SAME(bench.end(later, true)->error, TransactionError::CoordinatorNotAvailable);
+        SAME(bench.add(later, {kOrders})->error, TransactionError::CoordinatorNotAvailable);
         bench.log.nextError = TransactionError::None;
         SAME(bench.end(known, true)->error, TransactionError::InvalidTransactionState);
         SAME(bench.end(later, true)->error, TransactionError::ProducerFenced);
+        SAME(bench.add(later, {kOrders})->error, TransactionError::ProducerFenced);
         SAME(bench.add(known, {kOrders})->error, TransactionError::None);
     }
 
