@@ -303,10 +303,12 @@ void GroupShard::forget(std::vector<Orphan> orphans) {
                 const Entry* entry = find(orphan.groupId);
                 if (!entry)
                     return true;
+                const bool recreated = m_cluster.topic(std::string_view(orphan.tp.topic)).has_value();
                 if (pending.at(orphan.groupId).contains(orphan.tp))
-                    return m_cluster.topic(std::string_view(orphan.tp.topic)).has_value();
+                    return recreated;
                 const auto found = entry->offsets.find(orphan.tp);
-                return found == entry->offsets.end() || found->second.recordOffset != orphan.recordOffset;
+                return found == entry->offsets.end() ||
+                       (recreated && found->second.recordOffset != orphan.recordOffset);
             });
             forget(std::move(orphans));
         });

@@ -119,17 +119,20 @@ private slots:
     }
 
     void aLateRemovalTakesWhatIsPendingIfTheTopicStaysDeleted() {
-        RemovalFixture f;
-        f.commit(7, f.newId);
-        f.commitInTransaction(8, f.newId);
-        f.cluster->deleteTopic("t");
-        f.log.nextError = GroupError::NotEnoughReplicas;
-        f.coordinator.topicsDeleted({"t"});
-        f.scheduler.run();
-        f.log.nextError = GroupError::None;
-        f.scheduler.advance(seconds(2));
-        f.endTransaction();
-        QCOMPARE(f.offsetNowAndReloaded(), (QList<Offset>{kNoOffset, kNoOffset}));
+        for (const int endsAfter : {0, 2}) { // The removal is retried after a second.
+            RemovalFixture f;
+            f.commit(7, f.newId);
+            f.commitInTransaction(8, f.newId);
+            f.cluster->deleteTopic("t");
+            f.log.nextError = GroupError::NotEnoughReplicas;
+            f.coordinator.topicsDeleted({"t"});
+            f.scheduler.run();
+            f.log.nextError = GroupError::None;
+            f.scheduler.advance(seconds(endsAfter));
+            f.endTransaction();
+            f.scheduler.advance(seconds(2 - endsAfter));
+            QCOMPARE(f.offsetNowAndReloaded(), (QList<Offset>{kNoOffset, kNoOffset}));
+        }
     }
 
     /// A broker whose metadata lagged learns at once that it is the coordinator, and that the topic was created again.
