@@ -205,6 +205,11 @@ Error sendError(rd_kafka_t* handle, const rd_kafka_message_t& message) {
 }
 
 PropertyValidity judge(const QString& name, const QString& value) {
+    // librdkafka ends a text at a NUL, so it would see another setting than the one that was checked.
+    if (name.contains(u'\0'))
+        return PropertyValidity::Unknown;
+    if (value.contains(u'\0'))
+        return PropertyValidity::BadValue;
     if (name == QLatin1String("plugin.library.paths"))
         return PropertyValidity::Good; // to set it is to load it
     const Conf scratch(rd_kafka_conf_new());
@@ -229,6 +234,8 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
     const bool ownTokens = conf.companion->tokens != nullptr;
     rd_kafka_conf_set_opaque(conf.get(), conf.companion.get());
     const auto set = [&conf](const QString& name, const QString& value) -> Result<void> {
+        if (name.contains(u'\0') || value.contains(u'\0'))
+            return fail(ErrorCode::Invalid, name, Reason::tr("the value is not accepted"));
         char reason[512] = "";
         if (rd_kafka_conf_set(conf.get(), name.toUtf8().constData(), value.toUtf8().constData(), reason, sizeof reason) == RD_KAFKA_CONF_OK)
             return {};

@@ -140,7 +140,7 @@ Result<PastedConnection> serversOnly(const QString& text) {
 QString refusedSetting(const QString& name, const QString& value) {
     static const QStringList runsCode{QStringLiteral("plugin.library.paths"), QStringLiteral("sasl.kerberos.kinit.cmd"), QStringLiteral("ssl.engine.location"),
         QStringLiteral("ssl.engine.id"), QStringLiteral("ssl.providers")};
-    const QString clean = name.trimmed().toLower();
+    const QString clean = name.section(u'\0', 0, 0).trimmed().toLower(); // librdkafka ends a name at a NUL.
     if (runsCode.contains(clean))
         return Text::tr("%1 would run code on this computer and is not accepted").arg(clean);
     if (clean == QLatin1String("provider.url") && !value.isEmpty() && !http::isSafeUrl(value.trimmed()))

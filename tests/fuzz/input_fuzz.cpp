@@ -170,8 +170,7 @@ bool namesFile(QString text) {
     };
     const std::string clean = text.remove(QChar(0xFEFF)).replace(u"\r\n"_qs, u"\n"_qs).trimmed().toStdString();
     return std::ranges::any_of(broker::readJavaProperties(broker::utf8OfProperties(clean)), [&](const auto& setting) {
-        // librdkafka ends a name at a NUL, so it could be plugin.library.paths, which loads a library.
-        return isLocation(setting.name) || setting.name.contains('\0') || hasLocationOption(setting.written) ||
+        return isLocation(setting.name) || hasLocationOption(setting.written) ||
                hasLocationOption(QString::fromStdString(setting.value).trimmed().toStdString());
     });
 }

@@ -223,6 +223,13 @@ private slots:
         QVERIFY(!parsePasted(u"bootstrap.servers=a:1\n"_qs + line));
     }
 
+    /// librdkafka would read only the part before it.
+    void aNulDoesNotDisguiseASetting() {
+        const auto text = pasted(u"bootstrap.servers=a:1\nsasl.kerberos.kinit.cmd\\u0000x=true"_qs);
+        QCOMPARE(text.config.properties.keys().filter(u"kinit"_qs), QStringList());
+        QVERIFY(!refusedSetting(u"sasl.kerberos.kinit.cmd"_qs + QChar(0) + u'x', u"true"_qs).isEmpty());
+    }
+
     /// A word alone may be the rest of a password.
     void notesDoNotQuoteSecrets() {
         const auto text = pasted(
