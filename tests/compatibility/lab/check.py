@@ -16,6 +16,7 @@ import guarantees
 import history
 import isolation
 import libraries
+import limits
 import mistakes
 import reports
 import unused
@@ -44,6 +45,9 @@ EXPERIMENTS = [
     (history.killed_rewinds, ALL, ()),
     (history.clock, ALL, ONE),
     (guarantees.acknowledged_after_a_retry, ONE, ()),
+    (guarantees.acknowledged_despite_a_lost_disk, ONE, ()),
+    (guarantees.leader_lacks_a_batch, ONE, ()),
+    (guarantees.killed_during_a_creation, ONE, ()),
     (guarantees.missed_abort_stays_aborted, ONE, ()),
     (guarantees.missed_abort_blocks_no_reader, ONE, ()),
     (guarantees.missed_tombstone, ONE, ()),
@@ -53,6 +57,7 @@ EXPERIMENTS = [
     (guarantees.damaged_snapshot, ONE, ()),
     (guarantees.snapshot_without_a_partition, ONE, ()),
     (guarantees.refused_rewind, ONE, ()),
+    (limits.huge_requests, ONE, ()),
     (isolation.other_user, ONE, ONE),
     (isolation.no_password_in_captures, ALL, NATIVE),
     (isolation.killed_suites, ONE, ONE),

@@ -1,12 +1,18 @@
 """Kafka's guarantees hold where faults, compaction, the clock and snapshots meet."""
 import contextlib
+import os
 import pathlib
 import shutil
+import signal
 
-from confluent_kafka import KafkaException, Producer
+from confluent_kafka import ElectionType, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 from pytest_samsa import SamsaError
-from rig import PATIENCE, equal, numbered, samsa, wait
+from rig import PATIENCE, Observer, equal, numbered, samsa, wait
+
+# With these options a slow follower stays in sync, sessions last as long as Kafka's, and leaders are not rebalanced.
+PATIENT = ("--set", "replica.lag.time.max.ms=600000", "--set", "broker.session.timeout.ms=9000",
+           "--set", "auto.leader.rebalance.enable=false")
 
 
 def act(rig, verb, broker):
@@ -19,6 +25,16 @@ def node(rig, broker):
 
 def data_of(rig, broker):
     return pathlib.Path(node(rig, broker)["logDirectory"])
+
+
+def log_of(rig, broker):
+    return pathlib.Path(node(rig, broker)["logFile"]).read_text()
+
+
+def stop_cleanly(rig, broker):
+    os.kill(node(rig, broker)["pid"], signal.SIGTERM)
+    wait(f"broker {broker} has stopped", lambda: not node(rig, broker)["pid"])
+    assert (data_of(rig, broker) / ".kafka_cleanshutdown").exists(), f"broker {broker} did not stop cleanly"
 
 
 def files_of(rig, tag):
@@ -37,12 +53,31 @@ def wait_for_leader(rig, topic, broker):
          lambda: any(partition.leader == broker for partition in rig.observer.partitions(topic).values()))
 
 
+def wait_for_in_sync(rig, topic, brokers):
+    wait(f"exactly the brokers {brokers} are in sync",
+         lambda: any(sorted(partition.isrs) == brokers for partition in rig.observer.partitions(topic).values()))
+
+
 def let_lead(rig, topic, broker):
     wait(f"broker {broker} is in sync",
          lambda: any(broker in partition.isrs for partition in rig.observer.partitions(topic).values()))
     if rig.observer.partitions(topic)[0].leader != broker:
         rig.cluster.fault(f"move-leader {topic}:0 --to {broker}")
     wait_for_leader(rig, topic, broker)
+
+
+def served_by(rig, topic, broker):
+    """The values that a broker serves as the leader. After a crash it may hand the lead back, and is elected again."""
+    def leads():
+        return "already leads" in (refusal(lambda: rig.cluster.fault(f"move-leader {topic}:0 --to {broker}")) or "")
+
+    def read():
+        if not leads():
+            return None
+        values = rig.observer.values(topic)
+        return leads() and [values]
+
+    return wait(f"broker {broker} leads {topic} throughout a read", read)[0]
 
 
 def wait_for_batches(rig, topic, broker, count):
@@ -67,15 +102,16 @@ def refusal(call):
     return None
 
 
-def acknowledged_after_a_retry(rig):
-    """A record that a retry got acknowledged survives a crash, though another replica has a later leader's record."""
-    rig.start("--brokers", "5", "--set", "replica.lag.time.max.ms=600000")
-    create_on(rig, "orders", [4, 5], {"min.insync.replicas": "1"})
+def fork_on_broker_5(rig, others):
+    """Leaves broker 5 dead, with a later leader's record where the other replicas have an acknowledged one."""
+    rig.start("--brokers", str(4 + len(others)), *PATIENT)
+    create_on(rig, "orders", [*others, 5], {"min.insync.replicas": str(len(others))})
     first, second = (rig.producer(name, "orders", request_timeout_ms=2000) for name in ("first", "second"))
     first.send(["before"])
-    rig.cluster.fault("cut 4 5")
+    rig.cluster.fault(f"cut {','.join(map(str, others))} 5")
     first.tell("send kept kept")
-    wait_for_batches(rig, "orders", 4, 2)
+    for broker in others:
+        wait_for_batches(rig, "orders", broker, 2)
     held = rig.cluster.fault("cut --client first")  # Its retry must not reach broker 5.
     let_lead(rig, "orders", 5)
     second.tell("send unacknowledged unacknowledged")
@@ -86,13 +122,93 @@ def acknowledged_after_a_retry(rig):
     rig.cluster.heal(held)
     equal("the answer to the retry", first.answer(), "ok 0 1")
     equal("the log before the crash", rig.observer.values("orders"), ["before", "kept"])
+
+
+def acknowledged_after_a_retry(rig):
+    """A record that a retry got acknowledged survives a crash, though another replica has a later leader's record."""
+    fork_on_broker_5(rig, [4])
     act(rig, "kill", 4)
     rig.cluster.heal()
     act(rig, "restart", 5)
     act(rig, "restart", 4)
     for broker in (5, 4):
-        let_lead(rig, "orders", broker)
-        equal(f"the log of broker {broker}", rig.observer.values("orders"), ["before", "kept"])
+        equal(f"the log of broker {broker}", served_by(rig, "orders", broker), ["before", "kept"])
+
+
+def acknowledged_despite_a_lost_disk(rig):
+    """Such a record also survives if two of three replicas had it, both crash, and one of them loses its disk."""
+    fork_on_broker_5(rig, [4, 6])
+    wait_for_in_sync(rig, "orders", [4, 6])
+    act(rig, "kill", 6)
+    wait_for_in_sync(rig, "orders", [4])
+    act(rig, "kill", 4)
+    shutil.rmtree(data_of(rig, 6))
+    rig.cluster.heal()
+    act(rig, "replace-disk", 6)
+    act(rig, "restart", 5)
+    wait_for_batches(rig, "orders", 5, 2)
+    act(rig, "restart", 4)
+    for broker in (5, 6, 4):
+        equal(f"the log of broker {broker}", served_by(rig, "orders", broker), ["before", "kept"])
+
+
+def leader_lacks_a_batch(rig):
+    """A follower keeps a single committed batch, and says so, when its leader has committed another in its place."""
+    rig.start("--brokers", "5", *PATIENT)
+    topics = {"orders": "delete", "prices": "compact"}
+    for topic, policy in topics.items():
+        create_on(rig, topic, [5, 4], {"min.insync.replicas": "1", "cleanup.policy": policy})
+        rig.producer("first", topic).send(["before"])
+    stop_cleanly(rig, 4)
+    data = data_of(rig, 4)
+    older = shutil.copytree(data, data.with_name("older"))
+    act(rig, "restart", 4)
+    for topic in topics:
+        wait_for_in_sync(rig, topic, [4, 5])
+        rig.producer("second", topic).send(["kept"])
+    stop_cleanly(rig, 5)
+    stop_cleanly(rig, 4)
+    # With the marks of its last clean stop, the broker cannot tell that the copy is older, and leads without comparing.
+    for mark in (".kafka_cleanshutdown", "samsa.broker-epoch"):
+        shutil.copy(data / mark, older)
+    shutil.rmtree(data)
+    older.rename(data)
+    act(rig, "restart", 4)
+    for topic in topics:
+        wait_for_leader(rig, topic, 4)
+        rig.producer("third", topic).send(["other"])
+        equal(f"{topic} on the leader", rig.observer.values(topic), ["before", "other"])
+    act(rig, "restart", 5)
+    report = "leader 4 lacks the committed records from offset 1 to 2"
+    wait("the follower reports both topics", lambda: all(f"{topic}-0: {report}" in log_of(rig, 5) for topic in topics))
+    wait("the status has the report", lambda: report in samsa("status", rig.cluster.name))
+    stop_cleanly(rig, 4)
+    admin = AdminClient(rig.observer.settings)
+    admin.elect_leaders(ElectionType.UNCLEAN, [TopicPartition(topic, 0) for topic in topics]).result(PATIENCE)
+    for topic in topics:
+        wait_for_leader(rig, topic, 5)
+        equal(f"{topic} on the follower", rig.observer.values(topic), ["before", "kept"])
+
+
+def killed_during_a_creation(rig):
+    """A broker that is killed before it has made a new partition's directory reports no loss."""
+    rig.start("--brokers", "4", *PATIENT, "--set", "metadata.max.idle.interval.ms=0")
+    # The broker is to hang when it syncs the topic's metadata, so no earlier record may be under way.
+    create_on(rig, "earlier", [1])
+    wait("broker 4 has caught up", lambda: Observer(rig.cluster.bootstrap_servers.split(",")[3]).partitions("earlier"))
+    rig.cluster.fault("disk 4 slow 10m")
+    create_on(rig, "orders", [1, 4], {"min.insync.replicas": "2"})
+    wait_for_in_sync(rig, "orders", [1, 4])
+    metadata, = data_of(rig, 4).glob("__cluster_metadata-0/*.log")
+    wait("the topic is in the broker's metadata log", lambda: b"orders" in metadata.read_bytes())
+    act(rig, "kill", 4)
+    rig.cluster.heal()
+    assert not (data_of(rig, 4) / "orders-0").exists(), "the kill came too late"
+    act(rig, "restart", 4)
+    assert "orders-0 is not on this broker's disk" in log_of(rig, 4), "the broker did not miss the partition"
+    values = rig.producer("shop", "orders").send(["first"])
+    equal("the records", served_by(rig, "orders", 4), values)
+    equal("the broker's notice", node(rig, 4)["lastNotice"], "")
 
 
 def abort_without_broker_3(rig):

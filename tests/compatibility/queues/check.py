@@ -11,10 +11,11 @@ import traceback
 import broker
 import clients
 import kills
+import progress
 import sequences
 from rig import started
 
-PARTS = ["clients", "broker", "random", "kills"]
+PARTS = ["clients", "broker", "progress", "random", "kills"]
 
 
 def passes(name, check, *arguments):
@@ -52,6 +53,12 @@ def check_broker(options):
                 yield passes(check.__name__.replace("_", " "), check, cluster)
 
 
+def check_progress(options):
+    if options.engine == "samsa":
+        for check in progress.CHECKS:
+            yield passes(check.__name__.replace("_", " "), check)
+
+
 def check_random(options):
     assert has_kafka_44(), "the random sequences need Kafka 4.4 or later in KAFKA_HOME"
     with contextlib.ExitStack() as stack:
@@ -78,7 +85,8 @@ def main():
     options = parser.parse_args()
     if unknown := set(options.parts) - set(PARTS):
         parser.error(f"there is no part {unknown.pop()}; choose from {', '.join(PARTS)}")
-    checks = {"clients": check_clients, "broker": check_broker, "random": check_random, "kills": check_kills}
+    checks = {"clients": check_clients, "broker": check_broker, "progress": check_progress, "random": check_random,
+              "kills": check_kills}
     results = [result for part in options.parts or (PARTS[:2] if options.core else PARTS) for result in checks[part](options)]
     return 0 if all(results) else 1
 
