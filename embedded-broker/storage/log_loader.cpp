@@ -213,12 +213,12 @@ Result<LoadReport> readLog(LogCore& core, const LoadInput& input) {
     } else if (trustsStop) {
         const auto end = endOfWhole(core, core.active());
         // No checksum covers the last batch's offset, but a clean stop has noted where the log ended.
-        whole = end && (*end <= input.recoveryPoint || input.recoveryPoint <= core.active().base);
+        whole = end && (*end == input.recoveryPoint || input.recoveryPoint <= core.active().base);
         if (whole)
             core.logEnd = *end;
         else
             log::warning("storage", "{}: stopped cleanly, but {}", core.directory,
-                         end ? "it ends beyond its recovery point" : end.error().message);
+                         end ? "it does not end at its recovery point" : end.error().message);
     }
     if (!whole) {
         TRY(recoverSegments(core, trustsStop ? core.active().base : core.metadataLog() ? 0 : trusted, input, report));

@@ -287,7 +287,7 @@ Result<void> LogCore::walk(Offset from, Offset to, const std::function<bool(cons
 Result<void> LogCore::applyBatches(ProducerStates& states, Offset from, Offset to) {
     Result<void> inner;
     auto walked = walk(from, to, [&](const BatchHeader& header, Segment& segment, std::uint64_t position) {
-        if (!header.hasProducer())
+        if (!header.hasProducer() || header.baseOffset < from) // A damaged header can make the walk begin too early.
             return true;
         std::optional<EndMarker> marker;
         if (header.control()) {
@@ -306,6 +306,12 @@ Result<void> LogCore::applyBatches(ProducerStates& states, Offset from, Offset t
 
 Result<void> LogCore::rebuildProducers(Offset end) {
     auto states = TRY(producersAt(end));
+    // Those batches were not verified. A damaged one must not turn a known abort into a commit.
+    constexpr auto kLast = &AbortedTransaction::lastOffset;
+    std::vector<AbortedTransaction> aborted;
+    std::ranges::set_union(producers.aborted(), states.aborted(), std::back_inserter(aborted), {}, kLast, kLast);
+    std::erase_if(aborted, [end](const auto& each) { return each.lastOffset >= end; });
+    states.replaceAborted(0, end, std::move(aborted));
     producers = std::move(states);
     return {};
 }

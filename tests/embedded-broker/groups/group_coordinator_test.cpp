@@ -149,6 +149,12 @@ private slots:
 
     void offsetsGoWithTheirTopicHoweverMany() {
         Bench bench;
+        auto cluster = std::make_unique<FakeClusterView>();
+        cluster->addPartitions("u", 1000); // It is created again below.
+        bench.coordinator->resigned(0);
+        bench.coordinator->setCluster(std::move(cluster));
+        bench.coordinator->elected(0, 2);
+        bench.scheduler.run();
         const auto commitMany = [&](const std::string& group, const std::string& topic, int count) {
             for (int from = 0; from < count; from += 500) {
                 CommitRequest request{group, -1, "", {}, {}};

@@ -142,7 +142,7 @@ private slots:
         for (const auto* mark : {"/.kafka_cleanshutdown", "/samsa.broker-epoch"})
             std::filesystem::remove(paths().logDirectory(3) + mark);
         LAB_OK(m_rig->act(Action::StartNode, 3));
-        LAB_OK(m_rig->client().createTopic("registered", {.replicas = {3}}));
+        LAB_OK(m_rig->client().createTopic("registered", {.replicas = {3, 1}}));
         LAB_OK(m_rig->stop());
         const auto withoutLeader = {refusalWith(flipped), refusalWith("")};
         LAB_OK(m_rig->start());
