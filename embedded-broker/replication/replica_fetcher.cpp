@@ -368,7 +368,7 @@ void ReplicaFetcher::take(const Key& key, State& state, const PartitionAnswer& a
         return present(key, state);
     }
     if (hasEarlierEpoch(answer.records.payload, held))
-        checkLastEpoch(key, state, answer.logStartOffset, answer.highWatermark);
+        checkLastEpoch(key, state, answer.logStartOffset);
     if (!answer.records.empty())
         append(key, state, answer.records.payload);
     else
@@ -430,7 +430,7 @@ void ReplicaFetcher::copyFromStart(const Key& key, State& state, Offset leaderSt
 
 /// A flipped bit may have raised the last batch's epoch to one that the leader has further on. The leader then sees no
 /// divergence, but its next batch cannot be appended. Its copy of the last batch shows which side is wrong.
-void ReplicaFetcher::checkLastEpoch(const Key& key, State& state, Offset leaderStart, Offset leaderCommitted) {
+void ReplicaFetcher::checkLastEpoch(const Key& key, State& state, Offset leaderStart) {
     const Offset end = state.partition->log().logEndOffset();
     const auto compare = [=, this, alive = m_alive, asked = state.leaderEpoch](std::optional<PeekedBatch> batch) {
         if (!*alive || !batch)
@@ -445,7 +445,8 @@ void ReplicaFetcher::checkLastEpoch(const Key& key, State& state, Offset leaderS
             log.endOffsetForEpoch(epoch).endOffset != batch->baseOffset)
             return;
         now.peeked = std::move(batch);
-        cut(key, now, epoch, end, leaderStart, leaderCommitted);
+        // A new leader hides its high watermark. It has this batch, so the batch may be committed.
+        cut(key, now, epoch, end, leaderStart, end);
         waitForSync(key, now);
         backOff(key, now);
     };

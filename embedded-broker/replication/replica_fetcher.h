@@ -104,7 +104,7 @@ private:
     void take(const Key& key, State& state, const PartitionAnswer& answer);
     void append(const Key& key, State& state, const Payload& records);
     void copyFromStart(const Key& key, State& state, Offset leaderStart);
-    void checkLastEpoch(const Key& key, State& state, Offset leaderStart, Offset leaderCommitted);
+    void checkLastEpoch(const Key& key, State& state, Offset leaderStart);
     void cut(const Key& key, State& state, LeaderEpoch epoch, Offset endOffset, Offset leaderStart,
              Offset leaderCommitted);
     void recordTruncations();

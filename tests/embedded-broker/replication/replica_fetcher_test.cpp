@@ -339,6 +339,26 @@ private slots:
         QCOMPARE(notices, 0);
     }
 
+    /// The leader's next batch has an earlier epoch than the follower's last one. Either of the two has flipped.
+    void aRaisedEpochIsReplacedOnlyIfTheLeadersCopyHasAnother() {
+        for (const LeaderEpoch leaders : {3, 7}) {
+            Follower f;
+            f.append("one", 3);
+            f.append("two", 7);
+            f.partition->takeLeaderOffsets(2, 0);
+            f.follow(7);
+            for (const auto& batch : {batchAt(2, 3, "three"), batchAt(1, leaders, "two")}) {
+                f.take().done(Follower::about(0, [&](auto& p) {
+                    p.records = protocol::Records(batch);
+                    p.highWatermark = kNoOffset;
+                }));
+                f.settle();
+            }
+            QCOMPARE(f.partition->log().logEndOffset(), Offset{2});
+            QCOMPARE(f.partition->log().latestEpoch(), leaders);
+        }
+    }
+
     void droppedRecordsAreReportedAlsoIfTheLeadersEpochEndsBeyondThem() {
         Follower f;
         f.append("one", 1);
