@@ -324,6 +324,13 @@ void QuorumController::Impl::probeAndFence(NodeId id) {
     });
 }
 
+void QuorumController::Impl::brokerConnectionDied(NodeId id) {
+    probeAndFence(id);
+    // A dying process may close its listener only after its last connection.
+    constexpr Duration kDyingTime = milliseconds(200);
+    m_seams.scheduler.after(kDyingTime, guarded([this, id] { probeAndFence(id); }));
+}
+
 void QuorumController::Impl::checkSessions() {
     const Instant now = m_seams.scheduler.now();
     std::vector<NodeId> expired;

@@ -196,7 +196,7 @@ void QuorumController::allocateProducerIds(const protocol::AllocateProducerIdsRe
     m_impl->allocateProducerIds(request, std::move(reply));
 }
 void QuorumController::brokerConnectionDied(NodeId broker) {
-    m_impl->probeAndFence(broker);
+    m_impl->brokerConnectionDied(broker);
 }
 void QuorumController::createPartitions(const protocol::CreatePartitionsRequest& request,
                                         Reply<protocol::CreatePartitionsResponse> reply, const MutationQuota& quota) {

@@ -74,6 +74,7 @@ public:
     /// Probes the broker's listener; `then(refused)` only if it is still registered with that epoch and this node still leads.
     void probeBroker(NodeId id, std::function<void(bool refused)> then);
     void probeAndFence(NodeId id);
+    void brokerConnectionDied(NodeId id);
     void fence(NodeId id, std::string_view why);
     void addFencing(const BrokerImage& broker, Records& out, bool controlledShutdown);
     /// For a request that has to change more partitions than fit into a turn before it is answered: fences the broker,

@@ -203,6 +203,16 @@ private slots:
         QVERIFY(!sim.image().broker(2)->fenced);
     }
 
+    void aListenerThatClosesAfterTheProbeIsNotMissed() {
+        SimController sim;
+        sim.join(1);
+        sim.controller().brokerConnectionDied(1);
+        sim.run(milliseconds(20));
+        sim.dead = {9001};
+        sim.run(milliseconds(220));
+        QVERIFY(sim.image().broker(1)->fenced);
+    }
+
     void aSecondIncarnationWaitsForTheProof() {
         SimController sim;
         sim.join(1);
