@@ -360,8 +360,10 @@ bool trustsAnyCertificate(const ConnectionForm& form) {
         return false;
     static const QRegularExpression off(
         QStringLiteral("^\\s*enable\\.ssl\\.certificate\\.verification\\s*=\\s*(false|f|0)\\s*$"),
-        QRegularExpression::MultilineOption | QRegularExpression::CaseInsensitiveOption);
-    return off.match(form.further).hasMatch();
+        QRegularExpression::CaseInsensitiveOption);
+    // configOf() trims every kind of space, so this has to see through them too.
+    return std::ranges::any_of(form.further.split(u'\n'),
+                               [](const QString& line) { return off.match(line.simplified()).hasMatch(); });
 }
 
 FormResult configOf(const ConnectionForm& form, const QStringList& kept) {
@@ -380,7 +382,7 @@ FormResult configOf(const ConnectionForm& form, const QStringList& kept) {
             continue;
         const auto equals = line.indexOf(u'=');
         const QString name = line.left(equals).trimmed(), value = line.mid(equals + 1).trimmed();
-        if (equals <= 0)
+        if (equals <= 0 || line.contains(u'\0'))
             check.problem(QStringLiteral("further"), Text::tr("Line %1 is not NAME=VALUE").arg(number));
         else if (const QString why = refusedSetting(name, value); !why.isEmpty())
             check.problem(QStringLiteral("further"), why);

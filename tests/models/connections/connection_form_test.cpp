@@ -417,6 +417,11 @@ private slots:
         auto form = formOf(pasted);
         QVERIFY(trustsAnyCertificate(form));
         QCOMPARE(fieldsOf(configOf(form)), QStringList{u"further"_qs});
+        for (const QChar hidden : {QChar(0), QChar(0x2003)}) {
+            auto disguised = form;
+            disguised.further.insert(form.further.indexOf(u'='), hidden);
+            QCOMPARE(fieldsOf(configOf(disguised)), QStringList{u"further"_qs});
+        }
         form.anyCertificate = true;
         QVERIFY(configOf(form).problems.isEmpty());
         QCOMPARE(configOf(form).warnings.size(), 1);
