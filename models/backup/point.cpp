@@ -176,7 +176,8 @@ bool isSound(const SavedPartition& partition) {
     qint64 next = 0;
     for (const auto& chunk : partition.chunks) {
         if (!chunk.file.contains(kFile) || chunk.first < next || chunk.next <= chunk.first || chunk.bytes < 0 ||
-            chunk.batchBytes < 0 || std::max({chunk.bytes, chunk.batchBytes, chunk.messages}) > kChunkBytesMax)
+            chunk.batchBytes < 0 || chunk.messages < 0 ||
+            std::max({chunk.bytes, chunk.batchBytes, chunk.messages}) > kChunkBytesMax)
             return false;
         next = chunk.next;
     }
@@ -203,7 +204,7 @@ qint64 SavedTopic::sum(qint64 Chunk::* field) const {
 qint64 SavedTopic::missed() const {
     qint64 total = 0;
     for (const auto& partition : partitions)
-        total += partition.missed;
+        total += std::clamp<qint64>(partition.missed, 0, kOffsetMax - total);
     return total;
 }
 

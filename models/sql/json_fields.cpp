@@ -25,7 +25,8 @@ std::optional<std::vector<JsonStep>> parseJsonPath(std::string_view path) {
         auto& step = steps.emplace_back();
         if (!isIndex)
             step.name = inner;
-        else if (inner.empty() || std::from_chars(inner.begin(), inner.end(), step.index).ptr != inner.end())
+        else if (const auto read = std::from_chars(inner.begin(), inner.end(), step.index);
+                 inner.empty() || read.ptr != inner.end() || read.ec != std::errc())
             return std::nullopt;
         path.remove_prefix(isQuoted || isIndex ? end + 1 : std::min(end, path.size()));
     }

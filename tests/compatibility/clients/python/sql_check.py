@@ -358,6 +358,9 @@ class OwnTopics(unittest.TestCase):
         said = sql('SELECT 1 FROM "sql.connect" WHERE id > 100').stderr
         self.assertTrue("compares a text with a number" in said and "value->>'ID'" in said, said)
 
+    def test_an_index_beyond_64_bits_is_not_the_first_element(self):
+        self.assertIn("is not a path", sql("SELECT '[7]'->>'$[99999999999999999999]'").stderr)
+
     def test_a_number_may_hide_in_what_cannot_be_decoded(self):
         fill("sql.unknown", [b"\0\0\0\x03\xe7\xce\x49\xff\xff"])
         self.assertEqual([samsa("trace", each, "-t", "sql.unknown").returncode for each in ("4711", "word")], [3, 0])
