@@ -56,7 +56,7 @@ constexpr auto kCoordinators = std::to_array<Setting>({
     {"offsets.load.buffer.size", Int, "5242880", atLeast(1), Bytes, High, ReadOnly,
      "How much of __consumer_offsets is read at once.", kLoad},
     {"offsets.commit.timeout.ms", Int, "5000", atLeast(1), Milliseconds, High, ReadOnly,
-     "How long a commit waits for its replicas.", "a commit waits as long as the coordinator remains the leader"},
+     "How long a commit waits for its replicas.", "a commit always waits for up to five seconds"},
     {"offsets.retention.minutes", Int, "10080", atLeast(1), Minutes, High, ReadOnly,
      "The offsets of a group with no members expire after this time."},
     {"offsets.retention.check.interval.ms", Long, "600000", atLeast(1), Milliseconds, High, ReadOnly,
