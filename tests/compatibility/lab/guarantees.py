@@ -132,7 +132,8 @@ def acknowledged_after_a_retry(rig):
     act(rig, "restart", 5)
     act(rig, "restart", 4)
     for broker in (5, 4):
-        equal(f"the log of broker {broker}", served_by(rig, "orders", broker), ["before", "kept"])
+        let_lead(rig, "orders", broker)
+        equal(f"the log of broker {broker}", rig.observer.values("orders"), ["before", "kept"])
 
 
 def acknowledged_despite_a_lost_disk(rig):

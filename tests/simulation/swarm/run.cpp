@@ -91,7 +91,8 @@ public:
         m_nodes.onFailure = [this](int node, const broker::Error& error) {
             m_stage.print(node, "has failed: " + error.message);
             m_lastFailure = error.message;
-            const bool excused = error.code == broker::ErrorCode::NoSpace || m_steps.failedSyncs().contains(node);
+            const bool excused = (error.code == broker::ErrorCode::NoSpace && m_steps.wasFilled(node)) ||
+                                 m_steps.failedSyncs().contains(node);
             if (!m_steps.damage.followAdvice(node, error.message) && !excused)
                 m_stage.fail("exit", fmt::format("node {} has failed: {}", node, error.message));
         };
@@ -156,7 +157,7 @@ private:
         if (sentence.contains("are lost") || sentence.contains("may be lost"))
             m_steps.damage.lossReportedBy(node);
         const bool harmless = sentence.contains("have no leader") || sentence.contains("no partition is waiting") ||
-                              sentence.starts_with("the disk is full");
+                              (sentence.ends_with("no space left") && m_steps.wasFilled(node));
         if (!harmless && !m_torn && m_steps.failedSyncs().empty() && !m_steps.damage.any() && m_alarm.empty())
             m_alarm = sentence;
     }

@@ -153,6 +153,7 @@ Steps::Taken Steps::onDisks(const Target& target) {
     const auto& verb = target.verb;
     auto& disk = m_nodes.disk(target.node);
     if (verb == "disk-full") {
+        m_filled.insert(target.node);
         disk.setFull(true);
     } else if (verb == "fail-sync") {
         m_failedSyncs.insert(target.node);

@@ -19,6 +19,7 @@ public:
 
     /// The nodes whose disks were told to fail a sync.
     [[nodiscard]] const std::set<int>& failedSyncs() const { return m_failedSyncs; }
+    [[nodiscard]] bool wasFilled(int node) const { return m_filled.contains(node); }
 
     Lab lab;
     Damage damage;
@@ -62,6 +63,7 @@ private:
     simulation::SimRewindMarks m_marks;
     bool m_rewound = false;
     std::set<int> m_failedSyncs;
+    std::set<int> m_filled;
 };
 
 } // namespace tests::swarm
