@@ -62,7 +62,7 @@ Fault walkAvroContainer(std::string_view bytes, Sink& sink, QString* why) {
     for (auto count = in.zigzag(); count != 0 && !in.failed(); count = in.zigzag()) {
         if (count < 0)
             in.zigzag(); // how many bytes
-        for (auto left = count < 0 ? -count : count; left > 0 && !in.failed(); --left) {
+        for (auto left = count; left != 0 && !in.failed(); left += count < 0 ? 1 : -1) {
             const auto name = sized(), value = sized();
             if (name == "avro.schema")
                 text = value;
