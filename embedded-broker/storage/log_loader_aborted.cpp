@@ -87,10 +87,6 @@ public:
                 auto made = fromBatches();
                 return !made || encoded(*made) == *text ? made : replace(*text, std::move(*made), true);
             }
-            if (&m_segment == &m_core.active()) // what was cut off the log
-                std::erase_if(all, [&](const auto& each) {
-                    return each.lastOffset >= m_end && each.firstOffset < each.lastOffset;
-                });
             if (whole && std::ranges::is_sorted(all, {}, &AbortedTransaction::lastOffset) &&
                 std::ranges::all_of(all, [&](const auto& each) { return fits(each); }))
                 return all;
@@ -133,11 +129,18 @@ private:
             return false;
         if (m_core.config.compact)
             return true; // the batches may be gone
-        const auto end = batchAt(each.lastOffset);
-        if (!end || !end->control() || end->producerId != each.producerId || end->lastOffset() != each.lastOffset)
-            return false;
-        return begins(each.firstOffset, each.producerId) &&
+        return aborts(each.lastOffset, each.producerId) && begins(each.firstOffset, each.producerId) &&
                (each.lastStableOffset == each.lastOffset + 1 || begins(each.lastStableOffset, kNoProducerId));
+    }
+
+    bool aborts(Offset offset, ProducerId producer) {
+        const auto batch = m_core.locate(m_segment, offset).value_or(std::nullopt);
+        if (!batch || !batch->header.control() || batch->header.producerId != producer ||
+            batch->header.lastOffset() != offset)
+            return false;
+        const auto bytes = m_core.readRange(m_segment, batch->position, batch->header.size());
+        const auto marker = bytes ? parseEndMarker(bytes->bytes(), batch->header) : std::nullopt;
+        return marker && !marker->commit;
     }
 
     bool begins(Offset offset, ProducerId producer) {

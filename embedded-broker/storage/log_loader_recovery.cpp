@@ -99,7 +99,7 @@ private:
         const bool gap = header.baseOffset > std::max(expected, m_recoveryPoint);
         // A follower copies the gaps of a compacted log, and one that Apache Kafka left in a crash may have them
         // anywhere.
-        if (gap && !m_core.config.compact && !m_core.cleanOffset)
+        if (gap && !m_core.config.compact && !m_core.cleanOffset && header.nextOffset() > m_cleanEnd)
             return false;
         const bool oneBitOff = gap && std::has_single_bit(static_cast<std::uint64_t>(header.baseOffset ^ expected));
         if (!oneBitOff && header.leaderEpoch <= epoch)

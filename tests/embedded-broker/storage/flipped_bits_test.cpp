@@ -229,6 +229,19 @@ private slots:
         }
     }
 
+    /// A follower of Apache Kafka has no clean offset until its own cleaner has run.
+    void aLogThatWasStoppedInsideAGapKeepsItsEarlierGaps() {
+        Crashed follower{0, 10, 20};
+        auto& rig = follower.rig;
+        QVERIFY(rig.open() && rig.log()->truncateTo(17));
+        rig.settle();
+        QVERIFY(rig.manager->shutdown(7));
+        rig.kill();
+        QVERIFY(rig.disk.remove("/data/1/cleaner-offset-checkpoint"));
+        QVERIFY(rig.open());
+        QVERIFY(rig.log()->logEndOffset() >= 13);
+    }
+
     void aSearchByTimePassesADamagedHeader() {
         Stopped stopped;
         stopped.flip(kSegment, protocol::batch_layout::kLastOffsetDelta + 1, 4);

@@ -1,6 +1,7 @@
 // Small files of a log that are not as they were written, or were never written: what they say decides which records a
 // reader gets.
 #include "embedded-broker/storage/journal.h"
+#include "embedded-broker/storage/producer_state.h"
 #include "tests/embedded-broker/storage/storage_rig.h"
 #include "tests/support/test_registry.h"
 
@@ -319,6 +320,31 @@ private slots:
         rig.kill();
         QVERIFY(rig.open());
         QCOMPARE(abortedIn(rig), std::string());
+    }
+
+    /// A crash after a cut may leave the index behind. The segment is too large to be read through at the start.
+    void aStaleIndexDoesNotAbortALaterTransaction() {
+        const std::string path = "/data/1/orders-0/00000000000000000000.txnindex";
+        StorageRig rig;
+        const auto restartWithStaleIndex = [&] {
+            rig.settle();
+            rig.kill();
+            rig.disk.killed();
+            rig.disk.setContent(path, encodeAborted({1, 5, 6, 7}));
+            return rig.open();
+        };
+        QVERIFY(rig.open());
+        rig.create();
+        for (int i = 0; i < 5; ++i)
+            QVERIFY(rig.log()->appendAsLeader(makeBatch({.valueBytes = 1'000'000}), 0));
+        QVERIFY(restartWithStaleIndex());
+        const auto left = rig.disk.content(path).value_or("");
+        produce(rig, 1, 0);
+        endTransaction(rig, 1, true);
+        QVERIFY(restartWithStaleIndex()); // Earlier versions kept it.
+        QCOMPARE(rig.log()->logEndOffset(), Offset{7});
+        QCOMPARE(abortedIn(rig), std::string());
+        QCOMPARE(left, std::string());
     }
 
     /// One digit of the checkpoint says that most of the log was deleted.
