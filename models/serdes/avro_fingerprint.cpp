@@ -24,7 +24,7 @@ public:
         const auto& type = m_types[at];
         if (m_defined[at])
             return quote(type.name);
-        m_defined[at] = !type.name.empty();
+        m_defined[at] = !type.name.empty() || type.kind == Kind::Record; // A record with no name can contain itself.
         switch (type.kind) {
         case Kind::Record:
             begin(type, R"("record","fields":)");
