@@ -7,6 +7,7 @@
 #include <QCryptographicHash>
 #include <QFile>
 #include <QRegularExpression>
+#include <QSet>
 #include <QUrlQuery>
 #include <QXmlStreamReader>
 #include <mutex>
@@ -35,6 +36,11 @@ bool forEachLeaf(const QByteArray& xml, const std::function<void(QStringView, co
             visit(reader.name(), std::exchange(text, std::nullopt).value_or(QString()));
     }
     return !reader.hasError();
+}
+
+/// A file of unknown age counts as new, so that pruning does not take it for an orphan.
+qint64 timeOrNow(const QDateTime& time) {
+    return time.isValid() ? time.toMSecsSinceEpoch() : QDateTime::currentMSecsSinceEpoch();
 }
 
 QString firstVariable(std::initializer_list<const char*> names) {
@@ -78,28 +84,34 @@ public:
     Result<QList<StoredFile>> list(const QString& folder) override {
         QList<StoredFile> files;
         const QString prefix = m_prefix + folder;
+        QSet<QString> usedTokens;
         for (QString token;;) {
             QByteArray query = "delimiter=%2F&list-type=2&prefix=" + QUrl::toPercentEncoding(prefix);
             if (!token.isEmpty())
                 query += "&continuation-token=" + QUrl::toPercentEncoding(token);
-            const QString asked = std::exchange(token, {});
+            usedTokens.insert(std::exchange(token, {}));
             StoredFile file;
-            bool isListing = false;
+            QDateTime modified;
+            bool isListing = false, isTruncated = false;
             const auto take = [&](QStringView element, const QString& text) {
                 if (element == u"Key" || element == u"Prefix")
                     file.name = text;
                 else if (element == u"Size")
                     file.bytes = text.toLongLong();
                 else if (element == u"LastModified")
-                    file.modifiedMs = QDateTime::fromString(text, Qt::ISODateWithMs).toMSecsSinceEpoch();
+                    modified = QDateTime::fromString(text, Qt::ISODateWithMs);
+                else if (element == u"IsTruncated")
+                    isTruncated = text == u"true";
                 else if (element == u"NextContinuationToken")
                     token = text;
                 else if ((element == u"Contents" || element == u"CommonPrefixes") && file.name.size() > prefix.size())
-                    files.append({file.name.sliced(m_prefix.size()), file.bytes, file.modifiedMs});
+                    files.append({file.name.sliced(m_prefix.size()), file.bytes, timeOrNow(modified)});
+                if (element == u"Contents")
+                    modified = {};
                 isListing = element == u"ListBucketResult";
             };
             if (!forEachLeaf(TRY(call("GET", {}, query, {}, kListBytesMax)), take) || !isListing ||
-                (!token.isEmpty() && token == asked))
+                (token.isEmpty() ? isTruncated : usedTokens.contains(token)))
                 return fail(ErrorCode::Invalid, m_name, Text::tr("the endpoint does not answer like S3"));
             if (token.isEmpty())
                 return files;
