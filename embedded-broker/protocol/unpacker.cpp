@@ -147,17 +147,16 @@ public:
             if (!snappy::GetUncompressedLength(raw, packed.size(), &size) ||
                 size / 64 > packed.size()) // three bytes make 64 at best
                 return damaged("snappy");
-            if (size == 0)
-                continue;
             const bool direct = size <= into.size();
             if (!direct)
                 m_block.resize(size);
             if (!snappy::RawUncompress(raw, packed.size(),
                                        reinterpret_cast<char*>(direct ? into.data() : m_block.data())))
                 return damaged("snappy");
-            if (direct)
+            if (!direct)
+                m_given = 0;
+            else if (size > 0)
                 return size;
-            m_given = 0;
         }
         const auto size = std::min(into.size(), m_block.size() - m_given);
         std::copy_n(m_block.begin() + static_cast<std::ptrdiff_t>(m_given), size, into.begin());
@@ -185,16 +184,18 @@ public:
     explicit Unlz4(Bytes input)
         : m_context(Spares<Lz4Context>().take())
         , m_input(input) {
-        if (m_context) {
-            LZ4F_resetDecompressionContext(m_context.get());
+        if (m_context)
             return;
-        }
         LZ4F_dctx* raw = nullptr;
         if (LZ4F_isError(LZ4F_createDecompressionContext(&raw, LZ4F_VERSION)))
             throw std::bad_alloc();
         m_context.reset(raw);
     }
-    ~Unlz4() override { Spares<Lz4Context>().give(std::move(m_context)); }
+    ~Unlz4() override {
+        // liblz4 1.9.4 remembers the size of an unfinished frame even after a reset, and then refuses valid frames.
+        if (m_hint == 0)
+            Spares<Lz4Context>().give(std::move(m_context));
+    }
 
     Result<std::size_t> read(std::span<std::byte> into) override {
         for (;;) {
@@ -224,6 +225,28 @@ struct FreeZstd {
 };
 using ZstdContext = std::unique_ptr<ZSTD_DCtx, FreeZstd>;
 
+/// libzstd accepts a compressed block of no bytes when it streams, and refuses it when it reads a frame at once, as
+/// many consumers do. The layout is that of RFC 8878, section 3.1.1.
+bool hasEmptyCompressedBlock(Bytes frame) {
+    constexpr std::array<std::size_t, 4> kDictionaryIdBytes{0, 1, 2, 4}, kContentSizeBytes{0, 2, 4, 8};
+    constexpr std::size_t kSingleSegment = 0x20, kRepeatedByte = 1, kCompressed = 2;
+    const auto byte = [frame](std::size_t at) { return std::to_integer<std::size_t>(frame[at]); };
+    if (frame.size() < 5 || !asText(frame).starts_with("\x28\xB5\x2F\xFD"))
+        return false;
+    const std::size_t flags = byte(4), sizeBytes = kContentSizeBytes.at(flags >> 6);
+    std::size_t at = 5 + kDictionaryIdBytes.at(flags & 3) +
+                     ((flags & kSingleSegment) != 0 ? std::max<std::size_t>(sizeBytes, 1) : 1 + sizeBytes);
+    for (bool isLast = false; !isLast && at + 3 <= frame.size();) {
+        const std::size_t header = byte(at) | byte(at + 1) << 8 | byte(at + 2) << 16;
+        const std::size_t type = header >> 1 & 3, size = header >> 3;
+        if (type == kCompressed && size == 0)
+            return true;
+        isLast = (header & 1) != 0;
+        at += 3 + (type == kRepeatedByte ? 1 : size);
+    }
+    return false;
+}
+
 class Unzstd final : public Unpacker {
 public:
     explicit Unzstd(Bytes input)
@@ -248,9 +271,12 @@ public:
                 return 0;
             ZSTD_outBuffer output{into.data(), into.size(), 0};
             const auto before = m_input.pos;
-            if (m_hint == 0 || before == 0)
-                m_left =
-                    ZSTD_getFrameContentSize(static_cast<const char*>(m_input.src) + before, m_input.size - before);
+            if (m_hint == 0 || before == 0) {
+                const Bytes frame(static_cast<const std::byte*>(m_input.src) + before, m_input.size - before);
+                if (hasEmptyCompressedBlock(frame))
+                    return damaged("zstd");
+                m_left = ZSTD_getFrameContentSize(frame.data(), frame.size());
+            }
             m_hint = ZSTD_decompressStream(m_context.get(), &output, &m_input);
             // libzstd's streams do not check the declared size if the last block is empty, but its other readers do.
             if (m_left < ZSTD_CONTENTSIZE_ERROR) {

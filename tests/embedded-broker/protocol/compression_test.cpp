@@ -125,6 +125,19 @@ private slots:
         }
     }
 
+    void anUnfinishedFrameDoesNotSpoilTheNextOne() {
+        std::vector<std::byte> out;
+        QVERIFY(!decompress(Codec::Lz4, unhex("04224d18684001000000000000002c"), 100, out)); // It declares its size.
+        QVERIFY(decompress(Codec::Lz4, unhex("04224d18604082010000806100000000"), 100, out));
+        QCOMPARE(asText(out), std::string_view("a"));
+    }
+
+    void anEmptySnappyBlockHasNoFurtherBytes() {
+        std::vector<std::byte> out;
+        QVERIFY(decompress(Codec::Snappy, unhex("00"), 100, out));
+        QVERIFY(!decompress(Codec::Snappy, unhex("000061"), 100, out));
+    }
+
     void refusesUnknownCodecs() {
         std::vector<std::byte> out;
         QVERIFY(decompress(static_cast<Codec>(6), asBytes("x"), 10, out).error().code == ErrorCode::Corrupt);
