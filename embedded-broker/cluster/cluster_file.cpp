@@ -6,7 +6,7 @@
 #include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/path_values.h"
 #include "embedded-broker/cluster/registry_process.h"
-#include "embedded-broker/control/json_numbers.h"
+#include "embedded-broker/control/json_input.h"
 #include "embedded-broker/platform/device_names.h"
 #include "embedded-broker/platform/system.h"
 
@@ -91,7 +91,7 @@ Result<ClusterFile> loadCluster(const ClusterPaths& paths, const std::string& na
         return std::unexpected(text.error());
     }
     TRY(checkSpelling(paths, name));
-    const json root = control::withSafeNumbers(json::parse(*text, nullptr, false));
+    const json root = control::parseInput<json>(*text);
     if (!root.is_object())
         return std::unexpected(corrupt(paths, "it is not a JSON object"));
     try {
@@ -109,15 +109,22 @@ Result<ClusterFile> loadCluster(const ClusterPaths& paths, const std::string& na
         file.minInsyncReplicas = root.at("minInsyncReplicas").get<int>();
         for (const auto& pair : root.at("settings"))
             file.settings.emplace_back(pair.at(0).get<std::string>(), pair.at(1).get<std::string>());
+        bool isInRange = true;
+        const auto checked = [&isInRange](const json& number) {
+            isInRange = isInRange && std::in_range<std::uint16_t>(number.get<std::int64_t>());
+            return number.get<std::uint16_t>();
+        };
         for (const auto& node : root.at("nodes"))
-            file.nodes.push_back({node.at("id").get<NodeId>(), node.at("port").get<std::uint16_t>(),
-                                  node.at("controllerPort").get<std::uint16_t>(), node.at("controller").get<bool>(),
-                                  node.value("formatted", false), node.value("replaceDisk", false)});
+            file.nodes.push_back({checked(node.at("id")), checked(node.at("port")), checked(node.at("controllerPort")),
+                                  node.at("controller").get<bool>(), node.value("formatted", false),
+                                  node.value("replaceDisk", false)});
         for (const auto& listener : root.value("listeners", json::array()))
             file.listeners.push_back({listener.at("name").get<std::string>(), listener.at("address").get<std::string>(),
-                                      listener.at("port").get<std::uint16_t>(), listener.at("host").get<std::string>(),
-                                      listener.at("hostPort").get<std::uint16_t>()});
-        file.registryPort = root.value("registryPort", std::uint16_t{0});
+                                      checked(listener.at("port")), listener.at("host").get<std::string>(),
+                                      checked(listener.at("hostPort"))});
+        file.registryPort = checked(root.value("registryPort", json(0)));
+        if (!isInRange)
+            return std::unexpected(corrupt(paths, "a port or a node ID is not between 0 and 65535"));
         file.logDirectories = root.value("logDirectories", 1);
         file.racks = root.value("racks", 0);
         for (const auto& jump : root.value("clock", json::array()))

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/cluster/files.h"
 #include "embedded-broker/control/channel.h"
+#include "embedded-broker/control/json_input.h"
 
 #include <algorithm>
 
@@ -25,7 +26,7 @@ Result<KeptRun> loadKeptRun(const ClusterPaths& paths) {
     const auto text = readFile(keptRunFile(paths), bytesMax);
     if (!text)
         return text.error().code == ErrorCode::NotFound ? Result<KeptRun>() : std::unexpected(text.error());
-    json file = json::parse(*text, nullptr, false);
+    json file = control::parseInput<json>(*text);
     const auto hasList = [&file](const char* name, const char* field) {
         return file[name].is_array() && std::ranges::all_of(file[name], [field](const json& each) {
                    return each.is_object() && each.contains(field) && each.at(field).is_string();

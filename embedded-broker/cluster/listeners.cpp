@@ -1,5 +1,6 @@
 #include "embedded-broker/cluster/listeners.h"
 
+#include "embedded-broker/base/java_properties.h"
 #include "embedded-broker/platform/socket.h"
 
 #include <algorithm>
@@ -126,7 +127,7 @@ std::map<std::string, std::string> givenProtocols(const ClusterFile& file) {
     if (const std::string* said = setting(file, "listener.security.protocol.map"))
         for (const auto& item : splitList(*said))
             if (const auto colon = item.find(':'); colon != std::string::npos)
-                protocols[upper(item.substr(0, colon))] = upper(item.substr(colon + 1));
+                protocols[upper(trimmedAsKafka(item.substr(0, colon)))] = upper(trimmedAsKafka(item.substr(colon + 1)));
     return protocols;
 }
 

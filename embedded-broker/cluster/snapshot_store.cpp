@@ -8,7 +8,7 @@
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/snapshot_copy.h"
 #include "embedded-broker/control/channel.h"
-#include "embedded-broker/control/json_numbers.h"
+#include "embedded-broker/control/json_input.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -35,8 +35,8 @@ std::vector<std::string> namesIn(const std::string& directory) {
 Snapshot readSnapshotFile(const ClusterPaths& cluster, const std::string& tag) {
     Snapshot snapshot{.tag = tag, .paths = snapshotPaths(cluster, tag)};
     try {
-        const Json file = control::withSafeNumbers(
-            Json::parse(readFile(snapshot.paths.directory + "/snapshot.json", kSmallJsonBytesMax).value_or("")));
+        const Json file = control::parseInput<Json>(
+            readFile(snapshot.paths.directory + "/snapshot.json", kSmallJsonBytesMax).value_or(""));
         snapshot.atMs = file.at("atMs").get<WallMs>();
         snapshot.bytes = file.at("bytes").get<std::uint64_t>();
         snapshot.dynamicQuorum = file.value("dynamicQuorum", false);
@@ -265,7 +265,7 @@ Result<void> stageSnapshot(const std::string& settled, const ClusterFile& file, 
     }
     const std::string marksFile = rewound->directory + '/' + kRewindMarksFile;
     // The abandoned logs usually hold the same marks, so a file that cannot be read is no reason to refuse.
-    const Json marks = Json::parse(readFile(marksFile, kSmallJsonBytesMax).value_or(""), nullptr, false);
+    const Json marks = control::parseInput<Json>(readFile(marksFile, kSmallJsonBytesMax).value_or(""));
     job["marks"] = marks.is_object() ? marks : Json::object();
     job["abandoned"] = nodesForJob(file, *rewound);
     const Json raised = TRY(runSnapshotJob(job));

@@ -1,5 +1,5 @@
 #include "embedded-broker/cluster/wire.h"
-#include "embedded-broker/control/json_numbers.h"
+#include "embedded-broker/control/json_input.h"
 
 #include <array>
 #include <fmt/format.h>
@@ -229,7 +229,7 @@ std::string encodeRequest(const IncomingRequest& request) {
 }
 
 Result<IncomingRequest> decodeRequest(std::string_view text) {
-    const auto value = control::withSafeNumbers(ordered_json::parse(text, nullptr, false));
+    const auto value = control::parseInput<ordered_json>(text);
     if (!value.is_object())
         return std::unexpected(garbage("a request that is not a JSON object"));
     try {
@@ -273,7 +273,7 @@ std::string encodeEvent(const Event& event) {
 }
 
 Result<Message> decodeMessage(std::string_view text) {
-    const auto value = control::withSafeNumbers(ordered_json::parse(text, nullptr, false));
+    const auto value = control::parseInput<ordered_json>(text);
     if (!value.is_object())
         return std::unexpected(garbage("a message that is not a JSON object"));
     try {

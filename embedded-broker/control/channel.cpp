@@ -1,7 +1,7 @@
 #include "embedded-broker/control/channel.h"
 
 #include "embedded-broker/base/log.h"
-#include "embedded-broker/control/json_numbers.h"
+#include "embedded-broker/control/json_input.h"
 #include "embedded-broker/platform/socket.h"
 
 #include <cerrno>
@@ -135,7 +135,7 @@ Reply Channel::replyTo(std::int64_t question) const {
 void Channel::handle(std::string_view line) {
     Reply reply = replyTo(0);
     try {
-        Json message = withSafeNumbers(Json::parse(line));
+        Json message = parseInput<Json>(line, true);
         if (!message.contains("answer")) {
             reply = replyTo(message.value("question", std::int64_t{0}));
             const Json& body = message["body"];

@@ -2,6 +2,7 @@
 #include "embedded-broker/lab/snapshot_logs.h"
 
 #include "embedded-broker/control/channel.h"
+#include "embedded-broker/control/json_input.h"
 #include "embedded-broker/protocol/crc32c.h"
 #include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/storage/epoch_cache.h"
@@ -138,7 +139,7 @@ Result<Json> checkSnapshot(const Json& job, const SnapshotSeams& seams) {
         return Json::object();
     }
     const Json checksums =
-        Json::parse(TRY(readWholeFile(disk, snapshot + kChecksumsFile, kChecksumsBytesMax)), nullptr, false);
+        control::parseInput<Json>(TRY(readWholeFile(disk, snapshot + kChecksumsFile, kChecksumsBytesMax)));
     if (!checksums.is_object())
         return changedSnapshotFile("checksums.json");
     Json found = Json::object();

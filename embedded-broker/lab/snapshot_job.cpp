@@ -4,7 +4,7 @@
 #include "embedded-broker/base/file_copy.h"
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/control/channel.h"
-#include "embedded-broker/control/json_numbers.h"
+#include "embedded-broker/control/json_input.h"
 #include "embedded-broker/faults/describe.h"
 #include "embedded-broker/lab/snapshot_logs.h"
 #include "embedded-broker/metadata/bootstrap.h"
@@ -259,7 +259,7 @@ Result<std::optional<UnreadableNode>> recoverNodes(const SnapshotSeams& seams, c
 
 Result<Json> dispatchSnapshotJob(std::string_view text, const SnapshotSeams& seams) {
     try {
-        const Json job = control::withSafeNumbers(Json::parse(text));
+        const Json job = control::parseInput<Json>(text, true);
         if (job.at("job") == "check")
             return checkSnapshot(job, seams);
         return job.at("job") == "settle" ? settleSnapshot(job, seams) : restoreSnapshot(job, seams);

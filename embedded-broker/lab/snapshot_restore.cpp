@@ -2,6 +2,7 @@
 #include "embedded-broker/lab/snapshot_logs.h"
 
 #include "embedded-broker/control/channel.h"
+#include "embedded-broker/control/json_input.h"
 #include "embedded-broker/metadata/bootstrap.h"
 #include "embedded-broker/metadata/image_records.h"
 #include "embedded-broker/metadata/metadata_delta.h"
@@ -336,7 +337,7 @@ Result<Json> restoreSnapshot(const Json& job, const SnapshotSeams& seams) {
         marks.raiseTo(TRY(abandonedMarks(job, seams)));
     ++marks.leaderEpoch;
 
-    const Json layouts = Json::parse(TRY(readWholeFile(seams.disk, snapshot + "/layout.json")));
+    const Json layouts = control::parseInput<Json>(TRY(readWholeFile(seams.disk, snapshot + "/layout.json")), true);
     std::map<NodeId, RestoredNode> nodes;
     for (const auto& node : job.at("nodes"))
         nodes.emplace(node.at("id").get<NodeId>(), restoredNode(node, layouts, seams.random));

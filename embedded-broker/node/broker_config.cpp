@@ -339,6 +339,8 @@ Result<BrokerConfig> BrokerConfig::parse(std::string_view propertiesText, Config
     for (std::size_t i = 1; i < config.logDirs.size(); ++i)
         if (std::ranges::count(config.logDirs, config.logDirs[i]) > 1)
             return bad(fmt::format("log.dirs names {} twice.", config.logDirs[i]));
+    if (config.given("metadata.log.dir") && config.text("metadata.log.dir").empty())
+        return bad("metadata.log.dir is empty. Name a directory, or leave the setting out.");
     config.metadataLogDir =
         config.given("metadata.log.dir") ? absoluteFolder(config.text("metadata.log.dir")) : config.logDirs.front();
     if (config.number("broker.heartbeat.interval.ms") * 2 > config.number("broker.session.timeout.ms"))

@@ -112,6 +112,8 @@ Result<std::vector<metadata::Record>> parseScramUsers(std::string_view text) {
             const auto sign = item.find('=');
             const std::string_view key = item.substr(0, sign);
             const std::string_view value = sign == std::string_view::npos ? std::string_view{} : item.substr(sign + 1);
+            if (key == "iterations")
+                iterations = 0; // from_chars does not change it if the number is missing or too large.
             if (key == "name")
                 name = value;
             else if (key == "password")

@@ -205,7 +205,7 @@ private slots:
         spec.brokers = 3;
         spec.settings = {{"listeners", "PLAINTEXT://localhost:9092,DOCKER://0.0.0.0:9192"},
                          {"advertised.listeners", "PLAINTEXT://localhost:9092,DOCKER://host.docker.internal:9192"},
-                         {"listener.security.protocol.map", "DOCKER:PLAINTEXT"}};
+                         {"listener.security.protocol.map", "DOCKER : PLAINTEXT"}};
         auto file = planCluster(spec, 20000, "id");
         QVERIFY(file.has_value());
         const auto has = [](const std::string& text, const std::string& line) {
@@ -392,6 +392,13 @@ private slots:
         QTest::newRow("garbage") << QByteArray("\xff\xfe{");
         QTest::newRow("no nodes") << QByteArray(
             R"({"version":1,"engine":"samsa","clusterId":"x","replicationFactor":1,"minInsyncReplicas":1,"settings":[],"nodes":[]})");
+        const QByteArray start =
+            R"({"version":1,"engine":"samsa","clusterId":"x","replicationFactor":1,)"
+            R"("minInsyncReplicas":1,"settings":[],"nodes":[{"controllerPort":2,"controller":true,)";
+        QTest::newRow("large port") << QByteArray(start + R"("id":1,"port":70000}]})");
+        QTest::newRow("negative ID") << QByteArray(start + R"("id":-2147483648,"port":1}]})");
+        QTest::newRow("deep") << QByteArray(start + R"("id":1,"port":1}],"listeners":)" + QByteArray(200'000, '[') +
+                                            QByteArray(200'000, ']') + '}');
         QTest::newRow("wrong type") << QByteArray(R"({"version":"one"})");
         QTest::newRow("newer") << QByteArray(R"({"version":2})");
     }
