@@ -60,6 +60,7 @@ private:
     [[nodiscard]] std::vector<NamedText> referencesOf(const std::string& subject,
                                                       const std::vector<Reference>& references) const;
     [[nodiscard]] SchemaPointer parsed(const std::string& subject, const Version& version) const;
+    [[nodiscard]] static int idOrVersion(double number); ///< Throws if it needs more than 32 bits.
     [[nodiscard]] Posted posted(const HttpRequest& request, const std::string& subject, bool isNew) const;
     [[nodiscard]] const Version* same(const std::string& subject, const Posted& posted, bool deletedToo) const;
     [[nodiscard]] const Version* sameInContext(const std::string& subject, const Posted& posted) const;

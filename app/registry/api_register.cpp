@@ -3,6 +3,7 @@
 #include "app/registry/contract.h"
 
 #include <algorithm>
+#include <cmath>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <tuple>
@@ -84,6 +85,12 @@ SchemaPointer Api::parsed(const std::string& subject, const Version& version) co
     return made;
 }
 
+int Api::idOrVersion(double number) {
+    if (std::abs(number) > std::numeric_limits<int>::max())
+        throw Failure{42201, "An ID or a version must not be larger than 2147483647"};
+    return static_cast<int>(number);
+}
+
 Api::Posted Api::posted(const HttpRequest& request, const std::string& subject, bool isNew) const {
     const Json body = Json::parse(request.body, nullptr, false);
     if (!body.is_object())
@@ -98,7 +105,7 @@ Api::Posted Api::posted(const HttpRequest& request, const std::string& subject, 
         const auto number = each.is_object() ? each.find("version") : each.end();
         if (!each.is_object() || number == each.end() || !number->is_number_integer())
             throw Failure{42201, "A reference must have a name, subject and version"};
-        Reference reference{textOf(each, "name"), textOf(each, "subject"), number->get<int>()};
+        Reference reference{textOf(each, "name"), textOf(each, "subject"), idOrVersion(number->get<double>())};
         // Version -1 means the latest one now. The schema must not change when that subject gets another version.
         if (const auto* target = m_subjects.find(resolveSubject(subject, reference.subject));
             reference.version == -1 && target != nullptr && target->alive())
@@ -110,7 +117,7 @@ Api::Posted Api::posted(const HttpRequest& request, const std::string& subject, 
             *to = *found;
     for (const auto& [key, to] : {std::pair{"id", &version.id}, std::pair{"version", &version.version}})
         if (const auto found = body.find(key); found != body.end() && found->is_number_integer())
-            *to = std::max(0, found->get<int>());
+            *to = std::max(0, idOrVersion(found->get<double>()));
     made.normalize = hasQueryFlag(request, "normalize") || settingOf(subject, "normalize") == true;
     std::string text = textOf(body, "schema");
     // A registration without a schema changes only the metadata or rules of the latest version.
@@ -285,10 +292,10 @@ Json Api::registerSchema(const HttpRequest& request, const std::string& subject)
                                                "subject \"{}\", details: [{}]",
                                                subject, fmt::join(reasons, "; "))};
         if (wanted.version.version == 0)
-            wanted.version.version = last + 1;
+            wanted.version.version = idOrVersion(last + 1.0);
         const std::string context = contextOf(subject);
         if (wanted.version.id == 0) {
-            wanted.version.id = m_subjects.lastId(context) + 1;
+            wanted.version.id = idOrVersion(m_subjects.lastId(context) + 1.0);
             if (const auto* twin = sameInContext(subject, wanted)) { // an ID has one text and one GUID
                 const int number = wanted.version.version;
                 wanted.version = *twin;

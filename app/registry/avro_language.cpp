@@ -265,6 +265,7 @@ private:
                 own["doc"] = doc;
             if (const auto preset = each.find("default"); preset != each.end()) {
                 field.hasDefault = true;
+                m_fits.clear();
                 if (m_checkDefaults && !fits(field.type, *preset, 0))
                     return refuse(
                         fmt::format("the default {} of the field {} is not a valid {}",
@@ -345,7 +346,12 @@ private:
     bool fits(int index, const Json& value, int depth) {
         if (depth > kNestingMax)
             return false;
-        const Type& made = at(index);
+        const auto [known, isNew] = m_fits.try_emplace({index, &value}, false);
+        if (isNew)
+            known->second = fitsKind(at(index), value, depth);
+        return known->second;
+    }
+    bool fitsKind(const Type& made, const Json& value, int depth) {
         const auto all = [&](int items) {
             return std::ranges::all_of(value, [&](const Json& each) { return fits(items, each, depth + 1); });
         };
@@ -383,6 +389,8 @@ private:
     }
 
     std::map<std::string, int> m_names; ///< by full name
+    /// The answers of fits() for one default. Without them, nested unions would take exponential time.
+    std::map<std::pair<int, const Json*>, bool> m_fits;
     bool m_checkDefaults;
 };
 

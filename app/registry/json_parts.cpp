@@ -217,7 +217,12 @@ std::vector<SchemaPart> ObjectShape::patternsFor(const std::string& name) const 
     if (!owner["patternProperties"].is_object())
         return found;
     for (const auto& [pattern, each] : owner["patternProperties"].items()) {
-        const re2::RE2 expression(pattern, re2::RE2::Quiet);
+        constexpr std::size_t kKeptMax = 32; // Each can take 8 MB.
+        const auto kept = compiled.contains(pattern) ? compiled.at(pattern)
+                                                     : std::make_shared<const re2::RE2>(pattern, re2::RE2::Quiet);
+        if (compiled.size() < kKeptMax)
+            compiled.emplace(pattern, kept);
+        const re2::RE2& expression = *kept;
         if (!expression.ok()) // it may or may not match, so both must hold
             found.insert(found.end(), {owner.child(each), rest});
         else if (re2::RE2::PartialMatch(name, expression))

@@ -3,11 +3,16 @@
 // oneOf, and the parts of its $ref and of each schema in its allOf.
 
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
+
+namespace re2 {
+class RE2;
+}
 
 namespace app::registry {
 
@@ -59,6 +64,7 @@ struct ObjectShape {
     SchemaPart rest; ///< additionalProperties, or else unevaluatedProperties
     std::map<std::string, SchemaPart> properties;
     std::set<std::string> required;
+    mutable std::map<std::string, std::shared_ptr<const re2::RE2>> compiled; ///< The patterns that have been needed.
 };
 
 /// What a schema says about the items of an array, in the keywords of any draft.

@@ -293,6 +293,33 @@ void sortMessage(pb::DescriptorProto& message) {
         sortMessage(nested);
 }
 
+/// Whether each group is declared where its only field is, as in a .proto file. A descriptor can hold other groups,
+/// such as one that contains itself, which libprotobuf would print without end.
+bool hasOnlyInlineGroups(const pb::FileDescriptor& file) {
+    std::vector<const pb::FieldDescriptor*> fields;
+    std::vector<const pb::Descriptor*> open;
+    const auto append = [](auto& to, int count, const auto& at) {
+        for (int i = 0; i < count; ++i)
+            to.push_back(at(i));
+    };
+    append(fields, file.extension_count(), [&](int i) { return file.extension(i); });
+    append(open, file.message_type_count(), [&](int i) { return file.message_type(i); });
+    while (!open.empty()) {
+        const auto& message = *open.back();
+        open.pop_back();
+        append(fields, message.field_count(), [&](int i) { return message.field(i); });
+        append(fields, message.extension_count(), [&](int i) { return message.extension(i); });
+        append(open, message.nested_type_count(), [&](int i) { return message.nested_type(i); });
+    }
+    std::set<const pb::Descriptor*> groups;
+    return std::ranges::all_of(fields, [&](const pb::FieldDescriptor* field) {
+        const auto* scope = field->is_extension() ? field->extension_scope() : field->containing_type();
+        const auto* type = field->message_type();
+        return field->type() != pb::FieldDescriptor::TYPE_GROUP ||
+               (type->file() == &file && type->containing_type() == scope && groups.insert(type).second);
+    });
+}
+
 } // namespace
 
 struct ProtobufFile::Private {
@@ -328,7 +355,7 @@ std::expected<std::shared_ptr<const ProtobufFile>, std::string> ProtobufFile::pa
         if (made->file == nullptr)
             return std::unexpected(why);
     }
-    const std::string written = made->file->DebugString();
+    const std::string written = hasOnlyInlineGroups(*made->file) ? made->file->DebugString() : text;
     const bool lowered = isLowered(made->file->options()); // `written` then lacks the features of its edition
     made->text = !serializedProtobuf(text).empty() && !lowered ? written : text;
     made->identity = bare || lowered ? text : written; // options count as well, and only the text still has them

@@ -317,6 +317,17 @@ private slots:
         restart();
         QCOMPARE(add("carts", body(avroRecord("Cart"))), 3);
     }
+
+    void idsAndVersionsDoNotWrapAround() {
+        call("PUT", "/mode", json("{`mode`:`IMPORT`}"));
+        const auto errorOf = [this](const char* schema, const char* more) {
+            return call("POST", "/subjects/a/versions", body(schema, more)).value("error_code", 0);
+        };
+        QCOMPARE(errorOf("int", "{`id`:4294967297}"), 42201);
+        QCOMPARE(errorOf("int", "{`id`:2147483647,`version`:2147483647}"), 0);
+        QCOMPARE(errorOf("long", "{`id`:1}"), 42201);
+        QCOMPARE(errorOf("long", "{`version`:1}"), 42201);
+    }
 };
 
 SAMSA_TEST(ApiTest)
