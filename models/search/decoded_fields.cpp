@@ -18,7 +18,7 @@ struct Text {
 };
 
 double numberOf(std::string_view digits) {
-    double number = 0;
+    double number = std::numeric_limits<double>::quiet_NaN(); // It stays if no double can hold the number.
     std::from_chars(digits.data(), digits.data() + digits.size(), number);
     return number;
 }

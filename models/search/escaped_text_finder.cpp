@@ -97,18 +97,16 @@ std::size_t beginBefore(std::string_view in, std::size_t at, std::string_view te
     return at;
 }
 
-enum class Escaping {
-    Ascii,
-    AsciiAndSlashes,
-    Html
-}; ///< Python; PHP; Go and Gson, which keep letters and escape what a page of HTML would take for markup
+/// As Python writes it; PHP; Gson, which escapes only the signs of HTML; and System.Text.Json.
+enum class Escaping { Ascii, AsciiAndSlashes, Html, DotNet };
 
 std::string escaped(std::string_view text, Escaping way, bool capitals) {
     std::string out;
     const auto alone = [way](char32_t code) {
-        return code < ' ' ||
-               (way == Escaping::Html ? code == '<' || code == '>' || code == '&' || code == '\'' || code == '='
-                                      : code >= 0x80);
+        const std::u32string_view signs = way == Escaping::Html     ? U"<>&'="
+                                          : way == Escaping::DotNet ? U"<>&'+`\""
+                                                                    : U"";
+        return code < ' ' || signs.contains(code) || (way != Escaping::Html && code >= 0x80);
     };
     const auto unit = [&](char32_t code) {
         const char* digits = capitals ? "0123456789ABCDEF" : "0123456789abcdef";
@@ -119,7 +117,8 @@ std::string escaped(std::string_view text, Escaping way, bool capitals) {
     while (!text.empty()) {
         const auto [code, size] = characterAt(text);
         const auto which = kShortFor.find(static_cast<char>(code));
-        if (code < 0x80 && which != std::string_view::npos && (code != '/' || way == Escaping::AsciiAndSlashes)) {
+        if (code < 0x80 && which != std::string_view::npos && (code != '/' || way == Escaping::AsciiAndSlashes) &&
+            (code != '"' || way != Escaping::DotNet)) {
             out += '\\';
             out += kShort[which];
         } else if (!alone(code)) {
@@ -144,12 +143,19 @@ EscapedTextFinder::EscapedTextFinder(std::string text)
         return;
     }
     std::vector<std::string> ways{m_text};
-    for (const Escaping way : {Escaping::Ascii, Escaping::AsciiAndSlashes, Escaping::Html})
-        for (const bool capitals : {false, true})
-            if (auto written = escaped(m_text, way, capitals);
-                std::find(ways.begin(), ways.end(), written) == ways.end())
-                ways.push_back(std::move(written));
-    if (ways.size() > 1)
+    using enum Escaping;
+    constexpr std::array<std::pair<Escaping, bool>, kEscapingsMax - 1> kWriters{{{Ascii, false},
+                                                                                 {Ascii, true},
+                                                                                 {AsciiAndSlashes, false},
+                                                                                 {AsciiAndSlashes, true},
+                                                                                 {Html, false},
+                                                                                 {DotNet, true}}};
+    for (const auto& [way, capitals] : kWriters)
+        if (auto written = escaped(m_text, way, capitals); std::ranges::find(ways, written) == ways.end())
+            ways.push_back(std::move(written));
+    if (m_text.find_first_of("<>&") != std::string::npos) // Go and others each escape another choice of these signs.
+        findAnchor(1);
+    else if (ways.size() > 1)
         findAnchor(ways.size() > kPassesMax ? kAnchorMin : std::max(kAnchorMin, m_text.size() * 3 / 4));
     if (m_anchor == std::string::npos)
         for (auto& way : ways)

@@ -171,9 +171,9 @@ struct Evaluator::Private {
                 return std::ranges::any_of(decoded->values(), f);
             document.resetTo(bytes.substr(static_cast<std::size_t>(begin)));
         }
-        documentEnd = bytes.data() + bytes.size();
         ondemand::value root;
         const bool isJson = document.root(root);
+        documentEnd = document.end();
         bool otherKind = false;
         if (isJson && walk(root, path, 0, raw, [&](const Scalar& scalar) {
                 otherKind = otherKind || (!nothing(scalar) && scalar.isNumber() != number);

@@ -23,6 +23,8 @@ struct Token {
     qsizetype length = 0;
     QString text;             ///< of a Text: without quotes and escapes
     Kind problem = Kind::Empty; ///< of a Bad one
+    /// The positions of \b in `text`, last first. In a regular expression it means a word boundary.
+    QList<qsizetype> backspaces = {};
 };
 
 bool startsName(QChar c) { return c.isLetter() || c == u'_' || c == u'$' || c == u'@' || c.isSurrogate(); }
@@ -115,6 +117,8 @@ private:
             static constexpr QStringView from = u"nrtbf\"'\\/";
             static constexpr QStringView to = u"\n\r\t\b\f\"'\\/";
             if (const auto known = from.indexOf(escape); known >= 0) {
+                if (escape == u'b')
+                    token.backspaces.prepend(token.text.size());
                 token.text += to[known];
             } else if (escape == u'u' && m_at + 4 <= m_text.size()) {
                 bool ok = false;
@@ -309,7 +313,10 @@ private:
             return wrong(Kind::NeverTrue);
         re2::RE2::Options options(re2::RE2::Quiet);
         options.set_max_mem(4 << 20);
-        auto made = std::make_shared<const re2::RE2>(m_token.text.toStdString(), options);
+        QString pattern = m_token.text;
+        for (const qsizetype at : std::as_const(m_token.backspaces))
+            pattern.replace(at, 1, QStringLiteral("\\b"));
+        auto made = std::make_shared<const re2::RE2>(pattern.toStdString(), options);
         if (!made->ok())
             return wrong(Kind::BadRegex, QString::fromStdString(made->error()));
         m_program->regexes.push_back(std::move(made));

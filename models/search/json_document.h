@@ -38,15 +38,17 @@ public:
             const auto start = m_bytes.find_first_not_of(" \t\r\n");
             if (start == std::string_view::npos || (m_bytes[start] != '{' && m_bytes[start] != '['))
                 return false;
-            if (m_parser.iterate(m_bytes.data(), m_bytes.size(), m_bytes.size() + simdjson::SIMDJSON_PADDING)
-                    .get(m_document) != simdjson::SUCCESS)
+            const char* text = safeText();
+            m_end = text + m_bytes.size();
+            if (m_parser.iterate(text, m_bytes.size(), m_bytes.size() + simdjson::SIMDJSON_PADDING).get(m_document) !=
+                simdjson::SUCCESS)
                 return false;
             m_state = State::Json;
         } else if (m_state == State::Json) {
-            // After an error in the text the document is given up: there is nothing to go back to.
+            // After an error in the text simdjson cannot rewind, but the fields before the error still count.
             if (!m_document.is_alive()) {
-                m_state = State::NotJson;
-                return false;
+                m_state = State::Untouched;
+                return root(to);
             }
             m_document.rewind();
         } else {
@@ -54,10 +56,24 @@ public:
         }
         return m_document.get_value().get(to) == simdjson::SUCCESS;
     }
+    /// The end of the text that root() has opened, which may be a copy.
+    [[nodiscard]] const char* end() const { return m_end; }
 
 private:
+    /// Where JSON is cut off, simdjson takes the byte behind it for the next value. In a batch that byte can be a
+    /// quote, and the string would be copied without a bound. Such JSON is therefore read from a copy with zeros
+    /// behind.
+    const char* safeText() {
+        const char last = m_bytes[m_bytes.find_last_not_of(" \t\r\n")];
+        if (last == '}' || last == ']') // No value can come next.
+            return m_bytes.data();
+        return m_cutOff.assign(m_bytes).append(kPaddingBytes, '\0').data();
+    }
+
     enum class State { Untouched, Json, NotJson } m_state = State::Untouched;
     std::string_view m_bytes;
+    std::string m_cutOff;
+    const char* m_end = nullptr;
     ondemand::parser m_parser;
     ondemand::document m_document;
 };

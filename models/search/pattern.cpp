@@ -124,14 +124,18 @@ bool Matcher::needsEachRecord(const wire::ScanBatch& batch) {
     // An ASCII text has other bytes only in UTF-16, which saves most batches a pass.
     const std::string& text = std::get<EscapedTextFinder>(m_pattern.m_what).text();
     bool mayDiffer = std::ranges::any_of(text, [](unsigned char c) { return c >= 0x80; });
-    // A batch has one producer, so its first value speaks for the others. But a producer may compress only large
-    // values.
+    // The first key and the first value speak for the others, except for those that do not begin like text.
+    const auto isBinary = [this](const wire::RawRecord& record, bool ofKey, bool& hasSeenOne) {
+        const auto bytes = ofKey ? record.key : record.value;
+        return !bytes.empty() && (!std::exchange(hasSeenOne, true) || static_cast<signed char>(bytes.front()) < ' ') &&
+               m_decoded->isBinary(record, ofKey);
+    };
     m_timestamps.clear();
     wire::RecordCursor cursor(batch);
-    bool hasSeenValue = false;
-    for (wire::RawRecord record; cursor.next(record); hasSeenValue = hasSeenValue || !record.value.empty()) {
-        if (m_decoded && (serdes::mayBeWrapped(record.value) ||
-                          (!hasSeenValue && (m_decoded->isBinary(record, false) || m_decoded->isBinary(record, true)))))
+    bool hasSeenKey = false, hasSeenValue = false;
+    for (wire::RawRecord record; cursor.next(record);) {
+        if (m_decoded && (serdes::mayBeWrapped(record.value) || isBinary(record, false, hasSeenValue) ||
+                          isBinary(record, true, hasSeenKey)))
             return true;
         mayDiffer = mayDiffer || serdes::mayBeUtf16(record.value) || serdes::mayBeUtf16(record.key);
         if (m_times.contains(record.timestampMs))

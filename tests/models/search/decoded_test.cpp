@@ -90,6 +90,30 @@ private slots:
         }
     }
 
+    void aBinaryMessageIsDecodedAfterATextInItsBatch() {
+        const std::string number("\0\0\0\0\0\0\x30\x39", 8);
+        const auto decoder = std::make_shared<serdes::Decoder>();
+        auto pattern = Pattern::make(PatternKind::Text, u"12345"_qs).value();
+        pattern.setDecoders({decoder, decoder, std::make_shared<serdes::Unread>()});
+        for (const auto& second : {Message{.offset = 1, .value = number}, {.offset = 1, .key = number}}) {
+            const EncodedMessages encoded({{.value = "hello"}, second}, 0);
+            int found = 0;
+            QVERIFY(Matcher(pattern).search(encoded.batch(), [&found](const auto&) { ++found; }));
+            QCOMPARE(found, 1);
+        }
+    }
+
+    void theOrderOfTermsDoesNotMatterInJsonThatIsCutOff() {
+        const Message cut{.value = R"({"a":1,"b":2)"};
+        QCOMPARE(ask("value.z == 1 || value.a == 1", cut).matches, ask("value.a == 1 || value.z == 1", cut).matches);
+    }
+
+    void aNumberBeyondADoubleIsNotZero() {
+        const Message packed{.value = qCompress(R"({"a":1e999,"b":0})").sliced(4).toStdString()};
+        QVERIFY(ask("value.b == 0", packed).matches);
+        QVERIFY(!ask("value.a == 0", packed).matches);
+    }
+
     void aWholeKeyIsDecoded() {
         const auto tombstone = [this](const char* key) {
             return Message{.offset = 0, .key = messageOf(key).value, .value = std::nullopt};

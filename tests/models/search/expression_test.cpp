@@ -41,6 +41,9 @@ private slots:
         row("900 < value.amount", true);
         row("value.amount >= 971.57 and value.amount <= 971.57", true);
         row("value.count == 3", true);
+        row("key =~ '\\b885944\\b'", true);
+        row("key =~ '\\b85944'", false);
+        row("key =~ '\\u0008885944'", false);
         row("value.count == 3.0", true);
         row("value.count = 3", true);
         row("value.count == \"3\"", false);
@@ -180,6 +183,15 @@ private slots:
         QVERIFY(inKey && Evaluator(*inKey).matches(messages.first(), 0));
         const auto notInKey = Expression::parse(u"key.id == \"web\""_qs);
         QVERIFY(notInKey && !Evaluator(*notInKey).matches(messages.first(), 0));
+    }
+
+    void jsonThatIsCutOffEndsWhereItIsCut() {
+        // The length of the value follows the key, and 17 is encoded as a quote.
+        const tests::EncodedMessages batch({{.key = "{\"x\":1,\"a\":", .value = "x\"" + std::string(15, ' ')}}, 0);
+        for (const char* condition : {"key.a == 'x'", "key.x > 1"}) {
+            const auto expression = Expression::parse(QString::fromLatin1(condition));
+            QVERIFY(!Evaluator(*expression).matches(batch.first(), 0));
+        }
     }
 
     void saysWhatIsWrongAndWhere_data() {

@@ -88,6 +88,9 @@ private slots:
         QTest::newRow("a word and a quote") << QStringLiteral("said \"") << QList<qint64>{7};
         QTest::newRow("a word without its quotes") << QStringLiteral("\"example\"") << QList<qint64>{};
         QTest::newRow("HTML") << QStringLiteral("a<b & c") << QList<qint64>{8, 9};
+        QTest::newRow("a plus from .NET") << QStringLiteral("+491701234") << QList<qint64>{10};
+        QTest::newRow("quotes from .NET") << QStringLiteral("a \"b\"") << QList<qint64>{10};
+        QTest::newRow("a query from Go") << QStringLiteral("a=1&b<2") << QList<qint64>{11};
         QTest::newRow("short") << QStringLiteral("/7") << QList<qint64>{2, 6};
         QTest::newRow("none") << QStringLiteral("Züric_") << QList<qint64>{};
     }
@@ -104,7 +107,9 @@ private slots:
             "https://shop.example/cart/7",
             "{\"m\":\"he said \\\"hi\\\"\"}",
             "{\"m\":\"a\\u003cb \\u0026 c\"}",
-            "a<b & c"};
+            "a<b & c",
+            "{\"phone\":\"\\u002B491701234\",\"m\":\"a \\u0022b\\u0022\"}",
+            "{\"query\":\"a=1\\u0026b\\u003c2\"}"};
         std::vector<tests::Message> all;
         all.reserve(std::size(values));
         for (const auto& value : values)
