@@ -15,14 +15,21 @@ constexpr std::size_t kSyncBytes = 16;
 /// Wants every value, to count them.
 class ValueCounter final : public Sink {
 public:
-    bool field(std::string_view) override { return true; }
+    bool field(std::string_view name) override {
+        nameBytes += name.size();
+        return true;
+    }
     bool element(std::size_t) override { return true; }
     void open(bool, const ValueSpan&) override { ++count; }
     void close(qsizetype) override {}
-    void leaf(const Leaf&, const ValueSpan&) override { ++count; }
+    void leaf(const Leaf& leaf, const ValueSpan&) override {
+        ++count;
+        nameBytes += leaf.kind == Leaf::Kind::Name ? leaf.text.size() : 0;
+    }
     void restart() override {}
 
     std::size_t count = 0;
+    std::size_t nameBytes = 0; ///< The container holds each name once, but every record repeats it.
 };
 
 Fault::Kind unpackBlock(std::string_view codec, std::string_view packed, std::size_t bytesMax, std::string& to) {
@@ -114,6 +121,8 @@ Fault walkAvroContainer(std::string_view bytes, Sink& sink, QString* why) {
             auto next = schema.walkOne(content, at, end, values, &fault);
             if (values.count > 100'000 + 16 * (bytes.size() + unpackedBytes))
                 return {Fault::Kind::Count, block.begin};
+            if (values.nameBytes > kUnpackedMax)
+                return {Fault::Kind::Size, block.begin};
             if (!fault && sink.element(number++))
                 next = schema.walkOne(content, at, end, plain ? sink : placed, &fault);
             if (fault)

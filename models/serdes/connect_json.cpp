@@ -61,14 +61,14 @@ JsonValue parsedJson(std::string_view json) {
     return value;
 }
 
-/// Messages repeat their schema, so each thread remembers the last two: a key's and a value's. Valid until the next
-/// call.
-const JsonValue& connectSchema(std::string_view json) {
-    thread_local std::array<std::pair<std::string, JsonValue>, 2> recent;
+/// Messages repeat their schema, so each thread remembers the last two: a key's and a value's. They are shared,
+/// because a sink may walk the envelopes inside a field while the outer schema is in use.
+std::shared_ptr<const JsonValue> connectSchema(std::string_view json) {
+    thread_local std::array<std::pair<std::string, std::shared_ptr<const JsonValue>>, 2> recent;
     if (recent[0].first != json)
         std::swap(recent[0], recent[1]);
     if (recent[0].first != json)
-        recent[0] = {std::string(json), parsedJson(json)};
+        recent[0] = {std::string(json), std::make_shared<const JsonValue>(parsedJson(json))};
     return recent[0].second;
 }
 
@@ -123,7 +123,7 @@ private:
         const bool object = m_json[m_at++] == '{';
         const auto& fields = memberOrNull(schema, "fields").children;
         const auto& others = memberOrNull(schema, object ? "values" : "items");
-        const JsonValue* payloadSchema = nullptr;
+        std::shared_ptr<const JsonValue> payloadSchema;
         m_sink.open(object, spot);
         for (std::size_t i = 0; peek() != (object ? '}' : ']'); ++i) {
             const std::string name = object ? scalar(skip()).text : std::string();
@@ -136,7 +136,7 @@ private:
                 value(i < fields.size() && memberOrNull(fields[i], "field").text == name ? fields[i] : others);
             if (isRoot && i == 0 && name == "schema") {
                 const auto from = m_json.find(':', begin) + 1;
-                payloadSchema = &connectSchema(m_json.substr(from, m_at - from));
+                payloadSchema = connectSchema(m_json.substr(from, m_at - from));
             }
         }
         m_sink.close(static_cast<qsizetype>(++m_at));

@@ -535,8 +535,17 @@ Decoder::Outcome Decoder::byContent(const Part& part, Format wish, Sink& sink, S
         framing.payload.begin = 0;
     }
     if (!m_choice.schemaFile.isEmpty()) {
-        if (byFile(framing, packed ? static_cast<Sink&>(placed) : sink, out))
+        if (byFile(framing, packed ? static_cast<Sink&>(placed) : sink, out)) {
+            // Callers read JSON from the message's own bytes, but these are compressed.
+            if (packed && out.format == Format::Json) {
+                if (!walkJson(unpacked, placed))
+                    placed.leaf({.kind = Leaf::Kind::Text, .text = unpacked}, {.type = "text"});
+                out.format = Format::Wrapped;
+                out.begin = 0;
+                out.wrappedName = DecoderText::tr("%1 in %2").arg(formatName(Format::Json), QStringLiteral("zlib"));
+            }
             return out;
+        }
     } else if (framing.id && byId(part, framing, sink, wait, memory, out)) {
         return out;
     }

@@ -83,7 +83,8 @@ JsonNode* TreeSink::next(const ValueSpan& spot) {
     }
     node->begin = spot.begin;
     node->end = spot.end;
-    node->type = QString::fromUtf8(spot.type.data(), static_cast<qsizetype>(spot.type.size()));
+    constexpr std::size_t kTypeBytesMax = 500; // A message can name its own types, and each node has a copy.
+    node->type = QString::fromUtf8(spot.type.data(), static_cast<qsizetype>(std::min(spot.type.size(), kTypeBytesMax)));
     node->isDefault = spot.isDefault;
     node->isUnwrapped = m_isInsideField;
     return node;

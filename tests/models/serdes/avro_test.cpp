@@ -88,6 +88,21 @@ private slots:
         QCOMPARE(read("0200", 2), "[null,null]");
         QVERIFY(!read("c09a0c00", 10).starts_with("[null")); // 100,000 values in each block
     }
+
+    void aContainerCannotRepeatALongNameWithoutEnd() {
+        const QByteArray sync(16, 'S');
+        const QByteArray schema = QByteArray(R"({"type":"record","name":"R","fields":[{"type":"null","name":"%"}]})")
+                                      .replace('%', QByteArray(8000, 'n'));
+        const auto read = [&](const char* blockHex) {
+            std::string json;
+            const QByteArray bytes = "Obj\1\2\26avro.schema\x80\x80\1" + schema.leftJustified(8192) + '\0' + sync +
+                                     QByteArray::fromHex(blockHex) + sync;
+            Decoder().write({bytes.toStdString()}, json, false);
+            return json;
+        };
+        QVERIFY(read("0200").starts_with("[{"));
+        QVERIFY(!read("a09c0100").starts_with("[{")); // 10,000 records
+    }
 };
 
 SAMSA_TEST(AvroTest)

@@ -215,6 +215,23 @@ private slots:
         QCOMPARE(QByteArray::fromStdString(json), *one.expect);
     }
 
+    void compressedJsonFromGlueIsReadWithASchemaFile() {
+        QTemporaryDir folder;
+        QFile file(folder.filePath(QStringLiteral("order.json")));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(R"({"type":"object","properties":{}})");
+        file.close();
+        Choice choice;
+        choice.schemaFile = file.fileName();
+        for (const int blanks : {0, 1000}) {
+            const QByteArray bytes =
+                "\3\5" + QByteArray(16, 'i') + qCompress(QByteArray(blanks, ' ') + R"({"a":1})").sliced(4);
+            std::string json;
+            Decoder(choice).write({bytes.toStdString()}, json, false);
+            QCOMPARE(json, R"({"a":1})");
+        }
+    }
+
     /// Whatever is done to a message: it is read or refused, in time that its length allows.
     void damagedMessagesAreHarmless() {
         QRandomGenerator random(7);
