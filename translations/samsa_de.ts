@@ -2474,6 +2474,8 @@
     <translation>Die Anzahl zu überspringender Nachrichten darf nicht negativ sein.</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>Die Partition. Ohne Angabe entscheidet der Key.</translation></message>
+  <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
+    <translation>Die Platzhalter ergeben zusammen mehr als 100 MB. Verkleinern Sie sie.</translation></message>
   <message><source>The rate cannot be negative.</source>
     <translation>Die Rate darf nicht negativ sein.</translation></message>
   <message><source>The schema is not loaded yet.</source>
@@ -10195,6 +10197,8 @@
     <translation>Das liegt vor 1970.</translation></message>
   <message><source>That is not a valid time of day.</source>
     <translation>Das ist keine gültige Uhrzeit.</translation></message>
+  <message><source>Write the time zone as an offset, such as +09:00.</source>
+    <translation>Geben Sie die Zeitzone als Abstand zu UTC an, etwa +09:00.</translation></message>
   <message><source>“%1” could be %2 or %3. Enter one of these.</source>
     <translation>„%1“ kann %2 oder %3 bedeuten. Geben Sie eines davon ein.</translation></message>
 </context>

@@ -2474,6 +2474,8 @@
     <translation>要跳过的消息数不能为负。</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>分区。未指定时由键决定。</translation></message>
+  <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
+    <translation>占位符合计超过 100 MB。请减小占位符。</translation></message>
   <message><source>The rate cannot be negative.</source>
     <translation>速率不能为负。</translation></message>
   <message><source>The schema is not loaded yet.</source>
@@ -10195,6 +10197,8 @@
     <translation>该时间早于 1970 年。</translation></message>
   <message><source>That is not a valid time of day.</source>
     <translation>该时刻无效。</translation></message>
+  <message><source>Write the time zone as an offset, such as +09:00.</source>
+    <translation>请将时区写成 UTC 偏移，例如 +09:00。</translation></message>
   <message><source>“%1” could be %2 or %3. Enter one of these.</source>
     <translation>“%1”可能是 %2 或 %3。请输入其中之一。</translation></message>
 </context>

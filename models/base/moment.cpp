@@ -125,7 +125,7 @@ bool takeClock(QString& text, Clock& clock) {
         clock.offsetSeconds =
             (match.captured(7) == u"-" ? -60 : 60) * (match.captured(8).toInt() * 60 + match.captured(9).toInt());
     text = text.left(match.capturedStart());
-    return clock.time.isValid();
+    return clock.time.isValid() && match.captured(8).toInt() <= 14 && match.captured(9).toInt() < 60;
 }
 
 int monthOf(const QString& name) {
@@ -216,7 +216,7 @@ qint64 epochMs(qint64 number) {
 
 Result<qint64> parseMoment(const QString& text, qint64 nowMs) {
     static const QRegularExpression ago(u"\\s*\\bago$"_qs), one(u"^(?:an?|one)\\s+"_qs),
-        between(u"(?<=\\d)t(?=\\d)"_qs), zoneName(u"\\[[a-z_/+-]+\\]$"_qs);
+        between(u"(?<=\\d)t(?=\\d)"_qs), zoneName(u"\\[[a-z0-9_/:+-]+\\]$"_qs);
     static const QRegularExpression longBasic(u"^(\\d{8}) (\\d{2})(\\d{2})(\\d{2})"_qs),
         shortBasic(u"^(\\d{8}) (\\d{2})(\\d{2})(?!\\d)"_qs);
     QString clean = withEnglishTimeWords(text).simplified().toLower();
@@ -230,11 +230,14 @@ Result<qint64> parseMoment(const QString& text, qint64 nowMs) {
     if (const auto since = ofDigits(clean))
         return *since;
 
+    const bool namesZone = clean.contains(zoneName); // Java appends the zone: +01:00[Europe/Berlin]
     clean.remove(zoneName).replace(between, u" "_qs);
     clean.replace(longBasic, u"\\1 \\2:\\3:\\4"_qs).replace(shortBasic, u"\\1 \\2:\\3"_qs); // 20261126T140500Z
     Clock clock;
     if (!takeClock(clean, clock))
         return none(text, Text::tr("That is not a valid time of day."));
+    if (namesZone && !clock.offsetSeconds)
+        return none(text, Text::tr("Write the time zone as an offset, such as +09:00."));
     const QDateTime now = clock.offsetSeconds
                               ? QDateTime::fromMSecsSinceEpoch(nowMs, Qt::OffsetFromUTC, *clock.offsetSeconds)
                               : zone::at(nowMs);

@@ -111,10 +111,10 @@ QString localDayWord(const QString& text) {
 } // namespace
 
 QString withEnglishTimeWords(const QString& typed) {
-    // Imports read a timestamp for each message, and those have no words.
+    // Imports read a timestamp for each message, and those have no words but the name of a zone in brackets.
     const auto isOfTimestamp = [](QChar c) { return c < u'A' || c == u'T' || c == u'Z'; };
     constexpr qsizetype kLengthMax = 200;
-    if (typed.size() > kLengthMax || std::ranges::all_of(typed, isOfTimestamp))
+    if (typed.size() > kLengthMax || std::ranges::all_of(typed.left(typed.indexOf(u'[')), isOfTimestamp))
         return typed;
     static const QList<Rewrite> rewrites = makeRewrites();
     QString text = typed.normalized(QString::NormalizationForm_KC).simplified();

@@ -189,6 +189,7 @@ void PatternText::append(Random& random, std::string& to) const {
 
 void PatternText::append(const Term& term, Random& random, std::string& to, int& budget) {
     auto count = term.least == term.most ? term.least : random.between(term.least, term.most);
+    budget -= count == 0 ? 1 : 0;
     for (; count > 0 && --budget > 0; --count) {
         to += term.literal;
         if (!term.characters.empty())

@@ -324,11 +324,18 @@ std::expected<std::vector<Piece>, TemplateError> parsePieces(std::string_view te
             isJsonString && literal.contains('\\') && serdes::readJson('"' + literal + '"', &unescaped);
         pieces.back().text += hasEscapes ? unescaped.text : literal.toStdString();
     };
+    std::int64_t randomBytesLeft = 100'000'000;
     for (auto mark = nextMark(text, begin); mark; mark = nextMark(text, begin)) {
         addLiteral(begin, mark->begin + (mark->isEscape ? 2 : 0));
         begin = mark->end;
         if (!mark->isEscape) {
-            pieces.back().placeholder = TRY(parsePlaceholder(text, *mark));
+            const auto& made = pieces.back().placeholder.emplace(TRY(parsePlaceholder(text, *mark)));
+            if (made.kind == Placeholder::Kind::Hex || made.kind == Placeholder::Kind::Bytes)
+                randomBytesLeft -= made.low;
+            if (randomBytesLeft < 0)
+                return std::unexpected(
+                    TemplateError{mark->begin, mark->end,
+                                  Text::tr("The placeholders add up to more than 100 MB. Make them smaller.")});
             pieces.emplace_back();
         }
     }

@@ -145,7 +145,8 @@ std::optional<Detection> detectConsoleConsumer(const SampleLines& lines) {
     }
     if (parts == 0)
         return refuse(Text::tr("it can be read only with print.timestamp=true and the default separators"));
-    if (parts > 3 || (parts == 3 && !noHeaders && !colons) || (parts == 2 && !noHeaders && colons))
+    if (parts > 3 || (parts == 1 && noHeaders) || (parts == 3 && !noHeaders && !colons) ||
+        (parts == 2 && !noHeaders && colons))
         return refuse(Text::tr("its headers, keys and values cannot be told apart"));
     ImportFormat format;
     format.content = ImportFormat::Content::Console;

@@ -209,7 +209,7 @@ std::expected<qint64, QString> toolTimestamp(const JsonField& field) {
     bool whole = false;
     if (const qint64 since = text.toLongLong(&whole); whole && since >= 0 && field.kind == FieldKind::Scalar)
         return epochMs(since);
-    return timestampOf(QString::fromUtf8(text).section(u'[', 0, 0)); // Java appends the zone: +01:00[Europe/Berlin]
+    return timestampOf(QString::fromUtf8(text));
 }
 
 /// Fails if the field says that the key or the value is not the original.

@@ -12,8 +12,11 @@ __extension__ using Wide = __int128; // a size times a unit may pass 64 bits on 
 std::optional<qint64> TypedNumber::times(qint64 factor, qint64 divisor) const {
     const Wide top = static_cast<Wide>(digits) * factor;
     Wide bottom = divisor;
-    for (int i = 0; i < decimals; ++i)
+    for (int i = 0; i < decimals; ++i) {
+        if (bottom > Wide(1) << 120)
+            return std::nullopt;
         bottom *= 10;
+    }
     if (top % bottom != 0 || top / bottom > std::numeric_limits<qint64>::max())
         return std::nullopt;
     return static_cast<qint64>(top / bottom);

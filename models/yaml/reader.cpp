@@ -63,9 +63,7 @@ public:
         const auto found = m_anchors.constFind(anchor);
         if (found == m_anchors.cend())
             throw Refusal{mark.line + 1, Text::tr("An alias cannot refer to something that contains it.")};
-        m_aliasBudget -= found->weight;
-        if (m_aliasBudget < 0)
-            throw Refusal{mark.line + 1, Text::tr("The aliases expand to a document that is too large.")};
+        chargeCopy(m_aliasBudget, *found, mark.line + 1);
         if (m_open.size() + found->height > kDepthMax)
             throw Refusal{mark.line + 1, tooDeep()};
         finish({started(found->node, mark, {}), YAML::NullAnchor, found->weight, found->height});
@@ -121,9 +119,17 @@ private:
         finish(std::move(done.tree));
     }
 
+    static void chargeCopy(qint64& budget, const Subtree& tree, int line) {
+        budget -= tree.weight;
+        if (budget < 0)
+            throw Refusal{line, Text::tr("The aliases expand to a document that is too large.")};
+    }
+
     void finish(Subtree tree) {
-        if (tree.anchor != YAML::NullAnchor)
+        if (tree.anchor != YAML::NullAnchor) {
+            chargeCopy(m_anchorBudget, tree, tree.node.line);
             m_anchors.insert(tree.anchor, tree);
+        }
         if (m_open.empty()) {
             m_root = std::move(tree.node);
             return;
@@ -167,6 +173,7 @@ private:
     std::vector<Collection> m_open;
     QHash<YAML::anchor_t, Subtree> m_anchors;
     qint64 m_aliasBudget;
+    qint64 m_anchorBudget = 2 * m_aliasBudget; ///< Each anchor keeps a copy of all that it contains.
 };
 
 /// Finds what yaml-cpp would accept silently, or only refuse after it has queued a token for every bracket.

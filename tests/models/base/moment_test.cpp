@@ -71,9 +71,9 @@ private slots:
 
     void refuses_data() {
         QTest::addColumn<QString>("text");
-        for (const char* text :
-             {"", "soon", "25:00", "12", "2 parsecs", "2026-13-01", "1969-01-01", "2026-02-30", "13 pm", "31.2.2026",
-              "1234567", "99999 w", "noon", "14:00:", "2026-11-26 14:00 or so", "99999999999999999999"})
+        for (const char* text : {"", "soon", "25:00", "12", "2 parsecs", "2026-13-01", "1969-01-01", "2026-02-30",
+                                 "13 pm", "31.2.2026", "1234567", "99999 w", "noon", "14:00:", "2026-11-26 14:00 or so",
+                                 "99999999999999999999", "14:00-15:00", "14:00+01:75", "2026-11-26T14:00[Asia/Tokyo]"})
             QTest::newRow(text) << QString::fromLatin1(text);
     }
     void refuses() {

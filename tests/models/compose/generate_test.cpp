@@ -1,4 +1,5 @@
 // Values that are made from a schema alone are valid, believable and bounded, and what is decoded can be sent again.
+#include "models/compose/message_template.h"
 #include "tests/models/compose/offline_destination.h"
 #include "tests/support/test_registry.h"
 
@@ -205,6 +206,12 @@ private slots:
         }
         QCOMPARE(keys.size(), 60);
         QVERIFY(customers > 30 && customers < 60);
+    }
+
+    void aDraftCannotAskForGigabytes() {
+        const QByteArray tenMegabytes = "{{hex 10000000}}";
+        QVERIFY(models::compose::MessageTemplate::parse(tenMegabytes.repeated(10), {}));
+        QVERIFY(!models::compose::MessageTemplate::parse(tenMegabytes.repeated(11), {}));
     }
 };
 

@@ -237,6 +237,7 @@ private slots:
         row("kafkactl's text", "k1#a\n#b\n", "keys followed by values");
         row("console consumer, JSON keys", "{`id`:1}\t{`n`:1}\n{`id`:2}\tnull\n", "keys followed by JSON");
         row("console consumer, another separator", "CreateTime:1|k|v\n", "default separators");
+        row("console consumer, no values", "CreateTime:1\tNO_HEADERS\n", "told apart");
         row("console consumer, header or key", "CreateTime:1\tuser:7\tv\n", "told apart");
         row("console consumer, a line break", "CreateTime:1\tk\tfirst\nsecond\n", "line break");
     }

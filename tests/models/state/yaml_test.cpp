@@ -54,6 +54,15 @@ private slots:
         }
     }
 
+    void nestedAnchorsCannotMultiplyADocument() {
+        const auto nested = [](int levels) {
+            return u"a: &a [%1]\nb: %2%3%4"_s.arg(u"x,"_s.repeated(400), u"&n ["_s.repeated(levels),
+                                                  u"*a,"_s.repeated(100), u"]"_s.repeated(levels));
+        };
+        QVERIFY(models::yaml::read(nested(3)));
+        QVERIFY(!models::yaml::read(nested(20)));
+    }
+
     void aliasesAndMergesAreExpanded() {
         const auto read = models::yaml::read(u"---\na: &base {x: 1, y: 2}\nb:\n  <<: *base\n  y: 3\n---\n"_s).value();
         QCOMPARE(read.find(u"b"_s)->find(u"x"_s)->scalar, u"1");
