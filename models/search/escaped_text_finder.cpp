@@ -143,20 +143,20 @@ EscapedTextFinder::EscapedTextFinder(std::string text)
         return;
     }
     std::vector<std::string> ways{m_text};
-    using enum Escaping;
-    constexpr std::array<std::pair<Escaping, bool>, kEscapingsMax - 1> kWriters{{{Ascii, false},
-                                                                                 {Ascii, true},
-                                                                                 {AsciiAndSlashes, false},
-                                                                                 {AsciiAndSlashes, true},
-                                                                                 {Html, false},
-                                                                                 {DotNet, true}}};
-    for (const auto& [way, capitals] : kWriters)
-        if (auto written = escaped(m_text, way, capitals); std::ranges::find(ways, written) == ways.end())
+    const auto add = [&](Escaping way, bool capitals) {
+        if (auto written = escaped(m_text, way, capitals);
+            ways.size() < kEscapingsMax && std::ranges::find(ways, written) == ways.end())
             ways.push_back(std::move(written));
+    };
+    for (const Escaping way : {Escaping::Ascii, Escaping::AsciiAndSlashes, Escaping::Html})
+        for (const bool capitals : {false, true})
+            add(way, capitals);
+    const bool hasManyWays = ways.size() > kPassesMax;
+    add(Escaping::DotNet, true); // It does not count above, or "status":"PAID" would stop at every "status".
     if (m_text.find_first_of("<>&") != std::string::npos) // Go and others each escape another choice of these signs.
         findAnchor(1);
     else if (ways.size() > 1)
-        findAnchor(ways.size() > kPassesMax ? kAnchorMin : std::max(kAnchorMin, m_text.size() * 3 / 4));
+        findAnchor(hasManyWays ? kAnchorMin : std::max(kAnchorMin, m_text.size() * 3 / 4));
     if (m_anchor == std::string::npos)
         for (auto& way : ways)
             m_finders.emplace_back(std::move(way));

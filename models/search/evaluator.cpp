@@ -235,7 +235,9 @@ struct Evaluator::Private {
                     if (walk(field.value(), path, step + 1, raw, f))
                         return true;
                     const std::string_view rest(name + 1, documentEnd); // much quicker than visiting each member
-                    if (findText(rest, 0, each.name) == std::string_view::npos && !rest.contains('\\'))
+                    constexpr std::size_t kRestMax = 16 << 10;          // Each element of a list may come here.
+                    if ((step == 0 || rest.size() < kRestMax) &&
+                        findText(rest, 0, each.name) == std::string_view::npos && !rest.contains('\\'))
                         return false;
                 }
                 return !seen && f(Scalar{});

@@ -1,6 +1,7 @@
 #include "models/search/pattern.h"
 
 #include "models/base/reason.h"
+#include "models/serdes/json_text.h"
 #include "models/serdes/text_encoding.h"
 
 #include <re2/re2.h>
@@ -127,7 +128,10 @@ bool Matcher::needsEachRecord(const wire::ScanBatch& batch) {
     // The first key and the first value speak for the others, except for those that do not begin like text.
     const auto isBinary = [this](const wire::RawRecord& record, bool ofKey, bool& hasSeenOne) {
         const auto bytes = ofKey ? record.key : record.value;
-        return !bytes.empty() && (!std::exchange(hasSeenOne, true) || static_cast<signed char>(bytes.front()) < ' ') &&
+        if (bytes.empty())
+            return false;
+        const auto first = static_cast<unsigned char>(bytes.front());
+        return (!std::exchange(hasSeenOne, true) || first < ' ' || (first >= 0x80 && !serdes::isUtf8(bytes))) &&
                m_decoded->isBinary(record, ofKey);
     };
     m_timestamps.clear();

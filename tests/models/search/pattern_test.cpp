@@ -91,6 +91,7 @@ private slots:
         QTest::newRow("a plus from .NET") << QStringLiteral("+491701234") << QList<qint64>{10};
         QTest::newRow("quotes from .NET") << QStringLiteral("a \"b\"") << QList<qint64>{10};
         QTest::newRow("a query from Go") << QStringLiteral("a=1&b<2") << QList<qint64>{11};
+        QTest::newRow("only the sign, in capitals") << QStringLiteral("中<文") << QList<qint64>{11};
         QTest::newRow("short") << QStringLiteral("/7") << QList<qint64>{2, 6};
         QTest::newRow("none") << QStringLiteral("Züric_") << QList<qint64>{};
     }
@@ -109,7 +110,7 @@ private slots:
             "{\"m\":\"a\\u003cb \\u0026 c\"}",
             "a<b & c",
             "{\"phone\":\"\\u002B491701234\",\"m\":\"a \\u0022b\\u0022\"}",
-            "{\"query\":\"a=1\\u0026b\\u003c2\"}"};
+            "{\"query\":\"a=1\\u0026b\\u003c2\",\"t\":\"中\\u003C文\"}"};
         std::vector<tests::Message> all;
         all.reserve(std::size(values));
         for (const auto& value : values)
