@@ -12562,6 +12562,8 @@
     <translation>Keine Schema-ID</translation></message>
   <message><source>Spring type %1</source>
     <translation>Spring-Typ %1</translation></message>
+  <message><source>a name in the schema is longer than %1 characters</source>
+    <translation>ein Name im Schema ist länger als %1 Zeichen</translation></message>
   <message><source>a type is missing from the schema</source>
     <translation>im Schema fehlt ein Typ</translation></message>
   <message><source>invalid format: create one with protoc --include_imports --descriptor_set_out</source>

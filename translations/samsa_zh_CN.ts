@@ -12562,6 +12562,8 @@
     <translation>无 Schema ID</translation></message>
   <message><source>Spring type %1</source>
     <translation>Spring 类型 %1</translation></message>
+  <message><source>a name in the schema is longer than %1 characters</source>
+    <translation>Schema 中有名称超过 %1 个字符</translation></message>
   <message><source>a type is missing from the schema</source>
     <translation>Schema 缺少某个类型</translation></message>
   <message><source>invalid format: create one with protoc --include_imports --descriptor_set_out</source>

@@ -11,12 +11,13 @@ namespace models::serdes {
 namespace {
 
 constexpr std::size_t kSyncBytes = 16;
+constexpr std::size_t kValuesMax = 5'000'000;
 
 /// Wants every value, to count them.
 class ValueCounter final : public Sink {
 public:
     bool field(std::string_view name) override {
-        nameBytes += name.size();
+        textBytes += name.size();
         return true;
     }
     bool element(std::size_t) override { return true; }
@@ -24,12 +25,12 @@ public:
     void close(qsizetype) override {}
     void leaf(const Leaf& leaf, const ValueSpan&) override {
         ++count;
-        nameBytes += leaf.kind == Leaf::Kind::Name ? leaf.text.size() : 0;
+        textBytes += leaf.text.size();
     }
     void restart() override {}
 
     std::size_t count = 0;
-    std::size_t nameBytes = 0; ///< The container holds each name once, but every record repeats it.
+    std::size_t textBytes = 0; ///< The container holds each name once, but every record repeats it.
 };
 
 Fault::Kind unpackBlock(std::string_view codec, std::string_view packed, std::size_t bytesMax, std::string& to) {
@@ -119,9 +120,9 @@ Fault walkAvroContainer(std::string_view bytes, Sink& sink, QString* why) {
             // Some values take no bytes. The walker limits them within a record, and this does for all records
             // together.
             auto next = schema.walkOne(content, at, end, values, &fault);
-            if (values.count > 100'000 + 16 * (bytes.size() + unpackedBytes))
+            if (values.count > std::min(kValuesMax, 100'000 + 16 * (bytes.size() + unpackedBytes)))
                 return {Fault::Kind::Count, block.begin};
-            if (values.nameBytes > kUnpackedMax)
+            if (values.textBytes > kUnpackedMax + bytes.size() + unpackedBytes)
                 return {Fault::Kind::Size, block.begin};
             if (!fault && sink.element(number++))
                 next = schema.walkOne(content, at, end, plain ? sink : placed, &fault);

@@ -245,7 +245,8 @@ private:
             return false;
         Found key, value;
         for (std::size_t i = from; i < m_found.size(); ++i)
-            (m_found[i].number == 1 ? key : value) = m_found[i];
+            if (m_found[i].field >= 0)
+                (m_found[i].number == 1 ? key : value) = m_found[i];
         m_found.resize(from);
         const std::string name = nameOf(type.fields[0], key);
         if (!m_sink.field(name))

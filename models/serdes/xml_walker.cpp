@@ -38,6 +38,7 @@ public:
         });
         XML_SetEntityDeclHandler(parser,
                                  [](void* self, auto...) { of(self).refuse(Text::tr("it declares entities")); });
+        XML_SetAttlistDeclHandler(parser, [](void* self, auto...) { ++of(self).m_declaredAttributes; });
         if (XML_Parse(parser, utf8.data(), static_cast<int>(utf8.size()), 1) == XML_STATUS_OK || !m_refusal.isEmpty())
             return m_refusal;
         return Text::tr("%1 at line %2, column %3")
@@ -69,7 +70,7 @@ private:
                     element.children.push_back({std::move(attribute), attributes[i + 1], element.spot, {}});
             m_open.push_back(&element);
         }
-        m_count += 1 + written / 2;
+        m_count += 1 + written / 2 + m_declaredAttributes / 100; // expat may visit them all, which is quick.
         if (m_open.size() + m_skipping > kDepthMax)
             refuse(Text::tr("it is nested more than %1 levels deep").arg(kDepthMax));
         else if (m_count > kXmlElementsMax)
@@ -90,6 +91,7 @@ private:
     std::size_t m_skipping = 0;   ///< open elements that are not collected
     QString m_refusal;
     int m_count = 0;
+    int m_declaredAttributes = 0;
 };
 
 void emitXml(const XmlNode& node, Sink& sink) {

@@ -89,6 +89,12 @@ private slots:
         QVERIFY(!read("c09a0c00", 10).starts_with("[null")); // 100,000 values in each block
     }
 
+    void aNamespaceHasALimit() {
+        const QByteArray schema = R"({"type":"fixed","name":"F","size":1,"namespace":"%"})";
+        QVERIFY(parseAvro(QByteArray(schema).replace('%', QByteArray(999, 'n'))));
+        QVERIFY(!parseAvro(QByteArray(schema).replace('%', QByteArray(1000, 'n'))));
+    }
+
     void aContainerCannotRepeatALongNameWithoutEnd() {
         const QByteArray sync(16, 'S');
         const QByteArray schema = QByteArray(R"({"type":"record","name":"R","fields":[{"type":"null","name":"%"}]})")

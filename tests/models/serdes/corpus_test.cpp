@@ -135,6 +135,9 @@ private slots:
         QCOMPARE(problemOf(QByteArray("<a>").repeated(400) + QByteArray("</a>").repeated(400)), QString());
         QVERIFY(problemOf(QByteArray("<a>").repeated(100'000)).contains(u"500 levels"));
         QVERIFY(problemOf("<a>" + QByteArray("<b/>").repeated(1'000'001) + "</a>").contains(u"elements"));
+        QVERIFY(problemOf("<!DOCTYPE a [" + QByteArray("<!ATTLIST b c CDATA 'd'>").repeated(20'000) + "]><a>" +
+                          QByteArray("<b/>").repeated(10'000) + "</a>")
+                    .contains(u"attributes"));
         const auto& one = named("XML");
         const auto reading = Decoder().read({one.view()});
         const auto* city = reading.root.child(u"order")->child(u"city");

@@ -53,6 +53,11 @@ class ProtobufTest : public QObject {
     }
 
 private slots:
+    void anUnknownFieldInAMapEntryIsNotItsValue() {
+        const auto schema = parsed("syntax = 'proto3'; message A { map<string, int32> m = 1; }");
+        QCOMPARE(fieldsOf(opened(schema, "0a07 0a016b 1005 1801")), R"({"m":{"k":5}})");
+    }
+
     /// The expected bytes are those of Google's Python runtime.
     void editionsKeepTheirFeatures() {
         const auto descriptor = QByteArray::fromBase64(m_stockDescriptor);
