@@ -87,7 +87,7 @@ private:
         const auto object = value.toObject();
         const auto inner = object.value(QLatin1String("type"));
         if (!inner.isString())
-            return type(inner, space, depth + 1); // {"type": {"type": ...}}
+            return type(inner, space, depth + 1);  // {"type": {"type": ...}}
         constexpr qsizetype kNameLengthMax = 1000; // Every type inside a namespace has a copy of it.
         if (object[u"name"].toString().size() + object[u"namespace"].toString().size() > kNameLengthMax)
             return refuse(Text::tr("a name in the schema is longer than %1 characters").arg(kNameLengthMax));

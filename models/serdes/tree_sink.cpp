@@ -84,7 +84,8 @@ JsonNode* TreeSink::next(const ValueSpan& spot) {
     node->begin = spot.begin;
     node->end = spot.end;
     constexpr std::size_t kTypeBytesMax = 500; // A message can name its own types, and each node has a copy.
-    node->type = QString::fromUtf8(spot.type.data(), static_cast<qsizetype>(std::min(spot.type.size(), kTypeBytesMax)));
+    const auto type = spot.type.substr(0, kTypeBytesMax);
+    node->type = QString::fromUtf8(type.data(), static_cast<qsizetype>(type.size()));
     node->isDefault = spot.isDefault;
     node->isUnwrapped = m_isInsideField;
     return node;
