@@ -59,9 +59,6 @@ function(samsa_test NAME)
   add_test(NAME ${NAME} COMMAND ${NAME} ${ARG_ARGS})
   set_tests_properties(${NAME} PROPERTIES LABELS "${ARG_LABEL}" ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
   if(ARG_TIMEOUT)
-    if(CMAKE_CROSSCOMPILING_EMULATOR MATCHES "qemu") # Emulated code is several times slower.
-      math(EXPR ARG_TIMEOUT "${ARG_TIMEOUT} * 3")
-    endif()
     set_tests_properties(${NAME} PROPERTIES TIMEOUT ${ARG_TIMEOUT})
     # Qt Test would otherwise end any function after five minutes.
     set_property(TEST ${NAME} APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000")
