@@ -3,6 +3,7 @@
 #include "embedded-broker/protocol/api_table.h"
 #include "embedded-broker/protocol/record_batch.h"
 
+#include <QByteArray>
 #include <algorithm>
 #include <fmt/format.h>
 #include <map>
@@ -110,8 +111,8 @@ private:
             writeValue(one, field);
             const Slice entry = one.finishAsSlice();
             out.reserve(out.size() + (m_filling.entries + 100) * entry.size());
-            for (std::size_t i = 0; i < m_filling.entries; ++i)
-                out.raw(entry.bytes());
+            const QByteArray all = QByteArrayView(entry.bytes()).toByteArray().repeated(qsizetype(m_filling.entries));
+            out.raw(std::as_bytes(std::span(all)));
         }
         m_inList = false;
         m_index = 0;
