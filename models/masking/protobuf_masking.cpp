@@ -2,6 +2,7 @@
 #include "models/serdes/protobuf_fields.h"
 #include "models/serdes/value_writer.h"
 
+#include <QVarLengthArray>
 #include <algorithm>
 
 namespace models::masking {
@@ -19,7 +20,8 @@ public:
 
     Obstacle run(int type, qsizetype begin) {
         serdes::appendRange(m_to, m_bytes, 0, begin);
-        return message(type, begin, std::ssize(m_bytes), *m_rules.root(), 0) ? Obstacle::None : m_obstacle;
+        const Found whole{.value = begin, .end = std::ssize(m_bytes)};
+        return message(type, {&whole, 1}, *m_rules.root(), 0) ? Obstacle::None : m_obstacle;
     }
 
 private:
@@ -29,6 +31,33 @@ private:
     using Type = Field::Type;
     using Found = serdes::FoundField;
     using Indexes = std::vector<std::size_t>; ///< For each field of a message, the index of its next element.
+    using Parts = serdes::MessageParts;
+
+    /// The fields of a message, in the order of their bytes.
+    struct Occurrences {
+        QVarLengthArray<Found, 16> all;
+        QVarLengthArray<qsizetype, 16> ends; ///< These include the tag that closes a group.
+
+        /// The number of the result is 0 if the field does not occur.
+        [[nodiscard]] Found last(int number) const {
+            const auto found = std::ranges::find(all.rbegin(), all.rend(), number, &Found::number);
+            return found == all.rend() ? Found() : *found;
+        }
+        /// For each occurrence, whether a later value of the same scalar, or another member of its oneof, replaces it.
+        [[nodiscard]] QVarLengthArray<bool, 16> overridden(const Message& type) const {
+            QVarLengthArray<bool, 16> result(all.size());
+            QVarLengthArray<const Field*, 16> later;
+            for (qsizetype i = all.size() - 1; i >= 0; --i) {
+                const Field& field = type.fields[static_cast<std::size_t>(all[i].field)];
+                result[i] = !field.repeated && std::ranges::any_of(later, [&field](const Field* other) {
+                    return other == &field ? field.message < 0 : field.oneof >= 0 && other->oneof == field.oneof;
+                });
+                if (!field.repeated && !later.contains(&field))
+                    later.append(&field);
+            }
+            return result;
+        }
+    };
 
     bool stop(Obstacle obstacle) {
         m_obstacle = obstacle;
@@ -63,35 +92,34 @@ private:
         return (found.field >= 0 && serdes::fits(m_types, type.fields[static_cast<std::size_t>(found.field)], found)) ||
                stop(Obstacle::UnknownFields);
     }
-    /// Finds the last occurrence of each of two fields. The number of one that does not occur stays 0.
-    bool lastOf(const Message& type, qsizetype begin, qsizetype end, std::array<int, 2> numbers,
-                std::array<Found, 2>& last) {
-        for (serdes::ByteReader in(m_bytes, begin, end); in.left() > 0;) {
-            Found found;
-            if (!next(in, type, found, 0))
-                return false;
-            if (found.number == numbers[0] || found.number == numbers[1])
-                last[found.number == numbers[0] ? 0 : 1] = found;
-        }
+    bool scan(const Message& type, Parts parts, Occurrences& fields, int depth) {
+        for (const Found& part : parts)
+            for (serdes::ByteReader in(m_bytes, part.value, part.end); in.left() > 0;) {
+                if (!next(in, type, fields.all.emplace_back(), depth))
+                    return false;
+                fields.ends.append(in.at());
+            }
         return true;
     }
 
-    bool message(int index, qsizetype begin, qsizetype end, RuleNode& node, int depth) {
+    bool message(int index, Parts parts, RuleNode& node, int depth) {
         const Message& type = typeAt(index);
         if (depth > serdes::kDepthMax)
             return false;
         if (type.shape == Shape::Unknown)
             return stop(Obstacle::UnknownFields);
+        Occurrences fields;
+        if (!scan(type, parts, fields, depth))
+            return false;
         if (type.shape == Shape::Any)
-            return any(type, begin, end, node, depth);
+            return any(fields, node, depth);
         if (node.scalarMethod && (type.shape == Shape::Timestamp || type.shape == Shape::Decimal))
-            return wellKnownScalar(type, begin, end, node);
+            return wellKnownScalar(type, fields, node);
         m_substitutes.metGroup(node);
         Indexes indexes;
-        for (serdes::ByteReader in(m_bytes, begin, end); in.left() > 0;) {
-            Found found;
-            if (!next(in, type, found, depth))
-                return false;
+        const auto isOverridden = fields.overridden(type);
+        for (qsizetype i = 0; i < fields.all.size(); ++i) {
+            const Found& found = fields.all[i];
             const Field& field = type.fields[static_cast<std::size_t>(found.field)];
             RuleNode* child = type.shape == Shape::Transparent ? &node : m_rules.member(&node, field.name);
             if (type.shape != Shape::Transparent && field.jsonName != field.name)
@@ -99,25 +127,35 @@ private:
             if (type.name ==
                 "io.cloudevents.v1.CloudEventBatch") // As in JSON, rules may leave out the step into a batch.
                 child = m_rules.merged(child, &node);
+            const std::size_t mark = m_to.size();
             bool good = true;
             if (child == nullptr) {
-                serdes::appendRange(m_to, m_bytes, found.begin, in.at());
+                serdes::appendRange(m_to, m_bytes, found.begin, fields.ends[i]);
             } else if (field.map) {
                 good = entry(field, found, *child, type.shape != Shape::Transparent, depth);
             } else if (field.repeated) {
                 indexes.resize(type.fields.size());
-                good = elements(field, found, in.at(), *child, indexes[static_cast<std::size_t>(found.field)], depth);
-            } else {
-                good = single(field, found, *child, !field.required && type.shape != Shape::Transparent, depth);
+                good = elements(field, found, fields.ends[i], *child, indexes[static_cast<std::size_t>(found.field)],
+                                depth);
+            } else if (const bool mayDrop = !field.required && type.shape != Shape::Transparent; field.message < 0) {
+                good = single(field, {&found, 1}, *child, mayDrop, depth);
+            } else if (std::ranges::find(&found + 1, fields.all.cend(), found.number, &Found::number) ==
+                       fields.all.cend()) {
+                // Rules refer to the message as readers merge it, so it is written once, at its last occurrence.
+                good = single(field, serdes::partsOf(type, fields.all, found), *child, mayDrop, depth);
             }
             if (!good)
                 return false;
+            // Such a value could repeat a masked one unseen, or come back when its successor is removed.
+            if (isOverridden[i] && (child == nullptr || field.oneof >= 0))
+                m_to.resize(mark);
         }
         return true;
     }
 
-    /// Writes one occurrence of a field with its tag, or nothing if it is removed and `mayDrop`.
-    bool single(const Field& field, const Found& found, RuleNode& node, bool mayDrop, int depth) {
+    /// Writes one value of a field with its tag, or nothing if it is removed and `mayDrop`.
+    bool single(const Field& field, Parts parts, RuleNode& node, bool mayDrop, int depth) {
+        const Found& found = parts.back();
         const std::size_t mark = m_to.size();
         appendTag(found.number, found.wire);
         const std::size_t content = m_to.size();
@@ -125,7 +163,7 @@ private:
             if (!scalar(field, found, node))
                 return false;
         } else {
-            if (!message(field.message, found.value, found.end, node, depth + 1))
+            if (!message(field.message, parts, node, depth + 1))
                 return false;
             if (found.wire == serdes::GroupBegin)
                 appendTag(found.number, serdes::GroupEnd);
@@ -144,7 +182,7 @@ private:
         const auto wire = serdes::wireOf(field.type);
         if (found.wire != serdes::Sized || wire == serdes::Sized || field.message >= 0) {
             if (auto* child = m_rules.element(&node, index++))
-                return single(field, found, *child, true, depth);
+                return single(field, {&found, 1}, *child, true, depth);
             serdes::appendRange(m_to, m_bytes, found.begin, until);
             return true;
         }
@@ -178,10 +216,10 @@ private:
     bool entry(const Field& field, const Found& found, RuleNode& node, bool keysAreData, int depth) {
         m_substitutes.metGroup(node);
         const Message& type = typeAt(field.message);
-        std::array<Found, 2> last;
-        if (type.fields.size() < 2 || !lastOf(type, found.value, found.end, {1, 2}, last))
+        Occurrences fields;
+        if (type.fields.size() < 2 || !scan(type, {&found, 1}, fields, depth))
             return false;
-        const auto& [key, value] = last;
+        const Found key = fields.last(1), value = fields.last(2);
         const Field& keyField = type.fields[0];
         RuleNode* child = m_rules.member(&node, keyName(keyField, key));
         if (child == nullptr) {
@@ -197,7 +235,8 @@ private:
         } else if (key.number != 0) {
             serdes::appendRange(m_to, m_bytes, key.begin, key.end);
         }
-        if (value.number != 0 && !single(type.fields[1], value, *child, false, depth + 1))
+        if (value.number != 0 &&
+            !single(type.fields[1], serdes::partsOf(type, fields.all, value), *child, false, depth + 1))
             return false;
         if (child->method == Method::Remove)
             m_to.resize(mark);
@@ -216,12 +255,9 @@ private:
     }
 
     /// Its content is shown as the member "value", but a rule may leave that step out.
-    bool any(const Message& type, qsizetype begin, qsizetype end, RuleNode& node, int depth) {
+    bool any(const Occurrences& fields, RuleNode& node, int depth) {
         m_substitutes.metGroup(node);
-        std::array<Found, 2> last;
-        if (!lastOf(type, begin, end, {1, 2}, last))
-            return false;
-        const auto& [url, content] = last;
+        const Found url = fields.last(1), content = fields.last(2);
         serdes::appendRange(m_to, m_bytes, url.begin, url.end);
         if (content.number == 0 || node.method == Method::Remove)
             return true;
@@ -231,21 +267,18 @@ private:
             return stop(Obstacle::UnknownFields);
         appendTag(content.number, serdes::Sized);
         const std::size_t mark = m_to.size();
-        if (!message(inner->second, content.value, content.end, *m_rules.merged(m_rules.member(&node, "value"), &node),
-                     depth + 1))
+        if (!message(inner->second, {&content, 1}, *m_rules.merged(m_rules.member(&node, "value"), &node), depth + 1))
             return false;
         insertLength(mark);
         return true;
     }
 
-    bool wellKnownScalar(const Message& type, qsizetype begin, qsizetype end, const RuleNode& node) {
+    bool wellKnownScalar(const Message& type, const Occurrences& fields, const RuleNode& node) {
         m_substitutes.metScalar(node);
         const Method method = *node.scalarMethod;
         const bool isTime = type.shape == Shape::Timestamp;
         const auto numbers = isTime ? std::array{1, 2} : std::array{type.unscaledNumber, type.scaleNumber};
-        std::array<Found, 2> last;
-        if (!lastOf(type, begin, end, numbers, last))
-            return false;
+        const std::array last{fields.last(numbers[0]), fields.last(numbers[1])};
         if (isTime) {
             appendTag(numbers[0], serdes::Varint);
             serdes::appendVarint(m_to, static_cast<std::uint64_t>(m_substitutes.moment(

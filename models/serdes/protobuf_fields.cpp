@@ -80,6 +80,22 @@ Fault nextField(ByteReader& in, FoundField& found, Budget& budget, int depth, bo
     found.end = in.at();
     return in.fault();
 }
+std::vector<FoundField> partsOf(const ProtobufMessage& parent, std::span<const FoundField> all,
+                                const FoundField& last) {
+    const auto oneofOf = [&parent](const FoundField& found) {
+        return found.field < 0 ? -1 : parent.fields[static_cast<std::size_t>(found.field)].oneof;
+    };
+    qsizetype discardedUntil = -1; // Another member of the oneof discards what came before it.
+    for (const auto& each : all)
+        if (each.field != last.field && oneofOf(last) >= 0 && oneofOf(each) == oneofOf(last) && each.begin < last.begin)
+            discardedUntil = std::max(discardedUntil, each.begin);
+    std::vector<FoundField> parts;
+    for (const auto& each : all)
+        if (each.field == last.field && each.wire == last.wire && each.begin > discardedUntil)
+            parts.push_back(each);
+    return parts;
+}
+
 Leaf scalarOf(const ProtobufTypes& types, const ProtobufField& field, std::string_view bytes, const FoundField& found) {
     ByteReader in(bytes, found.value, found.end);
     using Kind = Leaf::Kind;

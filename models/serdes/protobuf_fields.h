@@ -4,6 +4,8 @@
 #include "models/serdes/byte_reader.h"
 #include "models/serdes/protobuf_schema.h"
 
+#include <span>
+
 namespace models::serdes {
 
 enum ProtobufWire { Varint = 0, Eight = 1, Sized = 2, GroupBegin = 3, GroupEnd = 4, Four = 5 };
@@ -32,6 +34,12 @@ inline bool fits(const ProtobufTypes& types, const ProtobufField& field, const F
 
 /// The next field. A group is passed over, with all that is in it.
 Fault nextField(ByteReader& in, FoundField& found, Budget& budget, int depth, bool inGroup = false);
+
+/// The occurrences that make up one message. Protobuf reads them as if their contents were joined.
+using MessageParts = std::span<const FoundField>;
+
+/// The parts of a singular message field, given its last occurrence and all fields of its parent.
+std::vector<FoundField> partsOf(const ProtobufMessage& parent, std::span<const FoundField> all, const FoundField& last);
 
 /// A number, a text, bytes or an enum's value. The text points into `bytes` or `types`.
 Leaf scalarOf(const ProtobufTypes& types, const ProtobufField& field, std::string_view bytes, const FoundField& found);

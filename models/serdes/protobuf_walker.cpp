@@ -1,6 +1,7 @@
 #include "models/serdes/number_text.h"
 #include "models/serdes/protobuf_fields.h"
 
+#include <QScopeGuard>
 #include <algorithm>
 #include <cmath>
 
@@ -22,14 +23,20 @@ public:
 
     /// [begin, end) is a message of type `index`; `spot` is where its parent has it.
     bool message(int index, qsizetype begin, qsizetype end, const ValueSpan& spot, int depth) {
+        const Found whole{.value = begin, .end = end};
+        return message(index, MessageParts(&whole, 1), spot, depth);
+    }
+    bool message(int index, MessageParts parts, const ValueSpan& spot, int depth) {
+        const qsizetype begin = parts.back().value, end = parts.back().end;
         if (depth > kDepthMax)
             return fail(Fault::Kind::Depth, begin);
         const auto& type = m_types->messages[static_cast<std::size_t>(index)];
         if (type.shape == Shape::Unknown)
-            return bare(begin, end, spot, depth);
+            return bare(parts, spot, depth);
         const std::size_t from = m_found.size();
-        if (!scan(begin, end, &type, depth))
-            return false;
+        for (const Found& part : parts)
+            if (!scan(part.value, part.end, &type, depth))
+                return false;
         const std::size_t until = m_found.size();
         // By field, those of one field in their order.
         sort(from, [](const Found& a, const Found& b) { return key(a) < key(b); });
@@ -39,11 +46,17 @@ public:
     }
     /// The same without a type: by numbers.
     bool bare(qsizetype begin, qsizetype end, const ValueSpan& spot, int depth) {
+        const Found whole{.value = begin, .end = end};
+        return bare(MessageParts(&whole, 1), spot, depth);
+    }
+    bool bare(MessageParts parts, const ValueSpan& spot, int depth) {
+        const qsizetype begin = parts.back().value, end = parts.back().end;
         if (depth > kDepthMax)
             return fail(Fault::Kind::Depth, begin);
         const std::size_t from = m_found.size();
-        if (!scan(begin, end, nullptr, depth))
-            return false;
+        for (const Found& part : parts)
+            if (!scan(part.value, part.end, nullptr, depth))
+                return false;
         const std::size_t until = m_found.size();
         sort(from, [](const Found& a, const Found& b) { return a.number < b.number; });
         m_sink.open(true, spot);
@@ -188,7 +201,7 @@ private:
                 continue;
             if (!m_sink.field(field.name) && (field.jsonName == field.name || !m_sink.field(field.jsonName)))
                 continue;
-            if (!(first == at ? preset(field, end) : values(field, first, at, depth)))
+            if (!(first == at ? preset(field, end) : values(type, from, first, at, depth)))
                 return false;
         }
         return unknown(known, until, depth);
@@ -204,9 +217,21 @@ private:
         leaf.text = field.presetText;
         return this->leaf(leaf, spot);
     }
-    bool values(const ProtobufField& field, std::size_t first, std::size_t until, int depth) {
+    /// A singular field of the innermost open message, whose fields begin at `from`. Of several scalars the last one
+    /// counts, and several messages are merged.
+    bool merged(const ProtobufMessage& parent, std::size_t from, Found last, int depth) {
+        const auto& field = parent.fields[static_cast<std::size_t>(last.field)];
+        if (field.message < 0 || (last.wire != Sized && last.wire != GroupBegin))
+            return value(field, last, depth);
+        const auto parts = partsOf(parent, std::span(m_found).subspan(from), last);
+        return message(field.message, parts, {parts.front().begin, last.end, field.label}, depth + 1);
+    }
+    /// [first, until) are the occurrences of one field of that message.
+    bool values(const ProtobufMessage& parent, std::size_t from, std::size_t first, std::size_t until, int depth) {
+        const auto& field = parent.fields[static_cast<std::size_t>(m_found[first].field)];
         if (!field.repeated)
-            return value(field, m_found[until - 1], depth); // the last one counts
+            return until - first == 1 ? value(field, m_found[first], depth)
+                                      : merged(parent, from, m_found[until - 1], depth);
         const Found head = m_found[first];
         const qsizetype end = m_found[until - 1].end;
         m_sink.open(field.map, {head.begin, head.begin, field.label});
@@ -247,7 +272,7 @@ private:
         for (std::size_t i = from; i < m_found.size(); ++i)
             if (m_found[i].field >= 0)
                 (m_found[i].number == 1 ? key : value) = m_found[i];
-        m_found.resize(from);
+        const auto forget = qScopeGuard([this, from] { m_found.resize(from); });
         const std::string name = nameOf(type.fields[0], key);
         if (!m_sink.field(name))
             return true;
@@ -257,7 +282,7 @@ private:
             return message(type.fields[1].message, found.end, found.end, {found.begin, found.end, type.fields[1].label},
                            depth + 1);
         }
-        return this->value(type.fields[1], value, depth + 1);
+        return merged(type, from, value, depth + 1);
     }
     std::string nameOf(const ProtobufField& field, const Found& key) const {
         if (key.number == 0)
@@ -301,7 +326,7 @@ private:
         std::size_t first = last;
         while (first > from && m_found[first - 1].field == m_found[last].field)
             --first;
-        return values(field, first, last + 1, depth);
+        return values(type, from, first, last + 1, depth);
     }
     bool any(std::size_t from, std::size_t until, const ValueSpan& spot, qsizetype end, int depth) {
         std::string_view url;

@@ -23,6 +23,22 @@ struct Piece {
     std::string before = {}, after = {};
 };
 
+MessageParts sourceOf(const Piece* piece) {
+    return piece == nullptr ? MessageParts() : MessageParts(&piece->found, 1);
+}
+
+/// `mine` are the occurrences of a singular field among the `pieces` of its parent.
+std::vector<FoundField> sourceOf(const ProtobufMessage& parent, const std::vector<Piece>& pieces,
+                                 const std::vector<Piece*>& mine) {
+    if (mine.empty())
+        return {};
+    if (mine.size() == 1)
+        return {mine.front()->found};
+    std::vector<FoundField> all(pieces.size());
+    std::ranges::transform(pieces, all.begin(), &Piece::found);
+    return partsOf(parent, all, mine.back()->found);
+}
+
 bool isNumber(std::string_view name) {
     return !name.empty() && std::all_of(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
 }
@@ -35,18 +51,19 @@ public:
         , m_path(path)
         , m_budget(static_cast<qsizetype>(bytes.size())) {}
 
-    /// [begin, end) is the message that was, `was` what it said; -1 and null: there was none.
-    bool message(int index, qsizetype begin, qsizetype end, const JsonValue* was, const JsonValue& now, std::string& to,
+    /// `source` is the message before the change, and `was` is its value. For a new message they are empty and null.
+    bool message(int index, MessageParts source, const JsonValue* was, const JsonValue& now, std::string& to,
                  int depth) {
-        if (was != nullptr && begin >= 0 && same(*was, now)) {
-            appendRange(to, m_bytes, begin, end);
+        if (was != nullptr && !source.empty() && same(*was, now)) {
+            for (const auto& part : source)
+                appendRange(to, m_bytes, part.value, part.end);
             return true;
         }
         if (depth > kDepthMax)
             return m_path.fail(ValueWriterText::tr("It is nested more than %1 levels deep.").arg(kDepthMax));
         const auto& type = m_types.messages[static_cast<std::size_t>(index)];
         const auto parts = [&](const JsonValue& made) {
-            return fields(type, begin, end, nullptr, made, How::Parts, to, depth);
+            return fields(type, source, nullptr, made, How::Parts, to, depth);
         };
         switch (type.shape) {
         case Shape::Unknown:
@@ -81,7 +98,7 @@ public:
                 {JsonValue::string(base64).named("value"), JsonValue::number(std::to_string(scale)).named("scale")});
             // Readers round to the precision that the message names.
             std::vector<Piece> pieces;
-            if (!scan(type, begin, end, pieces))
+            if (!scan(type, source, pieces))
                 return false;
             const int digits = precisionOf(now.text) + scale - decimalsOf(now.text);
             for (const auto& piece : pieces)
@@ -95,22 +112,22 @@ public:
             return parts(made);
         }
         case Shape::Any:
-            return any(type, begin, end, was, now, to, depth);
+            return any(type, source, was, now, to, depth);
         case Shape::Transparent: {
             const auto inner = [&type](const JsonValue& value) {
                 JsonValue copy = value.kind == Of::Null ? JsonValue::number("0") : value; // NULL_VALUE
                 return JsonValue::object({std::move(copy).named(memberOf(type, value))});
             };
             const JsonValue before = was == nullptr || was->isDefault ? JsonValue() : inner(*was);
-            return fields(type, begin, end, before.kind == Of::Object ? &before : nullptr, inner(now), How::Whole, to,
+            return fields(type, source, before.kind == Of::Object ? &before : nullptr, inner(now), How::Whole, to,
                           depth);
         }
         case Shape::Plain:
             break;
         }
         if (was != nullptr && was->kind != Of::Object) // a time or a number that is given by its parts now
-            begin = end = -1;
-        return fields(type, begin, end, was, now, How::Whole, to, depth);
+            source = {};
+        return fields(type, source, was, now, How::Whole, to, depth);
     }
 
 private:
@@ -144,10 +161,11 @@ private:
         appendVarint(to, static_cast<std::uint64_t>(number) << 3 | static_cast<unsigned>(wire));
     }
 
-    bool scan(const ProtobufMessage& type, qsizetype begin, qsizetype end, std::vector<Piece>& pieces) {
-        if (begin < 0)
-            return true;
-        for (ByteReader in(m_bytes, begin, end); in.left() > 0;) {
+    bool scan(const ProtobufMessage& type, MessageParts source, std::vector<Piece>& pieces) {
+        return std::ranges::all_of(source, [&](const FoundField& part) { return scan(type, part, pieces); });
+    }
+    bool scan(const ProtobufMessage& type, const FoundField& part, std::vector<Piece>& pieces) {
+        for (ByteReader in(m_bytes, part.value, part.end); in.left() > 0;) {
             Piece piece;
             if (nextField(in, piece.found, m_budget, 0))
                 return m_path.fail(ValueWriterText::tr("The message cannot be read."));
@@ -199,8 +217,8 @@ private:
         return true;
     }
 
-    bool fields(const ProtobufMessage& type, qsizetype begin, qsizetype end, const JsonValue* was, const JsonValue& now,
-                How how, std::string& to, int depth) {
+    bool fields(const ProtobufMessage& type, MessageParts source, const JsonValue* was, const JsonValue& now, How how,
+                std::string& to, int depth) {
         if (now.kind != Of::Object)
             return m_path.refuse(
                 ValueWriterText::tr("an object with the fields of %1").arg(QString::fromStdString(type.name)), now);
@@ -208,7 +226,7 @@ private:
             was = nullptr;
         std::vector<Piece> pieces;
         std::vector<const JsonValue*> given(type.fields.size(), nullptr);
-        if (!scan(type, begin, end, pieces) || !assign(type, was, now, given))
+        if (!scan(type, source, pieces) || !assign(type, was, now, given))
             return false;
         if (was != nullptr && how == How::Whole) // fields that the schema does not have, taken out by the person
             for (auto& piece : pieces) {
@@ -220,7 +238,7 @@ private:
             const auto& field = type.fields[static_cast<std::size_t>(i)];
             const auto* next = given[static_cast<std::size_t>(i)];
             const auto* old = was == nullptr ? nullptr : was->find(field.name);
-            if (field.required && begin < 0 && how == How::Whole && (next == nullptr || next->kind == Of::Null)) {
+            if (field.required && source.empty() && how == How::Whole && (next == nullptr || next->kind == Of::Null)) {
                 const PathScope inside(m_path, field.name);
                 return next == nullptr ? m_path.missing(expectedOf(m_types, field))
                                        : m_path.refuse(expectedOf(m_types, field), *next);
@@ -240,7 +258,8 @@ private:
             }
             const PathScope inside(m_path, field.name);
             if (!(field.repeated ? repeated(field, mine, old, *next, added[field.number], depth)
-                                 : single(field, mine, old, *next, how == How::Entry, added[field.number], depth)))
+                                 : single(field, mine, sourceOf(type, pieces, mine), old, *next, how == How::Entry,
+                                          added[field.number], depth)))
                 return false;
         }
         // Of a oneof the last one counts: when it goes, one before it must not take its place.
@@ -278,11 +297,11 @@ private:
                m_types.messages[static_cast<std::size_t>(field.message)].name == "google.protobuf.Value";
     }
 
-    bool single(const ProtobufField& field, const std::vector<Piece*>& mine, const JsonValue* old, const JsonValue& now,
-                bool alsoDefault, std::string& added, int depth) {
+    bool single(const ProtobufField& field, const std::vector<Piece*>& mine, MessageParts source, const JsonValue* old,
+                const JsonValue& now, bool alsoDefault, std::string& added, int depth) {
         std::string made;
         bool isDefault = false;
-        if (!one(field, mine.empty() ? nullptr : mine.back(), old, now, made, &isDefault, depth))
+        if (!one(field, source, old, now, made, &isDefault, depth))
             return false;
         if (isDefault && !field.presence && !alsoDefault)
             for (auto* piece : mine)
@@ -291,10 +310,13 @@ private:
             mine.back()->instead = std::move(made); // of several the last one counts
         else
             added = std::move(made);
+        // The last occurrence now holds the whole message, and readers would merge the others into it.
+        for (std::size_t i = 0; field.message >= 0 && i + 1 < mine.size(); ++i)
+            mine[i]->dropped = true;
         return true;
     }
     /// A field with its tag.
-    bool one(const ProtobufField& field, const Piece* piece, const JsonValue* old, const JsonValue& now,
+    bool one(const ProtobufField& field, MessageParts source, const JsonValue* old, const JsonValue& now,
              std::string& to, bool* isDefault, int depth) {
         if (field.message < 0) {
             std::string value;
@@ -306,9 +328,8 @@ private:
             return true;
         }
         std::string inner;
-        const bool there = piece != nullptr && old != nullptr;
-        if (!message(field.message, there ? piece->found.value : -1, there ? piece->found.end : -1,
-                     there ? old : nullptr, now, inner, depth + 1))
+        const bool there = !source.empty() && old != nullptr;
+        if (!message(field.message, there ? source : MessageParts(), there ? old : nullptr, now, inner, depth + 1))
             return false;
         if (field.type == Type::Group) {
             tag(to, field.number, GroupBegin);
@@ -372,7 +393,7 @@ private:
                     return false;
             } else {
                 const PathScope inside(m_path, i);
-                if (!one(field, piece, was, now.children[i], made, &isDefault, depth))
+                if (!one(field, sourceOf(piece), was, now.children[i], made, &isDefault, depth))
                     return false;
             }
             if (piece != nullptr)
@@ -406,9 +427,8 @@ private:
             before = JsonValue::object({std::move(copy).named("value")});
         }
         std::string inner;
-        if (!fields(type, piece == nullptr ? -1 : piece->found.value, piece == nullptr ? -1 : piece->found.end,
-                    old == nullptr ? nullptr : &before, JsonValue::object(std::move(members)), How::Entry, inner,
-                    depth + 1))
+        if (!fields(type, sourceOf(piece), old == nullptr ? nullptr : &before, JsonValue::object(std::move(members)),
+                    How::Entry, inner, depth + 1))
             return false;
         tag(to, field.number, Sized);
         appendSized(to, inner);
@@ -416,7 +436,7 @@ private:
     }
 
     /// {"@type": "type.googleapis.com/shop.Refund", "value": {...}}
-    bool any(const ProtobufMessage& type, qsizetype begin, qsizetype end, const JsonValue* was, const JsonValue& now,
+    bool any(const ProtobufMessage& type, MessageParts source, const JsonValue* was, const JsonValue& now,
              std::string& to, int depth) {
         const auto* url = now.find("@type");
         const auto* value = now.find("value");
@@ -430,7 +450,7 @@ private:
         const auto* oldValue = was == nullptr ? nullptr : was->find("value");
         const bool sameType = oldUrl != nullptr && same(*oldUrl, *url);
         std::vector<Piece> pieces;
-        if (!scan(type, begin, end, pieces))
+        if (!scan(type, source, pieces))
             return false;
         const Piece* content = nullptr;
         for (const auto& piece : pieces)
@@ -447,15 +467,15 @@ private:
             const bool there = sameType && content != nullptr;
             std::string inner, base64;
             const PathScope inside(m_path, "value");
-            if (!message(known->second, there ? content->found.value : -1, there ? content->found.end : -1,
-                         there ? oldValue : nullptr, *value, inner, depth + 1))
+            if (!message(known->second, sourceOf(there ? content : nullptr), there ? oldValue : nullptr, *value, inner,
+                         depth + 1))
                 return false;
             appendBase64(base64, inner);
             members.push_back(JsonValue::string(base64).named("value"));
         } else if (value == nullptr && content != nullptr) {
             members.push_back(JsonValue::string({}).named("value")); // taken out
         }
-        return fields(type, begin, end, nullptr, JsonValue::object(std::move(members)), How::Parts, to, depth);
+        return fields(type, source, nullptr, JsonValue::object(std::move(members)), How::Parts, to, depth);
     }
 
     const ProtobufTypes& m_types;
@@ -468,12 +488,13 @@ private:
 
 bool writeProtobuf(const ProtobufSchema& schema, int type, std::string_view bytes, const JsonValue& was,
                    const JsonValue& now, std::string& to, WritePath& path) {
+    const FoundField whole{.value = was.begin, .end = std::ssize(bytes)};
     return Writer(schema.all(), bytes, path)
-        .message(type, was.begin, static_cast<qsizetype>(bytes.size()), &was, now, to, 0);
+        .message(type, MessageParts(&whole, was.begin < 0 ? 0 : 1), &was, now, to, 0);
 }
 
 bool writeProtobuf(const ProtobufSchema& schema, int type, const JsonValue& value, std::string& to, WritePath& path) {
-    return Writer(schema.all(), {}, path).message(type, -1, -1, nullptr, value, to, 0);
+    return Writer(schema.all(), {}, path).message(type, {}, nullptr, value, to, 0);
 }
 
 } // namespace models::serdes

@@ -136,6 +136,35 @@ private slots:
                  start + QByteArray("\x0a\0", 2));
     }
 
+    void protobufIsMaskedAsItIsMerged_data() {
+        QTest::addColumn<QString>("rules");
+        QTest::addColumn<QByteArray>("hex");
+        QTest::addColumn<QByteArray>("shown");
+        const auto row = [](const char* rules, const char* hex, const char* shown) {
+            QTest::newRow(rules) << QString::fromLatin1(rules) << QByteArray(hex) << QByteArray(shown);
+        };
+        const char* const list = "0a06 614062632e64 1203 0a0178 1208 0a06 614062632e64";
+        row("value.mail=hide", list, "`to`:[`x`,`********`]");
+        row("value.p.to[1]=hide", list, "`to`:[`x`,`********`]");
+        row("value.m[*].to=hide", "1a0e 1202 1007 1208 0a06 614062632e64", "`to`:[`********`],`n`:7");
+        row("value.x.mail=hide", "220d 0a0150 1208 0a06 614062632e64 2203 0a014d", "`mail`:`********`");
+        row("value.mail=remove", "0a06 614062632e64 2a08 0a06 614062632e64 3009", "`k`:9");
+        row("value.p.to=hide", "0a06 614062632e64 0a0178 1208 0a06 614062632e64", "`mail`:`x`");
+        row("value.k=remove", "2a02 1007 3009 2a03 0a0178", "`q`:{`to`:[`x`],`n`:0}");
+    }
+    void protobufIsMaskedAsItIsMerged() {
+        QFETCH(QString, rules);
+        QFETCH(QByteArray, hex);
+        QFETCH(QByteArray, shown);
+        MaskingRig rig(rules, proto("syntax=`proto3`; import `google/protobuf/any.proto`; "
+                                    "message M { string mail=1; P p=2; map<bool,P> m=3; google.protobuf.Any x=4; "
+                                    "oneof o { P q=5; int32 k=6; } } "
+                                    "message P { repeated string to=1; int32 n=2; }"));
+        const QByteArray message = framed(QByteArray::fromHex("00" + hex));
+        QVERIFY2(rig.fields(message).contains(shown), rig.fields(message).constData());
+        QVERIFY(!rig.bytes(message).contains("a@bc.d"));
+    }
+
     void aJsonSchemaIsMet() {
         const auto schema = models::serdes::jsonSchema(quotedJson(
             "{`type`:`object`,`required`:[`mail`,`note`],`properties`:{`mail`:{`type`:`string`,`format`:`email`},"

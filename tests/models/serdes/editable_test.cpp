@@ -218,6 +218,27 @@ private slots:
         QCOMPARE(*made, framed(QByteArray("\x00\x08\x01", 3)));
     }
 
+    void protobufMergesAMessageThatOccursTwice() {
+        const SchemaPointer schema = *parseProtobuf(
+            {QStringLiteral("m.proto"),
+             "syntax = \"proto3\"; message M { P p = 1; oneof o { P q = 2; int32 n = 3; } map<bool, P> m = 4; } "
+             "message P { int32 a = 1; repeated int32 b = 2; }"});
+        const auto open = [&schema](const char* hex) { return openWith(schema, framed(QByteArray::fromHex(hex))); };
+        const auto twice = open("00 0a05 0807 120101 1809 0a03 120102");
+        QCOMPARE(fieldsOf(twice), R"({"p":{"a":7,"b":[1,2]},"n":9,"m":{}})");
+        QCOMPARE(payloadAfterEdit(twice, R"({"p":{"a":0,"b":[2]},"n":9})"), "0018090a03120102");
+        QCOMPARE(payloadAfterEdit(twice, R"({"p":{"a":8,"b":[1,2]},"n":9})"), "0018090a080808120101120102");
+
+        // Another member of the oneof discards what came before it.
+        const auto cleared = open("00 1202 0807 1809 1203 120101 1203 120102");
+        QCOMPARE(fieldsOf(cleared), R"({"q":{"a":0,"b":[1,2]},"m":{}})");
+        QCOMPARE(payloadAfterEdit(cleared, R"({"q":{"a":0,"b":[1]}})"), "001203120101");
+
+        const auto entry = open("00 2209 1202 0807 1203 120102");
+        QCOMPARE(fieldsOf(entry), R"({"m":{"false":{"a":7,"b":[2]}}})");
+        QCOMPARE(payloadAfterEdit(entry, R"({"m":{"false":{"a":0,"b":[2]}}})"), "0022051203120102");
+    }
+
     /// Java rounds a decimal to the precision that the message names.
     void protobufDecimalKeepsItsDigits() {
         const SchemaPointer schema =
