@@ -6440,6 +6440,8 @@
     <translation>„%1“ ist keine Zahl</translation></message>
   <message><source>1 value could not be read: it is not JSON, so it has no fields to compare.</source>
     <translation>1 Wert konnte nicht gelesen werden: Er ist kein JSON und hat daher keine Felder zum Vergleichen.</translation></message>
+  <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
+    <translation>Nur die ersten 10.000 Elemente einer Liste wurden mit dem anderen Feld verglichen. Das Ergebnis kann für diese Nachricht falsch sein.</translation></message>
   <message><source>a condition can have at most %1 characters</source>
     <translation>eine Bedingung darf höchstens %1 Zeichen haben</translation></message>
   <message><source>a condition is missing, for example value.amount &gt; 990</source>
@@ -12697,6 +12699,8 @@
     <translation>Bei Tiered Storage auch lesen, was nur im Remote-Speicher liegt.</translation></message>
   <message><source>Withheld by masking. %1</source>
     <translation>Wegen der Maskierung zurückgehalten. %1</translation></message>
+  <message><source>a list was too long to compare</source>
+    <translation>eine Liste war zu lang für den Vergleich</translation></message>
   <message><source>give either a text or a condition, not both</source>
     <translation>geben Sie entweder einen Text oder eine Bedingung an, nicht beides</translation></message>
   <message><source>it must be between 1 and %1</source>

@@ -6440,6 +6440,8 @@
     <translation>“%1”不是数字</translation></message>
   <message><source>1 value could not be read: it is not JSON, so it has no fields to compare.</source>
     <translation>有 1 个值无法读取：它不是 JSON，因此没有可比较的字段。</translation></message>
+  <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
+    <translation>列表中只有前 10,000 个元素与另一字段进行了比较，因此该消息的结果可能有误。</translation></message>
   <message><source>a condition can have at most %1 characters</source>
     <translation>条件最多只能有 %1 个字符</translation></message>
   <message><source>a condition is missing, for example value.amount &gt; 990</source>
@@ -12697,6 +12699,8 @@
     <translation>使用分层存储时，也读取仅位于远程存储中的内容。</translation></message>
   <message><source>Withheld by masking. %1</source>
     <translation>因脱敏而不予显示。%1</translation></message>
+  <message><source>a list was too long to compare</source>
+    <translation>有列表过长，无法完整比较</translation></message>
   <message><source>give either a text or a condition, not both</source>
     <translation>请指定文本或条件，不能同时指定</translation></message>
   <message><source>it must be between 1 and %1</source>

@@ -356,6 +356,10 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
         why += QStringLiteral(", incomplete: %1 could not be read").arg(many(printer.problems(), "part", "parts"));
         code = kIncomplete;
     }
+    if (search.aside().hasCutLists && code == kOk) {
+        why += QStringLiteral(", incomplete");
+        code = kIncomplete;
+    }
     if (decoders->unread->count() > 0) {
         printUnread(*decoders->unread);
         code = code == kOk ? kIncomplete : code;
@@ -377,7 +381,7 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
         printToStderr((request.topics.size() > 1 ? topic + QStringLiteral(": ") : QString()) + why +
                       QStringLiteral(": ") + progressLine(progress));
     if (const QString aside = toText(search.aside(), progress.matched);
-        !aside.isEmpty() && (!request.quiet || progress.matched == 0))
+        !aside.isEmpty() && (!request.quiet || progress.matched == 0 || search.aside().hasCutLists))
         printToStderr(aside);
     return interrupted ? kInterrupted : code;
 }

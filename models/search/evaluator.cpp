@@ -343,10 +343,12 @@ struct Evaluator::Private {
             const QScopedValueRollback both(comparesFields, true);
             many.clear();
             texts.clear();
-            any(left, false, raw, [&](const Scalar& scalar) {
+            const bool isCut = any(left, false, raw, [&](const Scalar& scalar) {
+                if (many.size() == kElementsMax)
+                    return true;
                 many.push_back(scalar);
                 texts.emplace_back(scalar.text);
-                return many.size() >= kElementsMax;
+                return false;
             });
             for (std::size_t i = 0; i < many.size() && !found; ++i) {
                 if (many[i].text.data() != nullptr)
@@ -356,6 +358,7 @@ struct Evaluator::Private {
                     return compare(node.op, scalar.isNumber() && left.path.empty() ? asNumber(many[i]) : many[i], scalar, nullptr);
                 });
             }
+            aside.hasCutLists = aside.hasCutLists || (isCut && !found);
         }
         return found != (node.op == Op::NotEqual);
     }
@@ -383,6 +386,15 @@ Evaluator::Evaluator(const Expression& expression, const Decoders& decoders)
 Evaluator::Evaluator(const Expression& expression)
     : Evaluator(expression, {}) {}
 Evaluator::~Evaluator() = default;
+
+void Evaluator::SkipCounts::add(const SkipCounts& other) {
+    withoutFields += other.withoutFields;
+    hasCutLists = hasCutLists || other.hasCutLists;
+    if (otherKind.empty()) {
+        otherKind = other.otherKind;
+        isNumber = other.isNumber;
+    }
+}
 
 const Evaluator::SkipCounts& Evaluator::aside() const {
     return d->aside;

@@ -108,9 +108,12 @@ public:
     struct SkipCounts {
         std::int64_t withoutFields =
             0; ///< values that are neither a JSON object nor a list, while a field of them was asked for
-        std::string otherKind; ///< "value.amount", which is a number and was compared with a text, or the other way
-                               ///< round; empty = none
-        bool isNumber = false; ///< it is a number, and the condition has a text
+        std::string otherKind;    ///< "value.amount", which is a number and was compared with a text, or the other way
+                                  ///< round; empty = none
+        bool isNumber = false;    ///< it is a number, and the condition has a text
+        bool hasCutLists = false; ///< A list was too long to compare all of it with another field.
+
+        void add(const SkipCounts& other);
     };
     [[nodiscard]] const SkipCounts& aside() const;
 

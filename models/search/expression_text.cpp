@@ -64,6 +64,9 @@ public:
                               ? tr("1 value could not be read: it is not JSON, so it has no fields to compare.")
                               : tr("%1 values could not be read: they are not JSON, so they have no fields to compare.")
                                     .arg(format::count(aside.withoutFields)));
+        if (aside.hasCutLists)
+            sentences << tr("Only the first 10,000 elements of a list were compared with the other field, so "
+                            "the result may be wrong for that message.");
         return sentences.join(u' ');
     }
 };

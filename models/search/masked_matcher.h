@@ -41,6 +41,7 @@ public:
         bool found = false;
         return m_matcher.search(batch, [&found](const wire::RawRecord&) { found = true; }) && found;
     }
+    [[nodiscard]] Evaluator::SkipCounts aside() const { return m_matcher.aside(); }
 
 private:
     Matcher m_matcher;

@@ -4,6 +4,7 @@
 #include "models/search/decimal.h"
 #include "models/search/decoded_fields.h"
 #include "models/search/text_finder.h"
+#include "models/serdes/number_parse.h"
 
 #include <charconv>
 #include <cmath>
@@ -78,6 +79,16 @@ inline bool equal(const Scalar& a, const Scalar& b) {
     return a.kind == Scalar::Kind::Text ? a.text == b.text : a.kind == Scalar::Kind::Bool && a.truth == b.truth;
 }
 
+/// The instant of an ISO 8601 time that ends in Z or an offset. Any other time has no known zone.
+inline std::optional<serdes::Instant> zonedInstant(std::string_view text) {
+    constexpr std::size_t kZoneFrom = std::string_view("2026-11-26T14:00").size();
+    if (text.ends_with(']')) // Java adds the name of the zone.
+        text = text.substr(0, text.rfind('['));
+    if (text.size() <= kZoneFrom || text[4] != '-' || text.find_first_of("Z+-", kZoneFrom) == std::string_view::npos)
+        return std::nullopt;
+    return serdes::instantOf(text);
+}
+
 inline bool compare(Op op, const Scalar& a, const Scalar& b, const TextFinder* finder) {
     const auto ordered = [op](const auto& left, const auto& right) {
         switch (op) {
@@ -114,9 +125,12 @@ inline bool compare(Op op, const Scalar& a, const Scalar& b, const TextFinder* f
         return ordered(a.integer, b.integer);
     if (a.isNumber() && b.isNumber())
         return a.asNumber() != b.asNumber() ? ordered(a.asNumber(), b.asNumber()) : ordered(compareDigits(a, b), 0);
-    if (a.kind == Scalar::Kind::Text && b.kind == Scalar::Kind::Text)
-        return ordered(a.text, b.text);
-    return false;
+    if (a.kind != Scalar::Kind::Text || b.kind != Scalar::Kind::Text)
+        return false;
+    const auto right = zonedInstant(b.text);
+    if (const auto left = right ? zonedInstant(a.text) : std::nullopt; left && right)
+        return ordered(std::pair(left->seconds, left->nanos), std::pair(right->seconds, right->nanos));
+    return ordered(a.text, b.text);
 }
 
 } // namespace models::search

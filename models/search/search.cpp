@@ -253,12 +253,7 @@ void Search::takeEnd(Result<SearchEnd> end) {
         m_remoteOffsets = m_run->remoteOffsets;
     else if (m_options.remote == RemoteData::Skip && m_run->remoteOffsets > 0)
         m_hasSkippedRemoteData = true;
-    const auto aside = m_run->run->aside();
-    m_skipCounts.withoutFields += aside.withoutFields;
-    if (m_skipCounts.otherKind.empty()) {
-        m_skipCounts.otherKind = aside.otherKind;
-        m_skipCounts.isNumber = aside.isNumber;
-    }
+    m_skipCounts.add(m_run->run->aside());
     if (!end && end.error().code == ErrorCode::Cancelled && m_state == State::Stopping)
         end = SearchEnd::Stopped;
     if (!end && m_topics.size() > 1 &&

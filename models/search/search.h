@@ -71,6 +71,7 @@ public:
     [[nodiscard]] QString explanation() const;
     /// Values without fields, while a condition asked for some.
     [[nodiscard]] qint64 notRead() const { return m_skipCounts.withoutFields; }
+    [[nodiscard]] bool hasCutLists() const { return m_skipCounts.hasCutLists; }
     /// Matches were found that are not among the results.
     [[nodiscard]] bool resultsFull() const;
     /// With RemoteData::Ask: the search has stopped before so many remote offsets of the topic at topicIndex().

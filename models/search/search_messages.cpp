@@ -78,6 +78,13 @@ public:
     [[nodiscard]] const QString& firstProblem() const { return m_firstProblem; }
     [[nodiscard]] qint64 withheld() const { return m_withheld; }
     [[nodiscard]] bool isFull() const { return m_limit > 0 && m_rows.size() >= m_limit; }
+    [[nodiscard]] Evaluator::SkipCounts aside() const {
+        Evaluator::SkipCounts all;
+        for (const auto& worker : m_workers)
+            if (worker.matcher)
+                all.add(worker.matcher->aside());
+        return all;
+    }
 
 private:
     struct Worker {
@@ -228,6 +235,9 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     if (decoders.unread->count() > 0)
         gaps.append(
             SampleText::tr("%n message(s) could not be decoded", nullptr, static_cast<int>(decoders.unread->count())));
+    const auto aside = matchesMasked ? sink.aside() : search.aside();
+    if (aside.hasCutLists)
+        gaps.append(SampleText::tr("a list was too long to compare"));
 
     operations::Section section{u"messages"_s, SampleText::tr("Messages"),
                                 PlainTable{{{u"partition"_s, SampleText::tr("Partition"), true},
@@ -248,7 +258,7 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     const auto progress = search.progress();
     operations::Answer answer{{section},
                               {SampleText::tr("Messages searched: %1.").arg(format::count(progress.scanned))}};
-    if (const QString skipped = toText(search.aside(), progress.matched); !skipped.isEmpty())
+    if (const QString skipped = toText(aside, progress.matched); !skipped.isEmpty())
         answer.notes.append(skipped);
     if (matchesMasked)
         answer.notes.append(SampleText::tr("This topic has masking rules, so the search sees only masked values."));

@@ -239,14 +239,8 @@ TimeHistogram SearchRun::histogram() const {
 
 Evaluator::SkipCounts SearchRun::aside() const {
     Evaluator::SkipCounts all;
-    for (const auto& tally : m_tallies) {
-        const auto one = tally->matcher.aside();
-        all.withoutFields += one.withoutFields;
-        if (all.otherKind.empty()) {
-            all.otherKind = one.otherKind;
-            all.isNumber = one.isNumber;
-        }
-    }
+    for (const auto& tally : m_tallies)
+        all.add(tally->matcher.aside());
     return all;
 }
 

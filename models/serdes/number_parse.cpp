@@ -277,9 +277,8 @@ std::optional<Instant> instantOf(std::string_view text) {
     if (!take(text, '+') && !take(text, '-'))
         return std::nullopt;
     const auto hours = take(text, 2, 2);
-    take(text, ':');
-    const auto minutes = hours ? take(text, 2, 2) : std::nullopt;
-    if (!minutes || !text.empty())
+    const auto minutes = take(text, ':') || !text.empty() ? take(text, 2, 2) : 0;
+    if (!hours || !minutes || !text.empty())
         return std::nullopt;
     instant.seconds -= (west ? -1 : 1) * (*hours * 3600LL + *minutes * 60LL);
     return instant;

@@ -38,7 +38,7 @@ public:
             ending = tr("Stopped at the read limit. Continue reads the same amount again.");
         else if (*search.end() == SearchEnd::Enough)
             ending = tr("Reached the result limit.");
-        else if (!search.problems().isEmpty())
+        else if (!search.problems().isEmpty() || search.hasCutLists())
             ending = tr("The search is incomplete.");
         else if (search.hasSkippedRemoteData())
             ending = tr("Searched only local data.");
@@ -107,7 +107,7 @@ ResultText reportOn(const Search& search, const query::Query& query) {
                                        widgets::many(unread->count()))
                           .arg(format::count(unread->count()), unread->reasons().first().first);
     const bool hasFailed = search.state() == Search::State::Over && !search.end();
-    text.isAlarming = hasUnread || hasFailed || !search.problems().isEmpty();
+    text.isAlarming = hasUnread || hasFailed || !search.problems().isEmpty() || search.hasCutLists();
     return text;
 }
 
@@ -131,7 +131,9 @@ std::pair<QString, QString> whyNoResults(const Search& search, const query::Quer
                 withLimits(SearchReport::tr("Older messages in remote storage were not searched."))};
     const QString title = SearchReport::tr("No results");
     if (const QString why = search.explanation(); !why.isEmpty())
-        return {search.notRead() > 0 ? SearchReport::tr("Some values could not be read") : title, withLimits(why)};
+        return {search.notRead() > 0 || search.hasCutLists() ? SearchReport::tr("Some values could not be read")
+                                                             : title,
+                withLimits(why)};
     if (looksLikeCondition(search))
         return {
             title,

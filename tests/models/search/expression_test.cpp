@@ -185,6 +185,42 @@ private slots:
         QVERIFY(notInKey && !Evaluator(*notInKey).matches(messages.first(), 0));
     }
 
+    void timesWithAnOffsetAreOrderedAsInstants_data() {
+        QTest::addColumn<QString>("earlier");
+        QTest::addColumn<QString>("later");
+        QTest::newRow("a fraction") << "2026-11-26T14:00:01Z" << "2026-11-26T14:00:01.500Z";
+        QTest::newRow("two fractions") << "2026-11-26T14:00:01.500Z" << "2026-11-26T14:00:01.500001Z";
+        QTest::newRow("no seconds") << "2026-11-26T14:00Z" << "2026-11-26T14:00:01Z";
+        QTest::newRow("summer time ends") << "2026-10-25T02:30:00+02:00" << "2026-10-25T02:10:00+01:00";
+        QTest::newRow("another day") << "2026-11-27T01:00:00Z" << "2026-11-26 21:00:00-0500";
+        QTest::newRow("PostgreSQL") << "2026-11-26T14:00:00Z" << "2026-11-26 15:00:00+00";
+        QTest::newRow("Java") << "2026-11-26T14:30+01:00[Europe/Paris]" << "2026-11-26T14:00:00Z";
+        QTest::newRow("a date is text") << "2026-11-26" << "2026-11-26T00:30:00+09:00";
+        QTest::newRow("a local time is text") << "2026-11-26T14:00:00" << "2026-11-26T15:00:00+09:00";
+    }
+    void timesWithAnOffsetAreOrderedAsInstants() {
+        QFETCH(QString, earlier);
+        QFETCH(QString, later);
+        const QString json = u"{\"a\":\"%1\",\"b\":\"%2\"}"_qs.arg(earlier, later);
+        const tests::EncodedMessages batch({{.value = json.toStdString()}}, 0);
+        const auto expression =
+            Expression::parse(u"value.a < value.b && value.b > '%1' && !(value.a >= '%2')"_qs.arg(earlier, later));
+        QVERIFY(Evaluator(*expression).matches(batch.first(), 0));
+    }
+
+    void aListThatIsComparedInPartIsReported() {
+        const auto expression = Expression::parse(u"value.all[*] == value.one || value.all[*] > value.one"_qs);
+        Evaluator evaluator(*expression);
+        const auto matches = [&evaluator](qsizetype zeros, const char* one) {
+            const QByteArray json = "{\"all\":[" + QByteArray("0,").repeated(zeros) + "7],\"one\":" + one + '}';
+            return evaluator.matches(tests::EncodedMessages({{.value = json.toStdString()}}, 0).first(), 0);
+        };
+        QVERIFY(matches(9999, "7") && !matches(9999, "8") && matches(10'000, "0"));
+        QCOMPARE(toText(evaluator.aside(), 2), QString());
+        QVERIFY(!matches(10'000, "7"));
+        QVERIFY(toText(evaluator.aside(), 2).contains(u"first 10,000 elements"));
+    }
+
     void jsonThatIsCutOffEndsWhereItIsCut() {
         // The length of the value follows the key, and 17 is encoded as a quote.
         const tests::EncodedMessages batch({{.key = "{\"x\":1,\"a\":", .value = "x\"" + std::string(15, ' ')}}, 0);
