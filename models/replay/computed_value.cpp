@@ -31,9 +31,10 @@ std::expected<JsonValue, QString> decoded(const client::Record& record, const se
     return part.hasFields() ? part.value() : textOf(*bytes);
 }
 
-/// Names in SQL ignore case.
+/// Names in SQL ignore case. Of a name that is repeated, the first value counts, as in a query.
 JsonValue fieldOf(const JsonValue& value, const QString& name) {
-    if (const auto* exact = value.find(name.toStdString()))
+    if (const auto exact = std::ranges::find(value.children, name.toStdString(), &JsonValue::name);
+        exact != value.children.end())
         return *exact;
     const auto found = std::ranges::find_if(value.children, [&name](const JsonValue& member) {
         return name.compare(QString::fromStdString(member.name), Qt::CaseInsensitive) == 0;

@@ -200,10 +200,12 @@ private:
                 children.push_back(m_rule.literal.over(nullptr).named(next.name));
                 m_added = true;
             } else if (child != nullptr && last && m_rule.kind == Kind::Remove) {
-                children.erase(children.begin() + (child - children.data()));
+                std::erase_if(children, [name = child->name](const JsonValue& each) { return each.name == name; });
                 m_hit = true;
             } else if (child != nullptr) {
-                walk(*child, step + 1);
+                for (auto& member : children) // If JSON repeats a name, readers disagree on which one counts.
+                    if (member.name == child->name)
+                        walk(member, step + 1);
             }
         } else if (next.kind != PathStep::Kind::Field && at.kind == Of::Array) {
             const bool all = next.kind == PathStep::Kind::Any;

@@ -7,6 +7,7 @@
 #include "models/wire/record_copy.h"
 
 #include <QCryptographicHash>
+#include <QVarLengthArray>
 #include <set>
 
 namespace models::sql {
@@ -33,7 +34,9 @@ public:
         const auto found = std::ranges::find_if(*m_names, [name](std::string_view each) { // Most differ at once.
             return each.size() == name.size() && (name.empty() || each[0] == name[0]) && each == name;
         });
-        m_waiting = found != m_names->end() ? &*found : nullptr;
+        m_waiting = found != m_names->end() && !m_met.contains(&*found) ? &*found : nullptr;
+        if (m_waiting != nullptr)
+            m_met.append(m_waiting);
         return m_waiting != nullptr;
     }
     [[nodiscard]] bool mayWant(std::size_t depth, std::string_view name) const override {
@@ -60,6 +63,7 @@ public:
     }
     void restart() override {
         m_depth = 0;
+        m_met.clear();
         m_waiting = nullptr;
         for (std::size_t i = 0; m_names != nullptr && i < m_names->size(); ++i)
             m_rows.set(kFirstField + i, {});
@@ -73,7 +77,8 @@ private:
     }
     const std::vector<std::string>* m_names;
     Rows& m_rows;
-    const std::string* m_waiting = nullptr; ///< The name of the field whose value comes next.
+    const std::string* m_waiting = nullptr;        ///< The name of the field whose value comes next.
+    QVarLengthArray<const std::string*, 16> m_met; ///< Of a name that is repeated, the first value counts.
     std::size_t m_depth = 0;
 };
 

@@ -57,6 +57,16 @@ client::Record made(const Edits& edits, const client::Record& from) {
 class ReplayEditsTest : public QObject {
     Q_OBJECT
 private slots:
+    void everyOccurrenceOfANameIsChanged() {
+        const auto from = record(R"({"a":1,"b":2,"a":3})");
+        Edits edits = sets({"value.a=5"});
+        QCOMPARE(made(edits, from).value.value_or(""), R"({"a":5,"b":2,"a":5})");
+        edits.list[0].kind = Kind::Remove;
+        QCOMPARE(made(edits, from).value.value_or(""), R"({"b":2})");
+        edits.list[0] = parseSet("value.a=a + 10", Kind::Compute).value();
+        QCOMPARE(made(edits, from).value.value_or(""), R"({"a":11,"b":2,"a":11})");
+    }
+
     void anExpressionSeesTheMessageAsItWas() {
         const auto from =
             record(R"({"amount":19.99,"paid":false,"id":"7","to":{"n":1.10},"big":12345678901234567890})");

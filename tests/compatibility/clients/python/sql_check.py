@@ -420,6 +420,17 @@ class OwnTopics(unittest.TestCase):
         self.assertEqual(rows_of(sql('SELECT key FROM "sql.once" ORDER BY 1')), [["0/6"], ["0/7"], ["0/9"], ["1/1"], ["other"]])
         self.assertEqual(samsa(*command[:-1], "value.lines[*]", "--plan").returncode, 2)
 
+    def test_of_a_repeated_name_the_first_counts_whatever_is_selected(self):
+        message_pack = b"\x83\xa1a\x01\xa1a\x02\xa1b\x03"
+        fill("sql.names", [b'{"a": 1, "a": 2, "b": 3}', message_pack])
+        for columns in ("a", "a, value"):
+            self.assertEqual([row[0] for row in rows_of(sql(f'SELECT {columns} FROM "sql.names"'))], [1, 1])
+
+    def test_a_list_that_is_compared_in_part_makes_a_search_incomplete(self):
+        fill("sql.list", [json.dumps({"all": [0] * 10_000 + [7], "one": 7})])
+        done = samsa("search", "-t", "sql.list", "--where", "value.all[*] == value.one")
+        self.assertTrue(done.returncode == 3 and "10,000" in done.stderr, done.stderr)
+
     def test_a_value_that_cannot_be_opened_is_reported(self):
         fill("sql.damaged", [b"{}", gzip.compress(b"A-1042" * 9)[:-6], gzip.compress(bytes(70 << 20))])
         done = samsa("search", "-t", "sql.damaged", "--text", "A-1042")
