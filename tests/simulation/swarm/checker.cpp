@@ -79,15 +79,16 @@ private:
     };
 
     Verdict place(const Place& where, Offset offset, Id id, Instant when) {
-        if (m_history.destroyed.contains(where))
-            return {};
+        const Write& write = m_history.writes.at(id);
+        for (auto [each, end] = m_history.destroyed.equal_range(where); each != end; ++each)
+            if (write.begin <= each->second.at && offset >= each->second.keptBefore)
+                return {};
         const auto [known, fresh] = m_logs[where].try_emplace(offset, Known{id, when});
         if (known->second.write != id)
             return finding("changed", "offset {} of {} held write {} at {} ms and write {} at {} ms", offset,
                            nameOf(where), known->second.write, msOf(known->second.since), id, msOf(when));
         known->second.since = std::min(known->second.since, when);
         const Offset first = m_whereIs.try_emplace(id, offset).first->second;
-        const Write& write = m_history.writes.at(id);
         // A replica that was filled after the first copy had expired knows nothing of its producer.
         if (first != offset && !mayHaveExpired(m_history, write, std::min(first, offset), write.end))
             return finding("doubled", "write {} is at the offsets {} and {} of {}", id, first, offset, nameOf(where));

@@ -124,8 +124,20 @@ bool Damage::hasRecovered(int node) {
     return true;
 }
 
+void Damage::noteReplicas() {
+    for (int node = 1; node <= m_stage.nodes.nodeCount(); ++node) {
+        const auto* parts = m_lab.partsOf(node);
+        if (parts == nullptr)
+            continue;
+        auto& held = m_held[node] = {};
+        for (const auto& each : parts->replicas->partitions())
+            held[{each->topicPartition().topic, each->topicId(), each->topicPartition().partition}] =
+                std::min(each->highWatermark(), each->log().syncedEndOffset());
+    }
+}
+
 bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
-    std::set<Place> lost;
+    std::map<Place, Destruction> lost;
     for (const auto& [name, topic] : m_lab.image().topics()) {
         for (int index = 0; index < std::ssize(topic->partitions); ++index) {
             const auto& partition = *topic->partitions[index];
@@ -144,8 +156,13 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
             if (!alone && partition.reassigning() && stays(node) &&
                 std::ranges::none_of(partition.isr, [&](int replica) { return isOther(replica) && stays(replica); }))
                 return false;
-            if (alone)
-                lost.insert({name, topic->id, index});
+            if (!alone)
+                continue;
+            const Place place{name, topic->id, index};
+            auto& loss = lost[place] = {m_stage.now()};
+            for (const int replica : partition.replicas)
+                if (isOther(replica))
+                    loss.keptBefore = std::max(loss.keptBefore, m_held[replica][place]);
         }
     }
     for (const auto& [id, write] : m_stage.history.writes)
@@ -161,7 +178,8 @@ void Damage::lossReportedBy(int node) {
 }
 
 void Damage::excuseNoSilentLoss() {
-    std::erase_if(m_stage.history.destroyed, [this](const Place& place) {
+    std::erase_if(m_stage.history.destroyed, [this](const auto& each) {
+        const Place& place = each.first;
         const auto loss = m_topicsWithLoss.find(place.topicId);
         return loss != m_topicsWithLoss.end() && !loss->second.reported &&
                m_lab.image().topic(place.topicId) != nullptr;
@@ -203,6 +221,7 @@ std::optional<std::string> Damage::inflict(const std::string& verb, int node, br
         !othersHaveEverything(node, wholeDisk && onlyWritesAndReads))
         return {};
     m_any = true;
+    m_held.erase(node);
     m_victim = node;
     m_flipped = verb.starts_with("flip");
     m_victimEpoch = m_lab.image().broker(node)->epoch;
@@ -260,6 +279,7 @@ void Damage::forget() {
     m_victim = 0;
     m_topicsWithLoss.clear();
     m_copies.clear();
+    m_held.clear();
 }
 
 } // namespace tests::swarm

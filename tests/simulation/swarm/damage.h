@@ -15,6 +15,8 @@ public:
 
     /// Kills the node and does to its disk what `verb` says. Returns what happened, or nothing if it must not.
     std::optional<std::string> inflict(const std::string& verb, int node, broker::Random& random);
+    /// Notes what each running replica has, because a later step may stop it.
+    void noteReplicas();
     /// Keeps a copy of the disk for a later `older-disk`.
     void copyDisk(int node);
     /// Starts a node, on an empty disk if its own is lost.
@@ -51,6 +53,7 @@ private:
         bool reported = false;
     };
     std::map<broker::Uuid, Loss> m_topicsWithLoss;
+    std::map<int, std::map<Place, Offset>> m_held; ///< For each node, where its committed and synced records end.
     std::map<int, std::map<std::string, std::string>> m_copies;
 };
 

@@ -272,6 +272,24 @@ void narrowToRepairs(Dice& dice, Plan& plan) {
     }
 }
 
+/// The leader loses its disk after its followers have left the in-sync set. They still have the earlier records.
+void narrowToLastDisk(Dice& dice, Plan& plan) {
+    narrowToElections(dice, plan);
+    plan.cluster.set("brokers", 5).set("voters", dice.oneOf({1, 5})).set("minIsr", 1).set("lagMs", 1000);
+    plan.clients.front().set("pause", 150).set("acks", -1);
+    plan.steps = drawSteps(
+        dice, plan,
+        {{100, {"start"}}, {50, {"kill", "power-cut", "stop"}}, {40, {"cut", "pause", "heal"}}, {30, {"move-leader"}}});
+    plan.steps.resize(10);
+    for (const std::size_t index : {0, 1, 2}) {
+        plan.steps[index].verb = dice.oneOf({"kill", "power-cut", "isolate"});
+        plan.steps[index].set("node", "follower").set("after", dice.between(300, 1000));
+    }
+    plan.steps[3].verb = dice.oneOf({"replace-disk", "replace-disk", "lose-disk"});
+    plan.steps[3].set("node", "leader").set("after", dice.between(1000, 3000));
+    plan.steps[4].set("after", dice.between(0, 2500)); // The emptied replica may be alone for a while.
+}
+
 } // namespace
 
 Plan Plan::draw(std::uint64_t seed) {
@@ -285,7 +303,9 @@ Plan Plan::draw(std::uint64_t seed) {
     plan.cluster.set("queueFrom", dice.oneOf({"earliest", "latest"})).set("queueCommitted", dice.between(0, 1));
     plan.clients = drawClients(dice);
     const int mode = dice.between(0, 99);
-    if (mode < 20) {
+    if (seed % 31 == 0) {
+        narrowToLastDisk(dice, plan);
+    } else if (mode < 20) {
         narrowToElections(dice, plan);
         plan.steps = drawSteps(dice, plan, kElectionFamilies);
         for (auto& step : plan.steps)

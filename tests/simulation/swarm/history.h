@@ -132,6 +132,12 @@ struct Jump {
     std::int64_t ms = 0;
 };
 
+/// A disk was lost that had a partition's only in-sync replica.
+struct Destruction {
+    Instant at;
+    Offset keptBefore = 0; ///< Another replica had the records before this offset on its disk.
+};
+
 struct TopicRules {
     bool compacted = false;
     std::int64_t retentionMs = -1;
@@ -158,7 +164,7 @@ struct History {
     Instant healed = {}; ///< When the last fault ended.
     std::vector<Jump> jumps;
     std::map<Place, Offset> deletedBefore; ///< The highest offset that a DeleteRecords request named.
-    std::set<Place> destroyed;             ///< Its only in-sync replica was on a disk that was lost.
+    std::multimap<Place, Destruction> destroyed;
 };
 
 } // namespace tests::swarm

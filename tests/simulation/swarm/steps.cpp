@@ -83,6 +83,7 @@ Steps::Target Steps::aim(const Line& step) {
 
 bool Steps::take(const Line& step) {
     const Target target = aim(step);
+    damage.noteReplicas();
     m_stage.print(0, fmt::format("=== {} (node {}, other {}, {}-{}, pick {})", step.verb, target.node, target.other,
                                  target.topic, target.partition, target.pick));
     for (const auto family : {&Steps::onProcesses, &Steps::onLinks, &Steps::onDisks, &Steps::onClients, &Steps::onData,
