@@ -1,5 +1,5 @@
 // A place in S3, or in a service with its API. It needs PutObject, GetObject, ListObjectsV2 and DeleteObject.
-#include "models/backup/place.h"
+#include "models/backup/bucket_xml.h"
 #include "models/backup/text.h"
 #include "models/http/client.h"
 #include "models/tokens/aws_signature.h"
@@ -9,7 +9,6 @@
 #include <QRegularExpression>
 #include <QSet>
 #include <QUrlQuery>
-#include <QXmlStreamReader>
 #include <mutex>
 
 namespace models::backup {
@@ -21,27 +20,6 @@ namespace {
 
 constexpr qint64 kListBytesMax = 8 << 20;
 constexpr qint64 kCredentialsMarginSeconds = 300;
-
-/// Calls `visit` with the name and the text of each element that has no children. False if the XML is malformed.
-bool forEachLeaf(const QByteArray& xml, const std::function<void(QStringView, const QString&)>& visit) {
-    QXmlStreamReader reader(xml);
-    std::optional<QString> text;
-    while (!reader.atEnd()) {
-        reader.readNext();
-        if (reader.isStartElement())
-            text.emplace();
-        else if (reader.isCharacters() && text)
-            text->append(reader.text());
-        else if (reader.isEndElement())
-            visit(reader.name(), std::exchange(text, std::nullopt).value_or(QString()));
-    }
-    return !reader.hasError();
-}
-
-/// A file of unknown age counts as new, so that pruning does not take it for an orphan.
-qint64 timeOrNow(const QDateTime& time) {
-    return time.isValid() ? time.toMSecsSinceEpoch() : QDateTime::currentMSecsSinceEpoch();
-}
 
 QString firstVariable(std::initializer_list<const char*> names) {
     for (const char* name : names)
@@ -89,30 +67,12 @@ public:
             QByteArray query = "delimiter=%2F&list-type=2&prefix=" + QUrl::toPercentEncoding(prefix);
             if (!token.isEmpty())
                 query += "&continuation-token=" + QUrl::toPercentEncoding(token);
-            usedTokens.insert(std::exchange(token, {}));
-            StoredFile file;
-            QDateTime modified;
-            bool isListing = false, isTruncated = false;
-            const auto take = [&](QStringView element, const QString& text) {
-                if (element == u"Key" || element == u"Prefix")
-                    file.name = text;
-                else if (element == u"Size")
-                    file.bytes = text.toLongLong();
-                else if (element == u"LastModified")
-                    modified = QDateTime::fromString(text, Qt::ISODateWithMs);
-                else if (element == u"IsTruncated")
-                    isTruncated = text == u"true";
-                else if (element == u"NextContinuationToken")
-                    token = text;
-                else if ((element == u"Contents" || element == u"CommonPrefixes") && file.name.size() > prefix.size())
-                    files.append({file.name.sliced(m_prefix.size()), file.bytes, timeOrNow(modified)});
-                if (element == u"Contents")
-                    modified = {};
-                isListing = element == u"ListBucketResult";
-            };
-            if (!forEachLeaf(TRY(call("GET", {}, query, {}, kListBytesMax)), take) || !isListing ||
-                (token.isEmpty() ? isTruncated : usedTokens.contains(token)))
+            usedTokens.insert(token);
+            const auto page = parseBucketPage(TRY(call("GET", {}, query, {}, kListBytesMax)), m_prefix, folder);
+            if (!page || (!page->nextToken.isEmpty() && usedTokens.contains(page->nextToken)))
                 return fail(ErrorCode::Invalid, m_name, Text::tr("the endpoint does not answer like S3"));
+            files += page->files;
+            token = page->nextToken;
             if (token.isEmpty())
                 return files;
         }
@@ -157,11 +117,7 @@ private:
     }
 
     static std::unexpected<Error> refusalOf(const http::Response& response, const QString& what) {
-        QString code, message;
-        forEachLeaf(response.body, [&](QStringView element, const QString& text) {
-            code = element == u"Code" ? text.left(80) : code;
-            message = element == u"Message" ? text.left(300) : message;
-        });
+        const auto [code, message] = parseBucketError(response.body);
         const QString why = u"%1 %2 (HTTP %3)"_s.arg(code, message, QString::number(response.status)).simplified();
         if (response.status == 401 || response.status == 403)
             return fail(ErrorCode::NotAuthorized, what,

@@ -2,9 +2,9 @@
 
 #include "embedded-broker/platform/desktop.h"
 #include "models/base/reason.h"
+#include "models/tokens/aws_profile.h"
 
 #include <QDir>
-#include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
@@ -16,30 +16,12 @@
 namespace models::tokens {
 namespace {
 
-constexpr qint64 kFileBytesMax = 1 << 20;
 constexpr qint64 kOutputBytesMax = 256 << 10;
 constexpr qsizetype kErrorBytesMax = 4096;
 constexpr int kWaitMs = 50; ///< so soon a cancelled wait ends
 
 QString what() {
     return Attempt::tr("AWS credentials");
-}
-
-/// One section of an INI file of AWS: nothing nested, comments begin a line.
-QMap<QString, QString> section(const QString& path, const QStringList& names) {
-    QFile file(path);
-    QMap<QString, QString> found;
-    if (!file.open(QIODevice::ReadOnly) || file.size() > kFileBytesMax)
-        return found;
-    bool mine = false;
-    for (const QString& raw : QString::fromUtf8(file.read(kFileBytesMax)).split(u'\n')) {
-        const QString line = raw.trimmed();
-        if (line.startsWith(u'['))
-            mine = names.contains(line.mid(1, line.indexOf(u']') - 1).simplified());
-        else if (const auto equals = line.indexOf(u'='); mine && equals > 0 && !line.startsWith(u'#') && !line.startsWith(u';') && !raw.startsWith(u' '))
-            found.insert(line.left(equals).trimmed().toLower(), line.mid(equals + 1).trimmed());
-    }
-    return found;
 }
 
 AwsCredentials keysOf(const QMap<QString, QString>& from) {
@@ -88,25 +70,6 @@ Result<AwsCredentials> printedBy(const QString& program, const QStringList& argu
     return keys;
 }
 
-/// Splits at spaces, with the quotes and backslashes of a POSIX shell. Nothing is expanded.
-QStringList shellWords(const QString& line) {
-    if (platform::isWindows()) // There, backslashes are part of paths.
-        return QProcess::splitCommand(line);
-    static const QRegularExpression piece(QStringLiteral(R"re((\s+)|'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|(.))re"));
-    static const QRegularExpression escaped(QStringLiteral(R"re(\\(["\\]))re"));
-    QStringList words;
-    bool isInWord = false;
-    for (const auto& match : piece.globalMatch(line)) {
-        const int kind = match.lastCapturedIndex();
-        if (!std::exchange(isInWord, kind != 1) && isInWord)
-            words.emplaceBack();
-        if (isInWord)
-            words.last() +=
-                kind == 3 ? match.captured(3).replace(escaped, QStringLiteral("\\1")) : match.captured(kind);
-    }
-    return words;
-}
-
 } // namespace
 
 QString AwsEnvironment::profile() const {
@@ -134,8 +97,9 @@ Result<AwsCredentials> awsCredentials(const QString& named, const AwsEnvironment
         profile = QStringLiteral("default");
     const auto path = [&](const char* name, const char* file) { return variable(name).isEmpty() ? place.home + QLatin1String(file) : variable(name); };
     const QString credentials = path("AWS_SHARED_CREDENTIALS_FILE", "/.aws/credentials"), config = path("AWS_CONFIG_FILE", "/.aws/config");
-    const auto own = section(credentials, {profile});
-    const auto settings = section(config, {QStringLiteral("profile ") + profile, profile == QLatin1String("default") ? profile : QString()});
+    const auto own = awsSection(credentials, {profile});
+    const auto settings = awsSection(
+        config, {QStringLiteral("profile ") + profile, profile == QLatin1String("default") ? profile : QString()});
     // A role is taken with keys, and single sign-on gives others: then the profile's own are not what is meant.
     bool indirect = named.isEmpty() && !variable("AWS_WEB_IDENTITY_TOKEN_FILE").isEmpty();
     for (const auto& name : {QStringLiteral("role_arn"), QStringLiteral("sso_session"), QStringLiteral("sso_start_url")})

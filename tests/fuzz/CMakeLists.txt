@@ -28,6 +28,9 @@ samsa_fuzz(files_fuzz SOURCES no_checksum.cpp
   LIBS broker_groups broker_inspect broker_metadata broker_share broker_transactions test_disks Qt6::Core)
 samsa_fuzz(text_fuzz LIBS broker_cluster broker_faults broker_inspect broker_node)
 if(SAMSA_BUILD_DESKTOP)
+  # It is built without the libraries of these parsers, so it cannot reach a service or start a profile's program.
+  samsa_fuzz(cloud_fuzz LIBS models_base
+    SOURCES "${PROJECT_SOURCE_DIR}/models/backup/bucket_xml.cpp" "${PROJECT_SOURCE_DIR}/models/tokens/aws_profile.cpp")
   samsa_fuzz(formats_fuzz LIBS broker_protocol models_masking_rewriters models_serdes)
   samsa_fuzz(input_fuzz SOURCES "${PROJECT_SOURCE_DIR}/ui/shell/location.cpp"
     LIBS models_alerts models_compose models_connections models_maintenance models_prometheus models_search models_sql

@@ -2,6 +2,7 @@
 #include "embedded-broker/base/jaas.h"
 #include "embedded-broker/base/java_properties.h"
 #include "embedded-broker/cluster/files.h"
+#include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/snapshot_store.h"
 #include "embedded-broker/faults/catalog.h"
 #include "embedded-broker/faults/describe.h"
@@ -50,6 +51,14 @@ bool parseSecurity(std::string_view input) {
                security::checkHostRange(input), security::fromBase64(input), Uuid::parse(input));
 }
 
+/// The values of --listen and --advertise, by turns.
+bool parseListeners(std::string_view input) {
+    std::vector<cluster::ListenSpec> specs;
+    while (!input.empty())
+        specs.push_back({takeField(input), takeField(input)});
+    return cluster::parseListen(specs).has_value();
+}
+
 Seeds securitySeeds() {
     return {R"(a.PlainLoginModule required /* note */ username="a\"b" user_bob='s\101' debug=true; // end)",
             "--add-scram\nSCRAM-SHA-256=[name=alice,iterations=4096,password=secret]\n",
@@ -57,6 +66,7 @@ Seeds securitySeeds() {
             "10.0.0.0/8",
             "2001:db8::/32",
             "c2FsdA==",
+            joinFields({"DOCKER://[::1]:29092", "kafka.example:9092", "127.0.0.2", ""}),
             "UQAAAAAAAAAAAAAAAAAAAQ"};
 }
 
@@ -151,7 +161,7 @@ Seeds tcpTableSeeds() {
 
 std::vector<Entry> entries() {
     return {{"properties", parseProperties, propertiesSeeds},
-            {"security", parseSecurity, securitySeeds},
+            {"security", anyOf<parseSecurity, parseListeners>, securitySeeds},
             {"settings", parseSetting, settingSeeds},
             {"faults", parseFaults, faultSeeds},
             {"cluster-files", parseClusterFile, clusterFileSeeds},
