@@ -78,11 +78,19 @@ private:
         Instant since;
     };
 
+    /// The first offset that a lost disk has taken since `when`. Other records may follow at the same offsets.
+    [[nodiscard]] Offset destroyedFrom(const Place& where, Instant when) const {
+        Offset first = std::numeric_limits<Offset>::max();
+        for (auto [each, end] = m_history.destroyed.equal_range(where); each != end; ++each)
+            if (when <= each->second.at)
+                first = std::min(first, each->second.keptBefore);
+        return first;
+    }
+
     Verdict place(const Place& where, Offset offset, Id id, Instant when) {
         const Write& write = m_history.writes.at(id);
-        for (auto [each, end] = m_history.destroyed.equal_range(where); each != end; ++each)
-            if (write.begin <= each->second.at && offset >= each->second.keptBefore)
-                return {};
+        if (offset >= destroyedFrom(where, write.begin))
+            return {};
         const auto [known, fresh] = m_logs[where].try_emplace(offset, Known{id, when});
         if (known->second.write != id)
             return finding("changed", "offset {} of {} held write {} at {} ms and write {} at {} ms", offset,
@@ -190,14 +198,15 @@ private:
         for (const auto& read : m_history.reads) {
             const auto& log = m_logs[read.place];
             Offset& start = checked[read.place];
-            for (auto at = log.lower_bound(start); at != log.end() && at->first < read.logStart; ++at)
+            const Offset until = std::min(read.logStart, destroyedFrom(read.place, read.begin));
+            for (auto at = log.lower_bound(start); at != log.end() && at->first < until; ++at)
                 if (!mayHaveExpired(m_history, m_history.writes.at(at->second.write), at->first, read.end))
                     return finding("expired",
                                    "{} began at offset {} on broker {} at {} ms, but write {} at offset {} "
                                    "was not due",
                                    nameOf(read.place), read.logStart, read.node, msOf(read.end), at->second.write,
                                    at->first);
-            start = std::max(start, read.logStart);
+            start = std::max(start, until);
         }
         return {};
     }
@@ -221,12 +230,12 @@ private:
 
     Verdict checkRead(const Read& read) {
         const auto& log = m_logs[read.place];
-        std::map<int, Offset> latestOfKey;
+        std::map<int, Seen> latestOfKey;
         for (const auto& seen : read.records)
-            latestOfKey[seen.key] = seen.offset;
+            latestOfKey[seen.key] = seen;
         for (auto at = log.lower_bound(std::max(read.from, read.logStart)); at != log.end(); ++at) {
             const auto& [offset, known] = *at;
-            if (offset >= read.next && !read.whole)
+            if ((offset >= read.next && !read.whole) || offset >= destroyedFrom(read.place, read.begin))
                 break;
             const Write& write = m_history.writes.at(known.write);
             if (!isVisible(write, read.committedOnly) || (offset >= read.next && known.since > read.begin) ||
@@ -237,10 +246,10 @@ private:
                                read.node, known.write, offset, nameOf(read.place), msOf(read.end),
                                write.outcome == Outcome::Done ? "acknowledged" : "read", msOf(known.since));
             const auto older = latestOfKey.find(write.key);
-            if (read.whole && read.committedOnly && older != latestOfKey.end() && older->second < offset &&
-                !m_history.writes.at(log.at(older->second).write).tombstone)
+            if (read.whole && read.committedOnly && older != latestOfKey.end() && older->second.offset < offset &&
+                !older->second.tombstone)
                 return finding("resurrected", "broker {} ends key {} of {} at offset {}, although {} followed at {}",
-                               read.node, write.key, nameOf(read.place), older->second,
+                               read.node, write.key, nameOf(read.place), older->second.offset,
                                write.tombstone ? "a tombstone" : "another value", offset);
         }
         return {};
