@@ -15,7 +15,7 @@ namespace {
 constexpr std::int8_t kBrokers = 1;
 constexpr std::int8_t kControllers = 2;
 
-/// Our controllers do not register, so the voter set of a dynamic quorum says where they are.
+/// Our controllers do not register, so the voter set says where they are.
 void listVoters(const raft::VoterSet& voters, const std::string& listener,
                 protocol::DescribeClusterResponse& response) {
     for (const auto& voter : voters)
@@ -54,7 +54,7 @@ void handleDescribeCluster(BrokerContext& broker, Request<protocol::DescribeClus
                 if (endpoint.listener == request.origin().listener)
                     response.brokers.push_back({.brokerId = id, .host = endpoint.host, .port = endpoint.port, .rack = std::nullopt, .isFenced = false,
                                                 .unknownTaggedFields = {}});
-        if (broker.raft != nullptr && broker.raft->kraftVersion() > 0)
+        if (broker.raft != nullptr)
             listVoters(broker.raft->voters(), request.origin().listener, response);
         return request.reply(response);
     }

@@ -50,7 +50,7 @@ public final class Judge implements TestExecutionListener {
         for (String line : lines("known.txt")) {
             if (line.matches("(differs|unrunnable|racy|skipped): .+"))
                 heading = line.substring(0, line.indexOf(':'));
-            else if (heading == null || !line.matches(" +\\w+\\.\\S.*") || known.put(line.strip(), heading) != null)
+            else if (heading == null || !line.matches(" +[\\w$]+\\.\\S.*") || known.put(line.strip(), heading) != null)
                 refuse("known.txt has a line that is repeated, or is neither a heading nor a test under one: " + line);
         }
     }

@@ -10,6 +10,8 @@
 #include "embedded-broker/protocol/messages/delete_records_response.h"
 #include "embedded-broker/protocol/messages/delete_topics_request.h"
 #include "embedded-broker/protocol/messages/delete_topics_response.h"
+#include "embedded-broker/protocol/messages/describe_cluster_request.h"
+#include "embedded-broker/protocol/messages/describe_cluster_response.h"
 #include "embedded-broker/protocol/messages/describe_quorum_request.h"
 #include "embedded-broker/protocol/messages/describe_quorum_response.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_request.h"
@@ -204,7 +206,12 @@ Async<> Admin::quorumIsWhole() {
             }))
             co_return false;
     }
-    co_return true;
+    protocol::DescribeClusterRequest description;
+    description.endpointType = 2; // A client with bootstrap.controllers asks this first.
+    m_waitsFor = "the active controller to list the voters";
+    const auto listed =
+        co_await call<protocol::DescribeClusterResponse>(kControllerOf + quorum.leaderId, description, 1);
+    co_return errorOf(listed) == KafkaError::None && listed->brokers.size() == quorum.currentVoters.size();
 }
 
 Async<> Admin::replicasAreInSync() {

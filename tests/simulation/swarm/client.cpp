@@ -72,8 +72,10 @@ broker::node::PeerChannel& Client::channel(int node) {
         options.clientId = name();
         options.probeAfterClose = false;
         options.connectTimeout = m_timeout;
-        channel = std::make_unique<broker::node::PeerChannel>(
-            m_stack, m_scheduler, broker::Endpoint{"127.0.0.1", simulation::clientPort(node)}, options);
+        const auto port =
+            node > kControllerOf ? simulation::controllerPort(node - kControllerOf) : simulation::clientPort(node);
+        channel = std::make_unique<broker::node::PeerChannel>(m_stack, m_scheduler, broker::Endpoint{"127.0.0.1", port},
+                                                              options);
     }
     return *channel;
 }

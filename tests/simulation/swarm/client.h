@@ -83,6 +83,8 @@ protected:
 
     virtual Async<> main() = 0;
 
+    /// A call to a node's ID plus this number goes to its controller listener.
+    static constexpr int kControllerOf = 1000;
     /// A request that times out closes its connection, and may still be carried out later.
     template <class Response, class Request>
     Pending<Result<Response>> call(int node, const Request& request, int version, Duration extra = {}) {
