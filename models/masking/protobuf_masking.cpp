@@ -147,7 +147,7 @@ private:
             if (!good)
                 return false;
             // Such a value could repeat a masked one unseen, or come back when its successor is removed.
-            if (isOverridden[i] && (child == nullptr || field.oneof >= 0))
+            if (isOverridden[i] && (child == nullptr || !child->scalarMethod || field.oneof >= 0))
                 m_to.resize(mark);
         }
         return true;

@@ -150,6 +150,7 @@ private slots:
         row("value.x.mail=hide", "220d 0a0150 1208 0a06 614062632e64 2203 0a014d", "`mail`:`********`");
         row("value.mail=remove", "0a06 614062632e64 2a08 0a06 614062632e64 3009", "`k`:9");
         row("value.p.to=hide", "0a06 614062632e64 0a0178 1208 0a06 614062632e64", "`mail`:`x`");
+        row("value.*.to=hide", "0a06 614062632e64 0a0178 1208 0a06 614062632e64", "`mail`:`x`");
         row("value.k=remove", "2a02 1007 3009 2a03 0a0178", "`q`:{`to`:[`x`],`n`:0}");
     }
     void protobufIsMaskedAsItIsMerged() {
