@@ -41,6 +41,10 @@ void handleDescribeCluster(BrokerContext& broker, Request<protocol::DescribeClus
                                              : "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER";
         return request.reply(response);
     }
+    if (onController && !Access(broker, request.origin()).cluster(Operation::Alter)) {
+        response.errorCode = protocol::code(protocol::KafkaError::ClusterAuthorizationFailed);
+        return request.reply(response);
+    }
     response.clusterId = broker.settings.clusterId;
     if (request->includeClusterAuthorizedOperations) {
         const Access access(broker, request.origin());

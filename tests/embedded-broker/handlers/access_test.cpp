@@ -4,6 +4,8 @@
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/protocol/api_table.h"
 #include "embedded-broker/protocol/kafka_error.h"
+#include "embedded-broker/protocol/messages/describe_cluster_request.h"
+#include "embedded-broker/protocol/messages/describe_cluster_response.h"
 #include "embedded-broker/protocol/messages/unregister_controller_request.h"
 #include "embedded-broker/protocol/messages/unregister_controller_response.h"
 #include "embedded-broker/security/authorizer.h"
@@ -42,6 +44,30 @@ private:
     std::shared_ptr<std::vector<std::byte>> m_into;
 };
 
+/// Sends the request as a user without any ACL.
+template <class Response>
+void expectRefusalOnController(const auto& request, std::int16_t version) {
+    tests::ManualScheduler scheduler;
+    const auto random = makeSeededRandom(1);
+    const HandlerTable table = allHandlers(true);
+    BrokerContext broker{.scheduler = scheduler, .random = *random, .table = table, .settings = {}};
+    broker.image = std::make_shared<metadata::MetadataImage>();
+    broker.authorizer = std::make_shared<const security::Authorizer>(
+        security::Authorizer::Options{.superUsers = {"User:admin"}, .allowEveryoneIfNoAclFound = false});
+    const auto client = std::make_shared<Origin>();
+    client->role = Role::Controller;
+    client->principal = "User:alice";
+    const auto answers = std::make_shared<std::vector<std::byte>>();
+    dispatch(broker, client, flat(protocol::encodeRequest(request, version, 1, {})),
+             std::make_unique<KeptAnswer>(answers));
+    constexpr std::size_t kHeaderBytes = 5; // correlation id, no tagged fields
+    QVERIFY(answers->size() > kHeaderBytes);
+    const auto body = Slice::take(std::vector(answers->begin() + kHeaderBytes, answers->end()));
+    protocol::Reader reader(body);
+    const auto response = Response::decode(reader, version);
+    QVERIFY(response && response->errorCode == protocol::code(protocol::KafkaError::ClusterAuthorizationFailed));
+}
+
 } // namespace
 
 class AccessTest : public QObject {
@@ -72,25 +98,12 @@ private slots:
         QCOMPARE(served, 77); // as many as a broker of Apache Kafka 4.4.0
     }
     void whoMayNotAlterTheClusterUnregistersNoController() {
-        tests::ManualScheduler scheduler;
-        const auto random = makeSeededRandom(1);
-        const HandlerTable table = allHandlers(true);
-        BrokerContext broker{.scheduler = scheduler, .random = *random, .table = table, .settings = {}};
-        broker.image = std::make_shared<metadata::MetadataImage>();
-        broker.authorizer = std::make_shared<const security::Authorizer>(
-            security::Authorizer::Options{.superUsers = {"User:admin"}, .allowEveryoneIfNoAclFound = false});
-        const auto client = std::make_shared<Origin>();
-        client->role = Role::Controller;
-        client->principal = "User:alice";
-        const auto answers = std::make_shared<std::vector<std::byte>>();
-        dispatch(broker, client, flat(protocol::encodeRequest(protocol::UnregisterControllerRequest{}, 0, 1, {})),
-                 std::make_unique<KeptAnswer>(answers));
-        constexpr std::size_t kHeaderBytes = 5; // correlation id, no tagged fields
-        QVERIFY(answers->size() > kHeaderBytes);
-        const auto body = Slice::take(std::vector(answers->begin() + kHeaderBytes, answers->end()));
-        protocol::Reader reader(body);
-        const auto response = protocol::UnregisterControllerResponse::decode(reader, 0);
-        QVERIFY(response && response->errorCode == protocol::code(protocol::KafkaError::ClusterAuthorizationFailed));
+        expectRefusalOnController<protocol::UnregisterControllerResponse>(protocol::UnregisterControllerRequest{}, 0);
+    }
+    void listingControllersNeedsTheRightToAlterTheCluster() {
+        protocol::DescribeClusterRequest request;
+        request.endpointType = 2;
+        expectRefusalOnController<protocol::DescribeClusterResponse>(request, 1);
     }
     void peersClientsAndAuthorizers() {
         tests::ManualScheduler scheduler;
