@@ -223,8 +223,9 @@ private:
         return std::ranges::any_of(m_byKey.at({write.place, write.key}), [&](Id id) {
             const Write& other = m_history.writes.at(id);
             const auto known = m_whereIs.find(id);
+            const bool isEarlier = other.outcome == Outcome::Done && other.end < write.begin;
             return other.begin <= now && other.outcome != Outcome::Refused && mayBeCommitted(other.transaction, now) &&
-                   (known == m_whereIs.end() || known->second > offset);
+                   (known == m_whereIs.end() ? !isEarlier : known->second > offset);
         });
     }
 

@@ -160,8 +160,8 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
                 continue;
             const Place place{name, topic->id, index};
             auto& loss = lost[place] = {m_stage.now()};
-            for (const int replica : partition.replicas)
-                if (isOther(replica))
+            for (const int replica : partition.replicas) // Cancelling a reassignment deletes the new replicas.
+                if (isOther(replica) && std::ranges::count(partition.addingReplicas, replica) == 0)
                     loss.keptBefore = std::max(loss.keptBefore, m_held[replica][place]);
         }
     }
