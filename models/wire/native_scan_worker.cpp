@@ -18,6 +18,8 @@ constexpr std::int16_t kFetchVersionMax = 12; // from 13 on topics are named by 
 constexpr auto kFetchAnswerTimeout = 30s;
 constexpr auto kThrottledMax = 5min; ///< of nothing but waiting for a quota
 constexpr int kFetchBytesMin = 64 << 10;
+constexpr std::size_t kUnpackRatioMax = 1000;
+constexpr std::size_t kUnpackBytesMin = 1 << 20; // a small batch may hold a thousand equal records
 
 Error damaged(const QString& topic, int partition, qint64 offset, const QString& why) {
     return {ErrorCode::Corrupt, Attempt::tr("%1-%2 at offset %3").arg(topic).arg(partition).arg(offset), why, 0};
@@ -408,8 +410,6 @@ void NativeScan::scanBatches(Worker& worker, PartitionScan* part) {
             worker.hole.reset();
         }
         scanBatch(worker, part, batch);
-        if (worker.unpacked.capacity() > (8U << 20))
-            std::vector<std::byte>().swap(worker.unpacked); // a bomb's memory is not kept
         part->scanned.store(std::min<qint64>(batch.nextOffset(), part->to), std::memory_order_relaxed);
     }
     if (worker.hole)
@@ -442,9 +442,9 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
         return problem(Reason::tr("the checksum of a batch is wrong"));
     const auto compressed = batch.compressedRecords();
     if (batch.codec() != protocol::Codec::None && !m_options.leavesCompressed) {
-        const auto bytesMax = static_cast<std::size_t>(m_options.unpackedBytesMax);
+        const std::size_t ratio = std::max(kUnpackBytesMin, compressed.size() * kUnpackRatioMax);
         worker.unpacked.clear();
-        if (auto done = protocol::decompress(batch.codec(), compressed, bytesMax, worker.unpacked); !done)
+        if (auto done = protocol::decompress(batch.codec(), compressed, std::min<std::size_t>(ratio, static_cast<std::size_t>(m_options.unpackedBytesMax)), worker.unpacked); !done)
             return problem(translatedLibraryMessage(done.error().message));
         const std::size_t size = worker.unpacked.size();
         worker.unpacked.resize(size + FrameBuffer::kPaddingBytes);
@@ -452,6 +452,8 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
     }
     if (auto taken = m_sink->take(worker.id, piece); !taken)
         m_sink->problem({part->partition, from, std::min<qint64>(batch.nextOffset(), part->to), taken.error()});
+    if (worker.unpacked.capacity() > (8U << 20))
+        std::vector<std::byte>().swap(worker.unpacked); // a bomb's memory is not kept
 }
 
 bool crcValid(const ScanBatch& batch) {

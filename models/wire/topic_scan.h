@@ -32,7 +32,7 @@ struct ScanRange {
 
 struct ScanOptions {
     bool readCommitted = false;        ///< leaves out aborted transactions, and ends before open ones
-    qint64 unpackedBytesMax = 64 << 20; ///< of one compressed batch
+    qint64 unpackedBytesMax = 64 << 20; ///< of one compressed batch; also at most a thousand times its size
     bool checkCrc = false;             ///< of every batch; those that bring a match are checked in any case
     qint64 bytesMax = 0;               ///< stops after so many bytes from the wire; 0 = no cap
     qint64 bytesPerSecond = 0;         ///< 0 = no cap

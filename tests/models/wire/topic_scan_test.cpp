@@ -251,17 +251,6 @@ private slots:
         }
     }
 
-    void aBatchThatCompressesVeryWellIsRead() {
-        WireBroker broker;
-        broker.logs[0] = {batchOf(0, 1, {.codec = Codec::Zstd}, std::string(2 << 20, ' '))};
-        QVERIFY(broker.logs[0][0].bytes.size() < 1000);
-        broker.start();
-        Kept kept;
-        QVERIFY(readAll(configOf(broker), kept, {}).end.has_value());
-        QCOMPARE(kept.problems.size(), 0);
-        QCOMPARE(kept.offsets[0].size(), 1);
-    }
-
     void aBombStaysSmall_data() {
         QTest::addColumn<int>("codec");
         for (const auto codec : {Codec::Gzip, Codec::Snappy, Codec::Lz4, Codec::Zstd})
