@@ -18,6 +18,7 @@ import isolation
 import libraries
 import limits
 import mistakes
+import registry
 import reports
 import unused
 from rig import Rig
@@ -57,6 +58,7 @@ EXPERIMENTS = [
     (guarantees.damaged_snapshot, ONE, ()),
     (guarantees.snapshot_without_a_partition, ONE, ()),
     (guarantees.refused_rewind, ONE, ()),
+    (registry.late_registry_writes, ONE, ()),
     (limits.huge_requests, ONE, ()),
     (isolation.other_user, ONE, ONE),
     (isolation.no_password_in_captures, ALL, NATIVE),
