@@ -20595,6 +20595,8 @@
     <translation><numerusform>%Ln Mitglied</numerusform><numerusform>%Ln Mitglieder</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
     <translation>Eine Gruppe erscheint, wenn ihr erster Consumer beitritt oder einen Offset committet.</translation></message>
+  <message><source>All groups</source>
+    <translation>Alle Gruppen</translation></message>
   <message><source>Change where this group continues reading. You see the plan first.</source>
     <translation>Ändern, wo diese Gruppe weiterliest. Sie sehen zuerst den Plan.</translation></message>
   <message><source>Consumer groups</source>
@@ -25725,6 +25727,8 @@
   <name>ui::widgets::TableView</name>
   <message><source>CSV</source>
     <translation>CSV</translation></message>
+  <message><source>Columns that do not fit: %1</source>
+    <translation>Spalten, für die der Platz fehlt: %1</translation></message>
   <message><source>Columns…</source>
     <translation>Spalten…</translation></message>
   <message><source>Copy cell</source>

@@ -20595,6 +20595,8 @@
     <translation><numerusform>%Ln 个成员</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
     <translation>第一个消费者加入或提交偏移量后，组就会出现。</translation></message>
+  <message><source>All groups</source>
+    <translation>所有消费者组</translation></message>
   <message><source>Change where this group continues reading. You see the plan first.</source>
     <translation>更改此组继续读取的位置。会先显示计划。</translation></message>
   <message><source>Consumer groups</source>
@@ -25725,6 +25727,8 @@
   <name>ui::widgets::TableView</name>
   <message><source>CSV</source>
     <translation>CSV</translation></message>
+  <message><source>Columns that do not fit: %1</source>
+    <translation>显示不下的列：%1</translation></message>
   <message><source>Columns…</source>
     <translation>列…</translation></message>
   <message><source>Copy cell</source>

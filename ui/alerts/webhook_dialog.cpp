@@ -61,7 +61,7 @@ void WebhookDialog::makeForm() {
     m_headers = new QPlainTextEdit(this);
     m_headers->setPlaceholderText(QStringLiteral("Authorization: Bearer …"));
     m_headers->setTabChangesFocus(true);
-    m_headers->setFixedHeight(64);
+    m_headers->setFixedHeight(theme::scaled(this, 64));
     widgets::setMono(m_headers);
     for (const auto& header : std::as_const(m_saved.headers))
         m_headers->appendPlainText(maskedHeader(header));

@@ -29,8 +29,7 @@ namespace {
 constexpr int kPlanDelayMs = 120;
 constexpr int kLinesShown = 24;
 constexpr int kSettingsShare = 5, kPlanShare = 3;
-constexpr int kNameAtLeast = 230, kNameAtMost = 380, kWide = 1000;
-constexpr int kMeaningFrom = 860; ///< in fewer pixels names and values come first
+constexpr int kNameAtLeast = 230, kNameAtMost = 380, kMeaningAtLeast = 300, kWide = 1000;
 } // namespace
 
 SettingsEditor::SettingsEditor(shell::PageContext& context, models::changes::ChangeService* service, ChangeFlow* flow, QWidget* parent)
@@ -111,19 +110,22 @@ SettingsEditor::SettingsEditor(shell::PageContext& context, models::changes::Cha
 
 void SettingsEditor::fit() {
     const int room = m_planCard->isHidden() ? width() : width() * kSettingsShare / (kSettingsShare + kPlanShare);
-    const bool meaning = room >= static_cast<int>(kMeaningFrom * std::max(1.0, theme::of(this).textScale));
     // Names in full where there is room for them: the beginnings of many are the same.
     int name = kNameAtLeast;
     const QFontMetrics mono(theme::of(this).font(theme::Face::Mono));
-    for (int i = 0; meaning && i < m_model->rowCount(); ++i)
+    for (int i = 0; i < m_model->rowCount(); ++i)
         name = std::max(name, static_cast<int>(mono.horizontalAdvance(m_model->index(i, SettingTableModel::NameColumn).data().toString()) / std::max(1.0, theme::of(this).textScale)) + 24);
-    name = std::min(name, room >= kWide ? kNameAtMost : kNameAtLeast);
-    if (m_fitted == name && m_table->isColumnHidden(SettingTableModel::MeaningColumn) != meaning)
+    name = std::min(name, room >= theme::scaled(this, kWide) ? kNameAtMost : kNameAtLeast);
+    if (m_fitted == name)
         return; // widths that somebody gave stay
     m_fitted = name;
-    m_table->setColumnHidden(SettingTableModel::MeaningColumn, !meaning);
-    m_table->setInitialWidths({{QStringLiteral("name"), name}, {QStringLiteral("now"), room >= kWide ? 150 : 110}, {QStringLiteral("new"), 110}, {QStringLiteral("source"), 130}},
-        meaning ? QStringLiteral("meaning") : QStringLiteral("name"));
+    m_table->setNarrow({{QStringLiteral("name"), name}, {QStringLiteral("meaning"), kMeaningAtLeast}},
+                       {QStringLiteral("meaning")});
+    m_table->setInitialWidths({{QStringLiteral("name"), name},
+                               {QStringLiteral("now"), room >= theme::scaled(this, kWide) ? 150 : 110},
+                               {QStringLiteral("new"), 110},
+                               {QStringLiteral("source"), 130}},
+                              QStringLiteral("meaning"));
 }
 
 void SettingsEditor::resizeEvent(QResizeEvent* event) {

@@ -32,7 +32,7 @@ OptionsForm::OptionsForm(Composer* composer, QWidget* parent)
     auto* form = widgets::formLayout();
     const auto addRow = [form](const QString& label, QWidget* field) {
         field->setAccessibleName(label);
-        field->setMaximumWidth(360);
+        field->setMaximumWidth(theme::scaled(field, 360));
         form->addRow(label, field);
     };
     addRow(tr("Timestamp"), m_timestamp);

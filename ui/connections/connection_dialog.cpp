@@ -169,7 +169,7 @@ void ConnectionDialog::save(bool connect) {
 }
 
 void ConnectionDialog::arrange() {
-    const bool side = width() - 32 >= kTwoColumns;
+    const bool side = width() - 32 >= theme::scaled(this, kTwoColumns);
     m_columns->setDirection(side ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_between->setMaximumSize(side ? QSize(1, QWIDGETSIZE_MAX) : QSize(QWIDGETSIZE_MAX, 1));
 }

@@ -209,7 +209,7 @@ void ConnectionFields::makePlaces() {
     m_further->setAccessibleName(tr("More properties"));
     m_further->setPlaceholderText(QStringLiteral("client.rack=eu-1a\nsocket.keepalive.enable=true"));
     m_further->setTabChangesFocus(true);
-    m_further->setFixedHeight(64);
+    m_further->setFixedHeight(theme::scaled(this, 64));
     widgets::setMono(m_further);
     addRow(QStringLiteral("further"), tr("More settings"), m_further);
 }

@@ -24,7 +24,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                           {u"groups.delete"_s, GroupsPage::tr("Delete group"), true}},
              .section = shell::Section::Pipelines,
              .icon = u"group"_s,
-             .subTab = {u"groups"_s, GroupsPage::tr("Groups"), 0,
+             .subTab = {u"groups"_s, GroupsPage::tr("All groups"), 0,
                         [count](const QString& cluster, const QString&) { return count(cluster); }}}};
 }
 

@@ -152,7 +152,7 @@ FaultDialog::FaultDialog(LabTools tools, QList<int> brokers, FaultTarget target,
     , m_verb(new QComboBox(this))
     , m_help(new SpanLabel(this))
     , m_sentence(new SpanLabel(this)) {
-    setPanelSize({736, qRound(624 * theme::of(this).textScale)});
+    setPanelSize({736, 624});
     body()->setSpacing(10);
     m_verb->setAccessibleName(tr("Fault"));
     m_verbs.removeIf([](const auto& each) { return each.name == u"crash"; }); // Only tests have services.

@@ -100,7 +100,7 @@ void StartClusterDialog::make(const StartOptions& now) {
         field->setPlaceholderText(example);
         field->setToolTip(tip);
         field->setTabChangesFocus(true);
-        field->setFixedHeight(62);
+        field->setFixedHeight(theme::scaled(field, 62));
         widgets::setMono(field);
         connect(field, &QPlainTextEdit::textChanged, this, [this] { check(); });
         return field;

@@ -33,6 +33,8 @@ constexpr int kTrialMessages = 10;
 constexpr int kProgressSteps = 1000;
 constexpr int kSectionTitleWidth = 92;
 constexpr int kPlanWidth = 348, kNarrowPlanWidth = 260;
+constexpr int kTitlesBesideFrom = 800; ///< On a narrower page, each section's title stands above its fields.
+constexpr QLatin1StringView kSectionRow("sectionRow");
 
 /// The titles have one width, so that the fields line up. It follows the text size, and grows for a longer title.
 class SectionTitle : public widgets::PlainLabel {
@@ -182,6 +184,7 @@ QVBoxLayout* ReplayPage::addSection(const QString& title) {
     if (m_sections->count() > 1)
         column->addWidget(widgets::hairline(whole));
     auto* row = new QHBoxLayout;
+    row->setObjectName(kSectionRow);
     row->setContentsMargins(theme::kPad, theme::kPad, theme::kPad, theme::kPad);
     row->setSpacing(0);
     row->addWidget(new SectionTitle(title, whole), 0, Qt::AlignTop);
@@ -510,7 +513,10 @@ void ReplayPage::hideEvent(QHideEvent* event) {
 
 void ReplayPage::resizeEvent(QResizeEvent* event) {
     Page::resizeEvent(event);
-    m_card->setFixedWidth(std::clamp(width() * 3 / 10, kNarrowPlanWidth, kPlanWidth));
+    m_card->setFixedWidth(std::clamp(width() * 3 / 10, kNarrowPlanWidth, theme::scaled(this, kPlanWidth)));
+    const bool beside = width() >= theme::scaled(this, kTitlesBesideFrom);
+    for (auto* row : findChildren<QBoxLayout*>(kSectionRow))
+        row->setDirection(beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
 } // namespace ui::replay

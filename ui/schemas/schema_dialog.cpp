@@ -104,7 +104,7 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
     m_references->setPlaceholderText(u"shop.Address address-value 2"_s);
     m_references->setToolTip(tr("Schemas this one references, one per line: reference name, subject and version"));
     m_references->setTabChangesFocus(true);
-    m_references->setFixedHeight(48);
+    m_references->setFixedHeight(theme::scaled(this, 48));
     widgets::setMono(m_references);
     m_references->setPlainText(referencesText(start.references));
     form->addRow(tr("References"), m_references);

@@ -23,7 +23,7 @@ Band::Band(Look look, QWidget* parent)
     m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     layout->addWidget(m_lead);
     layout->addWidget(m_text, 1);
-    setMinimumHeight(solid ? 22 : 35);
+    layout->addStrut(solid ? 22 : 24);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
     widgets::setAccessibleRole(this, QAccessible::Grouping);
     hide();

@@ -287,8 +287,9 @@ void HeaderBar::fit() {
     if (m_crumb->isVisibleTo(this))
         room -= m_crumb->sizeHint().width() + m_slash->sizeHint().width() + 20;
     if (m_tools)
-        room -=
-            std::max(m_tools->minimumSizeHint().width(), std::min(160, m_tools->sizeHint().width())) + kHeaderSpacing;
+        room -= std::max(m_tools->minimumSizeHint().width(),
+                         std::min(theme::scaled(this, 160), m_tools->sizeHint().width())) +
+                kHeaderSpacing;
     // Actions that do not fit beside the most important pill go into a menu: the quiet ones first, the primary one never.
     const int pill = m_pillCount > 0 ? m_pills.first()->sizeHint().width() + kHeaderSpacing : 0;
     for (auto* button : m_buttons)

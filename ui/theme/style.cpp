@@ -185,9 +185,7 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption* option, 
         drawIcon(painter, option->rect, QStringLiteral("chevron-left"), t.ink2);
         return;
     case PE_IndicatorHeaderArrow:
-        if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option); header && header->sortIndicator != QStyleOptionHeader::None)
-            drawIcon(painter, option->rect, header->sortIndicator == QStyleOptionHeader::SortUp ? QStringLiteral("chevron-down") : QStringLiteral("chevron-up"), t.ink2);
-        return;
+        return; // drawHeader() puts the arrow beside the title.
     case PE_IndicatorBranch:
         if (option->state & State_Children) {
             QRect box(0, 0, 12, 12);

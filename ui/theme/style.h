@@ -5,6 +5,8 @@
 
 #include <QProxyStyle>
 
+class QHeaderView;
+
 namespace ui::theme {
 
 class Style : public QProxyStyle {
@@ -60,5 +62,10 @@ void drawBox(QPainter* painter, const QRectF& rect, const QColor& fill, const QC
 void apply(const Theme& theme);
 /// Installs the style and the fonts. Once, after QApplication.
 void install(const Theme& theme);
+
+/// Reserves the end of a header's last section for a button.
+void setHeaderButtonWidth(QHeaderView* header, int width);
+/// Returns the part of a section's `rect` that this button leaves free.
+QRect besideHeaderButton(const QHeaderView* header, int section, const QRect& rect);
 
 } // namespace ui::theme

@@ -71,6 +71,19 @@ void Style::drawMenuBarItem(const QStyleOption* option, QPainter* painter) const
     painter->restore();
 }
 
+constexpr const char* kHeaderButtonProperty = "samsaHeaderButtonWidth";
+
+void setHeaderButtonWidth(QHeaderView* header, int width) {
+    header->setProperty(kHeaderButtonProperty, width);
+}
+
+QRect besideHeaderButton(const QHeaderView* header, int section, const QRect& rect) {
+    if (header->sectionPosition(section) + header->sectionSize(section) < header->length())
+        return rect;
+    const int width = header->property(kHeaderButtonProperty).toInt();
+    return header->isRightToLeft() ? rect.adjusted(width, 0, 0, 0) : rect.adjusted(0, 0, -width, 0);
+}
+
 void Style::drawHeader(const QStyleOption* option, QPainter* painter, const QWidget* widget) const {
     const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option);
     if (!header)
@@ -82,7 +95,9 @@ void Style::drawHeader(const QStyleOption* option, QPainter* painter, const QWid
     // The label's rectangle is inside Fusion's margins; ours are the cells'.
     const auto* view = qobject_cast<const QHeaderView*>(widget);
     if (view && header->section >= 0)
-        text = QRect(view->sectionViewportPosition(header->section), 0, view->sectionSize(header->section), view->height() - 1);
+        text = besideHeaderButton(view, header->section,
+                                  {view->sectionViewportPosition(header->section), 0,
+                                   view->sectionSize(header->section), view->height() - 1});
     text = text.adjusted(10, 0, -10, 0);
     const bool sorted = header->sortIndicator != QStyleOptionHeader::None;
     const auto alignment = visualAlignment(header->direction, Qt::Alignment(header->textAlignment)) & Qt::AlignHorizontal_Mask;

@@ -216,6 +216,10 @@ const Theme& of(const QWidget* widget) {
     return fallback;
 }
 
+int scaled(const QWidget* widget, int px) {
+    return qRound(px * std::max(1.0, of(widget).textScale));
+}
+
 QColor mix(const QColor& over, const QColor& under, double share) {
     const auto blend = [share](double a, double b) { return static_cast<float>(a * share + b * (1 - share)); };
     return QColor::fromRgbF(blend(over.redF(), under.redF()), blend(over.greenF(), under.greenF()), blend(over.blueF(), under.blueF()));

@@ -94,6 +94,8 @@ Theme make(Scheme scheme, bool highContrast = false);
 
 /// The theme of the style that paints this widget; the light one where Samsa's style is not in use. `widget` may be null.
 const Theme& of(const QWidget* widget);
+/// A length that holds text, enlarged as the widget's text is.
+int scaled(const QWidget* widget, int px);
 
 /// `share` of `over` laid on `under`: mix(line, panel, 0.55).
 QColor mix(const QColor& over, const QColor& under, double share);

@@ -357,7 +357,7 @@ void CompactionCard::refresh() {
             m_measure);
         m_stack->showState();
     }
-    m_stack->setMinimumHeight(m_stack->showsContent() ? kRowsAtLeast : kStateAtLeast);
+    m_stack->setMinimumHeight(theme::scaled(this, m_stack->showsContent() ? kRowsAtLeast : kStateAtLeast));
     m_stack->setProperty("samsaState", measuring ? QStringLiteral("measuring") : QString());
     setNote(m_editor->model()->rowCount() == 0 ? tr("with Kafka's defaults; the topic's settings are not known")
             : m_editor->pendingEditCount() > 0 ? tr("with the edited settings below; nothing has been changed yet")

@@ -5,6 +5,7 @@
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
+#include <QScrollArea>
 #include <QSplitter>
 
 namespace ui::topics {
@@ -17,7 +18,8 @@ TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::sessio
     : TopicPage(u"topic-settings"_s, context, session, changes, parent)
     , m_editor(new changes::SettingsEditor(context, changes, flow(), this))
     , m_compaction(new CompactionCard(context, session, std::move(tools), m_editor, this)) {
-    auto* content = new QWidget(this);
+    auto* scroll = widgets::pageScroll(this); // With large text, both cards may not fit.
+    auto* content = scroll->widget();
     auto* split = new QSplitter(Qt::Vertical, content);
     widgets::pageLayout(content)->addWidget(split, 1);
     split->setChildrenCollapsible(false);
@@ -28,7 +30,7 @@ TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::sessio
     split->setStretchFactor(1, 1);
     split->setSizes({380, 360}); // Six partitions and ten settings fit a window of the usual height.
     m_compaction->hide();
-    m_stack = new widgets::StateStack(content, this);
+    m_stack = new widgets::StateStack(scroll, this);
     m_stack->state()->asCard();
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins({});

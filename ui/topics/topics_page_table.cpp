@@ -112,8 +112,10 @@ void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
     const double healthyState = QFontMetricsF(look.font(theme::Face::Text))
                                     .horizontalAdvance(models::topics::statusOf(models::session::Topic()).text) /
                                 std::max(1.0, look.textScale);
+    // The limit does not grow with the text, because a long name must leave room for the state.
+    const int nameMax = std::max(kNameMin, qRound(kNameMax / std::max(1.0, look.textScale)));
     const QHash<QString, int> least{
-        {u"name"_s, std::clamp(static_cast<int>(name) + kCellPadding, kNameMin, kNameMax)},
+        {u"name"_s, std::clamp(static_cast<int>(name) + kCellPadding, kNameMin, nameMax)},
         {u"messages"_s, 110},
         {u"state"_s, healthy ? static_cast<int>(healthyState) + kCellPadding : kWarningState}};
     if (std::exchange(m_leastWidths, least) != least)

@@ -84,7 +84,8 @@ bool Card::event(QEvent* event) {
 void Card::setTitle(const QString& title) {
     head();
     m_title->setText(title);
-    m_title->setMinimumWidth(std::min(m_title->sizeHint().width(), 240)); // the note gives way first
+    m_title->setMinimumWidth(
+        std::min(m_title->sizeHint().width(), theme::scaled(this, 240))); // the note gives way first
     setAccessibleName(title);
 }
 

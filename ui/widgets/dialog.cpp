@@ -175,7 +175,9 @@ void Dialog::dismiss() {
 
 void Dialog::place() {
     setGeometry(parentWidget()->rect());
-    QSize size = m_wanted.isValid() ? m_wanted : m_panel->sizeHint().expandedTo({560, 160});
+    QSize size = m_wanted.isValid()
+                     ? QSize(theme::scaled(this, m_wanted.width()), theme::scaled(this, m_wanted.height()))
+                     : m_panel->sizeHint().expandedTo({theme::scaled(this, 560), 160});
     if (!m_wanted.isValid() && m_panel->layout()->hasHeightForWidth())
         size.setHeight(std::max(size.height(), m_panel->layout()->heightForWidth(size.width())));
     if (size.height() > height() - 32)

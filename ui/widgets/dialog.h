@@ -34,7 +34,8 @@ public:
     void setFooterText(const QString& text);
     /// Left to right, quiet to primary. The primary one answers Ctrl+Enter, and Enter outside multi-line fields.
     QAction* addChoice(const QString& text, theme::ButtonKind kind, std::function<void()> chosen);
-    void setPanelSize(const QSize& size); ///< at most the window; without it as large as the content wants
+    /// The size at a text size of 100 %, bounded by the window. Without one, the panel is as large as its content.
+    void setPanelSize(const QSize& size);
     void setText(const QString& text);
     void setTitle(const QString& title);
     /// Margins of the body: off for a body that brings its own.

@@ -48,9 +48,13 @@ void SearchField::mirror() {
     setTextMargins(rtl ? 26 : 0, 0, rtl ? 0 : 26, 0);
 }
 
-QSize SearchField::sizeHint() const { return {280, QLineEdit::sizeHint().height()}; }
+QSize SearchField::sizeHint() const {
+    return {theme::scaled(this, 280), QLineEdit::sizeHint().height()};
+}
 
-QSize SearchField::minimumSizeHint() const { return {140, QLineEdit::minimumSizeHint().height()}; }
+QSize SearchField::minimumSizeHint() const {
+    return {theme::scaled(this, 140), QLineEdit::minimumSizeHint().height()};
+}
 
 void SearchField::paintEvent(QPaintEvent* event) {
     QLineEdit::paintEvent(event);

@@ -127,7 +127,8 @@ QSize PlainLabel::sizeHint() const {
     if (m_formRow)
         return {60, std::max(metrics.height(), heightForWidth(width()))};
     if (wordWrap()) {
-        const int width = std::min({theme::textWidth(faceFont(), shownText()) + 2, 420, maximumWidth()});
+        const int width =
+            std::min({theme::textWidth(faceFont(), shownText()) + 2, theme::scaled(this, 420), maximumWidth()});
         return {width, heightAt(width)};
     }
     if (!text().contains(u'\n'))

@@ -58,7 +58,6 @@ StateView::StateView(QWidget* parent) : QWidget(parent) {
         label->setWordWrap(true);
         label->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
         label->setMinimumWidth(320);
-        label->setMaximumWidth(460);
     }
     layout->addStretch(2);
     layout->addWidget(m_glyph, 0, Qt::AlignHCenter);
@@ -82,6 +81,8 @@ StateView::StateView(QWidget* parent) : QWidget(parent) {
 }
 
 void StateView::fit() {
+    for (auto* label : {m_title, m_text, m_next})
+        label->setMaximumWidth(theme::scaled(this, 460));
     m_glyph->setVisible(m_glyph->isSet());
     if (m_glyph->isSet() && layout()->totalHeightForWidth(width()) > height())
         m_glyph->hide();

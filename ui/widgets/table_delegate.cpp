@@ -32,6 +32,8 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     painter->fillRect(QRect(r.left(), r.bottom(), r.width(), 1), theme::mix(t.line, t.panel, 0.55));
     QRect box = r.adjusted(kCellPad, 0, -kCellPad, -1);
     const bool numeric = index.model()->headerData(index.column(), Qt::Horizontal, models::SnapshotTableModelBase::NumericRole).toBool();
+    if (numeric) // Numbers stay beneath their title.
+        box = theme::besideHeaderButton(m_view->horizontalHeader(), index.column(), box);
     if (look.bar && *look.bar > 0) {
         QRectF bar(box.left(), box.bottom() - 4, box.width() * std::min(1.0, *look.bar), 3);
         if ((option.direction == Qt::RightToLeft) != numeric)

@@ -14,12 +14,35 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
+#include <QPushButton>
 #include <QScrollBar>
+#include <QTextDocument>
 #include <numeric>
 
 namespace ui::widgets {
 
-TableView::TableView(QWidget* parent) : QTableView(parent), m_rows(new models::ArrangedRows(this)) {
+namespace {
+
+/// A button that is low enough for a table's header.
+class HeaderButton : public QPushButton {
+public:
+    using QPushButton::QPushButton;
+    [[nodiscard]] QSize sizeHint() const override {
+        return {QPushButton::sizeHint().width(), theme::of(this).rowHeight() - 6};
+    }
+};
+
+} // namespace
+
+TableView::TableView(QWidget* parent)
+    : QTableView(parent)
+    , m_rows(new models::ArrangedRows(this))
+    , m_more(new HeaderButton(this)) {
+    connect(m_more, &QPushButton::clicked, this,
+            [this] { showColumnChooser(m_more->mapToGlobal(m_more->rect().bottomLeft())); });
+    theme::setSmall(m_more);
+    m_more->setFocusPolicy(Qt::NoFocus); // The keyboard has Columns in the table's menu.
+    m_more->hide();
     setItemDelegate(new TableDelegate(this));
     setModel(m_rows);
     setFrameShape(QFrame::NoFrame);
@@ -43,7 +66,12 @@ TableView::TableView(QWidget* parent) : QTableView(parent), m_rows(new models::A
     header->setContextMenuPolicy(Qt::CustomContextMenu);
     header->setAttribute(Qt::WA_Hover);
     connect(header, &QWidget::customContextMenuRequested, this, [this, header](const QPoint& at) { showColumnChooser(header->mapToGlobal(at)); });
-    connect(header, &QHeaderView::sectionMoved, this, [this] { if (!m_restoring) emit stateChanged(); });
+    connect(header, &QHeaderView::sectionMoved, this, [this] {
+        if (m_restoring)
+            return;
+        fitColumns(); // Another column may be the last now.
+        emit stateChanged();
+    });
     connect(header, &QHeaderView::sectionResized, this, [this](int, int before, int after) {
         // From or to nothing: it comes or goes, and nobody gave it a width. Giving it one just then would leave the table wider than its columns.
         if (m_restoring || m_fitting || before == 0 || after == 0)
@@ -237,7 +265,7 @@ void TableView::measureTexts() {
 /// Words that are shorter than their column lend the rest to those that are cut; names come first.
 void TableView::widenTextColumns(const QList<int>& columns, QHash<int, int>& wanted, const QHash<int, int>& least,
                                  int stretched) const {
-    int room = viewport()->width();
+    int room = widthForColumns();
     QMap<int, int> lent; ///< by column
     for (const int column : columns) {
         room -= wanted[column];
@@ -271,6 +299,57 @@ void TableView::widenTextColumns(const QList<int>& columns, QHash<int, int>& wan
     }
 }
 
+int TableView::moreButtonWidth() const {
+    if (m_away.isEmpty())
+        return 0;
+    constexpr int kAroundCount = 22; // The button's padding and its outer margin.
+    const QFontMetrics metrics(theme::of(this).font(theme::Face::Medium));
+    return metrics.horizontalAdvance(QStringLiteral("+%1").arg(m_away.size())) + kAroundCount;
+}
+
+/// The last column also gets the button's width, unless the user has chosen the widths.
+int TableView::widthForColumns() const {
+    return viewport()->width() - (m_sized ? 0 : moreButtonWidth());
+}
+
+/// Once the user has chosen the widths, columns come back when there is room, but no others are hidden.
+void TableView::hideColumnsWithoutRoom(const QHash<int, int>& widths) {
+    const QList<int> columns = shownColumns();
+    const QSet<int> before = std::exchange(m_away, {});
+    int needed = std::accumulate(widths.cbegin(), widths.cend(), 0);
+    for (const auto& id : std::as_const(m_goFirst)) {
+        if (needed <= widthForColumns())
+            break;
+        for (const int column : columns)
+            if (columnId(column) == id && !m_kept.contains(id) && (!m_sized || before.contains(column))) {
+                m_away.insert(column);
+                needed -= widths[column];
+            }
+    }
+    for (const int column : columns)
+        if (isColumnHidden(column) != m_away.contains(column))
+            setColumnHidden(column, m_away.contains(column));
+}
+
+void TableView::updateMoreButton() {
+    theme::setHeaderButtonWidth(horizontalHeader(), moreButtonWidth());
+    m_more->setVisible(!m_away.isEmpty());
+    if (m_away.isEmpty())
+        return;
+    QStringList titles;
+    for (const int column : shownColumns())
+        if (m_away.contains(column))
+            titles.append(m_rows->headerData(column, Qt::Horizontal).toString());
+    const QString description = tr("Columns that do not fit: %1").arg(titles.join(u", "));
+    m_more->setText(QStringLiteral("+%1").arg(m_away.size()));
+    m_more->setAccessibleName(description);
+    m_more->setToolTip(Qt::convertFromPlainText(description));
+    const QRect header(viewport()->x() + 4, 0, viewport()->width() - 8, horizontalHeader()->height());
+    m_more->setGeometry(
+        QStyle::alignedRect(layoutDirection(), Qt::AlignTrailing | Qt::AlignVCenter, m_more->sizeHint(), header));
+    m_more->raise();
+}
+
 void TableView::fitColumns() {
     if (m_fitting || !source())
         return;
@@ -284,42 +363,31 @@ void TableView::fitColumns() {
     int stretched = -1;
     for (const int column : columns) {
         const int title = header.horizontalAdvance(m_rows->headerData(column, Qt::Horizontal).toString()) + 34;
-        const int width = m_sized ? columnWidth(column) : static_cast<int>(m_initialWidths.value(columnId(column), 96) * scale);
+        const bool sized = m_sized && !m_away.contains(column);
+        const int width =
+            sized ? columnWidth(column) : static_cast<int>(m_initialWidths.value(columnId(column), 96) * scale);
         const auto given = m_least.constFind(columnId(column));
-        wanted[column] = m_sized ? width : std::max({width, title, given == m_least.cend() ? 0 : static_cast<int>(*given * scale)});
+        wanted[column] =
+            sized ? width : std::max({width, title, given == m_least.cend() ? 0 : static_cast<int>(*given * scale)});
         least[column] = std::min(wanted[column], std::max(title, static_cast<int>((given == m_least.cend() ? 90 : *given) * scale)));
         if (columnId(column) == m_stretch) {
             stretched = column;
             wanted[column] = m_sized ? least[column] : wanted[column];
         }
     }
-    if (!m_sized && isVisible()) {
-        int needed = std::accumulate(least.cbegin(), least.cend(), 0);
-        QSet<int> away;
-        for (const auto& id : std::as_const(m_goFirst)) {
-            if (needed <= viewport()->width())
-                break;
-            for (const int column : std::as_const(columns))
-                if (columnId(column) == id) {
-                    away.insert(column);
-                    needed -= least[column];
-                }
-        }
-        for (const int column : std::as_const(columns))
-            if (isColumnHidden(column) != away.contains(column))
-                setColumnHidden(column, away.contains(column));
-        m_away = away;
-    }
+    if (isVisible())
+        hideColumnsWithoutRoom(m_sized ? wanted : least);
+    updateMoreButton();
     columns.removeIf([this](int column) { return m_away.contains(column); });
     if (stretched >= 0 && !columns.contains(stretched)) // names have what is left, then
-        stretched = columns.value(0, -1);
+        stretched = m_sized ? -1 : columns.value(0, -1);
     if (!m_sized && isVisible())
         widenTextColumns(columns, wanted, least, stretched);
     for (const int column : std::as_const(columns)) {
         total += wanted[column];
         spare += wanted[column] - least[column];
     }
-    const int missing = total - viewport()->width();
+    const int missing = total - widthForColumns();
     if (missing > 0 && !m_sized && spare > 0) {
         const double share = std::min(1.0, static_cast<double>(missing) / spare);
         for (const int column : columns)
@@ -327,6 +395,8 @@ void TableView::fitColumns() {
     } else if (missing < 0 && stretched >= 0) {
         wanted[stretched] -= missing;
     }
+    if (!m_sized && !columns.isEmpty())
+        wanted[columns.last()] += moreButtonWidth();
     for (const int column : columns)
         if (columnWidth(column) != wanted[column])
             setColumnWidth(column, std::max(20, wanted[column]));
@@ -362,7 +432,7 @@ void TableView::showColumnChooser(const QPoint& at) {
             // Who wants to see it sees it, in a narrow window too.
             m_away.remove(columns[position]);
             if (on)
-                m_goFirst.removeAll(columnId(columns[position]));
+                m_kept.insert(columnId(columns[position]));
             setColumnHidden(columns[position], !on);
             fitColumns();
             setFilterText(m_words);
@@ -371,6 +441,7 @@ void TableView::showColumnChooser(const QPoint& at) {
         [this] {
             m_restoring = true;
             m_away.clear();
+            m_kept.clear();
             for (int column = 0; column < m_rows->columnCount(); ++column) {
                 horizontalHeader()->moveSection(horizontalHeader()->visualIndex(column), column);
                 const QVariant shown = m_rows->headerData(column, Qt::Horizontal, models::SnapshotTableModelBase::ShownAtFirstRole);
@@ -390,6 +461,8 @@ QJsonObject TableView::saveState() const {
         QJsonObject one{{QStringLiteral("id"), columnId(column)}, {QStringLiteral("hidden"), isColumnHidden(column) && !m_away.contains(column)}};
         if (m_sized && !isColumnHidden(column) && columnId(column) != m_stretch)
             one.insert(QStringLiteral("width"), columnWidth(column));
+        if (m_kept.contains(columnId(column)))
+            one.insert(QStringLiteral("kept"), true);
         columns.append(one);
     }
     return {{QStringLiteral("version"), 1},
@@ -403,6 +476,7 @@ void TableView::restoreState(const QJsonObject& state) {
         return;
     m_restoring = true;
     m_away.clear();
+    m_kept.clear();
     QHash<QString, int> byId;
     for (int column = 0; column < m_rows->columnCount(); ++column)
         byId.insert(columnId(column), column);
@@ -414,6 +488,8 @@ void TableView::restoreState(const QJsonObject& state) {
             continue;
         horizontalHeader()->moveSection(horizontalHeader()->visualIndex(column), visual++);
         setColumnHidden(column, one.value(QStringLiteral("hidden")).toBool());
+        if (one.value(QStringLiteral("kept")).toBool())
+            m_kept.insert(columnId(column));
         const int width = one.value(QStringLiteral("width")).toInt();
         if (width >= 20 && width <= 4000) {
             setColumnWidth(column, width);

@@ -19,6 +19,7 @@
 #include <optional>
 
 class QMenu;
+class QPushButton;
 namespace models {
 class ArrangedRows;
 struct RowPlan;
@@ -73,8 +74,9 @@ public:
     /// Widths at first, by column id. What is left goes to names and other words that are cut, from left to right, and
     /// then to `stretch`.
     void setInitialWidths(const QHash<QString, int>& widths, const QString& stretch);
-    /// In a narrow window columns shrink to these widths, others to their title (90 px at least). Where that is not enough, those of `goFirst` go, in this
-    /// order, until there is room again; they are still filtered by, copied and exported.
+    /// In a narrow window columns shrink to these widths, others to their title (90 px at least). Where that is not
+    /// enough, those of `goFirst` go, in this order, until there is room again; they are still filtered by, copied and
+    /// exported. A button at the end of the header counts them, and opens the menu of columns.
     void setNarrow(const QHash<QString, int>& least, const QStringList& goFirst);
     /// Texts over an empty table: "No topics yet."
     void setEmptyText(const QString& text);
@@ -132,6 +134,10 @@ private:
     [[nodiscard]] std::shared_ptr<const Excerpt> excerpt(bool selectedOnly) const;
     [[nodiscard]] static QString textOf(const Excerpt& excerpt, Format format);
     void fitColumns();
+    void hideColumnsWithoutRoom(const QHash<int, int>& widths);
+    void updateMoreButton();
+    [[nodiscard]] int moreButtonWidth() const;
+    [[nodiscard]] int widthForColumns() const;
     void measureTexts();
     void widenTextColumns(const QList<int>& columns, QHash<int, int>& wanted, const QHash<int, int>& least,
                           int stretched) const;
@@ -140,12 +146,14 @@ private:
     [[nodiscard]] bool isBusy() const;
 
     models::ArrangedRows* m_rows;
+    QPushButton* m_more; ///< It counts the columns of `m_away`.
     std::function<CellStyle(const QModelIndex&)> m_cellStyle;
     std::function<void(QMenu*, const QString&)> m_rowMenu;
     QHash<QString, int> m_initialWidths;
     QHash<QString, int> m_least;
     QStringList m_goFirst;
     QSet<int> m_away; ///< columns that there is no room for now
+    QSet<QString> m_kept; ///< The user has chosen these columns, so they stay in a narrow window.
     QString m_stretch;
     QHash<int, int> m_texts; ///< of columns of words: how wide the longest one is
     int m_measured = -1;     ///< rows there were when that was measured

@@ -4,6 +4,9 @@ samsa_test(ui_walk_test LABEL widgets WIDGETS TIMEOUT 900 SOURCES walk_test.cpp 
 add_test(NAME ui_walk_test_de COMMAND ui_walk_test everywhere theLab)
 set_tests_properties(ui_walk_test_de PROPERTIES LABELS widgets TIMEOUT 900
   ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;SAMSA_TEST_LANGUAGE=de")
+add_test(NAME ui_walk_test_large_text COMMAND ui_walk_test everywhere theLab)
+set_tests_properties(ui_walk_test_large_text PROPERTIES LABELS widgets TIMEOUT 900
+  ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;SAMSA_TEST_LANGUAGE=de;SAMSA_TEST_TEXT_SCALE=1.5")
 foreach(scale 1.25 2)
   add_test(NAME ui_walk_test_${scale} COMMAND ui_walk_test)
   set_tests_properties(ui_walk_test_${scale} PROPERTIES LABELS widgets TIMEOUT 900

@@ -56,6 +56,7 @@ struct Seen {
     QRect whole;  ///< in `root`
     QRect shown;  ///< what its ancestors let through
     bool scrolled, scrolledAcross; ///< an ancestor may scroll it into view
+    bool cutAcross = false;        ///< It reaches beyond a side of an ancestor, even if it is below the fold.
 };
 
 QRect inRoot(const QWidget* widget, const QWidget* root) { return {widget->mapTo(root, QPoint(0, 0)), widget->size()}; }
@@ -66,6 +67,10 @@ QList<Seen> seenIn(QWidget* root) {
         if (!widget->isVisible() || widget->window() != root->window() || !(isControl(widget) || isText(widget)))
             continue;
         Seen one{widget, inRoot(widget, root), inRoot(widget, root), false, false};
+        const auto clipTo = [&one](const QRect& through) {
+            one.shown &= through;
+            one.cutAcross = one.cutAcross || one.whole.left() < through.left() || one.whole.right() > through.right();
+        };
         for (auto* up = widget->parentWidget(); up && up != root; up = up->parentWidget()) {
             const QRect through = inRoot(up, root);
             if (const auto* area = qobject_cast<const QAbstractScrollArea*>(up->parentWidget()); area && area->viewport() == up) {
@@ -73,9 +78,9 @@ QList<Seen> seenIn(QWidget* root) {
                 one.scrolled = one.scrolled || area->verticalScrollBarPolicy() != Qt::ScrollBarAlwaysOff;
                 one.scrolledAcross = one.scrolledAcross || area->horizontalScrollBarPolicy() != Qt::ScrollBarAlwaysOff;
             }
-            one.shown &= through;
+            clipTo(through);
         }
-        one.shown &= root->rect();
+        clipTo(root->rect());
         all.append(one);
     }
     return all;
@@ -144,7 +149,7 @@ QStringList layoutFaults(QWidget* root, const QStringList& data) {
         const QString text = textFault(one.widget, data);
         if (!text.isEmpty())
             faults.append(nameOf(one.widget) + u' ' + text);
-        const bool beside = one.shown.width() < one.whole.width() && !one.shown.isEmpty() && !one.scrolledAcross;
+        const bool beside = one.cutAcross && !one.scrolledAcross;
         const bool below = one.shown.height() < one.whole.height() && !one.scrolled;
         if (beside || below)
             faults.append(QStringLiteral("%1 sticks out: %2x%3 of %4x%5 can be seen").arg(nameOf(one.widget)).arg(one.shown.width()).arg(one.shown.height()).arg(one.whole.width()).arg(one.whole.height()));

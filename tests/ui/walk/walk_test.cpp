@@ -59,6 +59,13 @@ class WalkTest : public QObject {
     QSet<QString> m_faults;
     int m_views = 0;
 
+    /// SAMSA_TEST_TEXT_SCALE=1.5 enlarges the text as the setting does, in a window of the same size.
+    static void applyTheme(bool dark) {
+        auto theme = ui::theme::make(dark ? ui::theme::Scheme::Dark : ui::theme::Scheme::Light);
+        theme.textScale = qEnvironmentVariable("SAMSA_TEST_TEXT_SCALE", u"1"_s).toDouble();
+        ui::theme::apply(theme);
+    }
+
     /// A fault that many views have is printed once, with the first of them.
     void report(const QString& where, const QString& fault) {
         static const QRegularExpression number(u"\\d+"_s);
@@ -108,7 +115,7 @@ class WalkTest : public QObject {
         Stage stage(state);
         bool dark = (language == u"long") != (qEnvironmentVariable("QT_SCALE_FACTOR") == u"1.25");
         for (const QSize size : {QSize(1440, 900), QSize(1024, 640)}) {
-            ui::theme::apply(ui::theme::make(dark ? ui::theme::Scheme::Dark : ui::theme::Scheme::Light));
+            applyTheme(dark);
             stage.resize(size);
             m_how = u"%1 %2 %3x%4 %5"_s.arg(language, dark ? u"dark"_s : u"light"_s)
                         .arg(size.width())
@@ -399,7 +406,7 @@ private slots:
         m_how = language;
         m_checksFocus = language == u"English";
         Stage stage(State::Full);
-        ui::theme::apply(ui::theme::make(language == u"long" ? ui::theme::Scheme::Dark : ui::theme::Scheme::Light));
+        applyTheme(language == u"long");
         stage.resize(size);
         lookAtLab(stage);
         for (const auto& problem : stage.actions().problems())

@@ -10,6 +10,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QMenu>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
@@ -123,7 +124,7 @@ private slots:
         m_view->setInitialWidths({{QStringLiteral("name"), 200}, {QStringLiteral("count"), 100}, {QStringLiteral("note"), 100}}, QStringLiteral("name"));
         m_view->setNarrow({{QStringLiteral("name"), 150}}, {QStringLiteral("note"), QStringLiteral("count")});
         QVERIFY(!m_view->isColumnHidden(2));
-        m_view->resize(260, 300);
+        m_view->resize(300, 300);
         QVERIFY(m_view->isColumnHidden(2)); // and no name is cut to nothing
         QVERIFY(!m_view->isColumnHidden(1));
         QVERIFY(m_view->columnWidth(0) >= 150);
@@ -137,6 +138,39 @@ private slots:
         QVERIFY(m_view->isColumnHidden(1));
         m_view->resize(600, 300);
         QVERIFY(!m_view->isColumnHidden(1) && !m_view->isColumnHidden(2));
+    }
+
+    void aButtonCountsTheColumnsThatDoNotFitAndBringsThemBack() {
+        m_view->setColumnHidden(2, false);
+        m_view->setInitialWidths({{QStringLiteral("name"), 200}}, QStringLiteral("name"));
+        m_view->setNarrow({{QStringLiteral("name"), 150}}, {QStringLiteral("note"), QStringLiteral("count")});
+        auto* more = m_view->findChild<QPushButton*>();
+        QVERIFY(more && !more->isVisible());
+        m_view->resize(220, 300);
+        QVERIFY(more->isVisible());
+        QCOMPARE(more->text(), QStringLiteral("+2"));
+        QCOMPARE(more->accessibleName(), QStringLiteral("Columns that do not fit: Count, Note"));
+        QVERIFY(m_view->horizontalHeader()->length() == m_view->viewport()->width() &&
+                m_view->rect().contains(more->geometry()));
+        QTimer::singleShot(0, more, [this] {
+            auto* menu = m_view->findChild<QMenu*>();
+            menu->actions().at(2)->trigger();
+            menu->close();
+        });
+        more->click();
+        QVERIFY(!m_view->isColumnHidden(2));
+        QCOMPARE(more->text(), QStringLiteral("+1"));
+
+        // The choice outlasts new widths from the page, and a restart.
+        m_view->setNarrow({{QStringLiteral("name"), 160}}, {QStringLiteral("note"), QStringLiteral("count")});
+        m_view->restoreState(m_view->saveState());
+        QVERIFY(m_view->isColumnHidden(1) && !m_view->isColumnHidden(2));
+
+        m_view->setColumnWidth(2, 140); // The user drags a column's edge.
+        QVERIFY(more->isVisible());
+        m_view->resize(600, 300);
+        QVERIFY(!more->isVisible() && m_view->columnWidth(1) >= 90);
+        QCOMPARE(m_view->columnWidth(2), 140);
     }
 
     void aColumnThatGoesLeavesNoRoomBehind() {
