@@ -3,6 +3,7 @@
 #include "models/base/arranged_rows.h"
 #include "models/base/snapshot_table_model.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/column_menu.h"
 #include "ui/widgets/table_delegate.h"
 
@@ -14,7 +15,6 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
-#include <QPushButton>
 #include <QScrollBar>
 #include <QTextDocument>
 #include <numeric>
@@ -24,11 +24,14 @@ namespace ui::widgets {
 namespace {
 
 /// A button that is low enough for a table's header.
-class HeaderButton : public QPushButton {
+class HeaderButton : public Button {
 public:
-    using QPushButton::QPushButton;
+    HeaderButton(TableView* table, const QString& name)
+        : Button(
+              localAction(table, name, [this, table] { table->showColumnChooser(mapToGlobal(rect().bottomLeft())); }),
+              theme::ButtonKind::Normal, table) {}
     [[nodiscard]] QSize sizeHint() const override {
-        return {QPushButton::sizeHint().width(), theme::of(this).rowHeight() - 6};
+        return {Button::sizeHint().width(), theme::of(this).rowHeight() - 6};
     }
 };
 
@@ -37,9 +40,7 @@ public:
 TableView::TableView(QWidget* parent)
     : QTableView(parent)
     , m_rows(new models::ArrangedRows(this))
-    , m_more(new HeaderButton(this)) {
-    connect(m_more, &QPushButton::clicked, this,
-            [this] { showColumnChooser(m_more->mapToGlobal(m_more->rect().bottomLeft())); });
+    , m_more(new HeaderButton(this, tr("Columns…"))) {
     theme::setSmall(m_more);
     m_more->setFocusPolicy(Qt::NoFocus); // The keyboard has Columns in the table's menu.
     m_more->hide();
