@@ -94,7 +94,8 @@ private:
 };
 
 Result<void> checkNewTag(const SnapshotTarget& target, const std::string& tag) {
-    if (platform::kHasWindowsFileRules && (tag.ends_with('.') || platform::isDeviceName(tag)))
+    const bool onlyLastDot = tag.ends_with('.') && checkName(tag + '_');
+    if (platform::kHasWindowsFileRules && (onlyLastDot || platform::isDeviceName(tag)))
         return checkName(tag);
     if (!checkName(tag))
         return fail(ErrorCode::InvalidArgument,
