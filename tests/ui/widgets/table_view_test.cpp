@@ -124,7 +124,7 @@ private slots:
         m_view->setInitialWidths({{QStringLiteral("name"), 200}, {QStringLiteral("count"), 100}, {QStringLiteral("note"), 100}}, QStringLiteral("name"));
         m_view->setNarrow({{QStringLiteral("name"), 150}}, {QStringLiteral("note"), QStringLiteral("count")});
         QVERIFY(!m_view->isColumnHidden(2));
-        m_view->resize(300, 300);
+        m_view->resize(260, 300);
         QVERIFY(m_view->isColumnHidden(2)); // and no name is cut to nothing
         QVERIFY(!m_view->isColumnHidden(1));
         QVERIFY(m_view->columnWidth(0) >= 150);
