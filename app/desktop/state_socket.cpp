@@ -159,8 +159,6 @@ std::unique_ptr<StateSocket> StateSocket::open(Window& window) {
     auto door = std::unique_ptr<StateSocket>(new StateSocket(window));
     door->m_server->setSocketOptions(QLocalServer::UserAccessOption);
     QLocalServer::removeServer(name);
-    if (!door->m_server->listen(name))
-        return nullptr;
     connect(door->m_server, &QLocalServer::newConnection, door.get(), [self = door.get()] {
         while (auto* asker = self->m_server->nextPendingConnection()) {
             connect(asker, &QLocalSocket::disconnected, asker, &QObject::deleteLater);
@@ -172,7 +170,8 @@ std::unique_ptr<StateSocket> StateSocket::open(Window& window) {
             });
         }
     });
-    return door;
+    // On Windows, listen() itself can announce the first connection.
+    return door->m_server->listen(name) ? std::move(door) : nullptr;
 }
 
 QByteArray StateSocket::state() const {

@@ -170,7 +170,8 @@ qt_for_windows() {
 }
 
 libraries_windows-x64() {
-  install_missing libz-mingw-w64-dev wine wine64 tcl automake libtool microsocks
+  # The preloader reserves the addresses that Wine needs, before the heap can take them.
+  install_missing libz-mingw-w64-dev wine wine64 wine64-preloader tcl automake libtool microsocks
   engine_libraries
   cp -u "/usr/$mingw/lib/libz.a" "$root/lib"
   keep_licenses libz-mingw-w64-dev mingw-w64-common g++-mingw-w64-x86-64-posix

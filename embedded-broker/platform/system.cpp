@@ -3,6 +3,7 @@
 #include "embedded-broker/platform/thread.h"
 
 #include <cstdlib>
+#include <mutex>
 #include <thread>
 
 namespace platform {
@@ -21,9 +22,14 @@ void wipe(void* bytes, std::size_t size) {
 }
 
 void startThread(std::string name, std::function<void()> work) {
-    std::thread([name = std::move(name), work = std::move(work)] {
+    // The thread must not end before it is detached. MinGW would then give its record to a new thread while the old
+    // one still uses it, and the new thread's work would run twice or never.
+    const auto detaching = std::make_shared<std::mutex>();
+    const std::lock_guard starter(*detaching);
+    std::thread([name = std::move(name), work = std::move(work), detaching] {
         nameThread(name);
         work();
+        const std::lock_guard ending(*detaching);
     }).detach();
 }
 

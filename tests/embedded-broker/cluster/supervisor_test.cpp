@@ -257,7 +257,8 @@ private slots:
         auto client = ClusterClient::start(spec);
         QVERIFY(client.has_value());
         QVERIFY(client->call({.action = Action::Subscribe}, kLimit).has_value());
-        QVERIFY(client->call({.action = Action::Start}, kLimit).has_value());
+        const auto up = client->call({.action = Action::Start}, kLimit);
+        QVERIFY2(up.has_value(), up ? "" : up.error().message.c_str());
         const auto notice = waitForEvent(*client, EventKind::NodeNotice);
         QVERIFY(notice && notice->node == 2);
         QCOMPARE(notice->logTail, std::string("its disk is full"));

@@ -1,5 +1,7 @@
 #include "tests/embedded-broker/node/kill_client.h"
 
+#include "embedded-broker/platform/thread.h"
+
 #include <chrono>
 #include <fmt/format.h>
 #include <thread>
@@ -31,7 +33,8 @@ rd_kafka_t* makeKillClient(rd_kafka_type_t type, const KillSettings& settings, v
 
 void destroyAside(rd_kafka_t* client) {
     if (client)
-        std::thread([client] { rd_kafka_destroy_flags(client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE); }).detach();
+        platform::startThread("destroy",
+                              [client] { rd_kafka_destroy_flags(client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE); });
 }
 
 KillList newList(int size) { return {rd_kafka_topic_partition_list_new(size), rd_kafka_topic_partition_list_destroy}; }

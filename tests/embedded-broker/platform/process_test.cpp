@@ -1,8 +1,10 @@
 #include "embedded-broker/platform/process.h"
+#include "embedded-broker/platform/thread.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
 #include <algorithm>
+#include <atomic>
 #include <thread>
 
 using namespace platform;
@@ -129,6 +131,20 @@ private slots:
             watched.whole.fill(&isWhole);
         }).join();
         QVERIFY(isWhole);
+    }
+
+    void threadsThatEndAtOnceEachRunOnce() {
+        constexpr int kStarters = 4, kEach = 1500;
+        static std::array<std::array<std::atomic<int>, kEach>, kStarters> runs;
+        std::vector<std::jthread> starters;
+        for (auto& counts : runs)
+            starters.emplace_back([&counts] {
+                for (auto& count : counts)
+                    startThread("brief", [&count] { ++count; });
+            });
+        starters.clear();
+        for (const auto& counts : runs)
+            QTRY_COMPARE_WITH_TIMEOUT(std::count(counts.begin(), counts.end(), 1), kEach, kPatienceMs);
     }
 
     void aTreeIsSignalledWhole() {
