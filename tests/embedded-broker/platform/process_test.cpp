@@ -137,6 +137,7 @@ private slots:
         constexpr int kStarters = 4, kEach = 1500;
         static std::array<std::array<std::atomic<int>, kEach>, kStarters> runs;
         std::vector<std::jthread> starters;
+        starters.reserve(kStarters);
         for (auto& counts : runs)
             starters.emplace_back([&counts] {
                 for (auto& count : counts)

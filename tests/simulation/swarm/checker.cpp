@@ -64,7 +64,9 @@ public:
             if (write.begin < m_history.healed && mayHaveExpired(m_history, write, known, m_history.healed))
                 continue;
             const auto unanswered = m_history.unansweredShareFetches.find(write.place.partition);
-            const int hidden = unanswered == m_history.unansweredShareFetches.end() ? 0 : unanswered->second;
+            const bool mayBeHidden =
+                unanswered != m_history.unansweredShareFetches.end() && write.begin < m_history.healed;
+            const int hidden = mayBeHidden ? unanswered->second : 0;
             if (attempts[id] + hidden < kDeliveryLimit)
                 return finding("skipped", "the share group never finished offset {} of {} (write {}, {} deliveries)",
                                known, nameOf(write.place), id, attempts[id]);

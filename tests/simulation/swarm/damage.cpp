@@ -165,24 +165,18 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
                     loss.keptBefore = std::max(loss.keptBefore, m_held[replica][place]);
         }
     }
-    for (const auto& [id, write] : m_stage.history.writes)
-        if (write.outcome == Outcome::Done && lost.contains(write.place))
-            m_topicsWithLoss[write.place.topicId].nodes.insert(node);
+    m_unreported[m_stage.now()] = node;
     m_stage.history.destroyed.merge(lost);
     return true;
 }
 
 void Damage::lossReportedBy(int node) {
-    for (auto& [topic, loss] : m_topicsWithLoss)
-        loss.reported = loss.reported || loss.nodes.contains(node);
+    std::erase_if(m_unreported, [node](const auto& each) { return each.second == node; });
 }
 
 void Damage::excuseNoSilentLoss() {
     std::erase_if(m_stage.history.destroyed, [this](const auto& each) {
-        const Place& place = each.first;
-        const auto loss = m_topicsWithLoss.find(place.topicId);
-        return loss != m_topicsWithLoss.end() && !loss->second.reported &&
-               m_lab.image().topic(place.topicId) != nullptr;
+        return m_unreported.contains(each.second.at) && m_lab.image().topic(each.first.topicId) != nullptr;
     });
 }
 
@@ -277,7 +271,6 @@ bool Damage::followAdvice(int node, std::string_view failure) {
 
 void Damage::forget() {
     m_victim = 0;
-    m_topicsWithLoss.clear();
     m_copies.clear();
     m_held.clear();
 }

@@ -48,11 +48,7 @@ private:
     bool m_flipped = false;
     bool m_any = false;
     broker::BrokerEpoch m_victimEpoch = -1;
-    struct Loss {
-        std::set<int> nodes;
-        bool reported = false;
-    };
-    std::map<broker::Uuid, Loss> m_topicsWithLoss;
+    std::map<Instant, int> m_unreported;           ///< When a node was damaged that has reported no loss since.
     std::map<int, std::map<Place, Offset>> m_held; ///< For each node, where its committed and synced records end.
     std::map<int, std::map<std::string, std::string>> m_copies;
 };

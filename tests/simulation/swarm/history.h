@@ -123,7 +123,7 @@ struct Delivery {
     Seen record;
     Instant begin = {};
     Instant end = {};
-    bool acceptSent = false;
+    bool acceptSent = false; ///< It is false again if the broker has certainly refused it.
     Instant accepted = kNever;
 };
 
@@ -158,7 +158,9 @@ struct History {
     bool queueCommittedOnly = false;
     /// The share group must deliver what is written to a partition from this time on.
     std::map<int, Instant> queueSince;
-    /// Share fetches without an answer. Each may have used up one delivery of every record in the partition.
+    /// When the last share fetch of a partition began that was answered without an error.
+    std::map<int, Instant> queueFetched;
+    /// Share fetches without an answer. Each may have used up one delivery of every record from before the healing.
     std::map<int, int> unansweredShareFetches;
 
     Instant healed = {}; ///< When the last fault ended.

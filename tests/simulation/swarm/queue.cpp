@@ -97,13 +97,16 @@ private:
             giveUp(to, errorOf(answer));
             co_return false;
         }
-        if (answer->responses.empty() || answer->responses[0].partitions.empty())
+        if (answer->responses.empty() || answer->responses[0].partitions.empty()) {
+            stage.history.queueFetched[partition] = begin;
             co_return true;
+        }
         const auto& data = answer->responses[0].partitions[0];
         if (data.errorCode != 0) {
             giveUp(to, static_cast<KafkaError>(data.errorCode));
             co_return false;
         }
+        stage.history.queueFetched[partition] = begin;
         const auto acquired = takeDeliveries(to.place, data, begin);
         // A group at `latest` has stored its start once a response names the partition without an error.
         stage.history.queueSince.try_emplace(partition, stage.now());
@@ -154,6 +157,10 @@ private:
         auto error = errorOf(answer);
         if (error == KafkaError::None)
             error = static_cast<KafkaError>(answer->responses.at(0).partitions.at(0).errorCode);
+        if (error == KafkaError::InvalidRecordState || error == KafkaError::ShareSessionNotFound ||
+            error == KafkaError::InvalidShareSessionEpoch)
+            for (const std::size_t index : accepted)
+                stage.history.deliveries[index].acceptSent = false;
         if (error != KafkaError::None) {
             giveUp(to, error);
             co_return false;

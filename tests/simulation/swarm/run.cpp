@@ -13,6 +13,8 @@ namespace {
 
 /// For each thing that a healed cluster has to achieve.
 constexpr Duration kPatience = seconds(90);
+/// How often all leaders are moved, at most, until each replica has led.
+constexpr std::size_t kRoundsMax = 30;
 
 std::string settingsOf(const Line& cluster) {
     std::string text = "group.initial.rebalance.delay.ms=0\n"
@@ -91,9 +93,11 @@ public:
         m_nodes.onFailure = [this](int node, const broker::Error& error) {
             m_stage.print(node, "has failed: " + error.message);
             m_lastFailure = error.message;
+            if (m_steps.damage.followAdvice(node, error.message))
+                return;
             const bool excused = (error.code == broker::ErrorCode::NoSpace && m_steps.wasFilled(node)) ||
-                                 m_steps.failedSyncs().contains(node);
-            if (!m_steps.damage.followAdvice(node, error.message) && !excused)
+                                 ++m_exits[node] <= m_steps.failedSyncs().count(node);
+            if (!excused)
                 m_stage.fail("exit", fmt::format("node {} has failed: {}", node, error.message));
         };
         broker::log::onNotice([this](std::string_view sentence) { hear(sentence); });
@@ -217,7 +221,15 @@ private:
         const auto& clients = m_stage.plan.clients;
         if (std::ranges::none_of(clients, [](const Line& each) { return each.word("kind") == "queue"; }))
             return true;
-        for (const Instant end = m_stage.now() + kPatience; const auto finding = undelivered(m_stage.history);) {
+        auto& history = m_stage.history;
+        for (int partition = 0; partition < m_stage.partitions(); ++partition) {
+            const auto isServed = [&] {
+                return history.queueSince.contains(partition) && history.queueFetched[partition] > history.healed;
+            };
+            if (!await(isServed, [&] { return fmt::format("the share group to fetch log-{}", partition); }))
+                return false;
+        }
+        for (const Instant end = m_stage.now() + kPatience; const auto finding = undelivered(history);) {
             if (m_stage.now() >= end)
                 m_stage.fail(finding->rule, finding->text);
             m_nodes.run(milliseconds(500));
@@ -241,6 +253,22 @@ private:
         return most;
     }
 
+    /// Names a replica that has not yet served each kind of whole read that its partition gets.
+    std::optional<std::string> unreadReplica() {
+        std::map<std::pair<Place, bool>, std::set<int>> servers;
+        for (const auto& read : m_stage.history.reads)
+            if (read.whole)
+                servers[{read.place, read.committedOnly}].insert(read.node);
+        for (const auto& [kind, nodes] : servers) {
+            const Place& place = kind.first;
+            if (const auto* topic = m_steps.lab.image().topic(place.topicId))
+                for (const int replica : topic->partitions.at(place.partition)->replicas)
+                    if (!nodes.contains(replica))
+                        return fmt::format("{}-{} on broker {}", place.topic, place.partition, replica);
+        }
+        return {};
+    }
+
     void finish() {
         m_steps.heal();
         // A clean stop takes up to a second, and a failed sync ends its node a moment later.
@@ -253,7 +281,9 @@ private:
             !awaitClients() || !awaitMetadata())
             return;
         // Each replica leads in turn, because only then does it show what it has.
-        for (std::size_t round = 0, rounds = 1; round < rounds; ++round) {
+        for (std::size_t round = 0, rounds = 1; round < rounds || unreadReplica(); ++round) {
+            if (round == kRoundsMax)
+                return m_stage.fail("stalled", "the healed cluster never served " + unreadReplica().value_or(""));
             if (!awaitAdmin(m_steps.admin->awaitHealth()) || !awaitAdmin(m_steps.admin->readEverything()))
                 return;
             rounds = moveAllLeaders();
@@ -280,6 +310,7 @@ private:
     Steps m_steps;
     Report m_report;
     std::string m_lastFailure;
+    std::map<int, std::size_t> m_exits; ///< Each failed sync excuses one.
     std::string m_alarm;
     bool m_torn = false;
 };

@@ -18,7 +18,7 @@ public:
     void heal();
 
     /// The nodes whose disks were told to fail a sync.
-    [[nodiscard]] const std::set<int>& failedSyncs() const { return m_failedSyncs; }
+    [[nodiscard]] const std::multiset<int>& failedSyncs() const { return m_failedSyncs; }
     [[nodiscard]] bool wasFilled(int node) const { return m_filled.contains(node); }
 
     Lab lab;
@@ -62,7 +62,7 @@ private:
     std::optional<Saved> m_snapshot;
     simulation::SimRewindMarks m_marks;
     bool m_rewound = false;
-    std::set<int> m_failedSyncs;
+    std::multiset<int> m_failedSyncs;
     std::set<int> m_filled;
 };
 
