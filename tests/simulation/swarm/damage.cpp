@@ -165,13 +165,14 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
                     loss.keptBefore = std::max(loss.keptBefore, m_held[replica][place]);
         }
     }
-    m_unreported[m_stage.now()] = node;
+    m_damagedAt[node] = m_stage.now();
+    m_unreported.insert(m_stage.now());
     m_stage.history.destroyed.merge(lost);
     return true;
 }
 
 void Damage::lossReportedBy(int node) {
-    std::erase_if(m_unreported, [node](const auto& each) { return each.second == node; });
+    m_unreported.erase(m_damagedAt[node]);
 }
 
 void Damage::excuseNoSilentLoss() {

@@ -48,7 +48,8 @@ private:
     bool m_flipped = false;
     bool m_any = false;
     broker::BrokerEpoch m_victimEpoch = -1;
-    std::map<Instant, int> m_unreported;           ///< When a node was damaged that has reported no loss since.
+    std::map<int, Instant> m_damagedAt;            ///< When each node was last damaged.
+    std::set<Instant> m_unreported;                ///< The damages after which their node has reported no loss.
     std::map<int, std::map<Place, Offset>> m_held; ///< For each node, where its committed and synced records end.
     std::map<int, std::map<std::string, std::string>> m_copies;
 };

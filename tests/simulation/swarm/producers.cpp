@@ -155,7 +155,7 @@ protected:
             trace("init on {}: {}, producer {} epoch {}", coordinator, protocol::name(errorOf(answer)),
                   answer ? answer->producerId : -1, answer ? answer->producerEpoch : -1);
             if (errorOf(answer) == KafkaError::None) {
-                if (!transactional && !stage.producerIds.insert(answer->producerId).second)
+                if (!stage.producerIds.insert(answer->producerId).second && !transactional)
                     stage.fail("producer-id",
                                fmt::format("the producer ID {} was given out twice", answer->producerId));
                 beginSession(answer->producerId, answer->producerEpoch);
@@ -189,6 +189,7 @@ private:
         return history.topics.at(place.topic).compacted || history.destroyed.contains(place) ||
                std::ranges::any_of(history.writes, [&](const auto& each) {
                    return each.second.session == session && each.second.place == place &&
+                          each.second.outcome == Outcome::Done &&
                           mayHaveExpired(history, each.second, each.second.offset, stage.now());
                });
     }

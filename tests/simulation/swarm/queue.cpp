@@ -99,6 +99,9 @@ private:
         }
         if (answer->responses.empty() || answer->responses[0].partitions.empty()) {
             stage.history.queueFetched[partition] = begin;
+            // Only the first response of a session has to name a partition without new records.
+            if (stage.finishing && !stage.history.queueSince.contains(partition))
+                m_sessions.erase(to.node);
             co_return true;
         }
         const auto& data = answer->responses[0].partitions[0];

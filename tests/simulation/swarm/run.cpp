@@ -286,6 +286,9 @@ private:
                 return m_stage.fail("stalled", "the healed cluster never served " + unreadReplica().value_or(""));
             if (!awaitAdmin(m_steps.admin->awaitHealth()) || !awaitAdmin(m_steps.admin->readEverything()))
                 return;
+            // A replica that is elected before its first fetch in the in-sync set is answered may hand the lead back.
+            if (round >= rounds)
+                m_nodes.run(seconds(1));
             rounds = moveAllLeaders();
         }
         if (awaitQueue())

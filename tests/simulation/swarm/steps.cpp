@@ -311,6 +311,7 @@ bool Steps::rewind(broker::Random& random) {
     if (!m_snapshot)
         return false;
     // The abandoned history is judged now. In the snapshot's, every call that was under way has an unknown outcome.
+    damage.excuseNoSilentLoss();
     if (const auto finding = check(m_stage.history))
         m_stage.fail(finding->rule, finding->text);
     clients.clear();
