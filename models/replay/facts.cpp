@@ -22,6 +22,7 @@
 #include <QRandomGenerator>
 #include <algorithm>
 #include <cmath>
+#include <future>
 
 namespace models::replay {
 namespace {
@@ -88,17 +89,23 @@ SchemaIds schemaIdsOf(const Prepared& prepared) {
     return asked == SchemaIds::Check && prepared.earlier ? SchemaIds::Keep : asked;
 }
 
-TargetSample sampleOfTarget(const Prepared& prepared) {
+/// It reads the target while the caller reads the source, and the future's destructor waits for that. So a target
+/// that lacks a leader is only read if the caller asks for it.
+std::future<TargetSample> sampleOfTarget(const Prepared& prepared) {
+    const auto& target = prepared.target;
     if (prepared.newTopic)
-        return {MessageSummary(), KeySample{prepared.target.partitions}};
-    return sampleTarget(prepared.order.target, prepared.order.targetTopic, prepared.target.partitions);
+        return std::async(std::launch::deferred,
+                          [count = target.partitions] { return TargetSample{MessageSummary(), KeySample{count}}; });
+    const bool readsAhead = target.exists && target.withoutLeader == 0 && !prepared.done();
+    return std::async(readsAhead ? std::launch::async : std::launch::deferred, sampleTarget, prepared.order.target,
+                      prepared.order.targetTopic, target.partitions);
 }
 
 /// Checks the first messages of a file against what the target's consumers expect.
 Result<QList<Finding>> checkFileConsumers(Prepared& prepared) {
     const Order& order = prepared.order;
     const auto& file = prepared.source.file;
-    const auto newest = sampleOfTarget(prepared);
+    const auto newest = sampleOfTarget(prepared).get();
     decidePartitioner(prepared, {}, newest.keys);
     Transfer transfer{.target = producerConfig(order),
                       .topic = order.targetTopic,
@@ -311,14 +318,13 @@ Result<TopicSample> sampleTopic(client::RecordReader& reader, Prepared& prepared
     return found;
 }
 
-QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sampled,
+QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sampled, const TargetSample& newest,
                                    const client::ClusterMetadata& sourceMetadata) {
     const Order& order = prepared.order;
     const bool back = order.edits && order.edits->toOriginal;
     const bool sameCluster = prepared.source.clusterId.isEmpty()
                                  ? order.source.bootstrapServers == order.target.bootstrapServers
                                  : prepared.source.clusterId == prepared.target.clusterId;
-    const auto newest = back ? TargetSample() : sampleOfTarget(prepared);
     if (!back)
         decidePartitioner(prepared, sampled.keys, newest.keys);
     QList<Finding> all;
@@ -429,7 +435,7 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     source.configs = configsOf(cluster, order.sourceTopic);
     source.messageBytesMax =
         source.configs.value(QStringLiteral("max.message.bytes"), QStringLiteral("-1")).toLongLong();
-    prepared.target = TRY(targetFacts(order));
+    prepared.target = TRY(order.target == order.source ? targetFacts(order, cluster, metadata) : targetFacts(order));
     // A clone has the ID of its original, so the ID alone must not turn off the source's masking rules.
     prepared.withinCluster =
         source.clusterId == prepared.target.clusterId && order.source.bootstrapServers == order.target.bootstrapServers;
@@ -443,6 +449,7 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         order.decided.sourceTopicId = topic->topicId;
     TRY(decideMasks(prepared));
     planTargetTopic(prepared);
+    auto newest = back ? std::future<TargetSample>() : sampleOfTarget(prepared);
     const QString cut =
         resumes || order.planned || !order.ranges.isEmpty() ? QString() : whyCutByTransaction(order, cluster, *topic);
     std::optional<MessageSelection> selection;
@@ -506,7 +513,7 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
             {Level::Note, Text::tr("The target's limits on the age of messages were checked on a sample. Timestamps "
                                    "can be in any order, so other messages may be older or newer.")});
     if (!prepared.blocked() && !prepared.done())
-        findings += checkTopicConsumers(prepared, sampled, metadata);
+        findings += checkTopicConsumers(prepared, sampled, back ? TargetSample() : newest.get(), metadata);
     warnOfEarlierRuns(prepared, store);
     order.planned = true;
     return prepared;

@@ -45,8 +45,12 @@ const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const
 
 Result<TargetFacts> targetFacts(const Order& order) {
     const auto admin = providers::openAdmin(order.target);
-    wire::AdminClient& cluster = *admin;
-    auto metadata = TRY(cluster.metadata());
+    const auto metadata = TRY(admin->metadata());
+    return targetFacts(order, *admin, metadata);
+}
+
+Result<TargetFacts> targetFacts(const Order& order, wire::AdminClient& cluster,
+                                const client::ClusterMetadata& metadata) {
     TargetFacts facts;
     facts.brokers = static_cast<int>(metadata.brokers.size());
     facts.clusterId = metadata.clusterId;

@@ -16,6 +16,9 @@ QMap<QString, QString> configsOf(wire::AdminClient& cluster, const QString& topi
 /// Returns null if there is no such topic.
 const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name);
 Result<TargetFacts> targetFacts(const Order& order);
+/// The same with a client that is already connected to the target's cluster.
+Result<TargetFacts> targetFacts(const Order& order, wire::AdminClient& cluster,
+                                const client::ClusterMetadata& metadata);
 
 /// A topic that takes the source's messages and keeps them. It is pure.
 client::NewTopic topicLike(const Order& order, const SourceFacts& source, int targetBrokers);

@@ -259,7 +259,7 @@ void FieldFinder::leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) 
     take(scalar);
 }
 
-serdes::Decoder::Outcome DecodedFields::decode(const wire::RawRecord& record, bool ofKey, serdes::Sink& sink) {
+serdes::Part DecodedFields::partOf(const wire::RawRecord& record, bool ofKey) {
     m_headers.clear();
     if (record.headerCount > 0) {
         wire::HeaderCursor headers(record);
@@ -267,9 +267,12 @@ serdes::Decoder::Outcome DecodedFields::decode(const wire::RawRecord& record, bo
         while (headers.next(header.name, header.value))
             m_headers.push_back(header);
     }
-    const auto& decoder = ofKey ? m_decoders.key : m_decoders.value;
-    return decoder->tell({ofKey ? record.key : record.value, ofKey, m_headers, record.key}, sink,
-                         serdes::SchemaSource::Wait::Yes, ofKey ? &m_keyMemory : &m_valueMemory);
+    return {ofKey ? record.key : record.value, ofKey, m_headers, record.key};
+}
+
+serdes::Decoder::Outcome DecodedFields::decode(const serdes::Part& part, serdes::Sink& sink) {
+    const auto& decoder = part.isKey ? m_decoders.key : m_decoders.value;
+    return decoder->tell(part, sink, serdes::SchemaSource::Wait::Yes, part.isKey ? &m_keyMemory : &m_valueMemory);
 }
 
 void DecodedFields::countUnread(const QString& why) {
@@ -291,7 +294,7 @@ bool DecodedFields::isBinary(const wire::RawRecord& record, bool ofKey) const {
 std::optional<Scalar> DecodedFields::whole(const wire::RawRecord& record, bool ofKey, bool number, bool raw) {
     static const std::vector<PathStep> kNoPath;
     m_finder.begin(ofKey ? record.key : record.value, kNoPath, number, raw);
-    const auto out = decode(record, ofKey, m_finder);
+    const auto out = decode(partOf(record, ofKey), m_finder);
     if (!out.isTold() && !out.problem.isEmpty() && !raw)
         countUnread(out.problem);
     if (!out.isTold() || values().empty() || (values().front().kind == Scalar::Kind::Container && !raw))
@@ -307,7 +310,7 @@ bool DecodedFields::anyValue(const wire::RawRecord& record, const std::function<
         if (!isBinary(record, ofKey) && !serdes::mayHaveEncodedField(bytes))
             continue;
         ValueTester tester(test);
-        const auto out = decode(record, ofKey, tester);
+        const auto out = decode(partOf(record, ofKey), tester);
         const bool isRead =
             out.isTold() || (out.format == serdes::Format::Json &&
                              serdes::walkJson(bytes.substr(static_cast<std::size_t>(out.begin)), tester));
@@ -339,7 +342,14 @@ bool DecodedFields::read(const wire::RawRecord& record, bool ofKey, const std::v
         m_finder.leaf({}, {});
         return true;
     }
-    const auto out = decode(record, ofKey, m_finder);
+    const auto part = partOf(record, ofKey);
+    // Most Avro messages have the schema of the last one, and are not worth building an outcome for.
+    if (serdes::Decoder::likeLast(part, m_finder, ofKey ? m_keyMemory : m_valueMemory)) {
+        if (m_finder.problem().isEmpty() && !values().empty())
+            return true;
+        m_finder.restart();
+    }
+    const auto out = decode(part, m_finder);
     if (bytes.empty() && !out.isTold()) {
         m_finder.leaf({}, {});
         return true;

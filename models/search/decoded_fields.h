@@ -82,7 +82,9 @@ public:
     bool anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test, bool seeksNumber);
 
 private:
-    serdes::Decoder::Outcome decode(const wire::RawRecord& record, bool ofKey, serdes::Sink& sink);
+    /// Its headers are valid until the next call.
+    serdes::Part partOf(const wire::RawRecord& record, bool ofKey);
+    serdes::Decoder::Outcome decode(const serdes::Part& part, serdes::Sink& sink);
     void countUnread(const QString& why);
 
     const Decoders m_decoders;
