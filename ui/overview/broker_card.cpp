@@ -20,6 +20,7 @@ using State = BrokerFacts::State;
 
 namespace {
 constexpr int kNarrow = 320;
+constexpr int kLabelSlack = 2;             ///< What a label needs besides its text.
 constexpr int kPillBesideAddressMax = 104; ///< In a narrow card, a longer state takes the place of the address.
 
 /// Rounds a duration down to whole days, hours, minutes or seconds.
@@ -62,20 +63,23 @@ BrokerCard::BrokerCard(int id, QWidget* parent) : Card(parent) {
     grid->setVerticalSpacing(3);
     const std::array<QString, 6> labels{tr("Leads"), tr("Messages"), tr("Replicas"), tr("In"), tr("On disk"), tr("Up")};
     for (int i = 0; i < 6; ++i) {
-        const int column = i % 2 == 0 ? 0 : 3;
+        const int column = i % 2 == 0 ? 0 : 2;
         auto* label = new widgets::PlainLabel(labels[static_cast<std::size_t>(i)], this, theme::Face::Small, theme::Ink::Secondary);
         label->setElide(Qt::ElideNone);
         auto* value = new widgets::PlainLabel(QStringLiteral("\u2013"), this, theme::Face::Small);
-        value->shrinkable();
         value->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // its room does not follow its wording: the wording follows its room
         value->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+        value->installEventFilter(this);
         label->setBuddy(value);
-        grid->addWidget(label, i / 2, column);
-        grid->addWidget(value, i / 2, column + 1);
+        auto* pair = new QHBoxLayout; // A short label leaves more room for its value.
+        pair->setSpacing(theme::kGap);
+        pair->addWidget(label);
+        pair->addWidget(value, 1);
+        grid->addLayout(pair, i / 2, column);
         m_values[static_cast<std::size_t>(i)] = value;
     }
-    grid->setColumnStretch(1, 4);
-    grid->setColumnStretch(4, 3);
+    grid->setColumnStretch(0, 4);
+    grid->setColumnStretch(2, 3);
     body()->addLayout(grid);
 
     m_buttons = new QWidget(this);
@@ -131,8 +135,8 @@ void BrokerCard::show(const BrokerFacts& facts, qint64 nowMs) {
     m_address->setVisible(!narrow || state.pill.isEmpty() || m_pill->sizeHint().width() <= kPillBesideAddressMax);
     m_address->setToolTip(
         QStringLiteral("<span>%1</span>").arg(facts.address.toHtmlEscaped())); // a remote cluster says what it likes
-    m_grid->setColumnMinimumWidth(2, narrow ? 2 : 18);
-    m_grid->setColumnStretch(4, narrow ? 4 : 3);
+    m_grid->setColumnMinimumWidth(1, narrow ? 2 : 18);
+    m_grid->setColumnStretch(2, narrow ? 4 : 3);
     setTone(facts.isFailing()              ? theme::Tone::Bad
             : facts.state == State::Paused ? theme::Tone::Warn
                                            : theme::Tone::Neutral);
@@ -140,9 +144,12 @@ void BrokerCard::show(const BrokerFacts& facts, qint64 nowMs) {
     // The longest wording that its place has room for: a number that is cut would be read as another one.
     const auto set = [this](std::size_t i, const QStringList& wordings) {
         const QFont font = theme::of(this).font(theme::Face::Small);
+        const auto widthOf = [&font](const QString& one) { return theme::textWidth(font, one) + kLabelSlack; };
         QString text = wordings.last();
+        // It only grows, so the columns do not jump as the figures change.
+        m_values[i]->setMinimumWidth(std::max(m_values[i]->minimumWidth(), widthOf(text)));
         for (const auto& one : wordings)
-            if (theme::textWidth(font, one) <= m_values[i]->width()) {
+            if (widthOf(one) <= m_values[i]->width()) {
                 text = one;
                 break;
             }
@@ -218,10 +225,15 @@ void BrokerCard::paintEvent(QPaintEvent* event) {
 
 void BrokerCard::resizeEvent(QResizeEvent* event) {
     Card::resizeEvent(event);
+    fitWordings();
+}
+
+void BrokerCard::fitWordings() {
     // The wordings fit the new width, once its parts have it.
-    if (m_shownMs > 0)
+    if (m_shownMs > 0 && !std::exchange(m_fitIsQueued, true))
         QMetaObject::invokeMethod(this, [this] {
             layout()->activate();
+            m_fitIsQueued = false;
             show(BrokerFacts(m_facts), m_shownMs);
         }, Qt::QueuedConnection);
 }
@@ -256,6 +268,8 @@ void BrokerCard::mousePressEvent(QMouseEvent* event) {
 bool BrokerCard::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::FocusIn)
         emit selected();
+    else if (event->type() == QEvent::Resize)
+        fitWordings();
     return Card::eventFilter(watched, event);
 }
 

@@ -51,9 +51,11 @@ private:
     widgets::Button* addButton(QBoxLayout* row, const QString& text, const QString& name, theme::ButtonKind kind,
                                BrokerCommand wish);
     void retitle();
+    void fitWordings();
 
     BrokerFacts m_facts;
     qint64 m_shownMs = 0; ///< of the facts, 0 = none yet
+    bool m_fitIsQueued = false;
     QString m_refusal;
     widgets::Dot* m_dot;
     widgets::PlainLabel* m_name;

@@ -1,9 +1,11 @@
 # One process a scale: Qt reads it once, at its start.
 samsa_test(ui_walk_test LABEL widgets WIDGETS TIMEOUT 900 SOURCES walk_test.cpp connection_states.cpp dialogs.cpp maintenance_states.cpp stage.cpp faults.cpp ../lab/fake_lab.cpp
     finder_states.cpp LIBS app_desktop samsa_translations)
-add_test(NAME ui_walk_test_de COMMAND ui_walk_test everywhere theLab)
-set_tests_properties(ui_walk_test_de PROPERTIES LABELS widgets TIMEOUT 900
-  ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;SAMSA_TEST_LANGUAGE=de")
+foreach(language de zh_CN)
+  add_test(NAME ui_walk_test_${language} COMMAND ui_walk_test everywhere theLab)
+  set_tests_properties(ui_walk_test_${language} PROPERTIES LABELS widgets TIMEOUT 900
+    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;SAMSA_TEST_LANGUAGE=${language}")
+endforeach()
 add_test(NAME ui_walk_test_large_text COMMAND ui_walk_test everywhere theLab)
 set_tests_properties(ui_walk_test_large_text PROPERTIES LABELS widgets TIMEOUT 900
   ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;SAMSA_TEST_LANGUAGE=de;SAMSA_TEST_TEXT_SCALE=1.5")
