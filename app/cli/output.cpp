@@ -121,7 +121,7 @@ std::string describe(const broker::cluster::ClusterAccess& access, bool password
                             i == 0 ? "has full access   " : "has no access yet ", access.javaSettings[i],
                             access.librdkafkaSettings[i]);
     text +=
-        "  each user's settings are in their .properties (Java clients and tools) and .conf (librdkafka: kcat -F)\n";
+        "  each user's login is in their .properties (Java clients and tools) and .conf (kcat -b SERVERS -F FILE)\n";
     if (!passwords)
         text += fmt::format("  passwords are in {}; --show-passwords prints them\n", access.passwordFile);
     return text;
