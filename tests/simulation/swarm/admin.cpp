@@ -127,8 +127,11 @@ Async<> Admin::reassign(std::string topic, int partition, std::optional<std::vec
     protocol::AlterPartitionReassignmentsRequest request;
     request.topics.emplace_back().name = std::move(topic);
     request.topics.back().partitions.emplace_back().partitionIndex = partition;
+    const auto target = stage.soleTargets.insert(replicas && replicas->size() == 1 ? replicas->front() : 0);
     request.topics.back().partitions.back().replicas = std::move(replicas);
     const auto answer = co_await call<protocol::AlterPartitionReassignmentsResponse>(anyNode(), request, 1);
+    if (errorOf(answer) == KafkaError::None)
+        stage.soleTargets.erase(target);
     co_return answer.has_value();
 }
 

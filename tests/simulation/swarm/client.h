@@ -28,11 +28,13 @@ struct Stage {
     bool tracing = false;
     History history = {};
     Id lastId = 0;
-    std::set<broker::ProducerId> producerIds = {}; ///< Of idempotent producers. A rewind does not take them back.
+    std::set<broker::ProducerId> producerIds = {}; ///< A rewind does not take them back.
     bool finishing = false;                        ///< Everything has healed, and each client has to succeed once more.
     /// What each member of each group has owned since then, and the groups whose members have agreed.
     std::map<std::string, std::map<std::string, std::vector<int>>> owners = {};
     std::set<std::string> settledGroups = {};
+    /// Brokers that a reassignment with an unknown outcome may yet leave as a partition's only replica.
+    std::multiset<int> soleTargets = {};
     std::optional<Finding> finding = {};
 
     [[nodiscard]] Instant now() const { return nodes.world().now(); }

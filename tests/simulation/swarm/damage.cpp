@@ -211,7 +211,7 @@ std::optional<std::string> Damage::inflict(const std::string& verb, int node, br
         return client.word("kind") == "plain" || client.word("kind") == "idempotent" || client.word("kind") == "reader";
     });
     if ((m_victim != 0 && !hasRecovered(m_victim)) || (nodes.isVoter(node) && nodes.options().voters < 3) ||
-        m_lab.image().broker(node) == nullptr ||
+        m_lab.image().broker(node) == nullptr || m_stage.soleTargets.contains(node) ||
         (verb == "older-disk" && (!m_copies.contains(node) || !votersAgree())) ||
         !othersHaveEverything(node, wholeDisk && onlyWritesAndReads))
         return {};
