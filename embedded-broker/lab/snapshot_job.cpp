@@ -54,7 +54,9 @@ Result<void> recoverNode(const SnapshotSeams& seams, NodeId node, const std::vec
         if (!properties)
             continue;
         formatted.push_back(directory);
-        directoryIds.insert(properties->directoryId);
+        // A broker registers a replaced directory before it learns, and reports, what the old one held.
+        if (!disk.exists(directory + "/samsa.replaced"))
+            directoryIds.insert(properties->directoryId);
     }
     if (formatted.empty())
         return {}; // Its disk is lost, or it has never started.

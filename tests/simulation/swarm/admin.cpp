@@ -124,14 +124,14 @@ Async<> Admin::makeQuorumDynamic() {
 }
 
 Async<> Admin::reassign(std::string topic, int partition, std::optional<std::vector<int>> replicas) {
+    const auto open = stage.openReassignments.emplace(std::pair(topic, partition), replicas);
     protocol::AlterPartitionReassignmentsRequest request;
     request.topics.emplace_back().name = std::move(topic);
     request.topics.back().partitions.emplace_back().partitionIndex = partition;
-    const auto target = stage.soleTargets.insert(replicas && replicas->size() == 1 ? replicas->front() : 0);
     request.topics.back().partitions.back().replicas = std::move(replicas);
     const auto answer = co_await call<protocol::AlterPartitionReassignmentsResponse>(anyNode(), request, 1);
     if (errorOf(answer) == KafkaError::None)
-        stage.soleTargets.erase(target);
+        stage.openReassignments.erase(open);
     co_return answer.has_value();
 }
 

@@ -33,8 +33,8 @@ struct Stage {
     /// What each member of each group has owned since then, and the groups whose members have agreed.
     std::map<std::string, std::map<std::string, std::vector<int>>> owners = {};
     std::set<std::string> settledGroups = {};
-    /// Brokers that a reassignment with an unknown outcome may yet leave as a partition's only replica.
-    std::multiset<int> soleTargets = {};
+    /// Reassignments with an unknown outcome, by topic and partition. One without replicas is a cancellation.
+    std::multimap<std::pair<std::string, int>, std::optional<std::vector<int>>> openReassignments = {};
     std::optional<Finding> finding = {};
 
     [[nodiscard]] Instant now() const { return nodes.world().now(); }

@@ -156,6 +156,12 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
             if (!alone && partition.reassigning() && stays(node) &&
                 std::ranges::none_of(partition.isr, [&](int replica) { return isOther(replica) && stays(replica); }))
                 return false;
+            // So may one that the metadata do not show yet, or its cancellation.
+            auto original = partition.replicas;
+            std::erase_if(original, [&](int one) { return std::ranges::count(partition.addingReplicas, one) > 0; });
+            for (auto [open, end] = m_stage.openReassignments.equal_range({name, index}); open != end; ++open)
+                if (!alone && open->second.value_or(original) == std::vector{node})
+                    return false;
             if (!alone)
                 continue;
             const Place place{name, topic->id, index};
@@ -211,7 +217,7 @@ std::optional<std::string> Damage::inflict(const std::string& verb, int node, br
         return client.word("kind") == "plain" || client.word("kind") == "idempotent" || client.word("kind") == "reader";
     });
     if ((m_victim != 0 && !hasRecovered(m_victim)) || (nodes.isVoter(node) && nodes.options().voters < 3) ||
-        m_lab.image().broker(node) == nullptr || m_stage.soleTargets.contains(node) ||
+        m_lab.image().broker(node) == nullptr ||
         (verb == "older-disk" && (!m_copies.contains(node) || !votersAgree())) ||
         !othersHaveEverything(node, wholeDisk && onlyWritesAndReads))
         return {};
