@@ -177,23 +177,6 @@ bool Damage::othersHaveEverything(int node, bool mayLoseOnlyReplicas) {
     return true;
 }
 
-bool Damage::hasOnlyCopy(int node) {
-    for (const auto& [name, topic] : m_lab.image().topics()) {
-        for (int index = 0; index < std::ssize(topic->partitions); ++index) {
-            const auto folder = fmt::format("/{}-{}", name, index);
-            const auto hasLog = [&](int replica) {
-                return std::ranges::any_of(logDirectories(2), [&](const auto& root) {
-                    return m_stage.nodes.disk(replica).exists(root + folder);
-                });
-            };
-            const auto& partition = *topic->partitions[index];
-            if (partition.hasReplica(node) && hasLog(node) && std::ranges::count_if(partition.replicas, hasLog) == 1)
-                return true;
-        }
-    }
-    return false;
-}
-
 void Damage::lossReportedBy(int node) {
     m_unreported.erase(m_damagedAt[node]);
 }
@@ -234,7 +217,7 @@ std::optional<std::string> Damage::inflict(const std::string& verb, int node, br
         return client.word("kind") == "plain" || client.word("kind") == "idempotent" || client.word("kind") == "reader";
     });
     if ((m_victim != 0 && !hasRecovered(m_victim)) || (nodes.isVoter(node) && nodes.options().voters < 3) ||
-        m_lab.image().broker(node) == nullptr || (verb.starts_with("flip") && hasOnlyCopy(node)) ||
+        m_lab.image().broker(node) == nullptr ||
         (verb == "older-disk" && (!m_copies.contains(node) || !votersAgree())) ||
         !othersHaveEverything(node, wholeDisk && onlyWritesAndReads))
         return {};

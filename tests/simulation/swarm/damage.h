@@ -38,8 +38,6 @@ public:
 private:
     [[nodiscard]] bool hasRecovered(int node);
     [[nodiscard]] bool othersHaveEverything(int node, bool mayLoseOnlyReplicas);
-    /// The other replicas of a new partition count as in sync before they have created their logs.
-    [[nodiscard]] bool hasOnlyCopy(int node);
     [[nodiscard]] bool votersAgree();
 
     Stage& m_stage;
