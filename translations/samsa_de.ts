@@ -4870,6 +4870,8 @@
     <translation>%1 verwendet %2 und %3 verwendet %4, daher verlieren die Nachrichten eines Keys ihre Reihenfolge.</translation></message>
   <message><source>%1 was already rebalancing</source>
     <translation>%1 war bereits im Rebalancing</translation></message>
+  <message><source>%1 was damaged, and its records from offset %2 to %3 are lost: no other replica had them, and they were not known to be committed</source>
+    <translation>%1 war beschädigt, und die Records von Offset %2 bis %3 sind verloren: Kein anderes Replikat hatte sie, und sie waren nicht als committet bekannt</translation></message>
   <message><source>%1 was damaged: refetching records from offset %2 to %3 from leader %4</source>
     <translation>%1 war beschädigt: Die Records von Offset %2 bis %3 werden erneut von Leader %4 abgerufen</translation></message>
   <message><source>%1 was not carried out: %2</source>

@@ -4870,6 +4870,8 @@
     <translation>%1 使用 %2，而 %3 使用 %4，因此同一个键的消息会失去顺序。</translation></message>
   <message><source>%1 was already rebalancing</source>
     <translation>%1 已在再均衡中</translation></message>
+  <message><source>%1 was damaged, and its records from offset %2 to %3 are lost: no other replica had them, and they were not known to be committed</source>
+    <translation>%1 已损坏，偏移量 %2 到 %3 的记录已丢失：其他副本都没有这些记录，也无法确认它们已提交</translation></message>
   <message><source>%1 was damaged: refetching records from offset %2 to %3 from leader %4</source>
     <translation>%1 已损坏：正在从 Leader %4 重新拉取偏移量 %2 到 %3 的记录</translation></message>
   <message><source>%1 was not carried out: %2</source>

@@ -13,6 +13,8 @@ constexpr std::string_view kRepairLog = "replication";
 }
 
 void DamageRepair::found(const TopicPartition& tp, Offset from, const std::shared_ptr<Partition>& partition) {
+    if (partition && from == partition->log().logEndOffset())
+        return; // The log was truncated there while this report was on its way.
     const auto [known, isNew] = m_damages.try_emplace(tp, Damage{from});
     if (!isNew && known->second.from <= from)
         return; // the cut takes it along
@@ -72,6 +74,11 @@ void DamageRepair::look(const std::shared_ptr<Partition>& partition) {
 bool DamageRepair::awaitsCut(const TopicPartition& tp) const {
     const auto found = m_damages.find(tp);
     return found != m_damages.end() && found->second.left;
+}
+
+void DamageRepair::truncated(const TopicPartition& tp, Offset end) {
+    if (const auto found = m_damages.find(tp); found != m_damages.end() && found->second.from >= end)
+        m_damages.erase(found);
 }
 
 void DamageRepair::cut(const std::shared_ptr<Partition>& partition, Offset from) {

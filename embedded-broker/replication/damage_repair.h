@@ -11,6 +11,8 @@
 // The replica does not fetch between leaving and the cut. Otherwise its leader would count it as caught up under the
 // new registration, and take it back with records that it no longer has.
 //
+// ReplicaManager::dropDamagedTail is the one exception to "nothing is cut".
+//
 // An eligible replica (KIP-966) that runs counts as in sync here. Loop thread only.
 
 #include "embedded-broker/replication/partition.h"
@@ -39,6 +41,8 @@ public:
     /// After each change of what the metadata say of it.
     void look(const std::shared_ptr<Partition>& partition);
     [[nodiscard]] bool awaitsCut(const TopicPartition& tp) const;
+    /// The log was truncated to `end` by other means.
+    void truncated(const TopicPartition& tp, Offset end);
     void forget(const TopicPartition& tp) { m_damages.erase(tp); }
 
 private:

@@ -150,6 +150,8 @@ private:
                     const std::optional<PeekedBatch>& batch);
     /// Takes the next step, if the partition is comparing logs.
     void compare(Partition& partition);
+    /// Truncates the last in-sync replica at damage that no follower could catch up across. Returns whether it has.
+    bool dropDamagedTail(Partition& partition, const LogComparison& logs);
     void yieldRefused(Partition& partition, const IsrProposal& proposal);
     void stopAwaiting(const TopicPartition& tp);
 

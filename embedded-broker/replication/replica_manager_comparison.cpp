@@ -7,6 +7,15 @@
 
 namespace broker::replication {
 
+namespace {
+
+/// Other replicas exist, but none is in sync or eligible.
+bool isLastInSync(const PartitionFacts& facts) {
+    return facts.replicas.size() > 1 && facts.isr.size() == 1 && facts.elr.empty();
+}
+
+} // namespace
+
 bool ReplicaManager::doubtsCrashedLogs() const {
     const bool crashed = m_settings.doubtAtStart == Doubt::Crashed;
     const auto inDoubt = [crashed](const auto& each) {
@@ -16,7 +25,11 @@ bool ReplicaManager::doubtsCrashedLogs() const {
 }
 
 void ReplicaManager::beginComparison(Partition& partition) {
-    const auto& log = partition.log();
+    auto& log = partition.log();
+    // Even after a clean stop, a damaged tail needs the other replicas' positions: see dropDamagedTail().
+    if (const auto committed = log.knownCommitted();
+        committed && isLastInSync(partition.facts()) && log.damageFrom(*committed, partition.leaderEpoch()))
+        partition.setDoubt(Doubt::Crashed);
     auto& comparing = m_comparing[partition.topicPartition()];
     comparing = {};
     comparing.logs.doubt = partition.doubt();
@@ -84,8 +97,10 @@ void ReplicaManager::compare(Partition& partition) {
     if (step == LogComparison::Step::Wait)
         return;
     if (step == LogComparison::Step::Lead) {
-        m_comparing.erase(found);
         stopAwaiting(tp);
+        if (dropDamagedTail(partition, comparing.logs))
+            return beginComparison(partition); // A follower may have more than what is left.
+        m_comparing.erase(found);
         partition.setDoubt(Doubt::None);
         partition.lead(facts);
         for (const auto& watcher : m_roleWatchers)
@@ -107,6 +122,42 @@ void ReplicaManager::compare(Partition& partition) {
     }
     comparing.yieldedIn = facts.partitionEpoch;
     m_isrSender.propose({partition.topicId(), tp.partition}, std::move(proposal));
+}
+
+bool ReplicaManager::dropDamagedTail(Partition& partition, const LogComparison& logs) {
+    auto& log = partition.log();
+    const auto committed = log.knownCommitted();
+    const auto& facts = partition.facts();
+    // After an unclean election, the next comparison would not wait for the follower that has the dropped records.
+    if (!committed || !isLastInSync(facts) || (facts.recovering && !facts.lossless))
+        return false;
+    Offset copied = kNoOffset;       // A follower has certainly copied this log up to here.
+    Offset copiedAtMost = kNoOffset; // No follower has copied more.
+    for (const NodeId replica : facts.replicas) {
+        if (replica == facts.leader || !m_seams.registered(replica))
+            continue;
+        if (!logs.heard.contains(replica))
+            return false;
+        const LogPosition& position = logs.heard.at(replica);
+        const auto ours = log.endOffsetForEpoch(position.epoch);
+        const Offset shared = ours.endOffset < 0 ? position.end : std::min(position.end, ours.endOffset);
+        copiedAtMost = std::max(copiedAtMost, shared);
+        if (shared == log.logStartOffset() || (position.epoch >= 0 && ours.epoch == position.epoch))
+            copied = std::max(copied, shared);
+    }
+    // No record that is known to be committed may be lost.
+    const auto damage = copied >= *committed ? log.damageFrom(copiedAtMost, facts.leaderEpoch) : std::nullopt;
+    const Offset end = log.logEndOffset();
+    if (!damage || !partition.truncate(std::max(*damage, log.logStartOffset())) || log.logEndOffset() >= end)
+        return false;
+    const auto& tp = partition.topicPartition();
+    m_repair.truncated(tp, log.logEndOffset());
+    partition.setDoubt(Doubt::Crashed);
+    log::notice("replication",
+                "{}-{} was damaged, and its records from offset {} to {} are lost: no other replica had them, and they "
+                "were not known to be committed",
+                tp.topic, tp.partition, std::max(copied, log.logEndOffset()), end - 1);
+    return true;
 }
 
 void ReplicaManager::yieldRefused(Partition& partition, const IsrProposal& proposal) {

@@ -35,9 +35,11 @@ public:
     /// For steps that cannot stop halfway. They require what they need beforehand.
     template <class Read>
     auto blocking(Read read) {
-        const bool before = std::exchange(m_attempting, false);
+        if (!m_attempting) // A start loads logs on several threads, which must not write here.
+            return read();
+        m_attempting = false;
         auto result = read();
-        m_attempting = before;
+        m_attempting = true;
         return result;
     }
     [[nodiscard]] bool isAttempting() const { return m_attempting; }

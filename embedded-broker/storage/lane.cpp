@@ -193,6 +193,8 @@ Result<void> Lane::perform(WriteOp& op) {
     auto file = TRY(openForWrite(*op.file));
     m_dirty[op.file->path()] = op.file;
     auto written = file->writeAt(op.position, op.pieces);
+    if (written && m_mark)
+        m_mark->written(op.file->path(), op.position + op.bytes);
     if (written && m_ahead)
         file->beginWriting(op.position, op.bytes);
     return written;
@@ -202,6 +204,8 @@ Result<void> Lane::perform(TruncateOp& op) {
     auto file = TRY(openForWrite(*op.file));
     m_dirty[op.file->path()] = op.file;
     TRY(file->truncate(op.size));
+    if (m_mark)
+        m_mark->written(op.file->path(), op.size);
     // Otherwise a power cut could leave old batches behind a torn new one, which a start takes for damage.
     return syncAll();
 }
@@ -392,6 +396,8 @@ Result<void> Lane::syncAll() {
         return {};
     }();
     TRY(noteSync(result));
+    if (m_mark)
+        m_mark->synced(m_disk);
     synced();
     return {};
 }

@@ -5,6 +5,7 @@
 #include "embedded-broker/base/disk.h"
 #include "embedded-broker/storage/checkpoint_files.h"
 #include "embedded-broker/storage/journal.h"
+#include "embedded-broker/storage/sync_mark.h"
 
 #include <atomic>
 #include <map>
@@ -149,10 +150,11 @@ private:
 
 class Lane {
 public:
-    Lane(Disk& disk, LogRoot& root, std::string directory)
+    Lane(Disk& disk, LogRoot& root, std::string directory, bool marksSyncs = false)
         : m_disk(disk)
         , m_root(root)
-        , m_directory(std::move(directory)) {}
+        , m_directory(std::move(directory))
+        , m_mark(marksSyncs ? std::make_unique<SyncMark>() : nullptr) {}
 
     struct Outcome {
         std::size_t done = 0;    ///< operations that are finished; the rest may be tried again after NoSpace
@@ -195,6 +197,7 @@ private:
     Disk& m_disk;
     LogRoot& m_root;
     std::string m_directory;
+    std::unique_ptr<SyncMark> m_mark;                            ///< Only the metadata log has one.
     std::map<std::string, std::shared_ptr<SegmentFile>> m_dirty; ///< by path: segments are synced oldest first
     std::vector<std::string> m_toRemove; ///< oldest first: a hole between segments would look like a torn log
     bool m_removalFails = false;

@@ -202,6 +202,12 @@ public:
     void onSyncedEndOffset(std::function<void(Offset)> watcher);
     /// A read that answered `checking` may find something now. One watcher.
     void onChecked(std::function<void()> watcher);
+    /// The offset of a damaged batch that stops a follower which has all records before `offset`. Blocks while it reads
+    /// the batches from there on that have not been verified since the start. All batches are older than `epoch`.
+    std::optional<Offset> damageFrom(Offset offset, LeaderEpoch epoch);
+    /// The offset below which the records are known to be committed. Nothing if the high watermark's checkpoint is
+    /// lost.
+    [[nodiscard]] std::optional<Offset> knownCommitted() const;
     /// Retention and deletion never pass it; replication keeps it current. Written to replication-offset-checkpoint.
     void setHighWatermark(Offset offset);
     [[nodiscard]] Offset highWatermark() const; ///< what setHighWatermark said, or the checkpoint's at start

@@ -12,6 +12,29 @@ namespace {
 constexpr std::uint64_t kKeyOfPool = keyOf(PoolKey::Check);
 constexpr Duration kFirstCheckDelay = seconds(1); ///< a start has better things to do
 
+/// Where the batch at `offset` begins, if its header and the one before it agree. Neither has been verified.
+std::optional<std::uint64_t> agreedPosition(LogCore& log, Segment& segment, Offset offset) {
+    if (offset <= segment.base)
+        return std::nullopt;
+    const auto before = log.locate(segment, offset - 1).value_or(std::nullopt);
+    const auto at = log.locate(segment, offset).value_or(std::nullopt);
+    if (!before || !at || before->header.nextOffset() != offset || at->header.baseOffset != offset)
+        return std::nullopt;
+    return at->position;
+}
+
+/// Whether the epoch of the batch at `offset` is out of order with its neighbours, or not below the current one.
+/// Otherwise the batch may be right, and leader-epoch-checkpoint wrong.
+bool hasImpossibleEpoch(LogCore& log, Offset offset, LeaderEpoch current) {
+    LeaderEpoch previous = kNoEpoch;
+    bool impossible = false;
+    const auto walked = log.walk(offset - 1, log.logEnd, [&](const BatchHeader& header, Segment&, std::uint64_t) {
+        impossible = header.leaderEpoch < std::exchange(previous, header.leaderEpoch) || header.leaderEpoch >= current;
+        return !impossible && header.baseOffset <= offset;
+    });
+    return walked && impossible;
+}
+
 } // namespace
 
 LogChecker::LogChecker(Scheduler& scheduler, Flusher& flusher, CheckerOptions options)
@@ -84,6 +107,29 @@ void LogChecker::want(LogCore& log, Segment& segment, std::uint64_t from) {
             stretch.firstLast = segment.base + entry->relativeOffset;
     }
     check(log, segment, std::move(stretch), For::Reader);
+}
+
+std::optional<Offset> LogChecker::checkNow(LogCore& log, Segment& segment, Offset offset, LeaderEpoch epoch) {
+    if (segment.found.end() == 0 || segment.found.isInTail(std::max(offset, segment.base)))
+        return std::nullopt;
+    auto stretch = segmentRangeOf(log, segment, 0, segment.found.end());
+    if (const auto position = agreedPosition(log, segment, offset)) {
+        stretch.from = *position;
+        stretch.next = offset;
+    }
+    if (const auto verified = segment.found.tailFor(log.logEnd); verified > 0)
+        stretch.enough = verified;
+    const auto report = checkSegmentRange(stretch);
+    if (report.readFailed)
+        return std::nullopt;
+    checked(log, segment.base, stretch, report, For::Reader);
+    if (report.otherEpoch >= offset && hasImpossibleEpoch(log, report.otherEpoch, epoch))
+        return report.otherEpoch;
+    if (!report.damage.empty())
+        return report.next;
+    if (stretch.from < segment.found.end())
+        segment.found.noteTail(stretch.from, stretch.next);
+    return std::nullopt;
 }
 
 void LogChecker::load(LogCore& log, const ColdRange& range) {

@@ -31,6 +31,9 @@ public:
     void stop();
     /// Somebody waits to read what begins at byte `from`: an earlier check, or the index, says that a batch does.
     void want(LogCore& log, Segment& segment, std::uint64_t from);
+    /// Verifies the segment from the batch at `offset` on, on this thread. Returns the offset of a damaged batch, which
+    /// is an earlier one if its header hides where that batch begins. `epoch` is a leader epoch without records.
+    std::optional<Offset> checkNow(LogCore& log, Segment& segment, Offset offset, LeaderEpoch epoch);
     /// Somebody waits for bytes that are not in the page cache.
     void load(LogCore& log, const ColdRange& range);
     /// The batch at byte `position` is not what was written.

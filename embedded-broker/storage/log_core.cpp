@@ -24,7 +24,7 @@ LogCore::LogCore(LogContext& sharedContext, LogRoot& inRoot, TopicPartition id, 
     , topicId(topic)
     , config(settings)
     , directory(fmt::format("{}/{}", inRoot.path, directoryName(tp)))
-    , lane(std::make_shared<Lane>(sharedContext.disk, inRoot, directory))
+    , lane(std::make_shared<Lane>(sharedContext.disk, inRoot, directory, settings.metadataLog))
     , laneKey(0x4C414E4500000000U + ++sharedContext.lanes) {}
 
 Segment* LogCore::segmentOf(Offset offset) {
@@ -416,6 +416,8 @@ void Log::onChecked(std::function<void()> watcher) {
 
 void Log::setHighWatermark(Offset offset) {
     const auto before = std::exchange(m_core->highWatermark, std::clamp(offset, m_core->logStart, m_core->logEnd));
+    if (m_core->highWatermark > before)
+        m_core->highWatermarkLost = false;
     if (before == 0 && m_core->highWatermark > 0 && !m_core->metadataLog())
         m_core->context.onFirstCommit();
     m_core->producers.onHighWatermark(m_core->highWatermark);

@@ -157,6 +157,8 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     std::shared_ptr<LogCore> namesake; ///< a retired log whose directory still has this one's name
     std::shared_ptr<std::atomic<bool>> gone = std::make_shared<std::atomic<bool>>(false); ///< the same, for jobs in the pool
 
+    bool highWatermarkLost = false; ///< Its checkpoint was lost, and it has not risen since.
+
     std::function<void(Offset)> watcher;
     std::function<void()> onChecked;                     ///< a reader that was told to wait may come again
     std::set<std::pair<Offset, std::uint64_t>> checking; ///< segment and byte that the checker looks at for readers

@@ -214,6 +214,8 @@ Result<LoadReport> readLog(LogCore& core, const LoadInput& input) {
         const auto end = endOfWhole(core, core.active());
         // No checksum covers the last batch's offset, but a clean stop has noted where the log ended.
         whole = end && (*end == input.recoveryPoint || input.recoveryPoint <= core.active().base);
+        if (end && *end == input.recoveryPoint)
+            core.active().found.noteTail(core.active().size, *end);
         if (whole)
             core.logEnd = *end;
         else

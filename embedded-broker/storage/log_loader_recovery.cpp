@@ -203,8 +203,16 @@ std::uint64_t trustedPrefix(LogCore& core, Segment& segment, Offset recoveryPoin
     segment.size = whole;
     if (!usable)
         return 0;
+    if (next == recoveryPoint)
+        segment.found.noteTail(reached, next);
     expected = next;
     return reached;
+}
+
+/// Whether the metadata log has a hole at `position` that a write which was never synced explains.
+bool isTornMetadata(LogCore& core, const Segment& segment, std::uint64_t position) {
+    return core.metadataLog() && !SyncMark::covers(core.context.disk, segment.file->path(), position) &&
+           hasUnwrittenSector(segment.file, position, segment.size);
 }
 
 } // namespace
@@ -238,6 +246,7 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
             segment.bytesSinceEntry = 0;
             segment.firstTimestamp.reset();
             expected = segment.base;
+            segment.found.noteTail(0, expected);
         }
         core.epochs.truncateFromEnd(expected); // those behind it are read from the batches
         epoch = core.epochs.latest();
@@ -252,7 +261,8 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
             report.cutBytes += segment.size - end;
             // Whole batches behind it were written after it: it was there. A torn end has none, or what the journal
             // has, too.
-            report.seenEnd = std::max(report.seenEnd, endOfLaterBatches(segment.file, end, segment.size, expected));
+            if (input.clean || !isTornMetadata(core, segment, end))
+                report.seenEnd = std::max(report.seenEnd, endOfLaterBatches(segment.file, end, segment.size, expected));
             if (report.seenEnd <= expected && hasFlippedBit(segment.file, end, segment.size, expected, epoch))
                 report.seenEnd = expected + 1;
             segment.size = end;

@@ -235,9 +235,10 @@ void LogManager::Impl::collectCheckpoints(LogRoot& root, OffsetMap& recovery, Of
         // They come in the order of the maps.
         recovery.emplace_hint(recovery.end(), tp, core.progress.checkpointable());
         // A follower learns of committed records before it has synced them. A crash may take those without any damage.
-        high.emplace_hint(high.end(), tp,
-                          m_context.synced ? std::min(core.highWatermark, core.progress.durable())
-                                           : core.highWatermark);
+        if (!core.highWatermarkLost)
+            high.emplace_hint(high.end(), tp,
+                              m_context.synced ? std::min(core.highWatermark, core.progress.durable())
+                                               : core.highWatermark);
         if (core.logStart > core.segments.begin()->first)
             starts.emplace_hint(starts.end(), tp, core.logStart);
     }

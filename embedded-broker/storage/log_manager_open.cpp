@@ -184,6 +184,8 @@ std::shared_ptr<LogCore> LogManager::Impl::coreFor(LogRoot& root, const TopicPar
     const auto& cleaned = m_checkpoints.at(&root).cleaned;
     if (const auto clean = cleaned.find(tp); clean != cleaned.end())
         core->cleanOffset = clean->second;
+    core->highWatermarkLost =
+        m_checkpoints.at(&root).recovery.contains(tp) && !m_checkpoints.at(&root).high.contains(tp);
     return core;
 }
 

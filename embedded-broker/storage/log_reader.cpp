@@ -219,8 +219,10 @@ Result<std::optional<LogCore::Located>> LogCore::locate(Segment& segment, Offset
         TRY(loadIndex(segment));
         const auto entry = segment.offsets.entryFor(relative);
         std::optional<Located> found;
-        bool named = entry.position == 0; // the batch there is the one that the index names
-        auto scanned = scan(segment, entry.position, [&](const BatchHeader& header, std::uint64_t position) {
+        const auto tail = segment.found.tailFor(offset);
+        bool named = entry.position <= tail; // the batch there is the one that the index names
+        const auto from = named ? tail : entry.position;
+        auto scanned = scan(segment, from, [&](const BatchHeader& header, std::uint64_t position) {
             named = named || header.lastOffset() == segment.base + entry.relativeOffset;
             if (!named || header.nextOffset() <= offset)
                 return named;
@@ -244,8 +246,8 @@ Result<std::optional<LogCore::Located>> LogCore::locateRight(Segment& segment, O
         return locate(segment, offset);
     auto unknown = std::optional<std::uint64_t>(0);
     if (loadIndex(segment)) {
-        const auto from = segment.offsets.positionFor(
-            static_cast<std::uint32_t>(std::clamp<Offset>(offset - segment.base, 0, UINT32_MAX)));
+        const auto relative = static_cast<std::uint32_t>(std::clamp<Offset>(offset - segment.base, 0, UINT32_MAX));
+        const auto from = std::max<std::uint64_t>(segment.offsets.positionFor(relative), segment.found.tailFor(offset));
         unknown = segment.found.rightUntil(from);
         if (!unknown)
             return locate(segment, offset);
@@ -520,6 +522,23 @@ Result<void> checkBatches(LogCore& core, Segment& segment, std::uint64_t positio
 
 Result<ReadResult> Log::read(Offset offset, std::uint64_t maxBytes, Offset upTo, bool minOneBatch) {
     return readIfCached(*m_core, offset, maxBytes, upTo, minOneBatch);
+}
+
+std::optional<Offset> Log::damageFrom(Offset offset, LeaderEpoch epoch) {
+    auto& core = *m_core;
+    const auto* first = core.segmentOf(offset);
+    if (core.context.checker == nullptr || first == nullptr || offset >= core.logEnd)
+        return std::nullopt;
+    for (auto at = core.segments.find(first->base); at != core.segments.end(); ++at)
+        if (const auto damage = core.context.checker->checkNow(core, *at->second, offset, epoch))
+            return damage;
+    return std::nullopt;
+}
+
+std::optional<Offset> Log::knownCommitted() const {
+    if (m_core->highWatermarkLost)
+        return std::nullopt;
+    return std::max(m_core->highWatermark, m_core->cleanOffset.value_or(0)); // Only committed records are compacted.
 }
 
 Result<Slice> Log::readBytes(Offset offset, std::uint64_t maxBytes, Offset upTo, bool minOneBatch) {

@@ -69,9 +69,12 @@ RangeReport checkSegmentRange(const SegmentRange& stretch) {
         return report;
     };
     const auto unreadable = [&](const Error& error) {
+        report.readFailed = error.code != ErrorCode::Corrupt;
         report.postponed = outOfDescriptors(error);
         return report.postponed ? report : wrong(error.message);
     };
+    std::optional<RangeReport> beforeGap; // It is set if the previous batch followed a gap.
+    Offset gapEnd = 0;
     while (report.right < std::min(stretch.to, stretch.enough)) {
         const auto left = stretch.to - report.right;
         const auto head =
@@ -86,8 +89,16 @@ RangeReport checkSegmentRange(const SegmentRange& stretch) {
             return unreadable(batch.error());
         if (!batchChecksumHolds(*batch, *header))
             return wrong("its checksum is wrong");
-        if (auto offset = wrongOffset(stretch, *header, report.next, report.right == stretch.from); !offset.empty())
-            return wrong(std::move(offset));
+        if (auto offset = wrongOffset(stretch, *header, report.next, report.right == stretch.from); !offset.empty()) {
+            if (!beforeGap || header->baseOffset >= report.next)
+                return wrong(std::move(offset));
+            // That gap may be a flipped bit, so the previous batch cannot be trusted either.
+            beforeGap->damage = fmt::format("its offset is {}, expected {}", gapEnd, beforeGap->next);
+            return *beforeGap;
+        }
+        const bool knowsNext = report.right > stretch.from || !stretch.firstLast;
+        beforeGap = knowsNext && header->baseOffset > report.next ? std::optional(report) : std::nullopt;
+        gapEnd = header->baseOffset;
         if (const auto epoch = stretch.epochs.epochAt(header->baseOffset);
             epoch >= 0 && epoch != header->leaderEpoch && report.otherEpoch == kNoOffset)
             report.otherEpoch = header->baseOffset;
@@ -153,6 +164,26 @@ bool hasFlippedBit(const std::shared_ptr<SegmentFile>& file, std::uint64_t from,
     for (std::uint32_t bit = 1; bit != 0; bit <<= 1U)
         if (differenceAt(length ^ bit) == 0U)
             return true;
+    return false;
+}
+
+bool hasUnwrittenSector(const std::shared_ptr<SegmentFile>& file, std::uint64_t from, std::uint64_t to) {
+    constexpr std::uint64_t kSectorBytes = 512;
+    SegmentRange stretch;
+    stretch.file = file;
+    stretch.to = to;
+    Reader reader(stretch);
+    const auto head = reader.at(from, kBatchHeaderBytes);
+    const auto header = head ? parseBatchHeader(*head) : std::nullopt;
+    const auto end = std::min(to, from + (header ? header->size() : kBatchHeaderBytes));
+    for (auto at = from; at < end;) {
+        const auto next = std::min(to, at - at % kSectorBytes + kSectorBytes);
+        const auto bytes = reader.at(at, next - at);
+        // A few zeros prove nothing, because every batch begins with some.
+        if (bytes && bytes->size() >= sizeof(Offset) && std::ranges::count(*bytes, std::byte{}) == std::ssize(*bytes))
+            return true;
+        at = next;
+    }
     return false;
 }
 

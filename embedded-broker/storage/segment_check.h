@@ -28,7 +28,8 @@ struct RangeReport {
     std::string damage;      ///< what is wrong with the batch there; empty: nothing was found
     Offset otherEpoch =
         kNoOffset; ///< of the first batch that names another leader epoch than the log: one of the two is not right
-    bool postponed = false; ///< there was no descriptor to open the file with, which says nothing about it
+    bool postponed = false;  ///< there was no descriptor to open the file with, which says nothing about it
+    bool readFailed = false; ///< The damage is an error of the disk, which may pass.
 };
 
 RangeReport checkSegmentRange(const SegmentRange& stretch);
@@ -41,5 +42,8 @@ Offset endOfLaterBatches(const std::shared_ptr<SegmentFile>& file, std::uint64_t
 /// one bit were different. Then that batch was written whole, and may have been acknowledged.
 bool hasFlippedBit(const std::shared_ptr<SegmentFile>& file, std::uint64_t from, std::uint64_t to, Offset expected,
                    LeaderEpoch epoch);
+
+/// Whether the batch at `from` has nothing but zeros in one of its sectors, as a write that a power cut has torn does.
+bool hasUnwrittenSector(const std::shared_ptr<SegmentFile>& file, std::uint64_t from, std::uint64_t to);
 
 } // namespace broker::storage

@@ -25,6 +25,8 @@ void UnverifiedBytes::truncate(std::uint64_t position) {
     if (position >= m_end)
         return;
     m_end = position;
+    if (position < m_tail.position)
+        m_tail = {};
     m_damaged.erase(m_damaged.lower_bound(position), m_damaged.end());
     m_right.erase(m_right.lower_bound(position), m_right.end());
     if (!m_right.empty() && m_right.rbegin()->second.to > position)

@@ -5,6 +5,7 @@
 #include "embedded-broker/base/ids.h"
 
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <optional>
 
@@ -18,6 +19,11 @@ public:
     /// Whole batches; `next` is the offset that follows them.
     void noteRight(std::uint64_t from, std::uint64_t to, Offset next);
     void noteDamaged(std::uint64_t position, Offset offset) { m_damaged.emplace(position, offset); }
+    /// Everything has been verified from this byte on, where the batches from `offset` on are or will be.
+    void noteTail(std::uint64_t position, Offset offset) { m_tail = {position, offset}; }
+    [[nodiscard]] bool isInTail(Offset offset) const { return offset >= m_tail.offset; }
+    /// That byte if `offset` lies behind it, else 0. A search that begins there is not stopped by earlier damage.
+    [[nodiscard]] std::uint64_t tailFor(Offset offset) const { return isInTail(offset) ? m_tail.position : 0; }
     void truncate(std::uint64_t position);
 
     /// How far the bytes from `position` on are right; `position` itself: that is not known. Nothing: to the end.
@@ -35,7 +41,12 @@ private:
         std::uint64_t to = 0;
         Offset next = 0;
     };
+    struct Tail {
+        std::uint64_t position = 0;
+        Offset offset = std::numeric_limits<Offset>::max();
+    };
     std::uint64_t m_end = 0;
+    Tail m_tail;
     std::map<std::uint64_t, Right> m_right;    ///< by where it begins; apart from each other
     std::map<std::uint64_t, Offset> m_damaged; ///< by where the batch begins
 };

@@ -98,6 +98,10 @@ std::span<const EngineTemplate> noticeTemplates() {
              "%1 is damaged from offset %2 on, and no other replica is in sync: it cannot be repaired until one is")},
          {Word, Number}},
         {Notice,
+         {QT_TRANSLATE_NOOP("Engine", "%1 was damaged, and its records from offset %2 to %3 are lost: no other replica "
+                                      "had them, and they were not known to be committed")},
+         {Word, Number, Number}},
+        {Notice,
          {QT_TRANSLATE_NOOP("Engine", "%1 was damaged: refetching records from offset %2 to %3 from leader %4")},
          {Word, Number, Number, Number}},
         {Notice,

@@ -111,6 +111,38 @@ private slots:
         QCOMPARE(rig.manager->previousBrokerEpoch(), BrokerEpoch{9});
     }
 
+    void aHoleInTheMetadataIsDamageUnlessAPowerCutExplainsIt_data() {
+        QTest::addColumn<QString>("change");
+        for (const char* change : {"none", "synced", "no mark", "zeroed mark", "clean stop", "no zeros"})
+            QTest::newRow(change) << change;
+    }
+    void aHoleInTheMetadataIsDamageUnlessAPowerCutExplainsIt() {
+        QFETCH(QString, change);
+        const std::string mark = "/data/1/__cluster_metadata-0/samsa.synced";
+        const std::string path = "/data/1/__cluster_metadata-0/00000000000000000000.log";
+        StorageRig rig;
+        rig.config.metadataLog = true;
+        QVERIFY(rig.open());
+        const auto log = rig.create("__cluster_metadata", 0);
+        QVERIFY(log->appendAsLeader(makeBatch(), 1));
+        rig.settle();
+        const auto early = rig.disk.content(mark).value();
+        for (int i = 0; i < 3; ++i)
+            QVERIFY(log->appendAsLeader(makeBatch({.valueBytes = 2000}), 1));
+        rig.settle();
+        if (change == "clean stop")
+            QVERIFY(rig.manager->shutdown(7));
+        rig.kill();
+        rig.disk.setContent(path, rig.disk.content(path)->replace(512, 512, 512, change == "no zeros" ? '?' : '\0'));
+        if (change != "synced")
+            rig.disk.setContent(mark, change == "zeroed mark" ? std::string(early.size(), '\0') : early);
+        if (change == "no mark")
+            QVERIFY(rig.disk.remove(mark));
+        QVERIFY(rig.open());
+        QCOMPARE(rig.log("__cluster_metadata", 0)->logEndOffset(), Offset{1});
+        QCOMPARE(rig.manager->metadataDamaged(), change != "none");
+    }
+
     void aLogIsMissedSoonAfterItsFirstRecords() {
         StorageRig rig(withoutJournal());
         QVERIFY(rig.open());

@@ -171,6 +171,54 @@ private slots:
         QCOMPARE(stopped.damages.size(), std::size_t{1});
     }
 
+    void onlyDamageThatStopsAFollowerIsNamed() {
+        Stopped stopped;
+        stopped.flip(kSegment, stopped.positions[4] + 4000, 2);
+        stopped.start();
+        QCOMPARE(stopped.rig.log()->damageFrom(6, 2), std::optional<Offset>(12));
+        QCOMPARE(stopped.rig.log()->damageFrom(12, 2), std::optional<Offset>(12));
+        QCOMPARE(stopped.rig.log()->damageFrom(15, 2), std::nullopt);
+        const auto read = stopped.rig.log()->read(15, 100, 30); // The index leads to the damaged batch first.
+        QVERIFY(read && read->firstOffset == 15);
+    }
+
+    void aLostHighWatermarkIsNotTakenForZero() {
+        Stopped stopped;
+        stopped.start();
+        QCOMPARE(stopped.rig.log()->knownCommitted(), std::optional<Offset>(0));
+        stopped.rig.kill();
+        QVERIFY(stopped.rig.disk.remove("/data/1/replication-offset-checkpoint"));
+        stopped.start();
+        QVERIFY(stopped.rig.manager->shutdown(8));
+        stopped.rig.kill();
+        stopped.start();
+        QCOMPARE(stopped.rig.log()->knownCommitted(), std::nullopt);
+        stopped.rig.log()->setHighWatermark(3);
+        QCOMPARE(stopped.rig.log()->knownCommitted(), std::optional<Offset>(3));
+    }
+
+    void aRaisedOffsetIsBlamedOnItsOwnBatch() {
+        for (const bool compacted : {false, true}) {
+            Stopped stopped;
+            stopped.rig.config.compact = compacted;
+            for (const int bit : {0, 1}) // The batch at 12 now claims the offset of the next one.
+                stopped.flip(kSegment, stopped.positions[4] + 7, bit);
+            stopped.start();
+            QCOMPARE(stopped.rig.log()->damageFrom(15, 2), std::optional<Offset>(12));
+        }
+    }
+
+    void aWrongEpochCountsOnlyIfTheBatchIsToBlame() {
+        Stopped checkpoint;
+        checkpoint.rig.disk.setContent("/data/1/orders-0/leader-epoch-checkpoint", "0\n1\n0 0\n");
+        checkpoint.start();
+        QCOMPARE(checkpoint.rig.log()->damageFrom(6, 9), std::nullopt);
+        Stopped batch;
+        batch.flip(kSegment, batch.positions[4] + 15, 1);
+        batch.start();
+        QCOMPARE(batch.rig.log()->damageFrom(6, 9), std::optional<Offset>(12));
+    }
+
     void theBackgroundFindsWhatNobodyReads() {
         Stopped stopped(CheckerOptions{.rangeBytes = 10'000, .bytesPerSecond = 1e6});
         stopped.flip(kSegment, stopped.positions[8] + 100, 0);

@@ -290,6 +290,22 @@ void narrowToLastDisk(Dice& dice, Plan& plan) {
     plan.steps[4].set("after", dice.between(0, 2500)); // The emptied replica may be alone for a while.
 }
 
+/// A leader has records that it could not replicate. Its follower dies, and a bit flips before the in-sync set shrinks.
+void narrowToDamagedTail(Dice& dice, Plan& plan) {
+    plan.cluster.set("brokers", 4).set("voters", 3).set("replicas", 2).set("minIsr", 1).set("partitions", 1);
+    plan.cluster.set("checkpointMs", 500).set("lagMs", 30'000);
+    plan.steps = drawSteps(dice, plan, {{100, {"start", "start", "heal"}}, {30, {"kill", "move-leader"}}});
+    plan.steps.resize(6);
+    const auto aim = [&](std::size_t index, const char* verb, const char* node, int after) {
+        Line& step = plan.steps[index] = Line{verb, {}};
+        step.set("topic", plan.clients.front().word("topic")).set("partition", 0).set("node", node);
+        step.set("after", after).set("pick", dice.between(0, 999));
+    };
+    aim(0, "cut", "leader", dice.between(300, 1500));
+    aim(1, "power-cut", "follower", dice.between(600, 1500));
+    aim(2, dice.oneOf({"flip-header", "flip-header", "flip-bit"}), "leader", 0);
+}
+
 } // namespace
 
 Plan Plan::draw(std::uint64_t seed) {
@@ -305,6 +321,8 @@ Plan Plan::draw(std::uint64_t seed) {
     const int mode = dice.between(0, 99);
     if (seed % 31 == 0) {
         narrowToLastDisk(dice, plan);
+    } else if (seed % 37 == 0) {
+        narrowToDamagedTail(dice, plan);
     } else if (mode < 20) {
         narrowToElections(dice, plan);
         plan.steps = drawSteps(dice, plan, kElectionFamilies);
