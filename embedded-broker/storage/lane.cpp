@@ -20,7 +20,8 @@ constexpr std::array<std::string_view, 4> kLogThenIndexes{".log", ".txnindex", "
 /// What a start makes again, or does without: no record depends on it.
 bool dispensable(const DiskOp& op) {
     const auto* put = std::get_if<PutFileOp>(&op);
-    return (put && !put->durable) || std::holds_alternative<CleanOffsetOp>(op);
+    const auto* clean = std::get_if<CleanOffsetOp>(&op);
+    return (put && !put->durable) || (clean && !clean->allowsGaps);
 }
 
 /// The system hands out the lowest free descriptor, so segments that stay open take at most half of all. The rest is

@@ -116,6 +116,7 @@ struct CleanOffsetOp {
     TopicPartition tp;
     Offset offset = 0;
     std::shared_ptr<std::atomic<bool>> gone;
+    bool allowsGaps = false; ///< The log is about to get a gap, which a start would take for damage without this entry.
 };
 using DiskOp = std::variant<MakeLogOp, WriteOp, TruncateOp, PutFileOp, RemoveFilesOp, BarrierOp, RetireOp, SwapOp, CleanOffsetOp>;
 

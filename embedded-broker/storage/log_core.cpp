@@ -216,10 +216,10 @@ void LogCore::store(const BatchHeader& header, Slice head, Slice rest, const std
 }
 
 void LogCore::allowGaps() {
-    if (!cleanOffset) {
-        cleanOffset = logStart;
-        pending.emplace_back(CleanOffsetOp{tp, logStart, gone});
-    }
+    if (std::exchange(gapsAllowed, true))
+        return;
+    cleanOffset = cleanOffset.value_or(logStart); // A full disk may have kept an earlier one out of the checkpoint.
+    pending.emplace_back(CleanOffsetOp{tp, *cleanOffset, gone, true});
 }
 
 void LogCore::expectGap() {

@@ -165,6 +165,7 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     bool loading = false;                                ///< cold data, for a reader
 
     // --- compaction (cleaner.h)
+    bool gapsAllowed = false;                   ///< allowGaps() has queued its entry.
     std::optional<Offset> cleanOffset;          ///< below it the log is clean: cleaner-offset-checkpoint; nothing = never cleaned
     std::uint64_t cuts = 0;                     ///< rises with each truncation: what a cleaner read before is void
     std::optional<SegmentSwap> swap;            ///< in the lane, or on its way there

@@ -210,6 +210,7 @@ Result<void> Log::truncateFullyAndStartAt(Offset offset) {
     core.logStart = core.logEnd = core.highWatermark = offset;
     core.progress.emptied(offset);
     core.cleanOffset.reset();
+    core.gapsAllowed = false;
     for (auto* job : {&core.laneJob, &core.journalJob, &core.syncJob}) {
         if (job->has_value())
             (*job)->end = 0;
