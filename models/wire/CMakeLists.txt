@@ -12,4 +12,4 @@ samsa_qt_library(models_wire
     share_deliveries.cpp maintenance_tiers.cpp bulk_topic_client.cpp batch_writer.cpp
   LINKS models_base models_client models_network Qt6::Core Qt6::Network
   PRIVATE_LINKS broker_protocol broker_security OpenSSL::SSL OpenSSL::Crypto ${gssapi})
-samsa_cold(models_wire EXCEPT native_scan_worker.cpp wire_queries.cpp)
+samsa_cold(models_wire EXCEPT fetched_records.cpp native_scan_worker.cpp wire_queries.cpp)
