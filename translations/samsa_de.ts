@@ -10638,7 +10638,7 @@
   <message><source>Null or missing</source>
     <translation>Null oder fehlt</translation></message>
   <message><source>Offsets of partition</source>
-    <translation>Offsets der Partition</translation></message>
+    <translation>Offsets Part.</translation></message>
   <message><source>Read about so many of the newest messages.</source>
     <translation>Liest etwa so viele der neuesten Nachrichten.</translation></message>
   <message><source>Read all messages that are not in remote storage.</source>
@@ -10678,7 +10678,7 @@
   <message><source>tombstone</source>
     <translation>Tombstone</translation></message>
   <message><source>up to %1</source>
-    <translation>bis zu %1</translation></message>
+    <translation>bis %1</translation></message>
 </context>
 <context>
   <name>Prometheus</name>
@@ -14498,7 +14498,7 @@
   <message><source>Note</source>
     <translation>Hinweis</translation></message>
   <message><source>Passed by</source>
-    <translation>Passiert von</translation></message>
+    <translation>Gelesen von</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Topic</source>
@@ -25091,7 +25091,7 @@
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
   <message><source>Such as 2 h ago</source>
-    <translation>Etwa vor 2 h</translation></message>
+    <translation>z. B. vor 2 h</translation></message>
   <message><source>The ID could not be followed</source>
     <translation>Die ID ließ sich nicht verfolgen</translation></message>
   <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>

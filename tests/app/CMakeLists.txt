@@ -13,8 +13,8 @@ if(TARGET app_desktop)
     "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_operator_tasks_test samsa samsa-broker)
   set_tests_properties(app_operator_tasks_test PROPERTIES DISABLED TRUE) # tests/compatibility/run --only tasks
-  samsa_test(app_workspace_test LABEL cluster TIMEOUT 400 SOURCES every_page_test.cpp sql_page_test.cpp tab_walk_test.cpp workspace_test.cpp ../ui/walk/faults.cpp
-    LIBS app_desktop samsa_translations test_cluster_home test_socks WIDGETS)
+  samsa_test(app_workspace_test LABEL cluster TIMEOUT 400 SOURCES every_page_test.cpp sql_page_test.cpp tab_walk_test.cpp workspace_test.cpp
+    LIBS app_desktop test_layout test_cluster_home test_socks WIDGETS)
   target_compile_definitions(app_workspace_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
     "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_workspace_test samsa samsa-broker)

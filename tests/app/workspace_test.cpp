@@ -3,6 +3,7 @@
 #include "tests/support/socks_server.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/walk/faults.h"
+#include "tests/ui/walk/in_german.h"
 #include "tests/ui/walk/long_english.h"
 #include "ui/widgets/notice_bar.h"
 
@@ -180,11 +181,21 @@ private slots:
     }
 
     /// The walk in tests/ui cannot show what needs a real cluster: search results, previews and plans.
+    void resultsAndPlansFitASmallWindow_data() {
+        QTest::addColumn<bool>("isGerman");
+        QTest::newRow("long English") << false;
+        QTest::newRow("German") << true;
+    }
     void resultsAndPlansFitASmallWindow() {
-        tests::WorkspaceRig::attempt([](tests::WorkspaceRig& rig) {
+        QFETCH(bool, isGerman);
+        tests::WorkspaceRig::attempt([isGerman](tests::WorkspaceRig& rig) {
             const QString key = rig.startCluster(u"small"_s);
             tests::LongEnglish longer(&rig.english());
-            QCoreApplication::installTranslator(&longer);
+            std::optional<tests::InGerman> german;
+            if (isGerman)
+                german.emplace();
+            else
+                QCoreApplication::installTranslator(&longer);
             rig.openWindow();
             rig.main().resize(1024, 640);
             rig.createTopic(key, u"orders"_s, 3, sampleOrders(100));
@@ -218,6 +229,23 @@ private slots:
             UNTIL(rig.action(u"copy.apply"_s)->isEnabled());
             look(u"plan"_s);
             lookAtDialog(u"copy.command"_s);
+            rig.createTopic(key, u"orders.DLT"_s, 1);
+            rig.kcat(
+                key,
+                u"-P -t orders.DLT -H __connect.errors.topic=orders -H __connect.errors.exception.class.name=org.example.InvalidTotalException"_s
+                    .split(u' '),
+                sampleOrders(9));
+            for (const auto& place : QList<ui::shell::Location>{
+                     {key, u"profile"_s, u"orders"_s, {}},
+                     {key, u"deadletters"_s, u"orders"_s, {}},
+                     {key, u"trace"_s, {}, {{u"text"_s, u"A-7"_s}, {u"do"_s, u"run"_s}}},
+                     {key, u"sql"_s, {}, {{u"sql"_s, u"SELECT partition, offset, total FROM orders"_s}}}}) {
+                rig.main().goInNewTab(place);
+                if (place.kind == u"sql")
+                    rig.trigger(u"sql.run"_s);
+                UNTIL(tests::filledTables(rig.main().page()) > 0 && rig.main().page()->workInProgress().isEmpty());
+                look(place.kind);
+            }
             if (!faults.isEmpty())
                 throw tests::Stuck{faults.join(u'\n')};
         });

@@ -120,7 +120,7 @@ void SettingsEditor::fit() {
         return; // widths that somebody gave stay
     m_fitted = name;
     m_table->setNarrow({{QStringLiteral("name"), name}, {QStringLiteral("meaning"), kMeaningAtLeast}},
-                       {QStringLiteral("meaning")});
+                       {QStringLiteral("meaning"), QStringLiteral("source")});
     m_table->setInitialWidths({{QStringLiteral("name"), name},
                                {QStringLiteral("now"), room >= theme::scaled(this, kWide) ? 150 : 110},
                                {QStringLiteral("new"), 110},

@@ -60,11 +60,12 @@ void ResultsCard::showFailure(const models::Error& error) {
 
 widgets::PlainTableView* ResultsCard::addTable(const QString& title, const models::PlainTable& table) {
     constexpr int kColumnWidth = 140;
+    constexpr int kNumberWidth = 190; // A BIGINT is often an ID, which must not be abbreviated.
     auto* view = new widgets::PlainTableView(title, table, {}, {}, m_tables);
     QHash<QString, int> widths;
     QString last;
     for (const auto& column : table.columns) {
-        widths.insert(column.id, kColumnWidth);
+        widths.insert(column.id, column.numeric ? kNumberWidth : kColumnWidth);
         last = column.shownAtFirst ? column.id : last;
     }
     view->setInitialWidths(widths, last);

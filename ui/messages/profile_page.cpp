@@ -83,7 +83,7 @@ QWidget* ProfilePage::makeContent() {
     auto* fieldCard = new widgets::Card(tr("Fields"), {}, content);
     m_fields =
         addTable(fieldCard, tr("Fields"), m_profile.fieldTable(),
-                 {{u"field"_s, 150}, {u"types"_s, 90}, {u"nullShare"_s, 120}, {u"distinct"_s, 80}}, u"mostFrequent"_s);
+                 {{u"field"_s, 150}, {u"types"_s, 70}, {u"nullShare"_s, 110}, {u"distinct"_s, 80}}, u"mostFrequent"_s);
     m_valueCard = new widgets::Card(tr("Most frequent values"), {}, content);
     m_valueCard->keepNoteInHead();
     m_values =

@@ -41,10 +41,14 @@ void TableView::measureTexts() {
         if (is(models::SnapshotTableModelBase::NumericRole) || is(models::SnapshotTableModelBase::PictureRole))
             continue;
         QString longest;
+        int longestRow = 0;
         for (int row = 0; row < rows->rowCount(); row += step)
-            if (QString text = rows->index(row, column).data().toString(); text.size() > longest.size())
+            if (QString text = rows->index(row, column).data().toString(); text.size() > longest.size()) {
                 longest = std::move(text);
-        const CellStyle look = m_cellStyle && rows->rowCount() > 0 ? m_cellStyle(rows->index(0, column)) : CellStyle{};
+                longestRow = row;
+            }
+        const CellStyle look =
+            m_cellStyle && rows->rowCount() > 0 ? m_cellStyle(rows->index(longestRow, column)) : CellStyle{};
         const QFontMetrics metrics(t.font(look.face.value_or(column == 0 ? theme::Face::Medium : theme::Face::Text)));
         int& widest = m_texts[column];
         const int text = metrics.horizontalAdvance(longest.left(300)) + 2 * TableDelegate::kCellPad +
@@ -103,13 +107,22 @@ int TableView::widthForColumns() const {
     return viewport()->width() - (m_sized ? 0 : moreButtonWidth());
 }
 
+int TableView::titleWidth(int column) const {
+    const QFontMetrics header(theme::of(this).font(theme::Face::SmallMedium));
+    return header.horizontalAdvance(m_rows->headerData(column, Qt::Horizontal).toString()) + 34;
+}
+
 /// Once the user has chosen the widths, columns come back when there is room, but no others are hidden.
 void TableView::hideColumnsWithoutRoom(const QHash<int, int>& widths) {
     const QList<int> columns = shownColumns();
     const QSet<int> before = std::exchange(m_away, {});
     int needed = std::accumulate(widths.cbegin(), widths.cend(), 0);
     for (const auto& id : std::as_const(m_goFirst)) {
-        if (needed <= viewport()->width())
+        const auto last =
+            std::find_if(columns.rbegin(), columns.rend(), [this](int each) { return !m_away.contains(each); });
+        const int forButton =
+            m_sized || last == columns.rend() ? 0 : titleWidth(*last) + moreButtonWidth() - widths[*last];
+        if (needed + std::max(0, forButton) <= viewport()->width())
             break;
         for (const int column : columns)
             if (columnId(column) == id && !m_kept.contains(id) && (!m_sized || before.contains(column))) {
@@ -147,10 +160,6 @@ void TableView::fitColumns() {
     m_fitting = true;
     QList<int> columns = shownColumns();
     const double scale = std::max(1.0, theme::of(this).textScale);
-    const QFontMetrics header(theme::of(this).font(theme::Face::SmallMedium));
-    const auto titleWidth = [&](int column) {
-        return header.horizontalAdvance(m_rows->headerData(column, Qt::Horizontal).toString()) + 34;
-    };
     int total = 0;
     int spare = 0; ///< what columns could give in a narrow window
     QHash<int, int> wanted, least;
@@ -191,15 +200,18 @@ void TableView::fitColumns() {
         wanted[stretched] -= missing;
     }
     if (!m_sized && !m_away.isEmpty() && !columns.isEmpty()) {
-        // Text may run on beneath the button, so only a title or numbers make the table scroll for it.
+        // The last column must hold its title beside the button. It grows further only where there is room.
         const int last = columns.last();
         int room = viewport()->width();
         for (const int column : columns)
             room -= wanted[column];
-        const bool numeric =
-            m_rows->headerData(last, Qt::Horizontal, models::SnapshotTableModelBase::NumericRole).toBool();
-        const int beside = numeric ? wanted[last] : titleWidth(last);
-        wanted[last] = std::max(wanted[last] + std::clamp(room, 0, moreButtonWidth()), beside + moreButtonWidth());
+        const int button = moreButtonWidth();
+        const int more = std::max(std::clamp(room, 0, button), titleWidth(last) + button - wanted[last]);
+        wanted[last] += more;
+        // If no other column can be hidden, the first one gives up a little rather than let the button cover a title.
+        const int first = columns.first();
+        if (const int excess = more - room; excess > 0 && excess <= button && first != last)
+            wanted[first] = std::max(titleWidth(first), wanted[first] - excess);
     }
     for (const int column : columns)
         if (columnWidth(column) != wanted[column])

@@ -134,6 +134,7 @@ private:
     [[nodiscard]] std::shared_ptr<const Excerpt> excerpt(bool selectedOnly) const;
     [[nodiscard]] static QString textOf(const Excerpt& excerpt, Format format);
     void fitColumns();
+    [[nodiscard]] int titleWidth(int column) const;
     void hideColumnsWithoutRoom(const QHash<int, int>& widths);
     void updateMoreButton();
     [[nodiscard]] int moreButtonWidth() const;

@@ -5,6 +5,7 @@
 #include "tests/support/fake_page_context.h"
 #include "tests/support/operation_rig.h"
 #include "tests/support/test_registry.h"
+#include "tests/ui/walk/in_german.h"
 #include "ui/charts/time_chart.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/theme/style.h"
@@ -125,6 +126,15 @@ private slots:
         const auto* bytesOut = window.charts().at(1);
         QTRY_VERIFY_WITH_TIMEOUT(bytesOut->sourceNote().contains(u"no metric"), kPatienceMs);
         QVERIFY(bytesOut->lines().isEmpty());
+    }
+
+    void thePageFitsASmallWindowInGerman() {
+        const tests::InGerman german;
+        tests::FakePrometheus server;
+        Window window(server.url());
+        window.page->open({u"c-1"_s, u"metrics"_s, u"orders"_s, {}});
+        QVERIFY(window.shows(u"job=\"kafka\""_s));
+        QCOMPARE(tests::faultsInASmallWindow(window.page), QString());
     }
 
     void aSlowServerIsCalledSlowAndHoldsNothingUp() {

@@ -3,6 +3,7 @@
 #include "tests/models/backup/backup_home.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/maintenance/operator_rig.h"
+#include "tests/ui/walk/in_german.h"
 #include "ui/backups/backups_page.h"
 
 #include <QPlainTextEdit>
@@ -76,6 +77,13 @@ private slots:
         flow->undoLast();
         QVERIFY(m_rig->confirm());
         VERIFY_SCRIPT("same $(get orders) 1,2,3,4,5");
+    }
+
+    void itFitsASmallWindowInGerman() {
+        const tests::InGerman german;
+        m_rig->open<RiggedPage>(u"backups"_s);
+        EVENTUALLY(tests::filledTables(m_rig->page) == 2);
+        QCOMPARE(tests::faultsInASmallWindow(m_rig->page), QString());
     }
 };
 

@@ -1,5 +1,5 @@
 samsa_test(ui_connect_test LABEL widgets WIDGETS TIMEOUT 240
-  SOURCES connectors_page_test.cpp connector_editor_test.cpp ../walk/faults.cpp LIBS app_desktop tests_fake_connect)
+  SOURCES connectors_page_test.cpp connector_editor_test.cpp LIBS test_layout app_desktop tests_fake_connect)
 
 # tests/compatibility/connect also runs it against a real worker.
 samsa_test(ui_connect_story_test LABEL cluster WIDGETS TIMEOUT 240

@@ -3,6 +3,7 @@
 #include "tests/support/test_registry.h"
 #include "tests/ui/connect/connect_window.h"
 #include "tests/ui/walk/faults.h"
+#include "tests/ui/walk/in_german.h"
 #include "tests/ui/walk/long_english.h"
 #include "ui/connect/page_specs.h"
 #include "ui/widgets/fields.h"
@@ -281,6 +282,7 @@ private slots:
         QTest::addColumn<QSize>("size");
         QTest::newRow("large") << false << QSize(1440, 900);
         QTest::newRow("small") << true << QSize(1024, 640);
+        QTest::newRow("German") << false << QSize(1024, 640);
     }
     void everyViewFitsItsWindow() {
         QFETCH(bool, isLong);
@@ -289,6 +291,9 @@ private slots:
         tests::LongEnglish longer(&english);
         if (isLong)
             QCoreApplication::installTranslator(&longer);
+        std::optional<tests::InGerman> german;
+        if (QTest::currentDataTag() == "German"_L1)
+            german.emplace();
         const QString name =
             u"<b>orders</b>-to-the-search-index-of-the-european-warehouse-with-a-long-name"_s.remove(u'/');
         FakeConnect worker;

@@ -2,6 +2,7 @@
 #include "tests/support/fake_page_context.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/ksql/ksql_rig.h"
+#include "tests/ui/walk/in_german.h"
 #include "ui/ksql/ksql_page.h"
 #include "ui/widgets/code_editor.h"
 #include "ui/widgets/plan_dialog.h"
@@ -127,6 +128,14 @@ private slots:
         window.page->findChild<ui::widgets::CodeEditor*>()->setText(u"CREATE SINK CONNECTOR c WITH (password='hor"_s);
         QCOMPARE(window.context.tabState(u"ksql.draft"_s).toString(),
                  u"CREATE SINK CONNECTOR c WITH (password='[hidden]'"_s);
+    }
+
+    void itFitsASmallWindowInGerman() {
+        const tests::InGerman german;
+        Window window;
+        QVERIFY(window.trigger(u"select"_s));
+        QVERIFY(window.shows(u"2 Zeilen"_s));
+        QCOMPARE(tests::faultsInASmallWindow(window.page), QString());
     }
 };
 

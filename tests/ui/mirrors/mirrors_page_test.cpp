@@ -3,6 +3,7 @@
 #include "tests/models/mirrors/mirrored_clusters.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/maintenance/operator_rig.h"
+#include "tests/ui/walk/in_german.h"
 #include "ui/mirrors/mirrors_page.h"
 #include "ui/widgets/code_editor.h"
 
@@ -92,6 +93,13 @@ private slots:
         openOn(*m_clusters->east);
         EVENTUALLY(pageSays(u"connect this cluster with west"_s));
         QVERIFY(!m_rig->trigger("fail-over"));
+    }
+
+    void itFitsASmallWindowInGerman() {
+        const tests::InGerman german;
+        openOn(*m_clusters->west);
+        EVENTUALLY(tests::filledTables(m_rig->page) == 3 && m_rig->row("Topics", u"^refunds"_s) >= 0);
+        QCOMPARE(tests::faultsInASmallWindow(m_rig->page), QString());
     }
 };
 

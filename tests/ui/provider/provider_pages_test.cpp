@@ -5,6 +5,7 @@
 #include "tests/support/fake_heroku.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/access/access_rig.h"
+#include "tests/ui/walk/in_german.h"
 #include "ui/provider/limits_page.h"
 #include "ui/theme/style.h"
 
@@ -127,6 +128,17 @@ private slots:
         QVERIFY(seat.press(u"Add ACL"_s));
         QTRY_COMPARE_WITH_TIMEOUT(seat.rows(u"ACLs"_s), before + 5, kPatienceMs);
         QCOMPARE(aiven.simpleAcls().size(), 2);
+    }
+
+    void theLimitsPageFitsASmallWindowInGerman() {
+        const tests::InGerman german;
+        tests::FakeHeroku heroku;
+        heroku.setPrefix(u"wabash-1."_s);
+        ProviderWindow<ui::provider::LimitsPage> seat(m_cluster->attach(heroku));
+        QTRY_VERIFY_WITH_TIMEOUT(seat.session.state() == session::SessionState::Connected, kPatienceMs);
+        QVERIFY(seat.run("limits.again"));
+        QTRY_VERIFY_WITH_TIMEOUT(tests::filledTables(&seat.window) > 0, kPatienceMs);
+        QCOMPARE(tests::faultsInASmallWindow(seat.window.findChild<ui::provider::LimitsPage*>()), QString());
     }
 };
 

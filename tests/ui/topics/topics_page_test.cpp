@@ -7,6 +7,7 @@
 #include "tests/support/fake_page_context.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
+#include "tests/ui/walk/in_german.h"
 #include "ui/applications/applications_page.h"
 #include "ui/shell/header_bar.h"
 #include "ui/theme/style.h"
@@ -133,12 +134,15 @@ private slots:
         QTRY_COMPARE(list()->shownCount(), 1);
 
         // The application's page asks about the topic that may be another's.
+        const tests::InGerman german;
         ui::applications::ApplicationsPage page(*m_context, m_session.get(), m_changes.get());
         page.open({u"payments"_s, u"applications"_s, u"shop"_s, {}});
         page.setEvidence({});
         auto* reset = m_context->registry.find(u"applications.reset"_s);
         QTRY_COMPARE(page.location().view.value(u"selected"_s), u"shop"_s);
         QTRY_VERIFY(reset->isEnabled());
+        static_cast<QWidget&>(page).show();
+        QCOMPARE(tests::faultsInASmallWindow(&page), QString());
         reset->trigger();
         const auto boxes = page.findChildren<QCheckBox*>();
         QVERIFY(boxes.size() == 1 && boxes.first()->text() == u"shop-eu-c-changelog" && !boxes.first()->isChecked());

@@ -14,6 +14,7 @@
 #include <QComboBox>
 #include <QHeaderView>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QRadioButton>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -136,6 +137,11 @@ QString textFault(const QWidget* widget, const QStringList& data) {
             if (!header->isSectionHidden(column) && header->sectionSize(column) < metrics.horizontalAdvance(title) + 20)
                 return QStringLiteral("has a column of %1 for the title \"%2\"").arg(header->sectionSize(column)).arg(title);
         }
+        // Such a table is too wide only by the button for its hidden columns, which then covers the last title.
+        const auto* more = table->findChild<QPushButton*>({}, Qt::FindDirectChildrenOnly);
+        const int excess = header->length() - table->viewport()->width();
+        if (more != nullptr && more->isVisible() && excess > 14 && excess <= more->width() + 4)
+            return QStringLiteral("has a button over %1 pixels of its last title").arg(excess);
     }
     return {};
 }
