@@ -19,11 +19,18 @@ using namespace std::chrono_literals;
 constexpr auto kAnswerTimeout = 5s;
 constexpr qint64 kEarliestLocal = -4; ///< The timestamp with which ListOffsets gives the first local offset.
 constexpr int kSpanAttempts = 4;
+constexpr int kSpanAttemptsInElection = 12; // They take about eight seconds.
 
 /// Asking again would bring the same, or lock an account.
 bool isFinal(const Error& error) {
     return error.code == ErrorCode::AuthenticationFailed || error.code == ErrorCode::NotAuthorized || error.code == ErrorCode::TlsFailed
         || error.code == ErrorCode::Unsupported || error.code == ErrorCode::Cancelled;
+}
+
+/// The partition has a leader that answers, but does not serve it yet.
+bool isTakingOver(const Error& error) {
+    constexpr int kNotLeaderOrFollower = 6, kOffsetNotAvailable = 78;
+    return error.kafkaCode == kNotLeaderOrFollower || error.kafkaCode == kOffsetNotAvailable;
 }
 
 } // namespace
@@ -129,12 +136,13 @@ Result<std::map<int, std::pair<qint64, std::optional<Error>>>> NativeScan::offse
 
 Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const SpanQuery& query) {
     QMap<int, Span> all;
-    for (int attempt = 0; attempt < kSpanAttempts; ++attempt) {
+    for (int attempt = 0; attempt < kSpanAttemptsInElection; ++attempt) {
         if (m_cancelled)
             return fail(ErrorCode::Cancelled, topic, Reason::tr("cancelled"));
         if (attempt > 0) {
             std::unique_lock lock(m_mutex);
-            m_changed.wait_for(lock, std::chrono::milliseconds(100 << attempt), [this] { return m_cancelled.load(); });
+            m_changed.wait_for(lock, std::chrono::milliseconds(100 << std::min(attempt, 3)),
+                               [this] { return m_cancelled.load(); });
         }
         auto found = TRY(layout(topic));
         std::map<int, QList<int>> byLeader;
@@ -194,10 +202,10 @@ Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const
             for (auto& each : asked)
                 each.get();
         }
-        bool again = false;
-        for (const auto& span : all)
-            again |= span.error && !isFinal(*span.error);
-        if (!again)
+        // A silent broker costs a timeout in each attempt, so it gets no more of them because of an election.
+        const auto mayPass = [](const Span& span) { return span.error && !isFinal(*span.error); };
+        const auto isStuck = [&](const Span& span) { return mayPass(span) && !isTakingOver(*span.error); };
+        if (std::ranges::none_of(all, mayPass) || (attempt + 1 >= kSpanAttempts && std::ranges::any_of(all, isStuck)))
             break;
     }
     return all;

@@ -73,6 +73,19 @@ private slots:
         rd_kafka_mock_cluster_destroy(cluster);
         rd_kafka_destroy(host);
     }
+    void aLeaderThatIsTakingOverIsWaitedFor() {
+        constexpr std::int16_t kListOffsets = 2;
+        rd_kafka_t* host = rd_kafka_new(RD_KAFKA_PRODUCER, rd_kafka_conf_new(), nullptr, 0);
+        auto* cluster = rd_kafka_mock_cluster_new(host, 1);
+        rd_kafka_mock_topic_create(cluster, "orders", 1, 1);
+        const std::vector refusals(10, RD_KAFKA_RESP_ERR_NOT_LEADER_FOR_PARTITION); // Each attempt sends two requests.
+        rd_kafka_mock_push_request_errors_array(cluster, kListOffsets, refusals.size(), refusals.data());
+        const client::ClientConfig config{QString::fromUtf8(rd_kafka_mock_cluster_bootstraps(cluster)), {}, {}};
+        const auto spans = TopicScan::open(config).value()->spans(QStringLiteral("orders"), {});
+        rd_kafka_mock_cluster_destroy(cluster);
+        rd_kafka_destroy(host);
+        QVERIFY(spans && spans->contains(0) && !spans->value(0).error);
+    }
     void readsWhatLibrdkafkaWrote_data() {
         QTest::addColumn<QByteArray>("codec");
         for (const char* codec : {"none", "gzip", "snappy", "lz4", "zstd"})
