@@ -257,6 +257,9 @@ void ReplicaFetcher::send() {
     m_idleSent = request.sessionEpoch > 0;
     if (m_idleSent ? m_session.hasUpdates() : !m_sessionless) // nor one that had to leave partitions for the next
         request.maxWaitMs = 0;
+    // The request may make this replica in sync, but only the answer ends the doubt. A session names an idle log once.
+    if (m_idleSent && namesLogInDoubt(request))
+        request.maxWaitMs = 0;
     ++m_inFlight;
     ++m_sent;
     m_seams.link.fetch(m_leader, request,
@@ -264,6 +267,14 @@ void ReplicaFetcher::send() {
         if (*alive)
             onAnswer(generation, number, std::move(answer));
     });
+}
+
+bool ReplicaFetcher::namesLogInDoubt(const protocol::FetchRequest& request) const {
+    for (const auto& topic : request.topics)
+        for (const auto& each : topic.partitions)
+            if (m_states.at({topic.topicId, each.partition}).partition->doubt() != Doubt::None)
+                return true;
+    return false;
 }
 
 void ReplicaFetcher::onLinkLost(const std::string& why) {

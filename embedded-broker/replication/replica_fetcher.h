@@ -98,6 +98,7 @@ private:
     void schedule();               ///< a look at pump() at the end of this turn
     void pump();
     void send();
+    [[nodiscard]] bool namesLogInDoubt(const protocol::FetchRequest& request) const;
     void onAnswer(std::uint64_t generation, std::uint64_t number, Result<protocol::FetchResponse> answer);
     void onLinkLost(const std::string& why);
     template <class PartitionAnswer>

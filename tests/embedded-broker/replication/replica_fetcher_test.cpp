@@ -191,6 +191,25 @@ private slots:
         QCOMPARE(f.proposed.size(), std::size_t{2});
     }
 
+    /// The fetch makes it an in-sync replica. If it were elected while still in doubt, it would hand the lead back.
+    void aPartitionThatJoinsAnIdleSessionHearsItsLeaderAtOnce() {
+        Follower f;
+        f.follow(3);
+        f.take().done(Follower::answer(7));
+        const auto joining = f.make(1);
+        joining->setDoubt(Doubt::Crashed);
+        joining->follow(f.partition->facts());
+        f.fetcher->add(joining);
+        f.settle();
+        QCOMPARE(f.leader.asked.size(), std::size_t{2});
+        f.take().done(Follower::answer(7));
+        auto adding = f.take();
+        QCOMPARE(adding.request.topics.at(0).partitions.at(0).partition, 1);
+        QCOMPARE(adding.request.maxWaitMs, 0);
+        adding.done(Follower::answer(7));
+        QVERIFY(f.take().request.maxWaitMs > 0); // A doubt that lasts must not make it poll.
+    }
+
     /// Follower 2 stays in sync over a restart, and the proposal for follower 1 still has its old broker epoch.
     void aRefusedExpansionOfAnIdlePartitionIsProposedAgain() {
         Follower f;
