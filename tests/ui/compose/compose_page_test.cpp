@@ -24,7 +24,7 @@ class ComposePageTest : public QObject {
 private slots:
     void initTestCase() {
         m_cluster = std::make_unique<tests::ComposeCluster>();
-        QVERIFY(m_cluster->start({"_schemas", "orders", "notes", "bills", "bills.DLT", "people"}));
+        QVERIFY(m_cluster->start({"_schemas", "orders", "notes", "bills", "bills.DLT", "wide", "people"}));
     }
     void cleanupTestCase() { m_cluster.reset(); }
 
@@ -142,6 +142,19 @@ private slots:
         QVERIFY(tab.open(u"_schemas"_s));
         QVERIFY(!tab.page->location().name.startsWith(u'_'));
         QCOMPARE(tab.named<QComboBox>(u"Topic"_s)->findText(u"_schemas"_s), -1);
+    }
+
+    void aRepairWrapsItsLineAndHidesWhatOnlyGenerates() {
+        const QByteArray value = "{\"note\":\"" + QByteArray(400, 'x') + "\"}";
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"wide"_s, m_cluster->store("wide", "k", value)));
+        QCOMPARE(tab.value().toUtf8(), value);
+        QTRY_VERIFY(tab.named<ui::compose::PartEditor>(u"Value"_s)->document()->lineCount() > 1);
+        const QStringList fields{u"Seed"_s, u"Count"_s, u"Rate"_s};
+        const auto isShown = [&tab](const QString& name) { return tab.said().split(u'|').contains(name); };
+        QVERIFY(std::ranges::none_of(fields, isShown));
+        tab.write(u"{\"note\": \"{{uuid}}\"}"_s);
+        QTRY_VERIFY(std::ranges::all_of(fields, isShown));
     }
 
     void aRepairSurvivesOtherTopicsAndARestart() {
