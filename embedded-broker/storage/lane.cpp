@@ -159,6 +159,8 @@ Lane::Outcome Lane::runForGroup(std::vector<DiskOp>& ops, AfterSync& after) {
 }
 
 void Lane::synced() {
+    if (m_mark)
+        m_mark->synced(m_disk);
     m_dirty.clear();
     m_directoryDirty = false;
     m_rootDirty = false;
@@ -397,8 +399,6 @@ Result<void> Lane::syncAll() {
         return {};
     }();
     TRY(noteSync(result));
-    if (m_mark)
-        m_mark->synced(m_disk);
     synced();
     return {};
 }

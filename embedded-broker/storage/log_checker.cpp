@@ -13,12 +13,13 @@ constexpr std::uint64_t kKeyOfPool = keyOf(PoolKey::Check);
 constexpr Duration kFirstCheckDelay = seconds(1); ///< a start has better things to do
 
 /// Where the batch at `offset` begins, if its header and the one before it agree. Neither has been verified.
+/// If the one before it cannot be read, the index may vouch for it instead, as it does for a fetch.
 std::optional<std::uint64_t> agreedPosition(LogCore& log, Segment& segment, Offset offset) {
     if (offset <= segment.base)
         return std::nullopt;
-    const auto before = log.locate(segment, offset - 1).value_or(std::nullopt);
-    const auto at = log.locate(segment, offset).value_or(std::nullopt);
-    if (!before || !at || before->header.nextOffset() != offset || at->header.baseOffset != offset)
+    const auto before = log.locate(segment, offset - 1, LogCore::OnMismatch::Fail).value_or(std::nullopt);
+    const auto at = log.locate(segment, offset, LogCore::OnMismatch::Fail).value_or(std::nullopt);
+    if (!at || (before && before->header.nextOffset() != offset) || at->header.baseOffset != offset)
         return std::nullopt;
     return at->position;
 }

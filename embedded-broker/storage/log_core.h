@@ -238,7 +238,10 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
         std::uint64_t position = 0;
         BatchHeader header;
     };
-    Result<std::optional<Located>> locate(Segment& segment, Offset offset);
+    /// What to do if the index and a batch disagree. A rebuild loses the entries behind a damaged header.
+    enum class OnMismatch : std::uint8_t { RebuildIndex, Fail };
+    Result<std::optional<Located>> locate(Segment& segment, Offset offset,
+                                          OnMismatch onMismatch = OnMismatch::RebuildIndex);
     /// The same for those who hand the bytes on: only where they are known to be right. Busy: they are being looked at,
     /// and onChecked() says when; Corrupt: they are damaged.
     Result<std::optional<Located>> locateRight(Segment& segment, Offset offset);

@@ -138,7 +138,8 @@ void LogMover::copySome(Move& move) {
 void LogMover::commit(Move& move) {
     const LogCore& log = *move.log;
     const auto work = [&disk = m_context.disk, &move, tp = log.tp, source = log.directory, start = log.logStart,
-                       clean = log.cleanOffset, recoveryPoint = log.progress.checkpointable(),
+                       clean = log.cleanOffset, knowsCommitted = !log.highWatermarkLost,
+                       recoveryPoint = log.progress.checkpointable(),
                        committed = std::min(log.highWatermark, log.progress.durable())]() -> Result<void> {
         if (disk.exists(source + kMovedMarker))
             TRY(disk.remove(source + kMovedMarker));
@@ -150,7 +151,8 @@ void LogMover::commit(Move& move) {
         const std::atomic<bool> gone = false; // a log that is deleted meanwhile forgets these when its lane runs again
         TRY(target.forget(tp));
         TRY(target.recoveryPoints.raise(tp, recoveryPoint, gone));
-        TRY(target.highWatermarks.raise(tp, committed, gone));
+        if (knowsCommitted)
+            TRY(target.highWatermarks.raise(tp, committed, gone));
         if (start > 0)
             TRY(target.logStarts.raise(tp, start, gone));
         if (clean)

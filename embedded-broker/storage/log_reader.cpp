@@ -205,7 +205,7 @@ Result<void> LogCore::refreshMaxTimestamp(Segment& segment) {
     });
 }
 
-Result<std::optional<LogCore::Located>> LogCore::locate(Segment& segment, Offset offset) {
+Result<std::optional<LogCore::Located>> LogCore::locate(Segment& segment, Offset offset, OnMismatch onMismatch) {
     if (!hot.empty() && hot.front().base <= offset && offset < logEnd) {
         const auto batch = std::ranges::upper_bound(hot, offset, {}, &HotBatch::next);
         if (batch != hot.end() && batch->segment == &segment) {
@@ -231,7 +231,7 @@ Result<std::optional<LogCore::Located>> LogCore::locate(Segment& segment, Offset
         });
         if (named && scanned)
             return found;
-        if (named || again || context.cold.hasMissed())
+        if (named || again || onMismatch == OnMismatch::Fail || context.cold.hasMissed())
             return std::unexpected(scanned ? Error{ErrorCode::Corrupt, fmt::format("{}: no index matches its batches",
                                                                                    segment.file->path())}
                                            : scanned.error());

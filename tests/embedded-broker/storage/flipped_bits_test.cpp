@@ -20,21 +20,21 @@ LogManagerOptions withChecker(CheckerOptions checker) {
     return options;
 }
 
-/// Ten batches of three records, in one segment that was stopped cleanly.
+/// Ten batches of 9 kB, in one segment that was stopped cleanly.
 struct Stopped {
     StorageRig rig;
     std::vector<std::uint64_t> positions; ///< where each batch begins
     std::vector<std::pair<TopicPartition, Offset>> damages;
     int checks = 0;
 
-    explicit Stopped(CheckerOptions checker = {.bytesPerSecond = 0})
+    explicit Stopped(CheckerOptions checker = {.bytesPerSecond = 0}, int records = 3)
         : rig(withChecker(checker)) {
         if (!rig.open())
             qFatal("open");
         std::uint64_t position = 0;
         for (int i = 0; i < 10; ++i) {
-            const auto batch = makeBatch({.records = 3,
-                                          .valueBytes = 3000,
+            const auto batch = makeBatch({.records = records,
+                                          .valueBytes = static_cast<std::size_t>(9000 / records),
                                           .timestamp = 1'700'000'000'000 + i * 1000,
                                           .text = fmt::format("value {}", i)});
             positions.push_back(position);
@@ -180,6 +180,27 @@ private slots:
         QCOMPARE(stopped.rig.log()->damageFrom(15, 2), std::nullopt);
         const auto read = stopped.rig.log()->read(15, 100, 30); // The index leads to the damaged batch first.
         QVERIFY(read && read->firstOffset == 15);
+    }
+
+    void aCheckAtADamagedHeaderKeepsTheIndexBehindIt() {
+        for (const int byte : {3, 8, 16}) { // These are in its offset, its length and its magic byte.
+            Stopped stopped;
+            stopped.flip(kSegment, stopped.positions[2] + byte, 6);
+            stopped.start();
+            QCOMPARE(stopped.rig.log()->damageFrom(9, 2), std::optional<Offset>(6));
+            QCOMPARE(stopped.rig.log()->damageFrom(18, 2), std::nullopt);
+            const auto read = stopped.rig.log()->read(18, 100, 30);
+            QVERIFY(read && read->firstOffset == 18);
+        }
+    }
+
+    void anIndexedBatchJustBehindADamagedHeaderStopsNoFollower() {
+        Stopped stopped({.bytesPerSecond = 0}, 1);
+        stopped.flip(kSegment, stopped.positions[2] + 16, 6);
+        stopped.start();
+        QCOMPARE(stopped.rig.log()->damageFrom(3, 2), std::nullopt);
+        const auto read = stopped.rig.log()->read(3, 100, 10);
+        QVERIFY(read && read->firstOffset == 3);
     }
 
     void aLostHighWatermarkIsNotTakenForZero() {

@@ -93,6 +93,21 @@ private slots:
         QVERIFY(rig.holdsAllBelow(20));
     }
 
+    void aLostHighWatermarkStaysLost() {
+        MovingLog rig;
+        rig.append(100);
+        QVERIFY(rig.manager->shutdown(1));
+        rig.kill();
+        QVERIFY(rig.disk.remove("/data/1/replication-offset-checkpoint"));
+        QVERIFY(rig.open());
+        QVERIFY(rig.manager->moveLog(kOrders, kOtherDir));
+        rig.runFor(milliseconds(500));
+        rig.kill();
+        QVERIFY(rig.open());
+        QCOMPARE(rig.log()->rootDirectory(), std::string(kOtherDir));
+        QCOMPARE(rig.log()->knownCommitted(), std::nullopt);
+    }
+
     void aMoveThatEndsEarlyLeavesNoCopy() {
         for (const std::string_view reason : {"cancelled", "deleted", "disk full"}) {
             MovingLog rig;
