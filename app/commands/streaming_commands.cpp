@@ -47,7 +47,8 @@ void addTimeOptions(CLI::App& cli, models::TimeRange& times) {
 }
 
 void addReadingLimits(CLI::App& cli, std::uint64_t& bytesMax, std::uint64_t& bytesPerSecond) {
-    cli.add_option("--bytes-max", bytesMax, "stop after reading this much, for example 2GB")
+    cli.add_option("--bytes-max", bytesMax,
+                   "stop after reading this much, for example 2GB; fetches in flight add to it")
         ->transform(CLI::AsSizeValue(true));
     cli.add_option("--rate", bytesPerSecond, "read at most this much per second, for example 20MB")
         ->transform(CLI::AsSizeValue(true));
@@ -162,7 +163,8 @@ void addSelectionOptions(CLI::App& cli, replay::Request& request) {
     offsets->group(group);
     file->group(group);
     addText(cli, "--distinct", options.distinct,
-            "leave out duplicates: of the messages with the same value in this field, send only the oldest")
+            "leave out duplicates: of the messages with the same value in this field, send only the oldest; all "
+            "tombstones are sent")
         ->type_name("FIELD")
         ->group(group);
     cli.add_option("--limit", options.limit, "send at most this many messages of each topic")

@@ -307,7 +307,11 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
         search.stop();
     });
     const auto end = [&] {
-        const std::function<QString()> line = [&search] { return progressLine(search.progress()); };
+        const std::function<QString()> line = [&search] {
+            const auto now = search.progress();
+            return now.total == 0 && now.scanned == 0 ? QStringLiteral("looking for messages to read")
+                                                      : progressLine(now);
+        };
         const common::ProgressLine progress(request.quiet ? nullptr : line, [&printer] { printer.tick(); });
         return search.run(topic, options);
     }();

@@ -318,6 +318,22 @@ Result<TopicSample> sampleTopic(client::RecordReader& reader, Prepared& prepared
     return found;
 }
 
+/// If the chosen messages are too few to show a partitioner, and the target shows none, the source's newest keys may.
+KeySample sourceKeysToFollow(const Order& order, const KeySample& chosen, const TargetSample& target) {
+    const auto isEnough = [](const KeySample& keys) {
+        const auto found = detectPartitioner(keys);
+        return found.partitioner || isCustom(found);
+    };
+    if (order.planned || chosen.keys.isEmpty() || chosen.partitionCount < 2 || isEnough(chosen) ||
+        (target.keys && isEnough(*target.keys)))
+        return chosen;
+    KeySample more = chosen;
+    const auto read = sampleNewest(order.source, order.sourceTopic, chosen.partitionCount,
+                                   [&more](const client::Record& record) { more.add(record); });
+    const auto found = detectPartitioner(more).partitioner;
+    return read && found && detectPartitioner(chosen).matches.value(*found) == chosen.keys.size() ? more : chosen;
+}
+
 QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sampled, const TargetSample& newest,
                                    const client::ClusterMetadata& sourceMetadata) {
     const Order& order = prepared.order;
@@ -326,7 +342,7 @@ QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sample
                                  ? order.source.bootstrapServers == order.target.bootstrapServers
                                  : prepared.source.clusterId == prepared.target.clusterId;
     if (!back)
-        decidePartitioner(prepared, sampled.keys, newest.keys);
+        decidePartitioner(prepared, sourceKeysToFollow(order, sampled.keys, newest), newest.keys);
     QList<Finding> all;
     for (auto it = sampled.byTarget.cbegin(); it != sampled.byTarget.cend(); ++it) {
         const auto* original = back ? topicIn(sourceMetadata, it.key()) : nullptr;

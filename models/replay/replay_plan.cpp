@@ -28,6 +28,7 @@ QString sizeText(const Prepared& prepared) {
 QStringList expectedFacts(const Prepared& prepared) {
     QStringList facts{prepared.target.clusterId,
                       prepared.source.clusterId,
+                      prepared.order.decided.sourceTopicId,
                       QString::number(prepared.target.partitions),
                       prepared.order.id,
                       QString::fromLatin1(prepared.source.file.fingerprint),

@@ -215,6 +215,7 @@ private:
                 m_progress.phase = Progress::Phase::Paused;
                 tell();
                 m_control.waitWhilePaused();
+                m_lastRead = Clock::now();
                 continue;
             }
             auto sent = portion();
@@ -378,7 +379,7 @@ private:
         const double seconds = std::chrono::duration<double>(now - m_lastCommit).count();
         if (seconds > 0)
             m_progress.perSecond = m_progress.perSecond * 0.5 + 0.5 * static_cast<double>(messages) / seconds;
-        m_lastCommit = now;
+        m_lastCommit = m_lastRead = now; // Waiting for the target does not count against the source.
         tell();
         return {};
     }

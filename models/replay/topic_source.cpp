@@ -1,6 +1,7 @@
 #include "models/replay/topic_source.h"
 
 #include "embedded-broker/platform/thread.h"
+#include "models/replay/same_topic.h"
 #include "models/wire/fetch_reader.h"
 #include "models/wire/record_copy.h"
 #include "models/wire/topic_scan.h"
@@ -112,7 +113,7 @@ TopicSource::TopicSource(const Order& order, MakeMasker makeMasker)
 TopicSource::~TopicSource() = default;
 
 Result<std::unique_ptr<Source>> TopicSource::open(const Order& order, const MakeMasker& makeMasker) {
-    return std::unique_ptr<Source>(new TopicSource(order, makeMasker));
+    return ofSameTopic(order, std::unique_ptr<Source>(new TopicSource(order, makeMasker)));
 }
 
 void TopicSource::mask(QList<client::Record>& records, std::unique_ptr<masking::Masker>& masker) const {

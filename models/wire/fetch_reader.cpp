@@ -248,8 +248,11 @@ private:
     }
 
     Result<qint64> offsetOf(int partition, client::OffsetAt at, std::chrono::milliseconds retryFor) {
-        const auto answers = TRY(offsetsWithin({{{m_topic, partition}, at}}, m_committed, retryFor));
-        return answers.first().offset;
+        auto answers = offsetsWithin({{{m_topic, partition}, at}}, m_committed, retryFor);
+        if (answers)
+            return answers->first().offset;
+        answers.error().what = Attempt::tr("read %1-%2").arg(m_topic).arg(partition);
+        return std::unexpected(answers.error());
     }
 
     // --- fetching

@@ -410,6 +410,8 @@ void NativeScan::scanBatches(Worker& worker, PartitionScan* part) {
             worker.hole.reset();
         }
         scanBatch(worker, part, batch);
+        if (worker.unpacked.capacity() > (8U << 20))
+            std::vector<std::byte>().swap(worker.unpacked); // a bomb's memory is not kept
         part->scanned.store(std::min<qint64>(batch.nextOffset(), part->to), std::memory_order_relaxed);
     }
     if (worker.hole)
@@ -452,8 +454,6 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
     }
     if (auto taken = m_sink->take(worker.id, piece); !taken)
         m_sink->problem({part->partition, from, std::min<qint64>(batch.nextOffset(), part->to), taken.error()});
-    if (worker.unpacked.capacity() > (8U << 20))
-        std::vector<std::byte>().swap(worker.unpacked); // a bomb's memory is not kept
 }
 
 bool crcValid(const ScanBatch& batch) {

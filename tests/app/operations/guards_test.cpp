@@ -1,6 +1,8 @@
 // The guards where two features meet, on two clusters that share a schema registry.
 #include "models/changes/outcome_text.h"
 #include "models/connections/edit_connection.h"
+#include "models/replay/topic_source.h"
+#include "models/wire/fetch_reader.h"
 #include "models/workbench/all_operations.h"
 #include "models/workbench/workbench.h"
 #include "tests/app/operations/doors.h"
@@ -303,6 +305,42 @@ private slots:
                     "changes its type");
         const QByteArray log = samsa(describeNewestEntry()).out;
         QVERIFY2(log.contains("value.total=…") && !log.contains("12,5"), log.constData());
+    }
+
+    void aReplayReadsNothingOfARecreatedSource() {
+        const auto create = [] {
+            VERIFY_SAYS(u"topic create reborn --partitions 1 --yes -c staging"_s, 0, "reborn");
+            VERIFY_SAYS(u"send -c staging -t reborn --yes x"_s, 0, "reborn");
+        };
+        create();
+        replay::Order order;
+        order.source.bootstrapServers = m_servers[u"two"_s];
+        order.sourceTopic = u"reborn"_s;
+        order.ranges = {{0, 0, 1}};
+        order.decided.sourceTopicId =
+            wire::openReader(order.source, order.sourceTopic).value()->topicState({}).value().topicId;
+        const auto source = replay::TopicSource::open(order).value();
+        const auto read = [&source]() -> Result<qsizetype> {
+            TRY(source->assign({{0, 0}}));
+            qsizetype count = 0;
+            for (const QDeadlineTimer deadline(kWaitMs); count == 0 && !deadline.hasExpired();)
+                count = TRY(source->poll(10, 1 << 20, std::chrono::milliseconds(100))).records.size();
+            return count;
+        };
+        QCOMPARE(read().value(), 1);
+        VERIFY_SAYS(u"topic delete reborn --yes -c staging"_s, 0, "reborn");
+        create();
+        const auto again = read();
+        QVERIFY(!again && again.error().code == ErrorCode::ChangedMeanwhile);
+    }
+
+    void aReplayOfOneKeyFollowsTheSourcesPartitioner() {
+        VERIFY_SAYS(u"topic create keyed --partitions 6 --yes -c staging"_s, 0, "keyed");
+        VERIFY_SAYS(u"topic create keyed.copy --partitions 6 --yes -c staging"_s, 0, "keyed.copy");
+        for (int i = 0; i < 10; ++i)
+            VERIFY_SAYS(u"send -c staging -t keyed --partitioner crc32 --yes --key k%1 x"_s.arg(i), 0, "keyed");
+        VERIFY_SAYS(uR"(replay -c staging -t keyed --to-topic keyed.copy --plan --where key=="k1")"_s, 0,
+                    "with the CRC32 partitioner");
     }
 
     void aPreviewHidesTheRepeatsOfAFieldThatItRemoves() {
