@@ -4746,6 +4746,8 @@
     <translation>%1 von %2 ist doppelt gespeichert</translation></message>
   <message><source>%1 from offset %2 of %3</source>
     <translation>%1 ab Offset %2 in %3</translation></message>
+  <message><source>%1 from offset %2 to %3</source>
+    <translation>%1 von Offset %2 auf %3</translation></message>
   <message><source>%1 got new leaders</source>
     <translation>%1 haben neue Leader erhalten</translation></message>
   <message><source>%1 got new leaders from outside the ISR</source>
@@ -4844,6 +4846,8 @@
     <translation>%1 oder %2</translation></message>
   <message><source>%1 partition %2</source>
     <translation>%1 (Partition %2)</translation></message>
+  <message><source>%1 partitions by %2 offsets in all</source>
+    <translation>%1 Partitionen um insgesamt %2 Offsets</translation></message>
   <message><source>%1 polls too slowly</source>
     <translation>%1 pollt zu langsam</translation></message>
   <message><source>%1 put the key with hash %2 into partition %3, in the batch at offset %4</source>
@@ -5110,6 +5114,8 @@
     <translation>Broker %1 wurde gestartet</translation></message>
   <message><source>Broker %1 stopped</source>
     <translation>Broker %1 wurde gestoppt</translation></message>
+  <message><source>Broker %1 truncated %2 to match leader %3</source>
+    <translation>Broker %1 hat %2 gekürzt, um mit Leader %3 übereinzustimmen</translation></message>
   <message><source>Broker %1 was elected leader of %2</source>
     <translation>Broker %1 wurde zum Leader von %2 gewählt</translation></message>
   <message><source>Broker %1 was elected leader of %2 from outside the ISR</source>
@@ -5596,6 +5602,10 @@
     <translation>Der Leader von %1 wechselte von Broker %2 zu %3</translation></message>
   <message><source>The list leaves out %1</source>
     <translation>Die Liste lässt %1 aus</translation></message>
+  <message><source>The message at offset %1 of %2 and %3 more reached the delivery limit of share group %4</source>
+    <translation>Die Nachricht an Offset %1 von %2 und %3 weitere haben das Zustelllimit der Share-Gruppe %4 erreicht</translation></message>
+  <message><source>The message at offset %1 of %2 reached the delivery limit of share group %3</source>
+    <translation>Die Nachricht an Offset %1 von %2 hat das Zustelllimit der Share-Gruppe %3 erreicht</translation></message>
   <message><source>The newest batches may be missing, because broker %1 has not written its journal to the segments.</source>
     <translation>Die neuesten Batches fehlen möglicherweise, weil Broker %1 sein Journal nicht in die Segmente geschrieben hat.</translation></message>
   <message><source>The partition's leader did not say whether a gap holds messages.</source>
@@ -10637,8 +10647,8 @@
     <translation>Name</translation></message>
   <message><source>Null or missing</source>
     <translation>Null oder fehlt</translation></message>
-  <message><source>Offsets of partition</source>
-    <translation>Offsets Part.</translation></message>
+  <message><source>Offsets</source>
+    <translation>Offsets</translation></message>
   <message><source>Read about so many of the newest messages.</source>
     <translation>Liest etwa so viele der neuesten Nachrichten.</translation></message>
   <message><source>Read all messages that are not in remote storage.</source>
@@ -10665,6 +10675,8 @@
     <translation>keine gelesene Nachricht hat dieses Feld. Schreiben Sie es wie value.customer.id</translation></message>
   <message><source>only a sample was read</source>
     <translation>nur eine Stichprobe wurde gelesen</translation></message>
+  <message><source>partition %1</source>
+    <translation>Partition %1</translation></message>
   <message><source>partition %1 could not be read completely (%2)</source>
     <translation>Partition %1 konnte nicht vollständig gelesen werden (%2)</translation></message>
   <message><source>reading was stopped</source>
@@ -21272,8 +21284,8 @@
     <translation>Ohne Idempotenz wird seine Wiederholung doppelt gespeichert.</translation></message>
   <message><source>Write the active faults to a .faults file</source>
     <translation>Die aktiven Störungen in eine .faults-Datei schreiben</translation></message>
-  <message><source>click a broker, client or link to add a fault there</source>
-    <translation>ein Klick auf Broker, Client oder Leitung fügt dort eine Störung hinzu</translation></message>
+  <message><source>click the map to add a fault</source>
+    <translation>ein Klick fügt eine Störung hinzu</translation></message>
   <message><source>damaged</source>
     <translation>beschädigt</translation></message>
   <message><source>hit</source>
@@ -22570,6 +22582,8 @@
     <translation>%1 existiert nicht mehr</translation></message>
   <message><source>%1 read</source>
     <translation>%1 gelesen</translation></message>
+  <message><source>%L1 partitions could not be read, such as partition %2: %3</source>
+    <translation>%L1 Partitionen konnten nicht gelesen werden, etwa Partition %2: %3</translation></message>
   <message numerus="yes"><source>%Ln listed result(s); the topic may have more</source>
     <translation><numerusform>%Ln aufgelisteter Treffer; das Topic kann weitere enthalten</numerusform><numerusform>%Ln aufgelistete Treffer; das Topic kann weitere enthalten</numerusform></translation></message>
   <message numerus="yes"><source>%Ln loaded message(s)</source>

@@ -4746,6 +4746,8 @@
     <translation>来自 %2 的 %1重复了</translation></message>
   <message><source>%1 from offset %2 of %3</source>
     <translation>%3 中从偏移量 %2 起的 %1</translation></message>
+  <message><source>%1 from offset %2 to %3</source>
+    <translation>%1（从偏移量 %2 到 %3）</translation></message>
   <message><source>%1 got new leaders</source>
     <translation>%1有了新 Leader</translation></message>
   <message><source>%1 got new leaders from outside the ISR</source>
@@ -4844,6 +4846,8 @@
     <translation>%1 或 %2</translation></message>
   <message><source>%1 partition %2</source>
     <translation>%1 分区 %2</translation></message>
+  <message><source>%1 partitions by %2 offsets in all</source>
+    <translation>%1 个分区（共 %2 个偏移量）</translation></message>
   <message><source>%1 polls too slowly</source>
     <translation>%1 轮询过慢</translation></message>
   <message><source>%1 put the key with hash %2 into partition %3, in the batch at offset %4</source>
@@ -5110,6 +5114,8 @@
     <translation>Broker %1 已启动</translation></message>
   <message><source>Broker %1 stopped</source>
     <translation>Broker %1 已停止</translation></message>
+  <message><source>Broker %1 truncated %2 to match leader %3</source>
+    <translation>Broker %1 截断了 %2，以与 Leader %3 一致</translation></message>
   <message><source>Broker %1 was elected leader of %2</source>
     <translation>Broker %1 当选为 %2 的 Leader</translation></message>
   <message><source>Broker %1 was elected leader of %2 from outside the ISR</source>
@@ -5596,6 +5602,10 @@
     <translation>%1 的 Leader 从 Broker %2 转移到了 %3</translation></message>
   <message><source>The list leaves out %1</source>
     <translation>列表省略了 %1</translation></message>
+  <message><source>The message at offset %1 of %2 and %3 more reached the delivery limit of share group %4</source>
+    <translation>%2 中偏移量 %1 处的消息及另外 %3 条消息达到了共享组 %4 的投递上限</translation></message>
+  <message><source>The message at offset %1 of %2 reached the delivery limit of share group %3</source>
+    <translation>%2 中偏移量 %1 处的消息达到了共享组 %3 的投递上限</translation></message>
   <message><source>The newest batches may be missing, because broker %1 has not written its journal to the segments.</source>
     <translation>最新的批次可能缺失，因为 Broker %1 尚未将预写日志写入日志段。</translation></message>
   <message><source>The partition's leader did not say whether a gap holds messages.</source>
@@ -10637,8 +10647,8 @@
     <translation>名称</translation></message>
   <message><source>Null or missing</source>
     <translation>为空或缺失</translation></message>
-  <message><source>Offsets of partition</source>
-    <translation>分区的偏移量</translation></message>
+  <message><source>Offsets</source>
+    <translation>偏移量</translation></message>
   <message><source>Read about so many of the newest messages.</source>
     <translation>读取大约这么多条最新消息。</translation></message>
   <message><source>Read all messages that are not in remote storage.</source>
@@ -10665,6 +10675,8 @@
     <translation>已读取的消息都没有此字段。请写成 value.customer.id 的形式</translation></message>
   <message><source>only a sample was read</source>
     <translation>只读取了样本</translation></message>
+  <message><source>partition %1</source>
+    <translation>分区 %1</translation></message>
   <message><source>partition %1 could not be read completely (%2)</source>
     <translation>未能完整读取分区 %1（%2）</translation></message>
   <message><source>reading was stopped</source>
@@ -21272,8 +21284,8 @@
     <translation>未启用幂等时，重试的消息会被存储两次。</translation></message>
   <message><source>Write the active faults to a .faults file</source>
     <translation>将生效中的故障写入 .faults 文件</translation></message>
-  <message><source>click a broker, client or link to add a fault there</source>
-    <translation>点击 Broker、客户端或链路即可在该处添加故障</translation></message>
+  <message><source>click the map to add a fault</source>
+    <translation>点击图中位置即可添加故障</translation></message>
   <message><source>damaged</source>
     <translation>已损坏</translation></message>
   <message><source>hit</source>
@@ -22570,6 +22582,8 @@
     <translation>%1 已不存在</translation></message>
   <message><source>%1 read</source>
     <translation>已读取 %1</translation></message>
+  <message><source>%L1 partitions could not be read, such as partition %2: %3</source>
+    <translation>有 %L1 个分区无法读取，例如分区 %2：%3</translation></message>
   <message numerus="yes"><source>%Ln listed result(s); the topic may have more</source>
     <translation><numerusform>%Ln 条列出的结果；主题中可能还有更多</numerusform></translation></message>
   <message numerus="yes"><source>%Ln loaded message(s)</source>

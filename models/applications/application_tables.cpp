@@ -13,9 +13,7 @@ namespace {
 PlainCell groupStateCell(const session::Group* group) {
     if (group == nullptr)
         return {.text = Text::tr("no group visible"), .state = CellState::Quiet, .json = QJsonValue()};
-    const bool stale = group->lagCertainty.kind == Certainty::Kind::Stale;
-    const QString text = groups::stateText(*group);
-    return {.text = stale ? qualifiedShort(text, group->lagCertainty) : text, .json = group->state};
+    return {.text = groups::stateText(*group), .json = group->state};
 }
 
 } // namespace

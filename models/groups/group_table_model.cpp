@@ -57,7 +57,8 @@ QString stateText(const QString& kafkaState) {
 }
 
 QString stateText(const Group& group) {
-    return group.commitsWithoutMembers ? Text::tr("committing") : stateText(group.state);
+    const QString text = group.commitsWithoutMembers ? Text::tr("committing") : stateText(group.state);
+    return group.lagCertainty.kind == Certainty::Kind::Stale ? qualifiedShort(text, group.lagCertainty) : text;
 }
 
 GroupTableModel::GroupTableModel(ClusterSession* session, QObject* parent)
@@ -132,10 +133,8 @@ QVariant GroupTableModel::cellOf(const Group& row, int column, int role) {
     case IdColumn: return words(row.id);
     case ProtocolColumn:
         return words(row.type.toLower());
-    case StateColumn: {
-        const bool stale = row.lagCertainty.kind == Certainty::Kind::Stale;
-        return words(stale ? qualifiedShort(stateText(row), row.lagCertainty) : stateText(row));
-    }
+    case StateColumn:
+        return words(stateText(row));
     case MembersColumn: return number(members, format::count(members));
     case PartitionsColumn: return number(partitions, format::count(partitions));
     case LagColumn:

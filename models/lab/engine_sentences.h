@@ -53,6 +53,7 @@ enum class Phrase : quint8 {
     Count,
     Damage,
     DeadLetterCause,
+    Truncation,
     Disturbance,
     Duration,
     Feature,

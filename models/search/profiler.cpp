@@ -262,8 +262,11 @@ PlainTable Profile::shapeTable() const {
         add(u"format"_s, ProfileText::tr("Format"), ProfileText::tr("tombstone"), tombstones, messages);
     for (const auto& [most, count] : sizes.asKeyValueRange())
         add(u"size"_s, ProfileText::tr("Size"), ProfileText::tr("up to %1").arg(format::bytes(most)), count, messages);
-    for (const auto& [partition, count] : offsetsByPartition.asKeyValueRange())
-        add(u"partition"_s, ProfileText::tr("Offsets of partition"), QString::number(partition), count, offsets);
+    for (const auto& [partition, count] : offsetsByPartition.asKeyValueRange()) {
+        add(u"partition"_s, ProfileText::tr("Offsets"), QString::number(partition), count, offsets);
+        table.rows.last().cells[1] = {.text = ProfileText::tr("partition %1").arg(partition),
+                                      .json = QString::number(partition)};
+    }
     return table;
 }
 

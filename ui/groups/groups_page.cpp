@@ -403,9 +403,10 @@ void GroupsPage::refresh() {
         }
         if (group != nullptr) {
             showVerdict(*group);
-            m_memberCard->setNote(group->error && group->members.isEmpty()
-                                      ? QString()
-                                      : tr("%Ln member(s)", nullptr, static_cast<int>(group->members.size())));
+            QString members = tr("%Ln member(s)", nullptr, static_cast<int>(group->members.size()));
+            if (group->lagCertainty.kind == models::Certainty::Kind::Stale)
+                members = models::qualified(members, group->lagCertainty);
+            m_memberCard->setNote(group->error && group->members.isEmpty() ? QString() : members);
         }
     }
     for (auto* table : {m_table, m_partitionTable}) // ages go on without new rows

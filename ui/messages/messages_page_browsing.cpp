@@ -167,7 +167,12 @@ ResultText MessagesPage::showBrowsing() {
         text.notes << m_linkProblem;
     if (rows > 0 && m_window->state() == MessageWindow::State::Failed)
         text.notes << shell::whatFailed(m_window->error());
-    if (rows > 0 && !errors.isEmpty())
+    if (rows > 0 && errors.size() > 1)
+        text.notes << tr("%L1 partitions could not be read, such as partition %2: %3")
+                          .arg(errors.size())
+                          .arg(errors.firstKey())
+                          .arg(errors.first().why);
+    if (rows > 0 && errors.size() == 1)
         text.notes << tr("Partition %1 could not be read: %2").arg(errors.firstKey()).arg(errors.first().why);
     text.isAlarming =
         !errors.isEmpty() || !m_linkProblem.isEmpty() || m_window->state() == MessageWindow::State::Failed;

@@ -91,7 +91,7 @@ QWidget* ProfilePage::makeContent() {
     m_values->setEmptyText(tr("Select a field that holds texts or numbers."));
     auto* shapeCard = new widgets::Card(tr("Formats, sizes and partitions"), {}, content);
     m_shape = addTable(shapeCard, tr("Formats, sizes and partitions"), m_profile.shapeTable(),
-                       {{u"kind"_s, 90}, {u"name"_s, 90}, {u"count"_s, 70}, {u"share"_s, 70}}, u"name"_s);
+                       {{u"kind"_s, 74}, {u"name"_s, 100}, {u"count"_s, 70}, {u"share"_s, 70}}, u"name"_s);
     connect(m_fields, &widgets::TableView::currentKeyChanged, this, &ProfilePage::showValues);
     connect(m_values, &widgets::TableView::rowActivated, this, &ProfilePage::findValue);
 

@@ -20,8 +20,7 @@ using State = BrokerFacts::State;
 
 namespace {
 constexpr int kNarrow = 320;
-constexpr int kLabelSlack = 2;             ///< What a label needs besides its text.
-constexpr int kPillBesideAddressMax = 104; ///< In a narrow card, a longer state takes the place of the address.
+constexpr int kLabelSlack = 2; ///< What a label needs besides its text.
 
 /// Rounds a duration down to whole days, hours, minutes or seconds.
 qint64 inLargestUnit(qint64 ms) {
@@ -132,7 +131,10 @@ void BrokerCard::show(const BrokerFacts& facts, qint64 nowMs) {
     const bool narrow = width() < kNarrow;
     const auto colon = facts.address.lastIndexOf(u':');
     m_address->setText(narrow && !state.pill.isEmpty() && colon > 0 ? facts.address.mid(colon) : facts.address);
-    m_address->setVisible(!narrow || state.pill.isEmpty() || m_pill->sizeHint().width() <= kPillBesideAddressMax);
+    int needed = body()->contentsMargins().left() + body()->contentsMargins().right() + 3 * theme::kGap;
+    for (const auto* part : std::initializer_list<QWidget*>{m_dot, m_name, m_address, m_pill})
+        needed += part->sizeHint().width();
+    m_address->setVisible(!narrow || state.pill.isEmpty() || needed <= width());
     m_address->setToolTip(
         QStringLiteral("<span>%1</span>").arg(facts.address.toHtmlEscaped())); // a remote cluster says what it likes
     m_grid->setColumnMinimumWidth(1, narrow ? 2 : 18);

@@ -58,6 +58,8 @@ void Band::setContent(const BandContent& content) {
                 m_buttons.append((new widgets::Button(action, text, theme::ButtonKind::Normal, this))->small());
             }
             layout()->addWidget(m_buttons.last());
+            if (action && action->isVisible())
+                m_buttons.last()->show(); // Qt would show it only after wrapText().
         }
     }
     m_lead->setText(content.lead);
@@ -68,7 +70,22 @@ void Band::setContent(const BandContent& content) {
     m_text->setInk(ink());
     setAccessibleName((content.lead + u' ' + content.text).trimmed());
     setVisible(!content.lead.isEmpty());
+    wrapText();
     update();
+}
+
+void Band::resizeEvent(QResizeEvent*) {
+    wrapText();
+}
+
+void Band::wrapText() {
+    constexpr int kLinesMax = 3; // The tooltip has the rest.
+    if (m_look == Look::Solid)
+        return;
+    layout()->activate();
+    const int needed = m_text->lines(0)->heightForWidth(m_text->width());
+    const int line = m_text->lines(1)->sizeHint().height();
+    m_text->lines(std::clamp((needed + line / 2) / line, 1, kLinesMax));
 }
 
 void Band::paintEvent(QPaintEvent*) {

@@ -35,9 +35,11 @@ public:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     [[nodiscard]] theme::Ink ink() const;
+    void wrapText();
     Look m_look;
     BandContent m_content;
     widgets::PlainLabel* m_lead;

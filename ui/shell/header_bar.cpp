@@ -213,13 +213,20 @@ void HeaderBar::show(const PageHeader& header, const QList<HeaderSubTab>& subTab
         m_pills.append(pill);
         m_pillArea->layout()->addWidget(pill);
     }
+    // The last pills are the first to go in a narrow window, so warnings and actions come first.
+    QList<Pill> pills = header.pills;
+    std::ranges::stable_partition(pills, [](const Pill& pill) {
+        return pill.tone == theme::Tone::Bad || pill.tone == theme::Tone::Warn || pill.tone == theme::Tone::Accent;
+    });
     m_pillLocations.clear();
     for (qsizetype i = 0; i < m_pills.size(); ++i) {
-        if (i < header.pills.size()) {
-            m_pillLocations.append(header.pills[i].place);
-            m_pills[i]->set(header.pills[i].text, header.pills[i].tone);
-            m_pills[i]->setLink(!header.pills[i].place.isEmpty());
-            m_pills[i]->setToolTip(header.pills[i].toolTip.isEmpty() ? QString() : QStringLiteral("<span>%1</span>").arg(header.pills[i].toolTip.toHtmlEscaped()));
+        if (i < pills.size()) {
+            m_pillLocations.append(pills[i].place);
+            m_pills[i]->set(pills[i].text, pills[i].tone);
+            m_pills[i]->setLink(!pills[i].place.isEmpty());
+            m_pills[i]->setToolTip(pills[i].toolTip.isEmpty()
+                                       ? QString()
+                                       : QStringLiteral("<span>%1</span>").arg(pills[i].toolTip.toHtmlEscaped()));
         }
     }
     m_pillCount = header.pills.size();

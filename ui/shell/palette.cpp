@@ -212,9 +212,12 @@ QList<PaletteItem> Palette::itemsFor(const QString& typed, const QString& contex
     const auto consider = [&](PaletteItem item, int bonus) {
         int score = std::max(paletteScore(item.text, words),
                              paletteScore(item.kind + u' ' + item.text + u' ' + item.note, words) / 2);
-        if (score == 0) // The manual is English, so its names are found in every language.
+        // The manual is English, so its names are found in every language. A name that begins with the words counts in
+        // full.
+        if (score == 0)
             for (const QString& english : models::language::englishOf(item.text))
-                score = std::max(score, paletteScore(english, words) / 2);
+                score = std::max(score, paletteScore(english, words) /
+                                            (english.startsWith(words, Qt::CaseInsensitive) ? 1 : 2));
         if (score > 0)
             found.append({score + bonus - (item.isElsewhere ? kElsewherePenalty : 0), std::move(item)});
     };

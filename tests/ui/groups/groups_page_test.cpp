@@ -90,6 +90,11 @@ private slots:
         QCOMPARE(model.index(0, groups::GroupTableModel::ReasonColumn).data().toString(),
                  u"Group authorization failed."_s);
 
+        groups.groups.first().state = u"Stable"_s;
+        groups.groups.first().lagCertainty = Certainty::stale(1, u"its coordinator does not answer"_s);
+        SessionFiller::show(session, {}, {}, groups, 1);
+        QCOMPARE(page.header().pills.first().text, qualifiedShort(u"stable"_s, groups.groups.first().lagCertainty));
+
         context.registry.find(u"groups.access"_s)->trigger();
         QCOMPARE(context.went.kind, u"access"_s);
         QCOMPARE(context.went.view.value(u"resource"_s), u"Group"_s);

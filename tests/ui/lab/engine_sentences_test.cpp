@@ -33,7 +33,8 @@ static const QString kWholeFiles =
 /// Some sentences in these do.
 static const QString kOtherFiles =
     u"inspect/delivery_ledger faults/* cluster/wire lab/client_gate groups/rebalance_cause metadata/controller_* "
-    "raft/raft_driver replication/* storage/* protocol/record_* protocol/frame_walker node/node node/format "
+    "raft/raft_driver share/share_partition replication/* storage/* protocol/record_* protocol/frame_walker node/node "
+    "node/format "
     "node/lost_replicas node/quorum_repair"_s;
 
 class EngineSentencesTest : public QObject {
@@ -133,6 +134,15 @@ private slots:
         for (const QString& advice : literalsOf(u"inspect/client_settings"_s))
             if (advice.contains(u' ') && advice.front().isUpper())
                 expectKnown(Phrase::Advice, advice.toStdString());
+        reportProblems();
+    }
+
+    void truncationsAndDeliveryLimitsHaveTemplates() {
+        for (const std::string what : {"orders-0 from offset 9 to 7", "3 partitions by 12 offsets in all"})
+            expectKnown(Phrase::Event, "Broker 1 truncated " + what + " to match leader 2");
+        for (const std::string more : {"", " and 4 more"})
+            expectKnown(Phrase::Event, "The message at offset 6 of jobs-0" + more +
+                                           " reached the delivery limit of share group workers");
         reportProblems();
     }
 

@@ -40,7 +40,7 @@ public:
     void stop() override { m_silent = true; }
     void open(quint64 number, const OpenAt&, double, const QSet<int>&) override {
         if (!m_silent)
-            m_handler.opened(number, Opened{{{0, {0, kMessages}}}, {{0, kMessages}}, {}});
+            m_handler.opened(number, Opened{{{0, {0, kMessages}}}, {{0, kMessages}}, errors});
     }
     void read(quint64 number, bool forward, const QList<Range>& ranges) override {
         QList<Piece> pieces;
@@ -61,6 +61,7 @@ public:
     }
     void watch(quint64, int everyMs) override { watchedEveryMs = everyMs; }
     static inline int watchedEveryMs = -1;
+    static inline QMap<int, Error> errors;
 
 private:
     const QString m_topic;
@@ -108,6 +109,7 @@ private slots:
         session::SessionFiller::show(*m_session, {}, topics, {}, 1);
         session::SessionFiller::setState(*m_session, session::SessionState::Connected);
         m_silent.clear();
+        TopicSource::errors.clear();
         m_context = std::make_unique<tests::FakePageContext>();
         m_page = std::make_unique<MessagesPage>(*m_context, m_session.get(),
                                                 ui::messages::MessagesTools{nullptr, &m_shelf, nullptr});
@@ -121,6 +123,16 @@ private slots:
         m_page.reset();
         m_context.reset();
         m_session.reset();
+    }
+
+    void everyUnreadablePartitionIsCounted() {
+        for (const int partition : {1, 2})
+            TopicSource::errors.insert(partition, {ErrorCode::Unreachable, u"read"_s, u"it has no leader"_s, 0});
+        open(u"orders"_s);
+        QVERIFY(shows(u"orders"_s));
+        QTRY_VERIFY(std::ranges::any_of(m_page->findChildren<QLabel*>(), [](const QLabel* label) {
+            return label->text().contains(u"2 partitions could not be read");
+        }));
     }
 
     /// After a query that cannot run, the old rows must not appear under the next topic's name.

@@ -2,10 +2,14 @@
 #include "models/base/time_zone.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/shell/shell_rig.h"
+#include "ui/shell/band.h"
+#include "ui/shell/header_bar.h"
 #include "ui/shell/tab_strip.h"
 #include "ui/shell/task_list.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/label.h"
 #include "ui/widgets/notice_bar.h"
+#include "ui/widgets/pill.h"
 #include "ui/widgets/state_view.h"
 
 #include <QAbstractItemView>
@@ -149,6 +153,31 @@ private slots:
         const auto* list = qobject_cast<QAbstractItemView*>(rig.window->findChild<ui::shell::Sidebar*>()->list());
         const auto prod = list->model()->match(list->model()->index(0, 0), Qt::DisplayRole, u"prod"_s).value(0);
         QTRY_VERIFY(list->height() < 600 && list->rect().contains(list->visualRect(prod)));
+    }
+
+    void aNarrowHeaderDropsFactsBeforeWarnings() {
+        ui::shell::PageHeader header{u"Groups"_s};
+        header.pills = {{u"0 open "_s.repeated(20)}, {u"incomplete"_s, ui::theme::Tone::Warn}};
+        ui::shell::HeaderBar bar;
+        bar.resize(500, 48);
+        bar.show(header);
+        QStringList shown;
+        for (const auto* pill : bar.findChildren<ui::widgets::PillLabel*>())
+            if (pill->isVisibleTo(&bar))
+                shown << pill->text();
+        QCOMPARE(shown, QStringList{u"incomplete"_s});
+    }
+
+    void aBandWrapsItsExplanation() {
+        ui::shell::Band band(ui::shell::Band::Look::Tinted, nullptr);
+        band.setFixedWidth(500);
+        band.setContent(
+            {u"No quorum."_s, u"What you see may be out of date. "_s.repeated(3), ui::theme::Tone::Bad, u"failed"_s});
+        const auto* text = band.findChildren<ui::widgets::PlainLabel*>().last();
+        const int line = band.findChildren<ui::widgets::PlainLabel*>().first()->sizeHint().height();
+        QTRY_VERIFY(text->wordWrap() && text->height() > line * 3 / 2);
+        band.setFixedWidth(1400);
+        QTRY_VERIFY(text->sizeHint().height() < line * 3 / 2);
     }
 
     void aTaskOutlivesItsTabAndQuittingAsks() {

@@ -62,6 +62,7 @@ private slots:
         ui::shell::ActionRegistry actions;
         QWidget window;
         actions.add({.id = u"letters"_s, .text = shown}, &window);
+        actions.add({.id = u"other"_s, .text = u"undead"_s}, &window);
         QCOMPARE(ui::shell::Palette(actions, &window).itemsFor(u"dead"_s, {}).value(0).text, shown);
     }
 
