@@ -79,13 +79,13 @@ void Band::resizeEvent(QResizeEvent*) {
 }
 
 void Band::wrapText() {
-    constexpr int kLinesMax = 3; // The tooltip has the rest.
+    constexpr int kHeightMax = 54; // Large text gets fewer lines, to leave the page its room. The tooltip has the rest.
     if (m_look == Look::Solid)
         return;
     layout()->activate();
     const int needed = m_text->lines(0)->heightForWidth(m_text->width());
     const int line = m_text->lines(1)->sizeHint().height();
-    m_text->lines(std::clamp((needed + line / 2) / line, 1, kLinesMax));
+    m_text->lines(std::clamp((needed + line / 2) / line, 1, std::max(1, kHeightMax / line)));
 }
 
 void Band::paintEvent(QPaintEvent*) {
