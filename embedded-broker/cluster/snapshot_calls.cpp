@@ -25,6 +25,7 @@ namespace {
 constexpr Duration kSnapshotStepTimeout = seconds(300);
 /// A member notices a rewind at its next heartbeat, which is at most 5 s away by default. Kafka then waits 3 s more.
 constexpr std::int32_t kRejoinMs = 15'000;
+constexpr int kCopyAttemptsMax = 5;
 
 struct SnapshotTarget {
     ClusterPaths paths;
@@ -127,10 +128,11 @@ Result<Json> takeSnapshotCall(LabClient& lab, const Json& arguments) {
     const auto work = TRY(SnapshotWork::create(target.paths));
     const ClusterPaths copy{work.directory() + "/copy"};
     Snapshot snapshot{.tag = tag, .paths = {work.directory() + "/snapshot"}};
-    TRY(makeOneDirectory(copy.directory));
     TRY(makeOneDirectory(snapshot.paths.directory));
     bool running = false;
-    {
+    for (int attempt = 1;; ++attempt) {
+        TRY(removeTree(copy.directory));
+        TRY(makeOneDirectory(copy.directory));
         BrokerHold hold(lab, target);
         running = hold.isRunning();
         NodeCopy nodes(target.paths, copy);
@@ -138,9 +140,15 @@ Result<Json> takeSnapshotCall(LabClient& lab, const Json& arguments) {
             nodes.copyAhead(target.file);
         TRY(hold.take(false));
         snapshot.atMs = wallMs();
-        TRY(nodes.finish(target.file));
+        const auto copied = nodes.finish(target.file);
+        // On Windows, a broker that is frozen while it deletes a file keeps readers out until it runs again.
+        if (!copied && copied.error().code == ErrorCode::IoError && platform::kHasWindowsFileRules &&
+            attempt < kCopyAttemptsMax)
+            continue;
+        TRY(copied);
         TRY(copyClusterFiles(target.paths, snapshot.paths));
         TRY(hold.release(Json::object()));
+        break;
     }
     snapshot.dynamicQuorum = TRY(settleCopy(target.file, copy, snapshot.paths.directory));
     TRY(removeTree(copy.directory)); // Before the sync, which would write it to the disk.

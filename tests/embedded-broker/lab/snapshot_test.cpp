@@ -28,6 +28,8 @@
 #include <set>
 #ifndef _WIN32
 #include <sys/wait.h>
+#else
+#include <share.h>
 #endif
 #include <thread>
 
@@ -236,6 +238,21 @@ private slots:
         LAB_OK(client.runTransaction(restarted, m_tp, {"new"}));
         QCOMPARE(LAB_VALUE(client.readValues(m_tp, true)), "committed,new");
         LAB_OK(m_rig->call("observe", {{"on", false}}));
+    }
+
+    void aSnapshotOutlastsAFileThatIsHeld() {
+#ifdef _WIN32
+        std::FILE* held = ::_fsopen((paths().logDirectory(1) + "/meta.properties").c_str(), "r", _SH_DENYRW);
+        QVERIFY(held != nullptr);
+        const std::jthread holder([held] {
+            std::this_thread::sleep_for(std::chrono::seconds(3)); // Opening a file waits for two seconds.
+            std::fclose(held);
+        });
+        LAB_OK(snapshot("held"));
+        LAB_OK(m_rig->call("delete-snapshot", {{"tag", "held"}}));
+#else
+        QSKIP("only Windows lets a program keep readers from a file");
+#endif
     }
 
     void snapshotsUnderLoadHoldEveryAcknowledgedRecord() {
