@@ -35,6 +35,9 @@ class Member(threading.Thread):
         super().__init__(daemon=True)
         self.leaving = threading.Event()
         self.config = config | {"group.id": NAME, "group.protocol": protocol, "enable.auto.commit": False}
+        # FindCoordinator waits behind a fetch. If that takes longer than retry.backoff.ms, librdkafka fails the retried
+        # commit itself and looks for the coordinator again, which can go on until the member's session has expired.
+        self.config["fetch.wait.max.ms"] = 20
         if protocol == "classic":
             self.config |= {"heartbeat.interval.ms": 200, "session.timeout.ms": 15000}
         self.start()
