@@ -83,8 +83,8 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         QStringList command = QProcess::splitCommand(m_cluster[u"there"_s].toString())
                               << QStringLiteral(SAMSA_TEST_PROGRAM);
         const QString program = command.takeFirst();
-        demo.start(program, command + QStringList{u"demo"_s, u"-b"_s, m_cluster[u"bootstrapServers"_s].toString(),
-                                                  u"-F"_s, file, u"--rate"_s, u"300"_s, u"--json"_s});
+        const QStringList target{u"-b"_s, m_cluster[u"bootstrapServers"_s].toString(), u"-F"_s, file};
+        demo.start(program, command + u"demo --rate 300 --json"_s.split(u' ') + target);
         QJsonObject last;
         QVERIFY2(tests::readUntil(demo, last, [](const QJsonObject& line) {
             const QJsonObject consumed = line[u"consumed"_s].toObject();
@@ -92,6 +92,13 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         }), demo.readAllStandardError().constData());
         demo.terminate();
         QVERIFY(demo.waitForFinished(60'000));
+        // The lag is exact only if every partition has an offset, and the demo may not have reached them all.
+        command += u"group reset billing --topic orders --to-offset 1 --yes"_s.split(u' ') + target;
+        const auto reset = [&] { return tests::run(program, command, {}, m_desktop->environment()); };
+        auto outcome = reset();
+        for (const QDeadlineTimer membersLeave(60'000); outcome.code != 0 && !membersLeave.hasExpired();)
+            outcome = reset();
+        QVERIFY2(outcome.code == 0, outcome.err.constData());
     }
 
     void connects() {
