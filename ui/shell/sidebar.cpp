@@ -131,10 +131,11 @@ public:
                      note},
                     7};
         }
-        // Where the note does not fit, trouble shrinks to a sign. The tooltip has the words.
-        if ((row.kind == SidebarRow::Kind::Cluster || row.tone != theme::Tone::Neutral) && line.width(t) > box.width())
-            line.pieces.last() =
-                Piece::icon(row.tone == theme::Tone::Neutral ? QString() : u"warning"_s, note.color, 13);
+        // A count or a warning that does not fit shrinks to an icon. The tooltip has the words.
+        if (line.width(t) > box.width()) {
+            const QString neutral = row.kind == SidebarRow::Kind::Page && !row.note.isEmpty() ? u"info"_s : QString();
+            line.pieces.last() = Piece::icon(row.tone == theme::Tone::Neutral ? neutral : u"warning"_s, note.color, 13);
+        }
         line.paint(painter, box, option.direction, t);
         if (m_view->hasFocus() && m_view->currentIndex() == index)
             theme::drawFocusRing(painter, box, t);
@@ -291,7 +292,7 @@ void Sidebar::fill() {
                      .note = place.count,
                      .icon = place.icon,
                      .location = place.location,
-                     .tip = countsFaults ? place.count : QString(),
+                     .tip = place.count,
                      .tone = countsFaults ? theme::Tone::Warn : theme::Tone::Neutral,
                      .current = place.location.kind == m_kind});
     }

@@ -155,6 +155,23 @@ private slots:
         QTRY_VERIFY(list->height() < 600 && list->rect().contains(list->visualRect(prod)));
     }
 
+    void theSidebarShowsACountWholeOrInItsTooltip() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "overview"));
+        auto* list = qobject_cast<QAbstractItemView*>(rig.window->findChild<ui::shell::Sidebar*>()->list());
+        const auto pictureWith = [&](const QString& count) {
+            auto sections = rig.window->sections();
+            sections.first().clusters.first().places.first().count = count;
+            rig.window->setSidebar(sections);
+            return list->grab().toImage();
+        };
+        QVERIFY(pictureWith(u"1"_s) != pictureWith(u"2"_s));
+        const QImage tooLong = pictureWith(u"111.111.111 (veraltet)"_s);
+        QVERIFY(tooLong != pictureWith({}));
+        QVERIFY(tooLong == pictureWith(u"222.222.222 (veraltet)"_s));
+        QVERIFY(list->model()->index(0, 0).data(Qt::ToolTipRole).toString().contains(u"222.222.222 (veraltet)"));
+    }
+
     void aNarrowHeaderDropsFactsBeforeWarnings() {
         ui::shell::PageHeader header{u"Groups"_s};
         header.pills = {{u"0 open "_s.repeated(20)}, {u"incomplete"_s, ui::theme::Tone::Warn}};
