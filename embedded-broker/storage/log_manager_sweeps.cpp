@@ -1,6 +1,8 @@
 // What the lab's clock and "Compact now" ask of the logs.
 #include "embedded-broker/storage/log_manager_impl.h"
 
+#include <fmt/format.h>
+
 namespace broker::storage {
 
 namespace {
