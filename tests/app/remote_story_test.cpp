@@ -93,7 +93,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         demo.terminate();
         QVERIFY(demo.waitForFinished(60'000));
         // The lag is exact only if every partition has an offset, and the demo may not have reached them all.
-        command += u"group reset billing --topic orders --to-offset 1 --yes"_s.split(u' ') + target;
+        command += u"group reset billing --topic orders --topic payments --to-offset 1 --yes"_s.split(u' ') + target;
         const auto reset = [&] { return tests::run(program, command, {}, m_desktop->environment()); };
         auto outcome = reset();
         for (const QDeadlineTimer membersLeave(60'000); outcome.code != 0 && !membersLeave.hasExpired();)
