@@ -255,10 +255,12 @@ void QuorumController::Impl::alterPartition(const protocol::AlterPartitionReques
             options.election = Election::Online;
             options.targetIsr = isr;
             options.recoveryState = asked.leaderRecoveryState;
-            // The leader names the broker epoch of an in-sync follower only if that has all committed records.
+            // The leader names the broker epoch of an in-sync replica, even its own, only if that has all committed
+            // records. Requests before version 3 have no epochs.
             options.confirmedReplicas.clear();
             for (const auto& [node, epoch] : members)
-                if (partition->reassigning() && (epoch >= 0 || node == request.brokerId || !partition->inIsr(node)))
+                if (partition->reassigning() &&
+                    (epoch >= 0 || (version < 3 && node == request.brokerId) || !partition->inIsr(node)))
                     options.confirmedReplicas.insert(node);
             if (auto change = changePartition(topic->id, asked.partitionIndex, *partition, options)) {
                 // A reassignment that completes may remove the leader that asks.

@@ -138,7 +138,7 @@ std::optional<IsrProposal> IsrCore::pending() const {
         const auto it = m_replicas.find(member);
         const bool unconfirmed = m_facts.reassigning && contains(m_facts.isr, member) && !hasAllCommitted(member);
         const BrokerEpoch epoch = it == m_replicas.end() || unconfirmed ? -1 : it->second.brokerEpoch;
-        proposal.isr.emplace_back(member, member == m_self ? m_selfEpoch : epoch);
+        proposal.isr.emplace_back(member, member == m_self && !unconfirmed ? m_selfEpoch : epoch);
     }
     return proposal;
 }
@@ -166,9 +166,11 @@ std::optional<IsrProposal> IsrCore::nextExpansion(Offset highWatermark, Instant 
 }
 
 bool IsrCore::hasAllCommitted(NodeId replica) const {
+    if (replica == m_self)
+        return !m_isIntact || m_isIntact();
     const auto* known = progress(replica);
-    return replica == m_self || (known != nullptr && known->endOffset >= std::max(m_highWatermark, m_epochStart) &&
-                                 (replica != m_facts.soleSurvivor || known->lastFetch >= m_survivorAwaited));
+    return known != nullptr && known->endOffset >= std::max(m_highWatermark, m_epochStart) &&
+           (replica != m_facts.soleSurvivor || known->lastFetch >= m_survivorAwaited);
 }
 
 std::optional<IsrProposal> IsrCore::confirmation() {

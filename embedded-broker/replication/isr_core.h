@@ -71,7 +71,12 @@ public:
         std::int32_t minInsyncReplicas = 1;
     };
 
-    IsrCore(NodeId self, BrokerEpoch selfEpoch, Eligible eligible) : m_self(self), m_selfEpoch(selfEpoch), m_eligible(std::move(eligible)) {}
+    /// `isIntact` says whether the leader's own log is known to be free of damage.
+    IsrCore(NodeId self, BrokerEpoch selfEpoch, Eligible eligible, std::function<bool()> isIntact = {})
+        : m_self(self)
+        , m_selfEpoch(selfEpoch)
+        , m_eligible(std::move(eligible))
+        , m_isIntact(std::move(isIntact)) {}
 
     void setSettings(Settings settings) { m_settings = settings; }
     void setSelfEpoch(BrokerEpoch epoch) { m_selfEpoch = epoch; }
@@ -135,6 +140,7 @@ private:
     NodeId m_self;
     BrokerEpoch m_selfEpoch;
     Eligible m_eligible;
+    std::function<bool()> m_isIntact;
     Settings m_settings;
     PartitionFacts m_facts;                       ///< committed
     std::optional<std::vector<NodeId>> m_pending; ///< proposed in-sync set

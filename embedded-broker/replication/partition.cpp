@@ -14,9 +14,12 @@ constexpr Duration kExpansionRetry = milliseconds(500);
 } // namespace
 
 Partition::Partition(Seams seams, TopicPartition tp, Uuid topicId, std::shared_ptr<storage::Log> log)
-    : m_seams(std::move(seams)), m_tp(std::move(tp)), m_topicId(topicId), m_log(std::move(log)),
-      m_isr(m_seams.self, m_seams.selfEpoch(), m_seams.eligible),
-      m_highWatermark(std::clamp(m_log->highWatermark(), m_log->logStartOffset(), m_log->logEndOffset())) {}
+    : m_seams(std::move(seams))
+    , m_tp(std::move(tp))
+    , m_topicId(topicId)
+    , m_log(std::move(log))
+    , m_isr(m_seams.self, m_seams.selfEpoch(), m_seams.eligible, [this] { return m_log->checkIntact(); })
+    , m_highWatermark(std::clamp(m_log->highWatermark(), m_log->logStartOffset(), m_log->logEndOffset())) {}
 
 Partition::~Partition() {
     while (m_watchers.next)
@@ -67,6 +70,7 @@ void Partition::lead(const PartitionFacts& facts) {
     advance();
     watchLag();
     send(m_isr.confirmation());
+    watchSurvivor();
     // Fetches that wait here carry the old epoch.
     tell(Notice::Now, Notice::Now);
 }

@@ -205,6 +205,9 @@ public:
     /// The offset of a damaged batch that stops a follower which has all records before `offset`. Blocks while it reads
     /// the batches from there on that have not been verified since the start. All batches are older than `epoch`.
     std::optional<Offset> damageFrom(Offset offset, LeaderEpoch epoch);
+    /// Whether every segment that still holds records has been verified, and has no damage. If that is not known yet,
+    /// it starts to verify the next range without blocking, so ask again later.
+    bool checkIntact();
     /// The offset below which the records are known to be committed. Nothing if the high watermark's checkpoint is
     /// lost.
     [[nodiscard]] std::optional<Offset> knownCommitted() const;

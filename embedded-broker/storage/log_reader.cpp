@@ -535,6 +535,23 @@ std::optional<Offset> Log::damageFrom(Offset offset, LeaderEpoch epoch) {
     return std::nullopt;
 }
 
+bool Log::checkIntact() {
+    auto& core = *m_core;
+    if (core.context.checker == nullptr || logStartOffset() >= core.logEnd)
+        return true;
+    const auto* first = core.segmentOf(logStartOffset());
+    for (auto at = core.segments.lower_bound(first != nullptr ? first->base : 0); at != core.segments.end(); ++at) {
+        auto& segment = *at->second;
+        if (segment.found.hasDamage())
+            return false;
+        if (const auto unknown = segment.found.firstUnknown()) {
+            core.context.checker->want(core, segment, *unknown);
+            return false;
+        }
+    }
+    return true;
+}
+
 std::optional<Offset> Log::knownCommitted() const {
     if (m_core->highWatermarkLost)
         return std::nullopt;

@@ -33,6 +33,7 @@ public:
     /// From the beginning on, the first byte that nobody has looked at. Nothing: all was, up to a damage perhaps.
     [[nodiscard]] std::optional<std::uint64_t> firstUnknown() const;
     [[nodiscard]] bool damagedAt(std::uint64_t position) const { return m_damaged.contains(position); }
+    [[nodiscard]] bool hasDamage() const { return !m_damaged.empty(); }
     /// Where the damaged batch of this offset begins.
     [[nodiscard]] std::optional<std::uint64_t> damageOf(Offset offset) const;
 

@@ -3,7 +3,10 @@
 //
 //   SAMSA_BIT_SEEDS, SAMSA_BIT_FIRST, SAMSA_BIT_SEED  as sim_seeds.h says
 
+#include "embedded-broker/protocol/messages/delete_records_request.h"
+#include "embedded-broker/protocol/messages/delete_records_response.h"
 #include "embedded-broker/protocol/record_batch.h"
+#include "tests/support/simulation/sim_operator.h"
 #include "tests/support/simulation/sim_seeds.h"
 #include "tests/support/simulation/sim_troubles.h"
 #include "tests/support/test_registry.h"
@@ -175,6 +178,62 @@ std::string simulateFlip(std::uint64_t seed, Target target) {
     return problem.empty() ? problem : fmt::format("{} ({} on node {})", problem, flipped, victim);
 }
 
+bool deleteRecordsBefore(SimOperator& admin, Offset offset) {
+    protocol::DeleteRecordsRequest request;
+    request.timeoutMs = 5000;
+    auto& topic = request.topics.emplace_back();
+    topic.name = SimOperator::kTopic;
+    topic.partitions.emplace_back().offset = offset;
+    const auto response = admin.ask<protocol::DeleteRecordsResponse>(1, request);
+    return response && response->topics.at(0).partitions.at(0).errorCode == 0;
+}
+
+enum class Remedy : std::uint8_t { StartIntactReplica, DeleteRecords };
+
+/// Node 1 finds its damage only after node 2 has died. Then the partition is reassigned to node 1 alone.
+std::string simulateShrinkingToDamagedLeader(std::uint64_t seed, Remedy remedy) {
+    ClusterOptions options;
+    options.partitions = 1;
+    SimCluster cluster(seed, options);
+    if (auto problem = comeUp(cluster); !problem.empty())
+        return problem;
+    SimOperator admin(cluster);
+    admin.reassign(1, 0, std::vector<NodeId>{2, 1});
+    if (!admin.awaitReassignments(seconds(20)) || !produceAcknowledged(cluster, 30, 1000))
+        return "nothing is acknowledged";
+    cluster.run(kUntilCheckpoints);
+    cluster.kill(1);
+    const auto path = segmentPath(cluster.disk(1), false);
+    auto content = cluster.disk(1).content(path).value();
+    content[batchStarts(content).at(3) - 1] ^= 1;
+    cluster.disk(1).setContent(path, content);
+    cluster.run(seconds(5));
+    cluster.start(1);
+    cluster.run(milliseconds(900)); // It checks its old segments a second after its start.
+    cluster.kill(2);
+    cluster.run(seconds(5));
+    for (int attempt = 0; attempt < 50 && cluster.leaderOf(0) != 1; ++attempt) {
+        cluster.refresh();
+        cluster.run(milliseconds(100));
+    }
+    if (cluster.leaderOf(0) != 1)
+        return "the damaged node does not lead";
+    admin.reassign(1, 0, std::vector<NodeId>{1});
+    if (admin.awaitReassignments(seconds(5)))
+        return "the intact replica was removed";
+    if (remedy == Remedy::StartIntactReplica) {
+        cluster.start(2);
+    } else {
+        if (!deleteRecordsBefore(admin, 2) || admin.awaitReassignments(seconds(5)))
+            return "deleting the records before the damage fails, or ends the wait";
+        if (!deleteRecordsBefore(admin, -1))
+            return "the records cannot be deleted";
+    }
+    if (!admin.awaitReassignments(seconds(30)))
+        return "the reassignment does not complete: " + cluster.violation();
+    return remedy == Remedy::StartIntactReplica ? cluster.verify(seconds(30)) : cluster.violation();
+}
+
 } // namespace
 
 class FlippedBitSimulationTest : public QObject {
@@ -189,6 +248,20 @@ private slots:
     void anyFileMayBeDamaged() {
         const auto seeds = runSeeds(QStringLiteral("SAMSA_BIT"), 100,
                                     [](std::uint64_t seed) { return simulateFlip(seed, Target::AnyFile); });
+        QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
+    }
+
+    void aReassignmentToADamagedLeaderWaitsForTheRepair() {
+        const auto seeds = runSeeds(QStringLiteral("SAMSA_BIT"), 10, [](std::uint64_t seed) {
+            return simulateShrinkingToDamagedLeader(seed, Remedy::StartIntactReplica);
+        });
+        QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
+    }
+
+    void deletingTheDamagedRecordsEndsThatWait() {
+        const auto seeds = runSeeds(QStringLiteral("SAMSA_BIT"), 10, [](std::uint64_t seed) {
+            return simulateShrinkingToDamagedLeader(seed, Remedy::DeleteRecords);
+        });
         QVERIFY2(seeds.problem.isEmpty(), qPrintable(seeds.problem));
     }
 

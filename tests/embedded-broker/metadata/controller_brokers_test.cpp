@@ -427,6 +427,8 @@ private slots:
         alterIsr(sim, 2, topic, {2, 1});
         reassignOrders(sim, std::nullopt);
         QCOMPARE(replicas(), (std::vector<NodeId>{2, 1}));
+        alterIsr(sim, 2, topic, {2, 1}, {}, -1); // A leader with a damaged log does not confirm itself.
+        QCOMPARE(replicas(), (std::vector<NodeId>{2, 1}));
         alterIsr(sim, 2, topic, {2, 1});
         QCOMPARE(replicas(), std::vector<NodeId>{2});
     }
