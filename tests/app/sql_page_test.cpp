@@ -126,6 +126,7 @@ private slots:
             rig.list()->chooseRow(1);
             REQUIRE(!rig.main().page()->status().join(u' ').contains(u"sum"));
             rig.list()->setCurrentColumn(ui::messages::MessageView::kFirstFieldColumn);
+            UNTIL(rig.list()->cellText(1, ui::messages::MessageView::kFirstFieldColumn) == u"-2.5");
             chooseForCell(rig.list(), u"Show only total = -2.5"_s);
             UNTIL(rig.main().place().view.value(u"where"_s) == u"value.total == -2.5");
         });
