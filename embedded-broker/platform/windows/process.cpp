@@ -9,12 +9,14 @@
 #include "embedded-broker/platform/windows/native.h"
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <deque>
 #include <io.h>
 #include <map>
 #include <mutex>
 #include <tlhelp32.h>
+#include <winternl.h>
 
 extern "C" LONG NTAPI NtSuspendProcess(HANDLE process); // NOLINT(readability-identifier-naming)
 extern "C" LONG NTAPI NtResumeProcess(HANDLE process);  // NOLINT(readability-identifier-naming)
@@ -171,6 +173,14 @@ void afterEnd(Pid pid, std::function<void()> then) {
     });
 }
 
+/// Wine lists a thread before its creator has started it. If the creator is suspended then, a request for the new
+/// thread's registers is never answered. Such a thread has no environment block yet.
+bool hasNotStarted(HANDLE thread) {
+    std::array<void*, 6> basics{}; // The second field of THREAD_BASIC_INFORMATION is the block's address.
+    return ::NtQueryInformationThread(thread, ThreadBasicInformation, basics.data(), sizeof basics, nullptr) >= 0 &&
+           basics[1] == nullptr;
+}
+
 /// Suspending only asks the threads to stop. Reading a thread's registers waits until it has. Returns whether one of
 /// them is in the middle of a call to a device, such as a socket.
 bool awaitStandstill(Pid pid) {
@@ -182,11 +192,15 @@ bool awaitStandstill(Pid pid) {
     bool isInCall = false;
     for (BOOL more = ::Thread32First(handleOf(threads.get()), &entry); more;
          more = ::Thread32Next(handleOf(threads.get()), &entry)) {
+        if (entry.th32OwnerProcessID != static_cast<DWORD>(pid))
+            continue;
+        const Descriptor thread =
+            own(::OpenThread(THREAD_GET_CONTEXT | THREAD_QUERY_INFORMATION, FALSE, entry.th32ThreadID));
+        if (hasNotStarted(handleOf(thread.get())))
+            continue;
         CONTEXT context{};
         context.ContextFlags = CONTEXT_CONTROL;
-        if (entry.th32OwnerProcessID == static_cast<DWORD>(pid))
-            ::GetThreadContext(handleOf(own(::OpenThread(THREAD_GET_CONTEXT, FALSE, entry.th32ThreadID)).get()),
-                               &context);
+        ::GetThreadContext(handleOf(thread.get()), &context);
         isInCall = isInCall || context.Rip - deviceCall < kStubBytes;
     }
     return isInCall;

@@ -36,6 +36,11 @@ int main(int argc, char** argv) { // NOLINT(bugprone-exception-escape): the test
         writeAll(inherited(3), "watching\n");
         return watch.await().signal == Signal::TerminateAll ? 2 : 1;
     }
+    if (job == "threads") {
+        say("started");
+        for (;;)
+            std::thread([] {}).join();
+    }
     if (job == "leash" || job == "parent") {
         Launch launch = sleeper();
         launch.withParent = job == "leash" ? std::optional(Signal::Kill) : std::nullopt;

@@ -96,6 +96,20 @@ private slots:
         }
     }
 
+    void aChildIsStoppedWhileItStartsThreads() {
+        Launch launch = childLaunch({"threads"});
+        launch.withParent = Signal::Kill;
+        const auto [pid, line] = startAndHear(launch, kStandardOutput);
+        QCOMPARE(line, "started");
+        for (int round = 0; round < 300; ++round) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(1));
+            QVERIFY(signalProcess(pid, Signal::Stop));
+            QVERIFY(signalProcess(pid, Signal::Continue));
+        }
+        QVERIFY(signalProcess(pid, Signal::Kill));
+        QCOMPARE(reap(pid).signal, 9);
+    }
+
     void aKilledParentTakesItsChildAlong() {
         const auto [parent, line] = startAndHear(childLaunch({"leash"}), kStandardOutput);
         const Pid child = std::stoi(line);
