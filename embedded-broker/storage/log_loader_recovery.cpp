@@ -25,11 +25,16 @@ public:
     }
 
     std::optional<BatchHeader> batchAt(Offset offset) {
+        const auto header = batchFrom(offset);
+        return header && header->baseOffset == offset ? header : std::nullopt;
+    }
+
+    std::optional<BatchHeader> batchFrom(Offset offset) {
         while (!m_entries.empty()) {
             const auto entry = m_entries.front().bytes();
             const auto header = parseBatchHeader(entry.subspan(std::min<std::size_t>(m_at, entry.size())));
             if (header && header->baseOffset >= offset)
-                return header->baseOffset == offset ? header : std::nullopt;
+                return header;
             m_at = header ? m_at + header->size() : 0;
             if (!header)
                 m_entries = m_entries.subspan(1);
@@ -45,12 +50,14 @@ private:
 /// One segment is read from `from` on. Returns where the last whole, right batch ends.
 class SegmentCheck {
 public:
-    SegmentCheck(LogCore& core, Segment& segment, Offset recoveryPoint, Offset cleanEnd, JournalCursor& journal)
+    SegmentCheck(LogCore& core, Segment& segment, Offset recoveryPoint, Offset cleanEnd, JournalCursor& journal,
+                 const EpochCache& checkpoint)
         : m_core(core)
         , m_segment(segment)
         , m_recoveryPoint(recoveryPoint)
         , m_cleanEnd(cleanEnd)
-        , m_journal(journal) {}
+        , m_journal(journal)
+        , m_checkpoint(checkpoint) {}
 
     /// `expected` = next offset (kNoOffset = any); on return the next one after the segment.
     Result<std::uint64_t> run(std::uint64_t from, Offset& expected, LeaderEpoch& epoch, LoadReport& report) {
@@ -86,8 +93,11 @@ public:
 private:
     /// The checksum covers neither offset nor epoch. If one of them jumps, the journal and the next batch get a say.
     Result<bool> believable(const BatchHeader& header, std::uint64_t position, Offset expected, LeaderEpoch epoch) {
-        if (header.nextOffset() <= m_recoveryPoint)
-            return true;
+        if (header.nextOffset() <= m_recoveryPoint) {
+            if (m_checkpoint.epochAt(header.baseOffset) == header.leaderEpoch)
+                return true;
+            return believableEpoch(header, position, epoch);
+        }
         if (const auto journaled = expected >= m_recoveryPoint ? m_journal.batchAt(expected) : std::nullopt) {
             // The recovery point is missing if its file was damaged, or if the log was being deleted. The journal may
             // then have a batch that compaction has removed. With a flipped offset, the checksums would be equal.
@@ -102,27 +112,40 @@ private:
         if (gap && !m_core.config.compact && !m_core.cleanOffset && header.nextOffset() > m_cleanEnd)
             return false;
         const bool oneBitOff = gap && std::has_single_bit(static_cast<std::uint64_t>(header.baseOffset ^ expected));
-        if (!oneBitOff && header.leaderEpoch <= epoch)
-            return true;
+        if (!oneBitOff)
+            return believableEpoch(header, position, epoch);
         const auto following = TRY(batchAt(position + header.size()));
         const auto next = parseBatchHeader(following.bytes());
-        if (oneBitOff) {
-            if (!next && expected + (header.nextOffset() - header.baseOffset) == m_cleanEnd)
-                return false;
-            // With nothing behind it, it gets the benefit of the doubt: a compacted log may well end that way.
-            const auto later = m_core.segments.upper_bound(m_segment.base);
-            return next ? next->baseOffset >= header.nextOffset()
-                        : later == m_core.segments.end() || later->first >= header.nextOffset();
-        }
-        return !next || next->leaderEpoch >= header.leaderEpoch ||
-               !epochBeforeFlip(header.leaderEpoch, epoch, next->leaderEpoch) ||
-               m_journal.batchAt(header.nextOffset()).has_value(); // which knows better than either
+        if (!next && expected + (header.nextOffset() - header.baseOffset) == m_cleanEnd)
+            return false;
+        // With nothing behind it, it gets the benefit of the doubt: a compacted log may well end that way.
+        const auto later = m_core.segments.upper_bound(m_segment.base);
+        if (next ? next->baseOffset < header.nextOffset()
+                 : later != m_core.segments.end() && later->first < header.nextOffset())
+            return false;
+        return believableEpoch(header, position, epoch);
+    }
+
+    /// A raised epoch makes the next batch look stale. If the log ended between the two, it would seem newer than the
+    /// intact replicas, and its broker would lead without the later records.
+    Result<bool> believableEpoch(const BatchHeader& header, std::uint64_t position, LeaderEpoch before) {
+        if (header.leaderEpoch <= before || journaledAfter(header)) // With the journal, correctEpoch() repairs it.
+            return true;
+        const auto following = TRY(batchFrom(position + header.size()));
+        const auto next = parseBatchHeader(following.bytes());
+        return !next || next->baseOffset < header.nextOffset() || next->leaderEpoch >= header.leaderEpoch ||
+               !epochBeforeFlip(header.leaderEpoch, before, next->leaderEpoch);
+    }
+
+    std::optional<BatchHeader> journaledAfter(const BatchHeader& header) {
+        return header.nextOffset() >= m_recoveryPoint ? m_journal.batchAt(header.nextOffset()) : std::nullopt;
     }
 
     /// Gives a batch its epoch back where that is certainly wrong: negative, or above that of the journal's next batch.
     Result<void> correctEpoch(BatchHeader& header, const Slice& batch, std::uint64_t position, LeaderEpoch before) {
-        const auto next =
-            header.nextOffset() >= m_recoveryPoint ? m_journal.batchAt(header.nextOffset()) : std::nullopt;
+        // In a compacted log, the journal may continue behind a gap.
+        const auto next = m_core.cleanOffset ? m_journal.batchFrom(std::max(header.nextOffset(), m_recoveryPoint))
+                                             : journaledAfter(header);
         const auto highest = next ? next->leaderEpoch : std::numeric_limits<LeaderEpoch>::max();
         if (header.leaderEpoch >= kNoEpoch && header.leaderEpoch <= highest)
             return {};
@@ -154,6 +177,16 @@ private:
         return batchChecksumHolds(batch.bytes(), *header) ? batch : Slice{};
     }
 
+    /// Like batchAt(), but at the end of the segment it goes on to the next one that has any bytes.
+    Result<Slice> batchFrom(std::uint64_t position) {
+        if (position == m_segment.size)
+            for (auto later = m_core.segments.upper_bound(m_segment.base); later != m_core.segments.end(); ++later)
+                if (auto& segment = *later->second; segment.size > 0)
+                    return SegmentCheck(m_core, segment, m_recoveryPoint, m_cleanEnd, m_journal, m_checkpoint)
+                        .batchAt(0);
+        return batchAt(position);
+    }
+
     Result<void> fill(std::uint64_t position, std::uint64_t length) {
         if (position >= m_chunkAt && position + length <= m_chunkAt + m_chunk.size())
             return {};
@@ -169,6 +202,7 @@ private:
     const Offset m_recoveryPoint;
     const Offset m_cleanEnd; ///< Where the log ended at a clean stop, or kNoOffset.
     JournalCursor& m_journal;
+    const EpochCache& m_checkpoint; ///< What leader-epoch-checkpoint said before the recovery.
     Slice m_chunk;
     std::uint64_t m_chunkAt = 0;
 };
@@ -226,6 +260,7 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
     LeaderEpoch epoch = kNoEpoch;
     Offset expected = at->first;
     JournalCursor journal(input.journaled);
+    const EpochCache checkpoint = core.epochs;
     const Offset cleanEnd = input.clean ? input.recoveryPoint : kNoOffset;
     bool whole = true;
     for (; at != core.segments.end(); ++at) {
@@ -252,8 +287,8 @@ Result<void> recoverSegments(LogCore& core, Offset recoveryPoint, const LoadInpu
         epoch = core.epochs.latest();
         segment.indexLoaded = true;
         segment.indexDirty = true;
-        const auto end =
-            TRY(SegmentCheck(core, segment, recoveryPoint, cleanEnd, journal).run(from, expected, epoch, report));
+        const auto end = TRY(SegmentCheck(core, segment, recoveryPoint, cleanEnd, journal, checkpoint)
+                                 .run(from, expected, epoch, report));
         segment.found.noteRight(from, end, expected);
         if (end < segment.size) {
             log::warning("storage", "{}: {} bytes after byte {} are not complete batches: truncated",
