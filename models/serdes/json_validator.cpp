@@ -12,10 +12,12 @@
 #include <charconv>
 #include <cmath>
 #include <ctime>
+#include <iostream> // uri.hpp includes it, which must not happen under the macro below.
 #include <jsoncons/json.hpp>
 #include <map>
 #include <re2/re2.h>
 #include <regex>
+#include <stdexcept>
 
 namespace models::serdes::validation {
 
@@ -150,6 +152,19 @@ inline bool regex_search(::std::string_view text, const regex& pattern) {
 }
 } // namespace jsoncons::jsonschema::std
 // NOLINTEND(readability-identifier-naming)
+
+// The library declares uri::base() noexcept, but it throws for an address such as "http://:80", which ends the process.
+// It is not a template, so this macro renames it and puts one in its place that may throw.
+// NOLINTNEXTLINE(readability-identifier-naming): the name is the library's.
+#define base()                                                                                                         \
+    base() const {                                                                                                     \
+        if (host().empty() && (has_userinfo() || has_port() || (has_scheme() && !has_path())))                         \
+            throw std::invalid_argument(string() + " has no host");                                                    \
+        return uncheckedBase();                                                                                        \
+    }                                                                                                                  \
+    uri uncheckedBase()
+#include <jsoncons/utility/uri.hpp>
+#undef base
 
 #include <jsoncons_ext/jsonschema/jsonschema.hpp>
 
