@@ -202,7 +202,8 @@ Result<MessageSelection> selectMessages(const Order& order, ReplayControl& contr
         for (auto it = batch.failed.cbegin(); it != batch.failed.cend(); ++it) {
             if (it.key() >= 0 && !ends.contains(it.key()))
                 continue;
-            lastError = {it->code, what, Text::tr("partition %1: %2").arg(it.key()).arg(it->why), it->kafkaCode};
+            const QString why = it.key() < 0 ? it->why : Text::tr("partition %1: %2").arg(it.key()).arg(it->why);
+            lastError = {it->code, what, why, it->kafkaCode};
             if (!isTemporary(*it))
                 return std::unexpected(lastError);
         }
