@@ -231,7 +231,7 @@ private slots:
         row("a draft without a host", "{'$schema':'http://:80/schema'}", "1", "http://:80/schema has no host");
         row("a draft with only a user", "{'$schema':'http://user@'}", "1", "has no host");
         row("a reference with only a scheme", "{'$ref':'http://[]#a'}", "1", "has no host");
-        row("an ID without a host", "{'$id':'http://:80','$ref':'b'}", "1", "not a valid schema");
+        row("an ID without a host", "{'$id':'http://:80','items':{'$ref':'b'}}", "1", "not a valid schema");
         row("a cycle", "{'allOf':[{'$ref':'#'}]}", "1", "cycle");
         row("a cycle while compiling",
             draft7 + "'$ref':'#/x/b','x':{'a':{'items':{'$ref':'#/x/a'}},'b':{'$ref':'#/x/a'}}}", "1", "cycle");
