@@ -73,7 +73,9 @@ private slots:
     }
 
     void theJournalCorrectsARaisedEpochAcrossAGap() {
-        tests::StorageRig rig({.directLogsMax = 0});
+        LogManagerOptions options;
+        options.directLogsMax = 0;
+        tests::StorageRig rig(options);
         rig.config.compact = true;
         QVERIFY(rig.open());
         QVERIFY(rig.create()->appendAsFollower(tests::makeBatch({.baseOffset = 0, .epoch = 1})));
