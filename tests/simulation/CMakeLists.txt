@@ -22,10 +22,7 @@ target_precompile_headers(swarm REUSE_FROM broker_pch)
 add_test(NAME swarm_seeds COMMAND swarm --seeds 1..600)
 add_test(NAME swarm_windows_disks COMMAND swarm --seeds 601..700 --disk windows)
 add_test(NAME swarm_repeats COMMAND swarm --seeds 1..40 --twice)
-add_test(NAME swarm_cases_a_to_l COMMAND sh -c "exec \"$0\" --variants 10 [a-l]*.plan" $<TARGET_FILE:swarm>
-  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/cases")
-add_test(NAME swarm_cases_rest COMMAND sh -c "exec \"$0\" --variants 10 [!a-l]*.plan" $<TARGET_FILE:swarm>
+add_test(NAME swarm_cases COMMAND sh -c "exec \"$0\" --variants 10 *.plan" $<TARGET_FILE:swarm>
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/cases")
 add_test(NAME planted_faults_apply COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/plant" --check)
-set_tests_properties(swarm_seeds swarm_windows_disks swarm_repeats swarm_cases_a_to_l swarm_cases_rest planted_faults_apply
-  PROPERTIES LABELS simulation TIMEOUT 600)
+set_tests_properties(swarm_seeds swarm_windows_disks swarm_repeats swarm_cases planted_faults_apply PROPERTIES LABELS simulation TIMEOUT 600)
