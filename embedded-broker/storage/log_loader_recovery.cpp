@@ -177,7 +177,7 @@ private:
         return batchChecksumHolds(batch.bytes(), *header) ? batch : Slice{};
     }
 
-    /// Like batchAt(), but at the end of the segment it goes on to the next one that has any bytes.
+    /// Returns the batch at `position`, or the first batch of the next non-empty segment if this one ends there.
     Result<Slice> batchFrom(std::uint64_t position) {
         if (position == m_segment.size)
             for (auto later = m_core.segments.upper_bound(m_segment.base); later != m_core.segments.end(); ++later)
