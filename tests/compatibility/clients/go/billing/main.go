@@ -5,6 +5,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io"
 	"net"
 	"os"
@@ -40,8 +41,12 @@ func (conn retriedConn) Read(buffer []byte) (int, error) {
 	return count, err
 }
 
+// franz-go gives up a transaction when its coordinator refuses a connection, but retries after a closed one.
 func dial(limit context.Context, network, address string) (net.Conn, error) {
 	conn, err := new(net.Dialer).DialContext(limit, network, address)
+	if errors.Is(err, syscall.ECONNREFUSED) {
+		err = &net.OpError{Op: "dial", Net: network, Err: net.ErrClosed}
+	}
 	return retriedConn{conn}, err
 }
 
