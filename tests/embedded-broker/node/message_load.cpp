@@ -224,12 +224,14 @@ std::string MessageLoad::readBack() {
         const std::lock_guard lock(m_mutex);
         partitions = m_partitions;
     }
+    // By default, librdkafka pauses for a second whenever it has queued 100,000 messages.
     const KillClient reader(makeKillClient(RD_KAFKA_CONSUMER, {{"bootstrap.servers", m_bootstrap},
-                                                                     {"group.id", "kill-rounds-verify"},
-                                                                     {"enable.auto.commit", "false"},
-                                                                     {"enable.partition.eof", "true"},
-                                                                     {"check.crcs", "true"},
-                                                                     {"auto.offset.reset", "error"}}));
+                                                               {"fetch.queue.backoff.ms", "10"},
+                                                               {"group.id", "kill-rounds-verify"},
+                                                               {"enable.auto.commit", "false"},
+                                                               {"enable.partition.eof", "true"},
+                                                               {"check.crcs", "true"},
+                                                               {"auto.offset.reset", "error"}}));
     const auto assignment = newList(static_cast<int>(partitions.size()));
     for (std::size_t i = 0; i < partitions.size(); ++i)
         rd_kafka_topic_partition_list_add(assignment.get(), kKillTopic, static_cast<int>(i))->offset = RD_KAFKA_OFFSET_BEGINNING;
