@@ -8169,6 +8169,8 @@
     <translation>Die Diagnose hat noch nicht genug gesehen, um etwas zu sagen.</translation></message>
   <message><source>The check-up has watched since %1. Brokers see what was delivered, not what was processed.</source>
     <translation>Die Diagnose beobachtet seit %1. Broker sehen, was zugestellt wurde, nicht, was verarbeitet wurde.</translation></message>
+  <message><source>The clients of %1 could not be checked. Some of them may need a restart.</source>
+    <translation>Die Clients von %1 konnten nicht geprüft werden. Einige müssen möglicherweise neu gestartet werden.</translation></message>
   <message><source>The clock only goes forward.</source>
     <translation>Die Uhr geht nur vorwärts.</translation></message>
   <message><source>The cluster can no longer be rewound to it. Forks of it are not affected.</source>

@@ -8169,6 +8169,8 @@
     <translation>体检观察到的信息还不足以得出结论。</translation></message>
   <message><source>The check-up has watched since %1. Brokers see what was delivered, not what was processed.</source>
     <translation>体检自 %1 起开始观察。Broker 只能看到投递了什么，看不到处理了什么。</translation></message>
+  <message><source>The clients of %1 could not be checked. Some of them may need a restart.</source>
+    <translation>无法检查 %1 的客户端，其中一些可能需要重启。</translation></message>
   <message><source>The clock only goes forward.</source>
     <translation>时钟只能向前拨。</translation></message>
   <message><source>The cluster can no longer be rewound to it. Forks of it are not affected.</source>

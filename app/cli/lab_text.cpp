@@ -100,7 +100,9 @@ std::string describeLabResult(std::string_view call, const nlohmann::json& resul
     for (const auto& client : fieldList(result, "restart"))
         text += fmt::format("Restart {}: {}\n", labCell(client, "client"), labCell(client, "why"));
     for (const auto& broker : fieldList(result, "unheard"))
-        text += fmt::format("This is incomplete for broker {}.\n", printable(broker.dump()));
+        text += call == "rewind"
+                    ? fmt::format("The clients of broker {} could not be checked.\n", printable(broker.dump()))
+                    : fmt::format("This is incomplete for broker {}.\n", printable(broker.dump()));
     if (result.contains("partial"))
         text += fmt::format("This may be incomplete: {}.\n", labCell(result, "partial"));
     if (result.value("dropped", std::int64_t{0}) > 0)

@@ -1,5 +1,5 @@
-// The calls observe, clients, groups, checkup, stored-at, traffic and exchange. lab/client_tap.cpp describes the
-// brokers' messages.
+// The calls observe, clients, groups, transactional-ids, checkup, stored-at, traffic and exchange.
+// lab/client_tap.cpp describes the brokers' messages.
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/cluster/checkup_verdict.h"
 #include "embedded-broker/cluster/clocks.h"
@@ -20,6 +20,7 @@ namespace {
 constexpr Duration kCaptureLasts = seconds(30);
 constexpr Duration kCheckupTimeout = seconds(10);
 constexpr Duration kGlanceTimeout = seconds(3);
+constexpr Duration kPatientTimeout = seconds(15);
 constexpr Duration kReviewDelay = seconds(2);
 constexpr int kQuestionRounds = 8;
 constexpr std::size_t kQuestionsPerRound = 512;
@@ -46,6 +47,10 @@ public:
 private:
     std::array<std::pair<std::int64_t, std::int64_t>, 5> m_seconds{};
 };
+
+Duration answerTimeout(const Json& arguments) {
+    return arguments.value("patient", false) ? kPatientTimeout : kGlanceTimeout;
+}
 
 Json unheardOf(const LabHub::Answers& answers) {
     Json unheard = Json::array();
@@ -107,6 +112,7 @@ public:
         offer("observe", &Inspectors::observe);
         offer("clients", &Inspectors::clients);
         offer("groups", &Inspectors::groups);
+        offer("transactional-ids", &Inspectors::transactionalIds);
         offer("stored-at", &Inspectors::storedAt);
         offer("checkup", &Inspectors::checkup);
         offer("traffic", &Inspectors::traffic);
@@ -325,7 +331,7 @@ private:
 
     void groups(const Json& arguments, const control::Reply& reply) {
         const Json question{{"topics", arguments.value("topics", std::set<std::string>())}};
-        m_hub.askAll("groups", question, kGlanceTimeout, [reply](const LabHub::Answers& answers) {
+        m_hub.askAll("groups", question, answerTimeout(arguments), [reply](const LabHub::Answers& answers) {
             std::set<std::string> topics;
             std::set<std::string> trimmed;
             Json groups = Json::object();
@@ -343,11 +349,25 @@ private:
         });
     }
 
+    void transactionalIds(const Json& arguments, const control::Reply& reply) {
+        m_hub.askAll("names", {{"name", ""}}, answerTimeout(arguments), [reply](const LabHub::Answers& answers) {
+            std::set<std::string> ids;
+            Json unheard = Json::array();
+            for (const auto& [node, body] : answers) {
+                if (body)
+                    ids.merge(body->at("transactionalIds").get<std::set<std::string>>());
+                if (!body || body->at("complete") != true)
+                    unheard.push_back(node);
+            }
+            reply(Json{{"ids", ids}, {"unheard", std::move(unheard)}});
+        });
+    }
+
     void clients(const Json& arguments, const control::Reply& reply) {
         const bool all = arguments.value("all", false);
         const bool writes = arguments.value("writes", false);
         const Json question = arguments.contains("writes") ? Json{{"writes", writes}} : Json::object();
-        m_hub.askAll("list-clients", question, kGlanceTimeout,
+        m_hub.askAll("list-clients", question, answerTimeout(arguments),
                      [this, reply, all, writes](const LabHub::Answers& answers) {
                          std::map<std::string, Json> byKey;
                          for (const auto& [node, body] : answers) {

@@ -17,6 +17,21 @@ namespace {
 
 constexpr Duration kClientsTimeout = seconds(300);
 
+/// Adds the brokers whose share of the answer is missing to the `unheard` of `result`.
+Json askBrokers(LabClient& lab, const ClusterFile& file, std::string_view call, Json& result) {
+    auto unheard = result.value("unheard", std::set<NodeId>());
+    // A hung broker must not cost the long wait again for each question.
+    const auto answer = lab.askSupervisor(call, {{"patient", unheard.empty()}}, kClientsTimeout);
+    if (answer)
+        unheard.merge(answer->value("unheard", std::set<NodeId>()));
+    else
+        for (const auto& node : file.nodes)
+            unheard.insert(node.id);
+    if (!unheard.empty())
+        result["unheard"] = unheard;
+    return answer.value_or(Json::object());
+}
+
 bool isStreamsClient(const Json& client) {
     const auto name = client.value("name", std::string());
     return name.contains("-StreamThread-") || name.contains("-GlobalStreamThread");
@@ -38,9 +53,8 @@ std::string reasonToRestart(const Json& client, bool schemasChanged) {
 
 /// The lab knows a client's transactional IDs only if it was observing when they were used. Any other ID that the
 /// coordinators know may belong to a connected client too.
-void addUnseenProducers(LabClient& lab, const Json& clients, Json& restart) {
+void addUnseenProducers(const Json& known, const Json& clients, Json& restart) {
     constexpr std::ptrdiff_t kNamedMax = 5;
-    const Json known = lab.askSupervisor("transactional-ids", Json::object(), kClientsTimeout).value_or(Json::object());
     auto ids = known.value("ids", std::set<std::string>());
     for (const auto& client : clients)
         for (const auto& id : client.value("transactionalIds", std::vector<std::string>()))
@@ -56,9 +70,8 @@ void addUnseenProducers(LabClient& lab, const Json& clients, Json& restart) {
          {"why", "The rewind ends the sessions of transactional producers."}});
 }
 
-Members membersNow(LabClient& lab, bool stableOnly) {
+Members membersIn(const Json& answer, bool stableOnly) {
     Members members;
-    const Json answer = lab.askSupervisor("groups", Json::object(), kClientsTimeout).value_or(Json::object());
     const Json groups = answer.value("groups", Json::object());
     for (const auto& [name, group] : groups.items())
         if (!stableOnly || group.at("state") == "Stable")
@@ -70,15 +83,7 @@ Members membersNow(LabClient& lab, bool stableOnly) {
 } // namespace
 
 Json findClientsToRestart(LabClient& lab, const ClusterFile& file, bool schemasChanged, Json& result) {
-    const auto answer = lab.askSupervisor("clients", Json::object(), kClientsTimeout);
-    if (!answer) {
-        for (const auto& node : file.nodes)
-            result["unheard"].push_back(node.id);
-        return Json::array();
-    }
-    if (const Json unheard = answer->value("unheard", Json::array()); !unheard.empty())
-        result["unheard"] = unheard;
-    const Json clients = answer->value("clients", Json::array());
+    const Json clients = askBrokers(lab, file, "clients", result).value("clients", Json::array());
     std::set<Json> streamsProcesses;
     Json others = Json::array();
     for (const auto& client : clients) {
@@ -94,23 +99,24 @@ Json findClientsToRestart(LabClient& lab, const ClusterFile& file, bool schemasC
             entry["pid"] = pid;
         result["restart"].push_back(std::move(entry));
     }
-    if (!clients.empty())
-        addUnseenProducers(lab, clients, result["restart"]);
+    if (!clients.empty() || result.contains("unheard"))
+        addUnseenProducers(askBrokers(lab, file, "transactional-ids", result), clients, result["restart"]);
     return others;
 }
 
-Members connectedMembers(LabClient& lab, const Json& clients) {
+Members connectedMembers(LabClient& lab, const ClusterFile& file, const Json& clients, Json& result) {
     std::set<std::string> names;
     for (const Json& client : clients)
         names.insert(client.value("name", std::string()));
-    Members members = names.empty() ? Members() : membersNow(lab, false);
+    Members members = names.empty() ? Members() : membersIn(askBrokers(lab, file, "groups", result), false);
     std::erase_if(members, [&names](const auto& each) { return !names.contains(each.first.second); });
     return members;
 }
 
 void awaitMembers(LabClient& lab, Members members, Duration timeout, Json& restart) {
     for (const Instant deadline = monotonic() + timeout; !members.empty();) {
-        Members back = membersNow(lab, true);
+        const Json answer = lab.askSupervisor("groups", Json::object(), kClientsTimeout).value_or(Json::object());
+        Members back = membersIn(answer, true);
         std::erase_if(members, [&back](const auto& each) { return back[each.first] >= each.second; });
         if (members.empty() || monotonic() >= deadline)
             break;

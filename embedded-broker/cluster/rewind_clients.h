@@ -16,8 +16,9 @@ nlohmann::json findClientsToRestart(LabClient& lab, const ClusterFile& file, boo
 
 /// The number of members, by group and client ID.
 using Members = std::map<std::pair<std::string, std::string>, int>;
-/// The members that have the ID of one of these clients.
-Members connectedMembers(LabClient& lab, const nlohmann::json& clients);
+/// The members that have the ID of one of these clients. Adds to the `unheard` of `result`.
+Members connectedMembers(LabClient& lab, const ClusterFile& file, const nlohmann::json& clients,
+                         nlohmann::json& result);
 /// Until a member has joined again it keeps fetching, and afterwards it fetches the same messages once more. Those that
 /// are not back in time are added to `restart`.
 void awaitMembers(LabClient& lab, Members members, Duration timeout, nlohmann::json& restart);

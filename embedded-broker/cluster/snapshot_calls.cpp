@@ -257,7 +257,7 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     }
     if (dryRun)
         return result;
-    const Members members = connectedMembers(lab, clients);
+    const Members members = connectedMembers(lab, target.file, clients, result);
 
     // If the disk fills up, the work has to go before the hold ends, or the brokers have no room to start.
     BrokerHold hold(lab, target);

@@ -5,7 +5,6 @@
 //   release-brokers  Thaws them, or starts those that it had stopped. With `rewind`, the name of the directory in which
 //                    one was prepared, and `tag`, it commits that, starts all nodes, and answers when they serve.
 //   note-snapshot    Puts the snapshot `tag` on the timeline.
-//   transactional-ids  Answers `ids`: those that the coordinators know.
 #include "embedded-broker/cluster/lab_faults.h"
 #include "embedded-broker/cluster/rewind_commit.h"
 #include "embedded-broker/cluster/supervisor.h"
@@ -74,15 +73,6 @@ void Supervisor::addSnapshotCalls() {
         const auto tag = arguments.at("tag").get<std::string>();
         m_lab->record({{"kind", "snapshot"}, {"text", fmt::format("Took the snapshot {}", tag)}, {"tag", tag}});
         reply(Json::object());
-    });
-    m_lab->onCall("transactional-ids", [this](const Json&, LabHub::ClientId, const control::Reply& reply) {
-        m_lab->askAll("names", {{"name", ""}}, kFreezeAnswerTimeout, [reply](const LabHub::Answers& answers) {
-            std::set<std::string> ids;
-            for (const auto& [node, answer] : answers)
-                if (answer)
-                    ids.merge(answer->value("transactionalIds", std::set<std::string>()));
-            reply(Json{{"ids", ids}});
-        });
     });
     m_lab->onClientGone([this](LabHub::ClientId client) {
         if (m_hold && m_hold->client == client)

@@ -186,6 +186,9 @@ Result<Plan> planRewindOrFork(const LabAction& action, LabCall call) {
         plan.warnings.append(LabText::tr("Restart %1 afterwards: %2")
                                  .arg(translated(Phrase::RestartedClient, client[u"client"].toString()),
                                       translated(Phrase::RestartReason, client[u"why"].toString())));
+    if (!found[u"unheard"].toArray().isEmpty())
+        plan.warnings.append(LabText::tr("The clients of %1 could not be checked. Some of them may need a restart.")
+                                 .arg(brokerListText(found[u"unheard"])));
     plan.safety = Safety::Disruptive;
     plan.undoText = found[u"kept"].isString()
                         ? LabText::tr("To undo it, rewind to the snapshot %1.").arg(found[u"kept"].toString())

@@ -286,6 +286,14 @@ private slots:
         QCOMPARE(kinds.join(u' '), u"AddFault done HealFaults done TakeSnapshot done AdvanceClock done"_s);
     }
 
+    void aRewindsPlanSaysWhoseClientsAreUnknown() {
+        const RealBrokerHome home;
+        const auto outcome = runShell({}, u"\"$0\" cluster snapshot $SAMSA_CLUSTER a && "
+                                          "\"$0\" cluster kill $SAMSA_CLUSTER 1 && "
+                                          "\"$0\" cluster rewind $SAMSA_CLUSTER a --dry-run"_s);
+        QVERIFY2(outcome.out.contains("The clients of broker 1 could not be checked"), outcome.out + outcome.err);
+    }
+
     void serveOnARunningClusterTakesOnlyItsFaultsAway() {
         const RealBrokerHome home;
         QVERIFY(serveLines({u"dev"_s}, {}).at(0)[u"error"].toString().contains(u"no cluster named"));
