@@ -62,6 +62,9 @@ private slots:
         const auto metadata = handle->metadata().result();
         VERIFY_GOOD(metadata);
         QCOMPARE(metadata->brokers.size(), 2);
+        // librdkafka reconnects until it is destroyed, and would then call the kubectl of a later test.
+        handle->close();
+        QVERIFY(client::waitForDestroyed(std::chrono::minutes(1)));
     }
 
     void theCertificateIsCheckedAgainstThePodsName() {

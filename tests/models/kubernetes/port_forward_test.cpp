@@ -85,7 +85,6 @@ private slots:
         const auto route = freshRoute(kubectl);
         const auto socket = dial(route, host, port, inOneMinute());
         VERIFY_GOOD(socket);
-        // A client of an earlier test may still be reconnecting through its own context.
         const QStringList forwards = kubectl.calls("port-forward").filter("--context=" + route.context);
         QCOMPARE(forwards.size(), 1);
         QVERIFY2(forwards[0].endsWith("--namespace=kafka --address=127.0.0.1 " + forward), qPrintable(forwards[0]));
