@@ -3,6 +3,9 @@ samsa_test(broker_node_test LABEL unit SOURCES broker_config_test.cpp controller
 
 # A program of its own, because it replaces operator new.
 samsa_test(broker_request_cost_test LABEL unit TIMEOUT 300 SOURCES request_cost_test.cpp schema_requests.cpp LIBS broker_node)
+if(CMAKE_CROSSCOMPILING_EMULATOR MATCHES qemu) # There it is ten times slower, and needs a whole core to end in time.
+  set_tests_properties(broker_request_cost_test PROPERTIES RUN_SERIAL TRUE)
+endif()
 
 find_package(OpenSSL 3.0 REQUIRED)
 if(NOT WIN32) # They need Linux's signals and tools.
