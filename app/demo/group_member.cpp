@@ -4,10 +4,15 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <string_view>
 
 namespace app::demo {
 
 using Clock = std::chrono::steady_clock;
+
+/// The checks are limited, because a member may rightly get no partition of a topic when a second demo joins.
+constexpr int kAssignmentChecks = 4;
+constexpr std::chrono::seconds kAssignmentCheckInterval{10};
 
 broker::Result<std::unique_ptr<GroupMember>> GroupMember::start(common::Handle consumer,
                                                                 const std::vector<std::string>& topics,
@@ -51,6 +56,8 @@ bool GroupMember::workFor(std::chrono::duration<double> time) {
 void GroupMember::work() {
     const auto begin = Clock::now();
     auto nextLag = begin;
+    auto nextCheck = begin + kAssignmentCheckInterval;
+    int checksLeft = kAssignmentChecks;
     double owed = 0; // seconds of handling not yet spent: short ones are gathered, a wait of microseconds is none
     while (workFor(std::chrono::duration<double>(0))) {
         const common::MessagePtr message(rd_kafka_consumer_poll(m_consumer.get(), 100));
@@ -70,8 +77,38 @@ void GroupMember::work() {
             measureLag();
             nextLag = now + std::chrono::milliseconds(500);
         }
+        if (const auto now = Clock::now(); checksLeft > 0 && now >= nextCheck) {
+            rejoinIfTopicIsMissing();
+            --checksLeft;
+            nextCheck = now + kAssignmentCheckInterval;
+        }
     }
+    // librdkafka postpones a subscription during a rebalance, and asserts that none is left after closing.
+    if (m_resubscribed)
+        rd_kafka_unsubscribe(m_consumer.get());
     rd_kafka_consumer_close(m_consumer.get());
+}
+
+/// A broker may not know a new topic yet. If the group's leader asks that broker while it assigns partitions,
+/// librdkafka leaves the topic out until the next rebalance. Subscribing again starts that rebalance.
+void GroupMember::rejoinIfTopicIsMissing() {
+    const auto query = [this](auto function) {
+        rd_kafka_topic_partition_list_t* list = nullptr;
+        function(m_consumer.get(), &list);
+        return common::PartitionList(list);
+    };
+    const auto subscribed = query(rd_kafka_subscription);
+    const auto assigned = query(rd_kafka_assignment);
+    if (!subscribed || !assigned)
+        return;
+    const auto isAssigned = [&](const rd_kafka_topic_partition_t& wanted) {
+        return std::any_of(assigned->elems, assigned->elems + assigned->cnt,
+                           [&](const auto& partition) { return std::string_view(partition.topic) == wanted.topic; });
+    };
+    if (std::all_of(subscribed->elems, subscribed->elems + subscribed->cnt, isAssigned))
+        return;
+    rd_kafka_subscribe(m_consumer.get(), subscribed.get());
+    m_resubscribed = true;
 }
 
 void GroupMember::measureLag() {

@@ -32,10 +32,12 @@ private:
     GroupMember(common::Handle consumer, Capacity capacity);
     void work();
     void measureLag();
+    void rejoinIfTopicIsMissing();
     bool workFor(std::chrono::duration<double> time);
 
     common::Handle m_consumer;
     Capacity m_capacity;
+    bool m_resubscribed = false;
     std::atomic<std::int64_t> m_consumed{0};
     std::atomic<std::int64_t> m_lag{0};
     std::mutex m_mutex; ///< guards m_stop

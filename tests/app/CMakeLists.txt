@@ -45,7 +45,7 @@ if(TARGET samsa-broker)
   add_dependencies(app_replay_test samsa samsa-broker)
 
   if(TARGET app_demo_workbench)
-    samsa_test(app_demo_guard_test LABEL cluster TIMEOUT 240 SOURCES demo_guard_test.cpp ../support/process_cluster.cpp LIBS models_connections test_socks Qt6::Core)
+    samsa_test(app_demo_guard_test LABEL cluster TIMEOUT 240 SOURCES demo_guard_test.cpp ../support/process_cluster.cpp LIBS models_connections test_cluster_home test_socks Qt6::Core)
     target_compile_definitions(app_demo_guard_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"" "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
     add_dependencies(app_demo_guard_test samsa samsa-broker)
   endif()

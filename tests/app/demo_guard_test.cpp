@@ -1,12 +1,14 @@
 // Where the demo load does not write: into topics that no demo made, and to clusters that are locked in the window,
-// however they are called.
+// however they are called. It also has to cope with a cluster that hangs or gives stale answers.
 #include "models/connections/connection_store.h"
+#include "tests/support/cluster_home.h"
 #include "tests/support/demo_lines.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/socks_server.h"
 #include "tests/support/test_registry.h"
 
 #include <QProcess>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
 #include <csignal>
@@ -138,6 +140,31 @@ private slots:
         const QByteArray rest = load.readAllStandardOutput() + load.readAllStandardError();
         // On a busy machine, the deadline may come before the summary.
         QVERIFY2(rest.contains("\"finished\"") || rest.contains("stopped without waiting"), rest.constData());
+    }
+
+    void aGroupRecoversFromStaleMetadata() {
+        const auto cluster = [this](const QString& words) { return samsa((u"cluster "_s + words).split(u' ')).first; };
+        const auto down = qScopeGuard([&] { cluster(u"down shop"_s); });
+        QCOMPARE(cluster(u"up shop --brokers 1 --port %1"_s.arg(tests::ClusterHome::freePorts())), 0);
+        // The group's leader assigns partitions from the answer to its third Metadata request. Until then, the
+        // group reads about 200 messages.
+        for (const int member : {1, 2})
+            QCOMPARE(cluster(u"fault shop error Metadata UNKNOWN_TOPIC_OR_PARTITION --nth 3 --client billing-%1"_s.arg(
+                         member)),
+                     0);
+        auto environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"SAMSA_HOME"_s, m_home->path());
+        QProcess load;
+        load.setProcessEnvironment(environment);
+        load.start(QStringLiteral(SAMSA_TEST_PROGRAM), u"demo shop --json --duration 60"_s.split(u' '));
+        QJsonObject last;
+        QVERIFY2(
+            tests::readUntil(load, last,
+                             [](const QJsonObject& line) { return line[u"consumed"][u"billing"].toInteger() > 1500; }),
+            QJsonDocument(last).toJson().constData());
+        load.terminate();
+        QVERIFY(load.waitForFinished(60'000));
+        QCOMPARE(load.exitStatus(), QProcess::NormalExit);
     }
 
     void aClusterOfItsOwnIsLoadedAgainAndAgain() {

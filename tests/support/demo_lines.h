@@ -26,6 +26,7 @@ inline bool readUntil(QProcess& demo, QJsonObject& last, const std::function<boo
             return false;
         }
     }
+    qWarning() << "the demo's last progress:" << last;
     return false;
 }
 
