@@ -12,6 +12,7 @@
 #include "models/operations/context.h"
 
 #include <QJsonObject>
+#include <QMap>
 #include <QMetaType>
 
 /// Declares the steps of a change. Change::Steps says what each one does.
@@ -118,6 +119,24 @@ struct Assumption {
     std::optional<qint64> atMost = {};
 };
 
+/// Someone who will notice a change.
+struct Affected {
+    enum class Kind { Group, Producers, User, Connector, Clients };
+    Kind kind = Kind::Group;
+    QString name;          ///< "billing", or a translated word such as "Producers".
+    QString effect;        ///< "Has no members, and 18,400 unread messages."
+    bool isHarmed = false; ///< It loses, repeats or is refused something, or Samsa could not find out.
+    bool operator==(const Affected&) const = default;
+};
+
+/// The page of the window that shows the result of a change.
+struct ResultLink {
+    QString page = {}; ///< The kind of page, as in a samsa: link. It is empty if there is nothing to show.
+    QString name = {};
+    QMap<QString, QString> view = {};
+    QString text = {}; ///< "Open topic"
+};
+
 struct Plan {
     // A change's plan() fills in these.
     Change change;    ///< The change with everything decided, such as offsets. Empty if planning decided nothing.
@@ -126,7 +145,11 @@ struct Plan {
     QString doneText; ///< "Deleted topic orders"
     QString target;   ///< "orders", for the audit log.
     QString subject;  ///< The name of the topic, group, user or subject, if the change concerns exactly one.
+    QString headline; ///< The main consequence, in one sentence.
     QList<PlanLine> lines;
+    QList<Affected> affected;
+    ResultLink result;
+    QStringList details;      ///< Sentences that few readers need. The window folds them away.
     QStringList consequences; ///< Sentences about what follows.
     QStringList losses;       ///< Sentences about data that is gone afterwards.
     QStringList warnings;     ///< Sentences about what the user may not expect.

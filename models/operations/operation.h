@@ -19,6 +19,8 @@ struct Parameter {
     };
     /// What shell completion offers.
     enum class Names { None, Topics, Groups, Subjects, Brokers, Connections, Connectors };
+    /// What a form offers for a Text that is no name.
+    enum class Chooser { None, Time, Duration, Folder, FileToRead, FileToWrite };
 
     QString name; ///< "partitions" is --partitions, or PARTITIONS if it is positional.
     Type type = Type::Text;
@@ -29,6 +31,8 @@ struct Parameter {
     QStringList choices = {};
     Names completion = Names::None;
     QString defaultValue = {};
+    QString label = {}; ///< What a form calls it, translated: "Restore as".
+    Chooser chooser = Chooser::None;
 
     /// "--partitions", or "TOPIC" if it is positional.
     [[nodiscard]] QString spelling() const;
