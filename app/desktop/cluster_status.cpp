@@ -17,6 +17,8 @@ using ui::theme::Tone;
 
 namespace {
 
+constexpr int kFewTopics = 12;
+
 struct StatusText {
     Q_DECLARE_TR_FUNCTIONS(ClusterStatus)
 };
@@ -110,6 +112,22 @@ QList<ui::shell::SidebarSection> sidebarSections(Services& services, const ui::s
         }
     }
     return sections;
+}
+
+QStringList sidebarTopics(Services& services, const QString& key, QStringList wanted) {
+    const auto* session = services.session(key);
+    if (session == nullptr || !session->topics())
+        return wanted;
+    const auto& all = *session->topics();
+    wanted.removeIf([&all](const QString& name) { return all.find(name) == nullptr; });
+    QStringList few;
+    for (const auto& topic : all.topics) {
+        if (!topic.internal && !topic.name.startsWith(u'_'))
+            few.append(topic.name);
+        if (few.size() > kFewTopics)
+            return wanted;
+    }
+    return wanted + few;
 }
 
 ui::shell::BandContent connectionBand(Services& services, const ui::shell::ActionRegistry& actions,

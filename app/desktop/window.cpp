@@ -1,11 +1,10 @@
 #include "app/desktop/window.h"
 
 #include "app/desktop/cluster_status.h"
+#include "app/desktop/find_anything.h"
 #include "app/desktop/schema_drop.h"
-#include "app/desktop/time_places.h"
 #include "models/maintenance/throttle_cleaner.h"
 #include "ui/shell/error_text.h"
-#include "ui/shell/other_page_commands.h"
 #include "ui/shell/tab.h"
 #include "ui/widgets/dialog.h"
 
@@ -135,62 +134,8 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     connect(&services, &Services::sessionCreated, this, [this](const session::ClusterSession* session) {
         connect(session, &session::ClusterSession::readOnlyChanged, m_sidebarTimer, qOverload<>(&QTimer::start));
     });
-    m_main->palette().addSource([this](const QString& words, int max) {
-        QList<ui::shell::PaletteItem> items;
-        if (words.isEmpty())
-            return items;
-        // By its name, or by what it is and its name: "topic orders".
-        const auto fits = [&words](const QString& kind, const QString& name) {
-            return ui::shell::paletteScore(name, words) > 0 || ui::shell::paletteScore(kind + u' ' + name, words) > 0;
-        };
-        QList<ui::shell::SidebarCluster> clusters;
-        for (const auto& section : m_main->sections())
-            clusters += section.clusters;
-        // Other clusters must not use up the places of the current one's.
-        std::stable_partition(clusters.begin(), clusters.end(),
-                              [here = m_main->place().cluster](const auto& cluster) { return cluster.key == here; });
-        for (const auto& cluster : std::as_const(clusters)) {
-            auto* session = m_services.session(cluster.key);
-            if (!session)
-                continue;
-            const QString where = cluster.production ? tr("%1 · production").arg(cluster.name) : cluster.name;
-            const auto add = [&](const QString& what, const QString& kind, const QString& name) {
-                items.append({.kind = what,
-                              .text = name,
-                              .note = where,
-                              .location = {cluster.key, kind, name, {}},
-                              .isElsewhere = cluster.key != m_main->place().cluster});
-            };
-            if (session->topics() && m_pages.find(QStringLiteral("messages")))
-                for (const auto& topic : session->topics()->topics)
-                    if (items.size() < max && fits(tr("Topic"), topic.name))
-                        add(tr("Topic"), QStringLiteral("messages"), topic.name);
-            if (session->groups() && m_pages.find(QStringLiteral("groups")))
-                for (const auto& group : session->groups()->groups)
-                    if (items.size() < max && fits(tr("Group"), group.id))
-                        add(tr("Group"), QStringLiteral("groups"), group.id);
-        }
-        return items;
-    });
-    m_main->palette().addSource([this](const QString& words, int) { return messagesAt(m_main->place(), words); });
-    m_main->palette().addCommands([this](const QString& words, int) {
-        // One word with a digit in it may be an ID.
-        const QString cluster = m_main->place().cluster;
-        QList<ui::shell::PaletteItem> items;
-        if (!cluster.isEmpty() && words.size() > 2 && !words.contains(u' ') &&
-            std::ranges::any_of(words, [](QChar c) { return c.isDigit(); }))
-            items.append({tr("Trace"),
-                          tr("Follow the ID %1 through all topics").arg(words),
-                          {},
-                          {cluster,
-                           QStringLiteral("trace"),
-                           {},
-                           {{QStringLiteral("text"), words}, {QStringLiteral("do"), QStringLiteral("run")}}}});
-        return items;
-    });
-    m_main->palette().addCommands([this](const QString& words, int) {
-        return words.isEmpty() ? QList<ui::shell::PaletteItem>() : ui::shell::commandsOfOtherPages(*m_main, m_pages);
-    });
+    addPaletteSources(*m_main, m_pages, services);
+    m_main->setTopicSource(std::bind_front(sidebarTopics, std::ref(services)));
     refreshSidebar();
 }
 

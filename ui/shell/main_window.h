@@ -95,6 +95,9 @@ public:
     void setClusterMenu(std::function<void(QMenu* menu, const QString& key)> fill) {
         m_sidebar->setClusterMenu(std::move(fill));
     }
+    void setTopicSource(TopicSource source) { m_sidebar->setTopicSource(std::move(source)); }
+    /// The source is asked again with each setSidebar() and whenever another place is shown.
+    void setFootActions(FootActions source) { m_sidebar->setFootActions(std::move(source)); }
     using BandSource = std::function<BandContent(const QString& cluster)>;
     /// The band above the header, which says whether the cluster is locked.
     void setLockBand(BandSource source) { m_lockSource = std::move(source); }

@@ -3,6 +3,7 @@
 // shows values that app/ fills from its services.
 
 #include "ui/shell/page_registry.h"
+#include "ui/shell/problem.h"
 
 class QListView;
 class QMenu;
@@ -28,6 +29,7 @@ struct SidebarCluster {
     QList<SidebarEntry> places; ///< A new tab of the cluster shows the first.
     QString summary = {};       ///< Below its name in the switcher: "Production, 6 brokers".
     QString lockIcon = {};      ///< "lock" or "unlock" for a protected cluster.
+    QList<Problem> problems = {};
     bool operator==(const SidebarCluster&) const = default;
 };
 struct SidebarSection {
@@ -35,6 +37,11 @@ struct SidebarSection {
     QList<SidebarCluster> clusters;
     bool operator==(const SidebarSection&) const = default;
 };
+
+/// Returns the topics that the sidebar may list, in the order of `wanted`. It drops deleted ones and may add others.
+using TopicSource = std::function<QStringList(const QString& cluster, const QStringList& wanted)>;
+/// Returns the actions at the sidebar's foot. Each shows its icon and its text, and data() as a note such as "2 of 5".
+using FootActions = std::function<QList<QAction*>(const QString& cluster)>;
 
 class Sidebar : public QWidget {
     Q_OBJECT
@@ -50,6 +57,8 @@ public:
     [[nodiscard]] QWidget* list() const;
     /// `fill` adds a cluster's commands to a menu.
     void setClusterMenu(std::function<void(QMenu* menu, const QString& key)> fill) { m_fillMenu = std::move(fill); }
+    void setTopicSource(TopicSource source) { m_topicSource = std::move(source); }
+    void setFootActions(FootActions source) { m_footSource = std::move(source); }
 
 signals:
     void chosen(const ui::shell::Location& place);
@@ -77,6 +86,8 @@ private:
     QString m_cluster;
     QString m_kind;
     std::function<void(QMenu*, const QString&)> m_fillMenu;
+    TopicSource m_topicSource;
+    FootActions m_footSource;
 };
 
 } // namespace ui::shell
