@@ -106,6 +106,7 @@ struct PlanLine {
     QString after;          ///< Empty if it will not exist.
     QString note = {};      ///< What it amounts to: "1,204 read again".
     bool isContent = false; ///< It comes from a message, so it is shown but never written to the audit log.
+    bool isInCopy = false;  ///< It is deleted, but a copy of the messages would bring it back.
     bool operator==(const PlanLine&) const = default;
 };
 
@@ -153,6 +154,8 @@ struct Plan {
     QStringList consequences; ///< Sentences about what follows.
     QStringList losses;       ///< Sentences about data that is gone afterwards.
     QStringList warnings;     ///< Sentences about what the user may not expect.
+    /// Replaces `losses` if a copy of the messages is kept first, so these sentences do not say "for good".
+    QStringList lossesWithCopy;
     QList<Assumption> assumptions;
     /// A fingerprint of the values that the change overwrites. Audit entries store it, so the facts that go into it
     /// must never change; a new fact becomes an assumption.
@@ -177,6 +180,8 @@ struct Plan {
     QString loggedCommand; ///< A change sets this if its command has message content, which the audit log may not hold.
     std::optional<Error> serverLock; ///< Another cluster's connection locks one of `servers`.
     QString typeToConfirm;           ///< What the user has to type; empty if a click is enough.
+    QString copyNote;                ///< The space that a copy of the messages takes. Empty if none can be kept.
+    bool keepsCopy = false;          ///< The change keeps that copy first.
     qint64 undoes = 0;               ///< The audit entry that this plan takes back.
 };
 

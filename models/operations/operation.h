@@ -33,6 +33,7 @@ struct Parameter {
     QString defaultValue = {};
     QString label = {}; ///< What a form calls it, translated: "Restore as".
     Chooser chooser = Chooser::None;
+    QStringList choiceLabels = {}; ///< What a form calls each of `choices`, translated. Empty if they need no label.
 
     /// "--partitions", or "TOPIC" if it is positional.
     [[nodiscard]] QString spelling() const;

@@ -49,6 +49,8 @@ struct Notice {
     QString actionText = {}; ///< "Undo", "Show"
     std::function<void()> action = {};
     QString cluster = {};    ///< key: the notice goes when a page of another one is shown; empty = it stays
+    QString linkText = {};   ///< "Open topic": a second button, which goes to `link`.
+    Location link = {};
 };
 
 struct TaskProgress {

@@ -122,6 +122,35 @@ void Dialog::setBodyMargins(bool on) {
         m_body->setContentsMargins(0, 0, 0, 0);
 }
 
+void Dialog::setHead(QWidget* head) {
+    m_title->hide();
+    m_text->hide();
+    m_line->setFixedHeight(0);
+    m_panel->layout()->itemAt(0)->layout()->addWidget(head);
+}
+
+void Dialog::pin(QWidget* widget) {
+    widget->setContentsMargins(22, 12, 22, 0);
+    auto* column = qobject_cast<QBoxLayout*>(m_panel->layout());
+    column->insertWidget(column->indexOf(m_footer), widget);
+}
+
+void Dialog::setProblem(const QString& text) {
+    if (m_problemText == nullptr) {
+        m_problemText = new PlainLabel({}, m_panel, theme::Face::Text, theme::Ink::Bad);
+        m_problemText->setWordWrap(true);
+        pin(m_problemText);
+    }
+    m_problemText->setText(text);
+    m_problemText->setVisible(!text.isEmpty());
+}
+
+QAction* Dialog::addBack(std::function<void()> chosen) {
+    m_back = localAction(this, tr("Back"), std::move(chosen));
+    m_choices->insertWidget(0, new Button(m_back, theme::ButtonKind::Normal, m_footer));
+    return m_back;
+}
+
 void Dialog::setFooterText(const QString& text) {
     m_footerText->setText(text);
 }
@@ -160,6 +189,20 @@ void Dialog::open() {
         first->setFocus(Qt::TabFocusReason);
     if (!isAncestorOf(QApplication::focusWidget()))
         setFocus(Qt::OtherFocusReason);
+}
+
+void Dialog::suspend() {
+    m_focusInside = focusWidget();
+    hide();
+    if (m_focusBefore)
+        m_focusBefore->setFocus(Qt::OtherFocusReason);
+}
+
+void Dialog::resume() {
+    emit resumed();
+    open();
+    if (m_focusInside && m_focusInside->isEnabled())
+        m_focusInside->setFocus(Qt::OtherFocusReason);
 }
 
 void Dialog::dismiss() {
@@ -227,7 +270,7 @@ bool Dialog::eventFilter(QObject* watched, QEvent* event) {
 void Dialog::keyPressEvent(QKeyEvent* event) {
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (event->key() == Qt::Key_Escape) {
-        dismiss();
+        m_back != nullptr && m_back->isEnabled() ? m_back->trigger() : dismiss();
     } else if (enter && m_primary && m_primary->isEnabled()) {
         m_primary->trigger();
     } else if (event->key() == Qt::Key_PageDown || event->key() == Qt::Key_PageUp) {

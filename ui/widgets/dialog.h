@@ -40,12 +40,25 @@ public:
     void setTitle(const QString& title);
     /// Margins of the body: off for a body that brings its own.
     void setBodyMargins(bool on);
+    /// Shows `head` instead of the title and the text. The title remains the accessible name.
+    void setHead(QWidget* head);
+    /// Puts `widget` above the choices, where it stays in view while the body scrolls.
+    void pin(QWidget* widget);
+    /// Says above the choices what went wrong. An empty text removes it.
+    void setProblem(const QString& text);
+    /// Adds a Back button at the start of the foot line. Esc then does the same, while the action is enabled.
+    QAction* addBack(std::function<void()> chosen);
     void open();
+    /// Hides the dialog with all that was entered, until resume() or dismiss().
+    void suspend();
+    /// Shows it again, with the focus where it was. Emits `resumed`.
+    void resume();
     /// Takes it away, gives the focus back, deletes it. Emits `closed`.
     void dismiss();
 
 signals:
     void closed();
+    void resumed();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -72,6 +85,9 @@ private:
     QPointer<QAction> m_primary;
     QPointer<QWidget> m_focusBefore;
     QPointer<QWidget> m_primaryButton;
+    QPointer<QWidget> m_focusInside; ///< Where the focus was when the dialog was suspended.
+    QAction* m_back = nullptr;
+    PlainLabel* m_problemText = nullptr;
 };
 
 } // namespace ui::widgets
