@@ -43,6 +43,9 @@ struct LocalRegistry {
     bool operator==(const LocalRegistry&) const = default;
 };
 
+/// Why Samsa itself keeps a cluster's brokers from answering.
+enum class Pause { None, Snapshot, Rewind };
+
 struct LocalCluster {
     QString name;
     QString bootstrapServers;
@@ -56,6 +59,7 @@ struct LocalCluster {
     std::optional<LocalRegistry> registry; ///< none: it has none
     QString clusterId = {};                ///< It changes when the cluster's data is deleted.
     bool unanswered = false;               ///< Its supervisor has not said yet which brokers are up.
+    Pause pause = Pause::None;             ///< It lasts a few seconds longer, until clients have their answers again.
     [[nodiscard]] bool serving() const;
     /// Programs of others that are connected to it now: see connected_programs.h.
     [[nodiscard]] QStringList connectedPrograms() const;
