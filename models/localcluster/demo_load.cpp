@@ -51,7 +51,7 @@ DemoLoad::~DemoLoad() {
     m_process.waitForFinished(500);
 }
 
-void DemoLoad::start(const QString& cluster, double messagesPerSecond) {
+void DemoLoad::start(const QString& cluster, double messagesPerSecond, bool stories) {
     if (running()) {
         disconnect(&m_process, &QProcess::finished, this, &DemoLoad::processEnded);
         m_process.kill();
@@ -60,7 +60,17 @@ void DemoLoad::start(const QString& cluster, double messagesPerSecond) {
     }
     m_progress = {};
     m_asked = false;
-    m_process.start(programPath(), {cluster, u"--rate"_s, QString::number(messagesPerSecond, 'f', 3), u"--json"_s});
+    m_paused = false;
+    m_cluster = cluster;
+    QStringList arguments{cluster, u"--rate"_s, QString::number(messagesPerSecond, 'f', 3), u"--json"_s};
+    if (stories)
+        arguments << u"--stories"_s;
+    m_process.start(programPath(), arguments);
+}
+
+void DemoLoad::setPaused(bool paused) {
+    if (running() && std::exchange(m_paused, paused) != paused)
+        m_process.write(paused ? "pause\n" : "resume\n");
 }
 
 void DemoLoad::stop() {
@@ -81,8 +91,10 @@ void DemoLoad::readLines() {
             emit progressed(m_progress);
         } else if (event == u"progress"_s) {
             const QJsonObject lag = line[u"lag"_s].toObject();
-            m_progress = {number(line, u"elapsedMs"_s), number(line, u"produced"_s), number(line, u"acknowledged"_s), number(line, u"failed"_s),
-                          number(lag, u"billing"_s), number(lag, u"warehouse"_s), number(line, u"longestSilenceMs"_s)};
+            m_progress = {number(line, u"elapsedMs"_s),        number(line, u"produced"_s),
+                          number(line, u"acknowledged"_s),     number(line, u"failed"_s),
+                          number(lag, u"billing"_s),           number(lag, u"warehouse"_s),
+                          number(line, u"longestSilenceMs"_s), line[u"order"_s].toString()};
             emit progressed(m_progress);
         }
     }

@@ -17,6 +17,7 @@ struct DemoProgress {
     qint64 lagBilling = 0;
     qint64 lagWarehouse = 0;
     qint64 longestSilenceMs = 0; ///< without any acknowledgement, since the first
+    QString order = {};          ///< The ID of an order that was shipped lately. Empty while there are no stories.
     bool operator==(const DemoProgress&) const = default;
 };
 
@@ -26,8 +27,14 @@ public:
     explicit DemoLoad(QObject* parent = nullptr);
     ~DemoLoad() override;
 
-    /// Starts it against a local cluster, with that one's own login where it is secure; a running one is ended first. `messagesPerSecond` in (0, 1e6].
-    void start(const QString& cluster, double messagesPerSecond = 200);
+    /// Starts it against a local cluster, with that one's own login where it is secure; a running one is ended first.
+    /// `messagesPerSecond` in (0, 1e6]. With `stories`, it also sets up what app/demo/stories.h describes.
+    void start(const QString& cluster, double messagesPerSecond = 200, bool stories = false);
+    /// While it is paused, nothing is produced. The consumers stay in their groups and go on reading.
+    void setPaused(bool paused);
+    [[nodiscard]] bool isPaused() const { return m_paused; }
+    /// The cluster that it was last started against.
+    [[nodiscard]] const QString& cluster() const { return m_cluster; }
     /// Asks it to end: what it has handed over is still acknowledged. ended() follows.
     void stop();
     [[nodiscard]] bool running() const;
@@ -45,7 +52,9 @@ private:
 
     QProcess m_process;
     DemoProgress m_progress;
+    QString m_cluster;
     bool m_asked = false;
+    bool m_paused = false;
 };
 
 } // namespace models::localcluster

@@ -50,8 +50,8 @@ LocalCluster clusterOf(const door::ClusterStatus& status) {
             cluster.nodes.last().loss = messageText(node.lastNotice);
     }
     for (std::size_t i = 1; i < status.listeners.size(); ++i)
-        cluster.elsewhere.append(
-            {text(status.listeners[i].name), text(status.listeners[i].bootstrapServers), status.listeners[i].port});
+        cluster.elsewhere.append({text(status.listeners[i].name), text(status.listeners[i].bootstrapServers),
+                                  status.listeners[i].port, text(status.listeners[i].protocol)});
     if (status.registry)
         cluster.registry = LocalRegistry{text(status.registry->url), stateOf(status.registry->state),
                                          messageText(status.registry->lastExit), text(status.registry->logFile)};

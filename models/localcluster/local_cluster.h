@@ -31,6 +31,7 @@ struct LocalAddress {
     QString name; ///< "EXTERNAL"
     QString bootstrapServers;
     quint16 port = 0; ///< where the first broker listens; the others follow
+    QString protocol = {}; ///< "PLAINTEXT", "SASL_PLAINTEXT"
     bool operator==(const LocalAddress&) const = default;
 };
 

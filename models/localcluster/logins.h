@@ -1,0 +1,16 @@
+#pragma once
+// Logins on a local cluster that is not secure. Its usual address stays open to everyone, as a super user. A second
+// listener on localhost takes SCRAM logins, and ACLs are enforced for those.
+
+#include "models/localcluster/local_cluster.h"
+
+namespace models::localcluster {
+
+/// Where clients log in with SCRAM: the usual address of a secure cluster, else its first listener with SASL.
+std::optional<LocalAddress> loginAddress(const LocalCluster& cluster);
+
+/// Adds the listener and the authorizer to the options of a cluster. Returns nothing if the cluster is secure, runs
+/// Apache Kafka, or has settings of its own for listeners, SASL or the authorizer.
+std::optional<StartOptions> withLogins(StartOptions options);
+
+} // namespace models::localcluster
