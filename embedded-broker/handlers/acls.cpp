@@ -1,6 +1,7 @@
 // DescribeAcls (29), CreateAcls (30), DeleteAcls (31). Without an authorizer there is nothing that ACLs could do: SECURITY_DISABLED.
 
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/metadata/quorum_controller.h"
@@ -29,7 +30,7 @@ struct Refusal {
 
 std::optional<Refusal> refusal(const BrokerContext& broker, const RequestContext& request, Operation needed) {
     if (!Access(broker, request.origin()).cluster(needed))
-        return Refusal{KafkaError::ClusterAuthorizationFailed, "Cluster authorization failed."};
+        return Refusal{KafkaError::ClusterAuthorizationFailed, missingPermissionText(request, needed)};
     if (!broker.authorizer)
         return Refusal{KafkaError::SecurityDisabled, "No Authorizer is configured."};
     return std::nullopt;

@@ -1,6 +1,7 @@
 // DescribeClientQuotas (48), AlterClientQuotas (49): KIP-546. They are enforced in quota_manager.h.
 
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/protocol/messages/alter_client_quotas_request.h"
@@ -32,7 +33,8 @@ bool matches(const metadata::QuotaEntity& entity, const protocol::DescribeClient
     });
 }
 
-void refuse(const Request<protocol::DescribeClientQuotasRequest>& request, KafkaError error, std::string message) {
+void refuse(const Request<protocol::DescribeClientQuotasRequest>& request, KafkaError error,
+            std::optional<std::string> message) {
     protocol::DescribeClientQuotasResponse response;
     response.errorCode = protocol::code(error);
     response.errorMessage = std::move(message);
@@ -42,7 +44,7 @@ void refuse(const Request<protocol::DescribeClientQuotasRequest>& request, Kafka
 
 void handleDescribeQuotas(BrokerContext& broker, const Request<protocol::DescribeClientQuotasRequest>& request) {
     if (!Access(broker, request.origin()).cluster(Operation::DescribeConfigs))
-        return refuse(request, KafkaError::ClusterAuthorizationFailed, "Cluster authorization failed.");
+        return refuse(request, KafkaError::ClusterAuthorizationFailed, std::nullopt);
     std::set<std::string> types;
     for (const auto& component : request->components) {
         if (component.entityType.empty() || !types.insert(component.entityType).second)
@@ -83,7 +85,7 @@ void handleAlterQuotas(BrokerContext& broker, const Request<protocol::AlterClien
             auto& result = response.entries.emplace_back();
             metadata::writeQuotaEntity(metadata::readQuotaEntity(entry.entity), result.entity);
             result.errorCode = protocol::code(KafkaError::ClusterAuthorizationFailed);
-            result.errorMessage = "Cluster authorization failed.";
+            result.errorMessage = refusalText(KafkaError::ClusterAuthorizationFailed);
         }
         return request.reply(response);
     }

@@ -3,6 +3,7 @@
 
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/protocol/messages/allocate_producer_ids_request.h"
@@ -114,6 +115,8 @@ void callForPeers(BrokerContext& broker, Request<Message> request) {
     if (!Access(broker, request.origin()).cluster(Operation::ClusterAction)) {
         Response response;
         response.errorCode = protocol::code(KafkaError::ClusterAuthorizationFailed);
+        if constexpr (requires { response.errorMessage; })
+            response.errorMessage = refusalText(KafkaError::ClusterAuthorizationFailed);
         return request.reply(response);
     }
     call<Message, Response>(broker, request, *request, member, [](Response&) {});
@@ -144,7 +147,7 @@ void handleElectLeaders(BrokerContext& broker, Request<protocol::ElectLeadersReq
                     auto& result = results.partitionResult.emplace_back();
                     result.partitionId = index;
                     result.errorCode = response.errorCode;
-                    result.errorMessage = "Cluster authorization failed.";
+                    result.errorMessage = missingPermissionText(request, Operation::Alter);
                 }
             }
         return request.reply(response);
@@ -159,7 +162,7 @@ void handleUnregisterBroker(BrokerContext& broker, Request<protocol::UnregisterB
     if (!Access(broker, request.origin()).cluster(Operation::Alter)) {
         Response response;
         response.errorCode = protocol::code(KafkaError::ClusterAuthorizationFailed);
-        response.errorMessage = "Cluster authorization failed.";
+        response.errorMessage = missingPermissionText(request, Operation::Alter);
         return request.reply(response);
     }
     call<protocol::UnregisterBrokerRequest, Response>(broker, request, *request, &QuorumController::unregisterBroker, [](Response&) {});
@@ -171,7 +174,7 @@ void handleUnregisterController(BrokerContext& broker, Request<protocol::Unregis
     if (!Access(broker, request.origin()).cluster(Operation::Alter)) {
         Response response;
         response.errorCode = protocol::code(KafkaError::ClusterAuthorizationFailed);
-        response.errorMessage = "Cluster authorization failed.";
+        response.errorMessage = missingPermissionText(request, Operation::Alter);
         return request.reply(response);
     }
     call<protocol::UnregisterControllerRequest, Response>(broker, request, *request,
@@ -270,7 +273,7 @@ void handleDeleteTopics(BrokerContext& broker, Request<protocol::DeleteTopicsReq
                 result.name = name;
                 result.topicId = id;
                 result.errorCode = protocol::code(KafkaError::TopicAuthorizationFailed);
-                result.errorMessage = "Topic authorization failed.";
+                result.errorMessage = refusalText(KafkaError::TopicAuthorizationFailed);
             }
         },
         mutationQuota(broker, request, 5));
@@ -316,14 +319,6 @@ KafkaError alterRefused(const Access& access, std::int8_t type, const std::strin
     return KafkaError::None; // the controller says what is wrong with it
 }
 
-std::string_view authorizationMessage(KafkaError error) {
-    switch (error) {
-    case KafkaError::TopicAuthorizationFailed: return "Topic authorization failed.";
-    case KafkaError::GroupAuthorizationFailed: return "Group authorization failed.";
-    default: return "Cluster authorization failed.";
-    }
-}
-
 template <class Message, class Response, void (QuorumController::*member)(const Message&, std::function<void(Response)>)>
 void handleAlterConfigs(BrokerContext& broker, Request<Message> request) {
     struct Refused {
@@ -345,7 +340,7 @@ void handleAlterConfigs(BrokerContext& broker, Request<Message> request) {
         for (const auto& each : refused) {
             auto& result = response.responses.emplace_back();
             result.errorCode = protocol::code(each.error);
-            result.errorMessage = authorizationMessage(each.error);
+            result.errorMessage = refusalText(each.error);
             result.resourceType = each.type;
             result.resourceName = each.name;
         }

@@ -1,6 +1,7 @@
 // DescribeCluster (60): brokers on a broker's listener, controllers on a controller's.
 
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/handlers/topic_answers.h"
 #include "embedded-broker/protocol/kafka_error.h"
@@ -43,6 +44,7 @@ void handleDescribeCluster(BrokerContext& broker, Request<protocol::DescribeClus
     }
     if (onController && !Access(broker, request.origin()).cluster(Operation::Alter)) {
         response.errorCode = protocol::code(protocol::KafkaError::ClusterAuthorizationFailed);
+        response.errorMessage = missingPermissionText(request, Operation::Alter);
         return request.reply(response);
     }
     response.clusterId = broker.settings.clusterId;

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/handlers/topic_answers.h"
@@ -177,6 +178,7 @@ void handleDescribeConfigs(BrokerContext& broker, Request<protocol::DescribeConf
         result.resourceName = resource.resourceName;
         if (const auto error = refusedFor(access, resource.resourceType, resource.resourceName); error != KafkaError::None) {
             result.errorCode = protocol::code(error);
+            result.errorMessage = refusalText(error);
             continue;
         }
         const auto type = static_cast<ResourceType>(resource.resourceType);

@@ -1,5 +1,6 @@
 // DescribeProducers (61): who has produced to a partition lately, as this replica knows, leader or not.
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/replication_answers.h"
 #include "embedded-broker/handlers/replication_handlers.h"
 #include "embedded-broker/handlers/request_limits.h"
@@ -21,6 +22,7 @@ void handle(BrokerContext& broker, Request<protocol::DescribeProducersRequest> r
             answer.partitionIndex = index;
             if (!access.topic(Operation::Read, topic.name)) {
                 answer.errorCode = protocol::code(protocol::KafkaError::TopicAuthorizationFailed);
+                answer.errorMessage = refusalText(protocol::KafkaError::TopicAuthorizationFailed);
                 continue;
             }
             const auto partition = leaderOf(broker, {topic.name, index}, kNoEpoch, false);

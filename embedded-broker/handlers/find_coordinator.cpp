@@ -7,6 +7,7 @@
 #include "embedded-broker/handlers/group_handlers.h"
 #include "embedded-broker/handlers/injected_errors.h"
 #include "embedded-broker/handlers/offsets_place.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/share_handlers.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/protocol/kafka_error.h"
@@ -52,6 +53,7 @@ Found find(BrokerContext& broker, const RequestContext& request, const std::stri
     if (keyType == kSharePartitionKey && request.version() >= kFirstVersionWithShareKeys) {
         if (!mayUseShareCoordinator(broker, origin)) {
             found.error = KafkaError::ClusterAuthorizationFailed;
+            found.message = refusalText(found.error);
             return found;
         }
         shareKey = share::parseCoordinatorKey(key);
@@ -97,8 +99,8 @@ void answer(BrokerContext& broker, const Request<protocol::FindCoordinatorReques
     if (request.version() < 4) {
         const Found found = find(broker, request, request->key, request->keyType);
         response.errorCode = code(found.error);
-        if (!found.message.empty())
-            response.errorMessage = found.message;
+        // Only these versions give a reason when a group or a transactional ID is refused.
+        response.errorMessage = found.message.empty() ? refusalText(found.error) : found.message;
         response.nodeId = found.node;
         response.host = found.host;
         response.port = found.port;

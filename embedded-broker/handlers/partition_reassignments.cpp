@@ -1,6 +1,7 @@
 // AlterPartitionReassignments (45), ListPartitionReassignments (46): KIP-455.
 
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/protocol/messages/alter_partition_reassignments_request.h"
@@ -45,7 +46,7 @@ void askAboutReassignments(BrokerContext& broker, const Request<Message>& reques
     if (!Access(broker, request.origin()).cluster(operation)) {
         Response response;
         response.errorCode = protocol::code(protocol::KafkaError::ClusterAuthorizationFailed);
-        response.errorMessage = "Cluster authorization failed.";
+        response.errorMessage = missingPermissionText(request, operation);
         listRefusedPartitions(*request, response);
         return request.reply(response);
     }

@@ -3,6 +3,7 @@
 
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/raft/wire.h"
 
@@ -14,6 +15,8 @@ template <class Response>
 void refuse(const RequestContext& request) {
     Response response;
     response.errorCode = protocol::code(protocol::KafkaError::ClusterAuthorizationFailed);
+    if constexpr (requires { response.errorMessage; })
+        response.errorMessage = refusalText(protocol::KafkaError::ClusterAuthorizationFailed);
     request.reply(response);
 }
 

@@ -1,6 +1,7 @@
 // AddRaftVoter (80) and RemoveRaftVoter (81): answered by the quorum's leader, forwarded by brokers.
 
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/protocol/messages/add_raft_voter_request.h"
 #include "embedded-broker/protocol/messages/add_raft_voter_response.h"
@@ -32,7 +33,7 @@ template <class Message>
 bool admitVoterChange(BrokerContext& broker, const Request<Message>& request,
                       const raft::Reply<raft::VoterChangeResult>& reply) {
     if (!Access(broker, request.origin()).cluster(Operation::Alter))
-        reply({KafkaError::ClusterAuthorizationFailed, "Cluster authorization failed."});
+        reply({KafkaError::ClusterAuthorizationFailed, refusalText(KafkaError::ClusterAuthorizationFailed)});
     else if (request->clusterId && *request->clusterId != broker.settings.clusterId)
         reply({KafkaError::InconsistentClusterId,
                fmt::format("This is the cluster {}, not {}.", broker.settings.clusterId, *request->clusterId)});

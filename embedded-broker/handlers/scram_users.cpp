@@ -1,6 +1,7 @@
 // DescribeUserScramCredentials (50), AlterUserScramCredentials (51): KIP-554.
 
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/metadata/metadata_image.h"
 #include "embedded-broker/metadata/quorum_controller.h"
@@ -25,7 +26,6 @@ void handleDescribeUsers(BrokerContext& broker, const Request<protocol::Describe
     response.errorMessage.reset();
     if (!Access(broker, request.origin()).cluster(Operation::Describe)) {
         response.errorCode = protocol::code(KafkaError::ClusterAuthorizationFailed);
-        response.errorMessage = "Cluster authorization failed.";
         if (request->users)
             for (const auto& user : *request->users) {
                 auto& result = response.results.emplace_back();
@@ -81,7 +81,7 @@ void handleAlterUsers(BrokerContext& broker, const Request<protocol::AlterUserSc
             auto& result = response.results.emplace_back();
             result.user = name;
             result.errorCode = protocol::code(KafkaError::ClusterAuthorizationFailed);
-            result.errorMessage = "Cluster authorization failed.";
+            result.errorMessage = missingPermissionText(request, Operation::Alter);
         }
         return request.reply(response);
     }

@@ -3,6 +3,7 @@
 #include "embedded-broker/groups/share_members.h"
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/group_error_codes.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/handlers/share_handlers.h"
 #include "embedded-broker/metadata/metadata_image.h"
@@ -26,6 +27,12 @@ template <class Item>
 void setShareError(Item& item, protocol::KafkaError error, const std::optional<std::string>& message = {}) {
     item.errorCode = protocol::code(error);
     item.errorMessage = message;
+}
+
+template <class Item>
+void refuseShareTopic(Item& item) {
+    const auto error = protocol::KafkaError::TopicAuthorizationFailed;
+    setShareError(item, error, refusalText(error));
 }
 
 template <class Response>
@@ -56,8 +63,8 @@ void listSharePartitions(const BrokerContext& broker, const Access& access, cons
             if (const auto* topic = broker.image->topic(wanted.topicName); topic && allowed)
                 group.topics.back().topicId = topic->id;
             for (const PartitionIndex index : wanted.partitions)
-                setShareError(addPartition(index),
-                              allowed ? protocol::KafkaError::None : protocol::KafkaError::TopicAuthorizationFailed);
+                if (auto& partition = addPartition(index); !allowed)
+                    refuseShareTopic(partition);
         }
         return;
     }
@@ -160,7 +167,8 @@ groups::ShareMembers* shareGroupsToChange(BrokerContext& broker, const RequestCo
     if (const auto reason = shareGroupsDisabled(broker))
         refuseShareOffsets<Response>(request, protocol::KafkaError::UnsupportedVersion, reason);
     else if (!Access(broker, request.origin()).group(operation, groupId))
-        refuseShareOffsets<Response>(request, protocol::KafkaError::GroupAuthorizationFailed);
+        refuseShareOffsets<Response>(request, protocol::KafkaError::GroupAuthorizationFailed,
+                                     refusalText(protocol::KafkaError::GroupAuthorizationFailed));
     else if (groupId.empty())
         refuseShareOffsets<Response>(request, protocol::KafkaError::InvalidGroupId);
     else if (const auto members = broker.groups->holding<groups::ShareMembers>(groupId))
@@ -188,7 +196,7 @@ void handleAlterShareOffsets(BrokerContext& broker, const Request<protocol::Alte
             auto& each = answer.partitions.emplace_back();
             each.partitionIndex = partition.partitionIndex;
             if (!allowed)
-                setShareError(each, protocol::KafkaError::TopicAuthorizationFailed);
+                refuseShareTopic(each);
             else if (!broker.image->partition(answer.topicId, partition.partitionIndex))
                 setShareError(each, protocol::KafkaError::UnknownTopicOrPartition);
             else
@@ -221,7 +229,7 @@ void handleDeleteShareOffsets(BrokerContext& broker, const Request<protocol::Del
         auto& answer = response.responses.emplace_back();
         answer.topicName = wanted.topicName;
         if (!access.topic(Operation::Read, wanted.topicName))
-            setShareError(answer, protocol::KafkaError::TopicAuthorizationFailed);
+            refuseShareTopic(answer);
         else if (const auto* topic = broker.image->topic(wanted.topicName))
             topics.insert(answer.topicId = topic->id);
         else

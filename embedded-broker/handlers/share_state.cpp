@@ -1,6 +1,7 @@
 // Initialize-, Read-, Write- and DeleteShareGroupState and ReadShareGroupStateSummary (83 to 87): what brokers ask of
 // the share coordinator.
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/request_limits.h"
 #include "embedded-broker/handlers/share_handlers.h"
 #include "embedded-broker/share/share_coordinator.h"
@@ -49,7 +50,8 @@ void handleShareState(BrokerContext& broker, const Request<Message>& request) {
                     request.reply(progress->response);
             };
             if (!allowed)
-                done({protocol::KafkaError::ClusterAuthorizationFailed, std::string(kAuthorizationFailed)});
+                done({protocol::KafkaError::ClusterAuthorizationFailed,
+                      refusalText(protocol::KafkaError::ClusterAuthorizationFailed)});
             else if (repeats.exceeded({topic.topicId, partition.partition}))
                 done({protocol::KafkaError::InvalidRequest, "The request repeats too many partitions."});
             else

@@ -1,6 +1,7 @@
 // UpdateFeatures (57): the levels of the cluster's features are raised or lowered; answered by the active controller.
 
 #include "embedded-broker/handlers/access.h"
+#include "embedded-broker/handlers/refusal_text.h"
 #include "embedded-broker/handlers/register.h"
 #include "embedded-broker/metadata/quorum_controller.h"
 #include "embedded-broker/protocol/messages/update_features_request.h"
@@ -17,7 +18,7 @@ void handleUpdateFeatures(BrokerContext& broker, Request<protocol::UpdateFeature
     if (!Access(broker, request.origin()).cluster(Operation::Alter)) {
         Response response;
         response.errorCode = protocol::code(KafkaError::ClusterAuthorizationFailed);
-        response.errorMessage = "Cluster authorization failed.";
+        response.errorMessage = missingPermissionText(request, Operation::Alter);
         return request.reply(response);
     }
     if (broker.controller == nullptr || !broker.controller->active())

@@ -257,6 +257,7 @@ std::vector<std::string> Scenario::run(const Command& command) {
                                                          {"transactions", &Scenario::listTransactions},
                                                          {"producers", &Scenario::describeProducers},
                                                          {"acls", &Scenario::listAcls},
+                                                         {"refusal", &Scenario::refusal},
                                                          {"try", &Scenario::tryApi}};
     m_expected = command.expected.empty() ? "" : command.expected.front();
     const std::string& verb = command.words.at(0);

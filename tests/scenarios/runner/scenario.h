@@ -162,6 +162,7 @@ private:
     Lines removeAcl(const Command& command);
     Lines listAcls(const Command& command);
     Lines tryApi(const Command& command);
+    Lines refusal(const Command& command);
     Lines beginProducer(const Command& command);
     Lines addToTransaction(const Command& command);
     Lines addOffsets(const Command& command);
