@@ -10,6 +10,7 @@
 namespace app::desktop {
 
 using namespace Qt::StringLiterals;
+using models::localcluster::Pause;
 using models::session::SessionState;
 using models::workbench::Services;
 using ui::shell::SidebarCluster;
@@ -44,6 +45,11 @@ SidebarCluster localRow(Services& services, const models::localcluster::LocalClu
     const auto* session = services.session(row.key);
     if (cluster.up && session != nullptr && session->state() != SessionState::Idle)
         ui::shell::showHealth(row, *session);
+    if (cluster.up && cluster.pause != Pause::None) {
+        row.tone = Tone::Warn;
+        row.stateText = row.note = cluster.pause == Pause::Snapshot ? StatusText::tr("paused for a snapshot")
+                                                                    : StatusText::tr("being rewound");
+    }
     row.summary = StatusText::tr("Local, %1").arg(row.note);
     return row;
 }
@@ -87,6 +93,16 @@ SidebarCluster remoteRow(const models::session::ClusterSession& session) {
     return row;
 }
 
+/// An entry shows the first count that its page or another of its family has.
+ui::shell::SidebarEntry sidebarEntry(const ui::shell::PageRegistry& pages, const ui::shell::PageSpec& entry,
+                                     const ui::shell::Location& place) {
+    const auto family = pages.subTabsOf(entry.kind);
+    for (const auto* page : family.isEmpty() ? QList{&entry} : family)
+        if (const QString count = page->count ? page->count(place.cluster) : QString(); !count.isEmpty())
+            return {place, entry.title, count, entry.section, entry.icon, page->countWarns};
+    return {place, entry.title, {}, entry.section, entry.icon};
+}
+
 } // namespace
 
 QList<ui::shell::SidebarSection> sidebarSections(Services& services, const ui::shell::PageRegistry& pages) {
@@ -102,13 +118,9 @@ QList<ui::shell::SidebarSection> sidebarSections(Services& services, const ui::s
         for (SidebarCluster& row : section.clusters) {
             if (const auto* session = services.session(row.key); session != nullptr && session->isProtected())
                 row.lockIcon = session->isReadOnly() ? u"lock"_s : u"unlock"_s;
-            for (const auto* page : entries)
-                if (!page->isListed || page->isListed(row.key))
-                    row.places.append({{row.key, page->kind, {}, {}},
-                                       page->title,
-                                       page->count ? page->count(row.key) : QString(),
-                                       page->section,
-                                       page->icon});
+            for (const auto* entry : entries)
+                if (const auto* page = pages.listedPageOf(*entry, row.key))
+                    row.places.append(sidebarEntry(pages, *entry, {row.key, page->kind, {}, {}}));
         }
     }
     return sections;
@@ -148,6 +160,13 @@ ui::shell::BandContent connectionBand(Services& services, const ui::shell::Actio
     if (session->config().local && !local)
         return {StatusText::tr("%1 was deleted.").arg(name), stale, Tone::Warn, u"warning"_s,
                 button(StatusText::tr("Close tab"), u"tab.close"_s)};
+    if (local && local->pause != Pause::None)
+        return {(local->pause == Pause::Snapshot ? StatusText::tr("%1 is paused while Samsa takes a snapshot.")
+                                                 : StatusText::tr("%1 is being rewound."))
+                    .arg(name),
+                {},
+                Tone::Warn,
+                u"pause"_s};
     if (local && !local->up)
         return {StatusText::tr("%1 is stopped.").arg(name),
                 stale.isEmpty() ? StatusText::tr("Its data is kept.") : stale, Tone::Warn, u"stop"_s,

@@ -2,74 +2,92 @@
 
 #include "app/desktop/time_places.h"
 #include "ui/shell/other_page_commands.h"
+#include "ui/shell/topic_links.h"
 
 #include <QCoreApplication>
 
 namespace app::desktop {
 
+using namespace Qt::StringLiterals;
+using ui::shell::PaletteItem;
+
 namespace {
+
 struct FindText {
     Q_DECLARE_TR_FUNCTIONS(FindAnything)
 };
-} // namespace
 
-void addPaletteSources(ui::shell::MainWindow& window, const ui::shell::PageRegistry& pages,
-                       models::workbench::Services& services) {
-    window.palette().addSource([&](const QString& words, int max) {
-        QList<ui::shell::PaletteItem> items;
-        if (words.isEmpty())
-            return items;
-        // By its name, or by what it is and its name: "topic orders".
-        const auto fits = [&words](const QString& kind, const QString& name) {
-            return ui::shell::paletteScore(name, words) > 0 || ui::shell::paletteScore(kind + u' ' + name, words) > 0;
-        };
-        QList<ui::shell::SidebarCluster> clusters;
-        for (const auto& section : window.sections())
-            clusters += section.clusters;
-        // Other clusters must not use up the places of the current one's.
-        std::stable_partition(clusters.begin(), clusters.end(),
-                              [here = window.place().cluster](const auto& cluster) { return cluster.key == here; });
-        for (const auto& cluster : std::as_const(clusters)) {
-            auto* session = services.session(cluster.key);
-            if (!session)
-                continue;
-            const QString where = cluster.production ? FindText::tr("%1 · production").arg(cluster.name) : cluster.name;
-            const auto add = [&](const QString& what, const QString& kind, const QString& name) {
+QList<PaletteItem> topicsAndGroups(const ui::shell::MainWindow& window, models::workbench::Services& services,
+                                   const QString& words, int max) {
+    QList<PaletteItem> items;
+    if (words.isEmpty())
+        return items;
+    const QString here = window.place().cluster;
+    QList<ui::shell::SidebarCluster> clusters;
+    for (const auto& section : window.sections())
+        clusters += section.clusters;
+    // Other clusters must not use up the places of the current one's.
+    std::ranges::stable_partition(clusters, [&here](const auto& cluster) { return cluster.key == here; });
+    const QString aTopic = FindText::tr("Topic"), aGroup = FindText::tr("Group");
+    for (const auto& cluster : std::as_const(clusters)) {
+        const auto* session = services.session(cluster.key);
+        if (session == nullptr)
+            continue;
+        const QString where = cluster.production ? FindText::tr("%1 · production").arg(cluster.name) : cluster.name;
+        // A thing is found by its name, or by what it is and its name: "topic orders".
+        const auto offer = [&](const QString& what, const QString& kind, const QString& name) {
+            if (items.size() < max && ui::shell::paletteScore(what + u' ' + name, words) > 0)
                 items.append({.kind = what,
                               .text = name,
                               .note = where,
                               .location = {cluster.key, kind, name, {}},
-                              .isElsewhere = cluster.key != window.place().cluster});
-            };
-            if (session->topics() && pages.find(QStringLiteral("messages")))
-                for (const auto& topic : session->topics()->topics)
-                    if (items.size() < max && fits(FindText::tr("Topic"), topic.name))
-                        add(FindText::tr("Topic"), QStringLiteral("messages"), topic.name);
-            if (session->groups() && pages.find(QStringLiteral("groups")))
-                for (const auto& group : session->groups()->groups)
-                    if (items.size() < max && fits(FindText::tr("Group"), group.id))
-                        add(FindText::tr("Group"), QStringLiteral("groups"), group.id);
-        }
-        return items;
+                              .isElsewhere = cluster.key != here});
+        };
+        if (session->topics())
+            for (const auto& topic : session->topics()->topics)
+                offer(aTopic, ui::shell::kTopicHome, topic.name);
+        if (session->groups())
+            for (const auto& group : session->groups()->groups)
+                offer(aGroup, u"groups"_s, group.id);
+    }
+    return items;
+}
+
+QStringList topicNames(const models::session::ClusterSession* session) {
+    QStringList names;
+    if (session != nullptr && session->topics())
+        for (const auto& topic : session->topics()->topics)
+            if (!topic.internal)
+                names.append(topic.name);
+    return names;
+}
+
+/// Any single word may be an ID. One without a digit is offered last.
+QList<PaletteItem> traceOf(const QString& cluster, const QString& words) {
+    if (cluster.isEmpty() || words.size() < 3 || words.contains(u' '))
+        return {};
+    return {{.kind = FindText::tr("Trace"),
+             .text = FindText::tr("Trace the ID %1 through all topics").arg(words),
+             .note = {},
+             .location = {cluster, u"trace"_s, {}, {{u"text"_s, words}, {u"do"_s, u"run"_s}}},
+             .isLastResort = std::ranges::none_of(words, [](QChar c) { return c.isDigit(); })}};
+}
+
+} // namespace
+
+void addPaletteSources(ui::shell::MainWindow& window, const ui::shell::PageRegistry& pages,
+                       models::workbench::Services& services) {
+    auto& palette = window.palette();
+    palette.addSource([&](const QString& words, int max) { return topicsAndGroups(window, services, words, max); });
+    palette.addSource([&](const QString& words, int) {
+        const auto here = window.place();
+        return ui::shell::topicLinks(pages, here, words, window.listedTopics(),
+                                     [&] { return topicNames(services.session(here.cluster)); });
     });
-    window.palette().addSource([&](const QString& words, int) { return messagesAt(window.place(), words); });
-    window.palette().addCommands([&](const QString& words, int) {
-        // One word with a digit in it may be an ID.
-        const QString cluster = window.place().cluster;
-        QList<ui::shell::PaletteItem> items;
-        if (!cluster.isEmpty() && words.size() > 2 && !words.contains(u' ') &&
-            std::ranges::any_of(words, [](QChar c) { return c.isDigit(); }))
-            items.append({FindText::tr("Trace"),
-                          FindText::tr("Follow the ID %1 through all topics").arg(words),
-                          {},
-                          {cluster,
-                           QStringLiteral("trace"),
-                           {},
-                           {{QStringLiteral("text"), words}, {QStringLiteral("do"), QStringLiteral("run")}}}});
-        return items;
-    });
-    window.palette().addCommands([&](const QString& words, int) {
-        return words.isEmpty() ? QList<ui::shell::PaletteItem>() : ui::shell::commandsOfOtherPages(window, pages);
+    palette.addSource([&](const QString& words, int) { return messagesAt(window.place(), words); });
+    palette.addCommands([&](const QString& words, int) { return traceOf(window.place().cluster, words); });
+    palette.addCommands([&](const QString& words, int) {
+        return words.isEmpty() ? QList<PaletteItem>() : ui::shell::commandsOfOtherPages(window, pages);
     });
 }
 

@@ -80,6 +80,7 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::overview::pageSpecs(services, std::bind_front(ui::connect::watchConnectors, std::ref(services))));
     pages.addAll(ui::topics::pageSpecs(services));
     pages.addAll(ui::messages::pageSpecs(services));
+    pages.addAll(ui::groups::pageSpecs(services));
     pages.addAll(ui::sql::pageSpecs(services));
     for (auto spec : ui::compose::pageSpecs(services)) {
         spec.savesWork = true;
@@ -88,12 +89,11 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::replay::pageSpecs(services));
     pages.addAll(ui::deadletters::pageSpecs(services));
     pages.addAll(ui::flow::pageSpecs(services, std::bind_front(makeConnectorDetails, std::ref(services))));
-    pages.addAll(ui::groups::pageSpecs(services));
     pages.addAll(ui::applications::pageSpecs(services));
+    pages.addAll(ui::schemas::pageSpecs(services));
     pages.addAll(ui::connect::pageSpecs(services));
     pages.addAll(ui::mirrors::pageSpecs(services));
     pages.addAll(ui::ksql::pageSpecs(services));
-    pages.addAll(ui::schemas::pageSpecs(services));
     pages.addAll(ui::settings::pageSpecs(services));
     pages.addAll(ui::maintenance::pageSpecs(services));
     pages.addAll(ui::metrics::pageSpecs(services));

@@ -20,17 +20,19 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .make = shell::clusterPage<AccessPage>(services),
              .commands = {{u"access.add"_s, AccessPage::tr("Add ACL")},
                           {u"access.question"_s, AccessPage::tr("Check access")}},
-             .section = shell::Section::Cluster,
+             .section = shell::Section::Services,
              .icon = u"access"_s,
              .subTab = {u"access"_s, AccessPage::tr("ACLs"), 0},
-             .redirect = redirect},
+             .redirect = redirect,
+             .keywords = u"acl acls grant permission permissions authorize allow deny principal"_s,
+             .topicLink = {AccessPage::tr("Give access…"), true, u"grant"_s}},
             {.kind = u"users"_s,
              .title = {},
              .make = shell::clusterPage<UsersPage>(services),
              .commands = {{u"access.addUser"_s, UsersPage::tr("Add user")}},
-             .section = shell::Section::Cluster,
              .icon = u"access"_s,
-             .subTab = {u"access"_s, UsersPage::tr("Users"), 1}}};
+             .subTab = {u"access"_s, UsersPage::tr("Users"), 1},
+             .keywords = u"scram sasl login password credentials"_s}};
 }
 
 } // namespace ui::access

@@ -21,16 +21,17 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const Op
                               parent);
     };
     return {{.kind = u"alerts"_s,
-             .title = AlertsPage::tr("Activity"),
+             .title = {},
              .make = shell::clusterPage(services, make),
              .count = count,
              .commands = {{u"alerts.add"_s, AlertsPage::tr("Add rule")},
                           {u"alerts.webhook"_s, AlertsPage::tr("Set up webhook…")}},
-             .section = shell::Section::Cluster,
              .icon = u"activity"_s,
-             .subTab = {u"activity"_s, AlertsPage::tr("Alerts"), 0,
+             .subTab = {u"overview"_s, AlertsPage::tr("Alerts"), 2,
                         [count](const QString& cluster, const QString&) { return count(cluster); }},
-             .needsConnection = false}};
+             .needsConnection = false,
+             .countWarns = true,
+             .keywords = u"alarm notify threshold webhook"_s}};
 }
 
 } // namespace ui::alerts

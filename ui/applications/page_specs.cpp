@@ -11,9 +11,9 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .title = {},
              .make = shell::clusterPage<ApplicationsPage>(services),
              .commands = {{u"applications.reset"_s, ApplicationsPage::tr("Reset application"), true}},
-             .section = shell::Section::Pipelines,
              .icon = u"application"_s,
-             .subTab = {u"groups"_s, ApplicationsPage::tr("Applications"), 2}}};
+             .subTab = {u"groups"_s, ApplicationsPage::tr("Applications"), 1},
+             .keywords = u"streams changelog repartition"_s}};
 }
 
 } // namespace ui::applications

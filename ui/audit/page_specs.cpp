@@ -26,12 +26,12 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
             context, {services.audit.get(), changes, connectTo, servers, &models::workbench::allOperations()}, parent);
     };
     return {{.kind = u"audit"_s,
-             .title = {},
+             .title = AuditPage::tr("History"),
              .make = make,
              .section = shell::Section::Cluster,
-             .icon = u"activity"_s,
-             .subTab = {u"activity"_s, AuditPage::tr("Audit log"), 1},
-             .needsConnection = false}};
+             .icon = u"history"_s,
+             .needsConnection = false,
+             .keywords = u"undo revert audit log activity changes kept copies"_s}};
 }
 
 } // namespace ui::audit

@@ -11,13 +11,14 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         return new BackupsPage(context, services.changes(session->key()), parent);
     };
     return {{.kind = u"backups"_s,
-             .title = BackupsPage::tr("Backups"),
+             .title = {},
              .make = shell::clusterPage(services, make),
              .commands = {{u"backups.create"_s, BackupsPage::tr("Back up\u2026")},
                           {u"backups.restore"_s, BackupsPage::tr("Restore\u2026")},
                           {u"backups.open"_s, BackupsPage::tr("Open as a cluster\u2026")}},
-             .section = shell::Section::Cluster,
-             .icon = u"copy"_s}};
+             .icon = u"copy"_s,
+             .subTab = {u"brokers"_s, BackupsPage::tr("Backups"), 5},
+             .keywords = u"restore archive s3 recover"_s}};
 }
 
 } // namespace ui::backups

@@ -17,15 +17,16 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                                                    : place;
     };
     return {{.kind = u"send"_s,
-             .title = ComposePage::tr("Send"),
+             .title = {},
              .make = shell::clusterPage(services, make),
              .about = shell::kAboutTopic,
              .requiresName = true,
-             .section = shell::Section::Data,
              .icon = u"send"_s,
              .subTab = {u"send"_s, ComposePage::tr("Compose"), 0},
              .redirect = redirect,
-             .savesWork = true}};
+             .savesWork = true,
+             .keywords = u"send produce producer publish write"_s,
+             .topicLink = {ComposePage::tr("Send…"), true}}};
 }
 
 } // namespace ui::compose

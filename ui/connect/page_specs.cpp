@@ -73,12 +73,13 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                           {u"connectors.loggers"_s, ConnectorsPage::tr("Connect log levels…")},
                           {u"connectors.setUp"_s, ConnectorsPage::tr("Set up Kafka Connect…")},
                           {u"connectors.delete"_s, ConnectorActions::tr("Delete connector"), true}},
-             .section = shell::Section::Pipelines,
+             .section = shell::Section::Services,
              .icon = u"connector"_s,
              .subTab = {kConnectorsKind, ConnectorsPage::tr("Connectors"), 0},
              .isListed = hasConnect,
              .needsConnection = false,
-             .savesWork = true}};
+             .savesWork = true,
+             .keywords = u"sink source task debezium"_s}};
 }
 
 } // namespace ui::connect

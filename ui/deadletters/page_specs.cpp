@@ -32,9 +32,9 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .make = shell::clusterPage(services, make),
              .about = shell::kAboutTopic,
              .requiresName = true,
-             .section = shell::Section::Data,
              .icon = u"message"_s,
-             .subTab = {u"topic"_s, DeadLettersPage::tr("Dead letters"), 1, count}}};
+             .subTab = {u"topic"_s, DeadLettersPage::tr("Dead letters"), 1, count},
+             .keywords = u"dlq dlt failed retry poison"_s}};
 }
 
 } // namespace ui::deadletters

@@ -17,18 +17,17 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const Ma
             });
     };
     return {{.kind = FlowPage::kindOf(FlowPage::Mode::Map),
-             .title = FlowPage::tr("Flow"),
+             .title = {},
              .make = factory(FlowPage::Mode::Map),
              .commands = {{u"flow.export"_s, FlowPage::tr("Export picture")}},
-             .section = shell::Section::Pipelines,
              .icon = u"flow"_s,
-             .subTab = {u"flow"_s, FlowPage::tr("Map"), 0}},
+             .subTab = {u"overview"_s, FlowPage::tr("Flow"), 1},
+             .keywords = u"map lineage topology pipeline"_s},
             {.kind = FlowPage::kindOf(FlowPage::Mode::List),
              .title = {},
              .make = factory(FlowPage::Mode::List),
-             .section = shell::Section::Pipelines,
              .icon = u"flow"_s,
-             .subTab = {u"flow"_s, FlowPage::tr("List"), 1}}};
+             .subTab = {u"overview"_s, FlowPage::tr("Flow as a list"), 1}}};
 }
 
 } // namespace ui::flow

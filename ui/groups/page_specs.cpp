@@ -17,15 +17,15 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                               parent);
     };
     return {{.kind = u"groups"_s,
-             .title = GroupsPage::tr("Groups"),
+             .title = GroupsPage::tr("Consumers"),
              .make = shell::clusterPage(services, make),
              .count = count,
-             .commands = {{u"groups.reset"_s, GroupsPage::tr("Reset offsets"), true},
+             .commands = {{u"groups.reset"_s, GroupsPage::tr("Reset offsets"), true, u"rewind seek skip"_s},
                           {u"groups.delete"_s, GroupsPage::tr("Delete group"), true}},
-             .section = shell::Section::Pipelines,
              .icon = u"group"_s,
-             .subTab = {u"groups"_s, GroupsPage::tr("All groups"), 0,
-                        [count](const QString& cluster, const QString&) { return count(cluster); }}}};
+             .subTab = {u"groups"_s, GroupsPage::tr("Groups"), 0,
+                        [count](const QString& cluster, const QString&) { return count(cluster); }},
+             .keywords = u"group lag offset offsets behind stalled stuck rebalance commit"_s}};
 }
 
 } // namespace ui::groups

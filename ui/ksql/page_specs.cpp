@@ -15,10 +15,10 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         return session != nullptr && models::ksql::isConfigured(session->config().client);
     };
     return {{.kind = u"ksql"_s,
-             .title = KsqlPage::tr("ksqlDB"),
+             .title = {},
              .make = shell::clusterPage(services, make),
-             .section = shell::Section::Pipelines,
              .icon = u"ksql"_s,
+             .subTab = {u"connectors"_s, KsqlPage::tr("ksqlDB"), 6},
              .isListed = hasServer,
              .needsConnection = false,
              .savesWork = true}};

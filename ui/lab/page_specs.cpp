@@ -98,8 +98,7 @@ QList<shell::PageSpec> pageSpecs(Services& services, const std::function<BytesVi
             .kind = kind,
             .title = {},
             .make = shell::clusterPage(services, withTools),
-            .section = shell::Section::Lab,
-            .icon = subTab.family,
+            .icon = u"experiments"_s,
             .subTab = subTab,
             .isListed = [](const QString& cluster) { return !Services::localName(cluster).isEmpty(); },
             .needsConnection = false};
@@ -109,40 +108,42 @@ QList<shell::PageSpec> pageSpecs(Services& services, const std::function<BytesVi
             return new T(context, tools, parent);
         };
     };
-    const auto checkup = [&](const QString& kind, const QString& family, const QString& title, int position) {
-        return spec(kind, {family, title, position, std::bind_front(problemCount, std::ref(services))},
+    const QString lab = u"lab"_s;
+    const auto checkup = [&](const QString& kind) {
+        return spec(kind, {lab, CheckupPage::tr("Check-up"), 1, std::bind_front(problemCount, std::ref(services))},
                     [kind](shell::PageContext& context, const LabTools& tools, QWidget* parent) {
                         return new CheckupPage(kind, context, tools, parent);
                     });
     };
-    const QString experiments = u"experiments"_s, traffic = u"traffic"_s;
-
-    auto live =
-        spec(experiments, {experiments, ExperimentsPage::tr("Live"), 0}, page(std::type_identity<ExperimentsPage>()));
-    live.title = ExperimentsPage::tr("Experiments");
+    auto live = spec(u"experiments"_s, {lab, ExperimentsPage::tr("Experiments"), 0},
+                     page(std::type_identity<ExperimentsPage>()));
+    live.title = ExperimentsPage::tr("Lab");
+    live.section = shell::Section::Cluster;
     live.count = std::bind_front(faultCount, std::ref(services));
+    live.countWarns = true;
+    live.keywords = u"chaos faults latency outage"_s;
     live.commands = {{u"experiments.fault"_s, LabPage::tr("Add fault")},
                      {u"experiments.heal"_s, ExperimentsPage::tr("Heal all")},
                      {u"experiments.chaos"_s, ExperimentsPage::tr("Run chaos…")},
                      {u"experiments.snapshot"_s, ExperimentsPage::tr("Take snapshot")},
                      {u"experiments.advance"_s, ExperimentsPage::tr("Advance the clock…")}};
-    auto scripts = spec(u"fault-scripts"_s, {experiments, ScriptsPage::tr("Fault scripts"), 2},
-                        page(std::type_identity<ScriptsPage>()));
+    auto scripts =
+        spec(u"fault-scripts"_s, {lab, ScriptsPage::tr("Fault scripts"), 4}, page(std::type_identity<ScriptsPage>()));
     scripts.savesWork = true;
-
     QList ofClients{
-        spec(traffic, {traffic, TrafficPage::tr("Requests"), 0}, page(std::type_identity<TrafficPage>())),
+        spec(u"traffic"_s, {lab, TrafficPage::tr("Traffic"), 2}, page(std::type_identity<TrafficPage>())),
         spec(u"client-connections"_s,
-             {traffic, ConnectionsPage::tr("Connections"), 1, std::bind_front(connectionCount, std::ref(services))},
+             {lab, ConnectionsPage::tr("Connections"), 3, std::bind_front(connectionCount, std::ref(services))},
              page(std::type_identity<ConnectionsPage>())),
-        checkup(u"client-checkup"_s, traffic, CheckupPage::tr("Findings"), 2)};
-    ofClients.first().title = TrafficPage::tr("Traffic");
-    for (auto& one : ofClients)
+        checkup(u"client-checkup"_s)};
+    ofClients.first().keywords = u"requests protocol capture"_s;
+    for (auto& one : ofClients) {
         one.about = u"client"_s;
-    return QList{live, checkup(u"checkup"_s, experiments, CheckupPage::tr("Check-up"), 1), scripts} + ofClients +
-           QList{spec(u"segments"_s, {traffic, SegmentsPage::tr("Segments"), 3},
-                      page(std::type_identity<SegmentsPage>())),
-                 spec(u"metadata-log"_s, {traffic, MetadataLogPage::tr("Metadata log"), 4},
+        one.icon = u"traffic"_s;
+    }
+    return QList{live, checkup(u"checkup"_s), scripts} + ofClients +
+           QList{spec(u"segments"_s, {lab, SegmentsPage::tr("Segments"), 5}, page(std::type_identity<SegmentsPage>())),
+                 spec(u"metadata-log"_s, {lab, MetadataLogPage::tr("Metadata log"), 6},
                       page(std::type_identity<MetadataLogPage>()))};
 }
 

@@ -18,14 +18,13 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .title = {},
              .make = shell::clusterPage<QuotasPage>(services),
              .commands = {{u"quotas.add"_s, QuotasPage::tr("Add quota")}},
-             .section = shell::Section::Cluster,
              .icon = u"access"_s,
-             .subTab = {u"access"_s, QuotasPage::tr("Quotas"), 2}},
+             .subTab = {u"access"_s, QuotasPage::tr("Quotas"), 2},
+             .keywords = u"throttle rate"_s},
             {.kind = u"brokers"_s,
-             .title = BrokersPage::tr("Brokers"),
+             .title = BrokersPage::tr("Cluster"),
              .make = shell::clusterPage<BrokersPage>(services),
-             .count = count,
-             .commands = {{u"brokers.move"_s, BrokersPage::tr("Move partitions")},
+             .commands = {{u"brokers.move"_s, BrokersPage::tr("Move partitions"), false, u"reassign drain"_s},
                           {u"brokers.assign"_s, BrokersPage::tr("Place replicas by hand")},
                           {u"brokers.reassign"_s, BrokersPage::tr("Reassign from a file")},
                           {u"brokers.balance"_s, BrokersPage::tr("Balance by size")},
@@ -33,14 +32,15 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .section = shell::Section::Cluster,
              .icon = u"brokers"_s,
              .subTab = {u"brokers"_s, BrokersPage::tr("Brokers"), 0,
-                        [count](const QString& cluster, const QString&) { return count(cluster); }}},
+                        [count](const QString& cluster, const QString&) { return count(cluster); }},
+             .keywords = u"broker controller quorum kraft disk rack"_s},
             {.kind = u"transactions"_s,
              .title = {},
              .make = shell::clusterPage<TransactionsPage>(services),
              .commands = {{u"transactions.abort"_s, TransactionsPage::tr("Abort transaction"), true}},
-             .section = shell::Section::Pipelines,
              .icon = u"group"_s,
-             .subTab = {u"groups"_s, TransactionsPage::tr("Transactions"), 1}}};
+             .subTab = {u"groups"_s, TransactionsPage::tr("Transactions"), 2},
+             .keywords = u"hanging lso eos"_s}};
 }
 
 } // namespace ui::maintenance

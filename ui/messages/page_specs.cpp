@@ -18,21 +18,22 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         return new ProfilePage(context, services.changes(session->key()), services.masks(session->key()), parent);
     };
     return {{.kind = u"messages"_s,
-             .title = MessagesPage::tr("Messages"),
+             .title = {},
              .make = shell::clusterPage(services, make),
              .about = shell::kAboutTopic,
              .requiresName = true,
-             .commands = {{u"messages.masks"_s, MessagesPage::tr("Masking rules…")}},
-             .section = shell::Section::Data,
+             .commands = {{u"messages.masks"_s, MessagesPage::tr("Masking rules…"), false, u"pii redact"_s}},
              .icon = u"message"_s,
-             .subTab = {u"topic"_s, MessagesPage::tr("Messages"), 0}},
+             .subTab = {u"topic"_s, MessagesPage::tr("Messages"), 0},
+             .keywords = u"search find browse read consume tail records"_s},
             {.kind = u"profile"_s,
              .title = {},
              .make = shell::clusterPage(services, profile),
              .about = shell::kAboutTopic,
              .requiresName = true,
              .icon = u"topic"_s,
-             .subTab = {u"topic"_s, ProfilePage::tr("Profile"), 5}}};
+             .subTab = {u"topic"_s, ProfilePage::tr("Profile"), 5},
+             .keywords = u"fields statistics"_s}};
 }
 
 } // namespace ui::messages

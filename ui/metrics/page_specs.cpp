@@ -13,12 +13,13 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         return session != nullptr && models::prometheus::isConfigured(session->config().client);
     };
     return {{.kind = u"metrics"_s,
-             .title = MetricsPage::tr("Metrics"),
+             .title = {},
              .make = shell::clusterPage<MetricsPage>(services),
-             .section = shell::Section::Cluster,
              .icon = u"activity"_s,
+             .subTab = {u"brokers"_s, MetricsPage::tr("Metrics"), 2},
              .isListed = hasServer,
-             .needsConnection = false}};
+             .needsConnection = false,
+             .keywords = u"prometheus jmx"_s}};
 }
 
 } // namespace ui::metrics

@@ -14,9 +14,9 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                           {u"mirrors.fail-back"_s, MirrorsPage::tr("Fail back a group")},
                           {u"mirrors.compare"_s, MirrorsPage::tr("Compare clusters")},
                           {u"mirrors.generate"_s, MirrorsPage::tr("Set up a mirror")}},
-             .section = shell::Section::Pipelines,
              .icon = u"mirror"_s,
-             .subTab = {u"connectors"_s, MirrorsPage::tr("Mirrors"), 5}}};
+             .subTab = {u"connectors"_s, MirrorsPage::tr("Mirrors"), 5},
+             .keywords = u"mirrormaker mm2 failover"_s}};
 }
 
 } // namespace ui::mirrors

@@ -17,9 +17,10 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services,
     return {{.kind = u"overview"_s,
              .title = OverviewPage::tr("Overview"),
              .make = shell::clusterPage(services, make),
-             .section = shell::Section::Top,
              .icon = u"overview"_s,
-             .needsConnection = false}};
+             .subTab = {u"overview"_s, OverviewPage::tr("Now"), 0},
+             .needsConnection = false,
+             .keywords = u"health problems throughput dashboard"_s}};
 }
 
 } // namespace ui::overview

@@ -15,10 +15,10 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                models::providers::providerOf(session->config().client) == models::providers::Provider::Heroku;
     };
     return {{.kind = u"limits"_s,
-             .title = LimitsPage::tr("Limits"),
+             .title = {},
              .make = shell::clusterPage<LimitsPage>(services),
-             .section = shell::Section::Cluster,
              .icon = u"info"_s,
+             .subTab = {u"brokers"_s, LimitsPage::tr("Limits"), 3},
              .isListed = hasLimits}};
 }
 

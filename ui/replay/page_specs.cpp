@@ -54,17 +54,17 @@ QList<shell::PageSpec> pageSpecs(Services& services) {
              .title = {},
              .make = shell::clusterPage(services, makeCopy),
              .about = shell::kAboutTopic,
-             .section = shell::Section::Data,
              .icon = u"copy"_s,
-             .subTab = {u"send"_s, CopyPage::tr("Replay"), 1}},
+             .subTab = {u"send"_s, CopyPage::tr("Send again"), 1},
+             .keywords = u"replay resend reprocess redrive copy"_s},
             {.kind = u"import"_s,
              .title = {},
              .make = shell::clusterPage(services, makeImport),
              .about = shell::kAboutTopic,
              .commands = {{u"import.file"_s, ImportPage::tr("Import messages from a file…")}},
-             .section = shell::Section::Data,
              .icon = u"import"_s,
-             .subTab = {u"send"_s, ImportPage::tr("Import"), 2}}};
+             .subTab = {u"send"_s, ImportPage::tr("Import"), 2},
+             .keywords = u"upload csv"_s}};
 }
 
 } // namespace ui::replay

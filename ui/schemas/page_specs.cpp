@@ -17,9 +17,10 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .commands = {{u"schemas.new"_s, SchemasPage::tr("Register schema…")},
                           {u"schemas.levelOfAll"_s, SchemasPage::tr("Default compatibility…")},
                           {u"schemas.add"_s, SchemasPage::tr("New version…"), true}},
-             .section = shell::Section::Data,
+             .section = shell::Section::Services,
              .icon = u"schemas"_s,
-             .isListed = hasRegistry}};
+             .isListed = hasRegistry,
+             .keywords = u"registry subject avro protobuf compatibility"_s}};
 }
 
 } // namespace ui::schemas

@@ -10,9 +10,9 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     return {{.kind = u"settings"_s,
              .title = {},
              .make = shell::clusterPage<SettingsPage>(services),
-             .section = shell::Section::Cluster,
              .icon = u"brokers"_s,
-             .subTab = {u"brokers"_s, SettingsPage::tr("Settings"), 1}}};
+             .subTab = {u"brokers"_s, SettingsPage::tr("Settings"), 1},
+             .keywords = u"config configuration properties"_s}};
 }
 
 } // namespace ui::settings

@@ -2,7 +2,6 @@
 #include "ui/shell/main_window.h"
 
 #include "models/base/time_zone.h"
-#include "ui/shell/cluster_notice.h"
 #include "ui/shell/header_bar.h"
 #include "ui/shell/page_keys.h"
 #include "ui/shell/pieces.h"
@@ -77,7 +76,9 @@ MainWindow::MainWindow(ActionRegistry& actions, const PageRegistry& pages, Windo
     makeGoActions();
     makeTabActions();
     makeProgramActions();
+    makeTopicActions();
     makeWidgets();
+    refreshTopicActions({});
 #ifdef Q_OS_MACOS
     QTimer::singleShot(0, this, &MainWindow::makeMenuBar); // By then, the window has a tab.
 #endif
@@ -102,11 +103,14 @@ MainWindow::MainWindow(ActionRegistry& actions, const PageRegistry& pages, Windo
         if (widget != m_drawerButton && !m_sidebar->isAncestorOf(widget))
             setDrawerOpen(false);
     });
+    connect(qApp, &QApplication::focusChanged, this, &MainWindow::rescueFocus);
     restoreGeometryState();
     restoreTabs();
 }
 
 MainWindow::~MainWindow() {
+    qApp->disconnect(this);
+    m_sidebar->setFootActions({});
     delete m_input;
     m_body->removeEventFilter(this);
     m_header->show({});
@@ -126,7 +130,8 @@ void MainWindow::makeWidgets() {
     for (const QString& id : {u"file.addConnection"_s, u"file.startCluster"_s, u"file.startDemo"_s})
         if (Action* action = m_actions.find(id))
             additions.append(action);
-    m_sidebar = new Sidebar(additions, m_body); // placeSidebar() positions it, because a drawer covers the page.
+    // placeSidebar() positions it, because a drawer covers the page.
+    m_sidebar = new Sidebar(m_pages, m_state, additions, m_actions.find(u"go.palette"_s), m_body);
     m_lockBand = new Band(Band::Look::Solid, m_body);
     m_header = new HeaderBar(m_body);
     m_connectionBand = new Band(Band::Look::Tinted, m_body);
@@ -145,19 +150,26 @@ void MainWindow::makeWidgets() {
     setCentralWidget(center);
     m_body->installEventFilter(this);
 
-    m_notice = new widgets::NoticeBar(center);
+    m_notice = new widgets::NoticeBar(center, m_status);
     connect(m_notice, &widgets::NoticeBar::placed, m_status, &StatusBar::avoid);
     connect(m_status, &StatusBar::endWidthChanged, m_notice, &widgets::NoticeBar::setEndMargin);
     m_palette = new Palette(m_actions, this);
     m_palette->addSource([this](const QString&, int) { return placesForPalette(); });
+    for (const PageSpec& spec : m_pages.entries())
+        for (const PageCommand& command : spec.commands)
+            m_palette->setKeywords(command.id, command.keywords);
     connect(m_palette, &Palette::chosen, this, &MainWindow::go);
-    connect(m_sidebar, &Sidebar::chosen, this, &MainWindow::go);
+    // Another page of the topic that is shown opens as it was left, with its search.
+    const auto choose = [this](const Location& target) {
+        const bool isSubTab = !target.name.isEmpty() && target.name == place().name && target.view.isEmpty() &&
+                              m_pages.familyOf(target.kind) == kTopicFamily && !m_pages.topicOf(place()).isEmpty();
+        isSubTab ? showSubTab(target.kind) : go(target);
+    };
+    connect(m_sidebar, &Sidebar::chosen, this, choose);
+    connect(m_sidebar, &Sidebar::pinsChanged, this, &MainWindow::refreshHeader);
     connect(m_sidebar, &Sidebar::clusterChosen, this, &MainWindow::showCluster);
-    connect(m_header, &HeaderBar::locationChosen, this, &MainWindow::go);
-    connect(m_header, &HeaderBar::subTabChosen, this, [this](const QString& kind) {
-        if (const PageSpec* spec = m_pages.find(kind); spec != nullptr && currentTab() != nullptr)
-            route(currentTab(), currentTab()->subTabLocation(*spec), false, false);
-    });
+    connect(m_header, &HeaderBar::locationChosen, this, choose);
+    connect(m_header, &HeaderBar::subTabChosen, this, &MainWindow::showSubTab);
     connect(m_strip, &TabStrip::chosen, this, [this](int index) { showTab(tabs().value(index)); });
     connect(m_strip, &TabStrip::closeWanted, this, [this](int index) { closeTab(tabs().value(index)); });
     connect(m_strip, &TabStrip::menuWanted, this,
@@ -194,54 +206,11 @@ QWidget* MainWindow::makeTopBar(QWidget* parent) {
     left->addWidget(m_menuButton);
     left->addStretch(1);
     m_strip = new TabStrip(m_actions.find(u"tab.new"_s), top);
-    Action* palette = m_actions.find(u"go.palette"_s);
-    const auto goTo = [key = palette->spec().key.toString(QKeySequence::NativeText).replace(u'+', u' ')](
-                          const theme::Theme& t, bool hovered) {
-        return PieceLine{
-            {Piece::text(tr("Go to"), Face::Small, hovered ? t.ink : t.ink2), {Piece::Kind::KeyCap, key}}, 6, 6};
-    };
     auto* row = tightLayout(QBoxLayout::LeftToRight, top);
     row->addWidget(m_brand);
     row->addWidget(m_strip, 1);
-    row->addWidget(new FlatButton(palette, goTo, top));
     row->addSpacing(4);
     return top;
-}
-
-void MainWindow::refreshHeader() {
-    Page* shown = page();
-    const Location here = place();
-    PageHeader header = shown != nullptr ? shown->header() : PageHeader{};
-    const QString title = header.title.isEmpty() ? u"Samsa"_s : tr("%1 - Samsa").arg(header.title);
-    QList<HeaderSubTab> subTabs;
-    if (shown != nullptr && !here.cluster.isEmpty())
-        for (const PageSpec* spec : m_pages.subTabsOf(here.kind))
-            subTabs.append({spec->kind, spec->subTab.title,
-                            spec->subTab.count ? spec->subTab.count(here.cluster, here.name) : QString(),
-                            spec->kind == here.kind});
-    // The title stays the same within a family, so the sub-tabs do not move under the pointer.
-    if (const PageSpec* entry = m_pages.sidebarEntryOf(here.kind); entry != nullptr && !subTabs.isEmpty()) {
-        const bool ofTopic = entry->subTab.family == kTopicFamily;
-        if (ofTopic || header.crumb.isEmpty()) {
-            header.title = ofTopic && !here.name.isEmpty() ? here.name : entry->title;
-            header.crumb.clear();
-        }
-    }
-    refreshBands();
-    QStringList status;
-    if (shown != nullptr) {
-        qualify(header.pills, shown->certainty(), m_connectionBand->content().tone == theme::Tone::Bad);
-        status = shown->status();
-        if (const PageSpec* spec = m_pages.find(here.kind);
-            spec != nullptr && spec->needsConnection && m_isLimited && m_isLimited(here.cluster))
-            status.prepend(tr("limited access: this login may not see everything"));
-    }
-    m_header->show(header, subTabs);
-    m_status->setParts(status);
-    if (windowTitle() != title)
-        setWindowTitle(title);
-    if (shown != nullptr && shown->hasFocus())
-        focusPage();
 }
 
 void MainWindow::focusPage() {
@@ -250,6 +219,19 @@ void MainWindow::focusPage() {
     // A page that still waits for its cluster holds the focus itself, and refreshHeader() passes it on later.
     QWidget* first = page()->firstFocus();
     (first != nullptr && first->isVisible() ? first : page())->setFocus(Qt::OtherFocusReason);
+}
+
+void MainWindow::rescueFocus(const QWidget* before, QWidget* now) {
+    // When the focused control is hidden or disabled, Qt hands the focus to the next one, wherever that is.
+    if (before == nullptr || before->window() != this || (before->isVisible() && before->isEnabled()))
+        return;
+    QTimer::singleShot(0, this, [this, heir = QPointer(now)] {
+        const QWidget* focus = focusWidget();
+        if (page() == nullptr || isCovered() || focus == nullptr)
+            return;
+        if (!focus->isVisible() || (focus == heir && !page()->isAncestorOf(focus) && !m_header->isAncestorOf(focus)))
+            focusPage();
+    });
 }
 
 void MainWindow::refreshBands() {
@@ -270,6 +252,8 @@ void MainWindow::notify(const Notice& notice) {
     m_noticeCluster = notice.cluster;
     m_noticeTab = nullptr;
     m_notice->tell(notice.text, notice.tone, notice.actionText, notice.action);
+    if (!notice.link.isEmpty() && !(notice.link.sameLocation(place()) && notice.link.view.isEmpty()))
+        m_notice->offerLink(notice.linkText, [this, link = notice.link] { go(link); });
     QTimer::singleShot(0, m_tasks, &TaskList::refresh); // It may announce a task that waits.
 }
 
@@ -289,6 +273,8 @@ QVariant MainWindow::state(const Location& place, const QString& key) const {
 
 void MainWindow::setState(const Location& place, const QString& key, const QVariant& value) {
     m_state.setValue(u"view/"_s + place.cluster, place.kind + u'/' + key, value);
+    if (place.kind == kTopicList) // The list of topics pins them, too.
+        m_sidebar->refresh();
 }
 
 QVariant MainWindow::tabState(const QString& key) const {
@@ -322,8 +308,9 @@ void MainWindow::onTick(QWidget* receiver, std::function<void()> f) {
 }
 
 void MainWindow::setSidebar(const QList<SidebarSection>& sections) {
-    if (sections != m_sidebar->sections()) {
-        m_sidebar->setSections(sections);
+    const bool hasChanged = sections != m_sidebar->sections();
+    m_sidebar->setSections(sections); // Its topics and its foot may have changed in any case.
+    if (hasChanged) {
         assignClusterColors();
         assignPageKeys(m_actions, m_pages, place().cluster);
         refreshStrip();

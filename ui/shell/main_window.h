@@ -88,6 +88,8 @@ public:
     void withdrawNotice(const QString& text);
     void setSidebar(const QList<SidebarSection>& sections);
     [[nodiscard]] const QList<SidebarSection>& sections() const { return m_sidebar->sections(); }
+    /// The pinned and recent topics of the current cluster, as the sidebar lists them.
+    [[nodiscard]] QStringList listedTopics() const { return m_sidebar->listedTopics(); }
     [[nodiscard]] Palette& palette() { return *m_palette; }
     /// Shows the menus in a bar as well. On a Mac, the window does that by itself.
     void makeMenuBar();
@@ -128,12 +130,21 @@ private:
     // main_window.cpp
     void makeWidgets();
     QWidget* makeTopBar(QWidget* parent);
-    void refreshHeader();
     void focusPage();
+    void rescueFocus(const QWidget* before, QWidget* now);
     void assignClusterColors();
     void applyPreferences(const Preferences& preferences);
     [[nodiscard]] bool isCovered() const;
     bool confirmQuit();
+    // main_window_header.cpp
+    void makeTopicActions();
+    /// Returns whether `here` is a page of a topic that exists.
+    bool refreshTopicActions(const Location& here);
+    void addTopicButtons(PageHeader& header) const;
+    /// Gives the header the title and the crumb of the page's family, and returns its sub-tabs.
+    QList<const PageSpec*> applyFamily(PageHeader& header, const Location& here) const;
+    void refreshHeader();
+    void showSubTab(const QString& kind);
     // main_window_commands.cpp
     void makeGoActions();
     void makeTabActions();
@@ -190,6 +201,9 @@ private:
     StatusBar* m_status = nullptr;
     Palette* m_palette = nullptr;
     widgets::NoticeBar* m_notice = nullptr;
+
+    QList<Action*> m_topicButtons;
+    Action* m_pin = nullptr;
 
     QString m_noticeText;
     QString m_noticeCluster;

@@ -1,4 +1,5 @@
 // The window's own actions, its menus, and the places that it gives to the palette.
+#include "ui/shell/help_dialogs.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/page_keys.h"
 #include "ui/shell/task_list.h"
@@ -28,6 +29,14 @@ void addGroups(QMenu* menu, const QList<Action*>& actions, const QString& id, bo
     }
 }
 
+/// Whether an earlier page of the family has the same title.
+bool repeatsSubTab(const PageRegistry& pages, const PageSpec& spec) {
+    const auto family = pages.subTabsOf(spec.kind);
+    const auto first =
+        std::ranges::find(family, spec.subTab.title, [](const auto* each) { return each->subTab.title; });
+    return first != family.end() && *first != &spec;
+}
+
 } // namespace
 
 void MainWindow::makeGoActions() {
@@ -37,8 +46,8 @@ void MainWindow::makeGoActions() {
             {.id = id, .text = text, .key = key, .icon = icon, .menu = u"go"_s, .run = run, .group = group}, this);
     };
     add(
-        u"go.palette"_s, tr("Go to anything or run a command"), Qt::CTRL | Qt::Key_K, 0,
-        [this] { m_palette->open(place().kind); }, u"search"_s);
+        u"go.palette"_s, tr("Find anything"), Qt::CTRL | Qt::Key_K, 0, [this] { m_palette->open(place().kind); },
+        u"search"_s);
     add(u"go.commands"_s, tr("All commands"), Qt::CTRL | Qt::SHIFT | Qt::Key_P, 0,
         [this] { m_palette->open(place().kind, u">"_s); });
     add(
@@ -49,8 +58,11 @@ void MainWindow::makeGoActions() {
         ->setRefusal(tr("There is no next page"));
     const auto addPlace = [this](const PageSpec& spec, const QString& menu) {
         const auto run = [this, kind = spec.kind] {
-            if (const QString cluster = place().cluster; !cluster.isEmpty() || kind == m_commands.allClustersPage)
-                go({cluster, kind, {}, {}});
+            const QString cluster = place().cluster;
+            const PageSpec* wanted = m_pages.find(kind);
+            const PageSpec* listed = wanted->title.isEmpty() ? nullptr : m_pages.listedPageOf(*wanted, cluster);
+            if (!cluster.isEmpty() || kind == m_commands.allClustersPage)
+                go({cluster, listed != nullptr ? listed->kind : kind, {}, {}});
             else
                 notify({tr("Choose a cluster first."), theme::Tone::Info});
         };
@@ -66,7 +78,8 @@ void MainWindow::makeGoActions() {
         addPlace(*spec, u"go"_s);
     assignPageKeys(m_actions, m_pages, {});
     for (const PageSpec& spec : m_pages.entries())
-        if (spec.title.isEmpty() && !spec.subTab.title.isEmpty() && spec.subTab.family != kTopicFamily)
+        if (spec.title.isEmpty() && !spec.subTab.title.isEmpty() && spec.subTab.family != kTopicFamily &&
+            !repeatsSubTab(m_pages, spec))
             addPlace(spec, u"none"_s);
     add(u"go.sidebar"_s, tr("Focus the sidebar"), Qt::ALT | Qt::Key_0, 3, [this] {
         setDrawerOpen(true);
@@ -104,12 +117,13 @@ void MainWindow::makeTabActions() {
         scheduleSave();
     };
     const auto cycleSubTabs = [this](int by) {
-        const auto family = m_pages.subTabsOf(place().kind);
+        PageHeader header = page() != nullptr ? page()->header() : PageHeader();
+        const auto family = applyFamily(header, place());
         if (family.isEmpty())
             return;
-        const qsizetype at = family.indexOf(m_pages.find(place().kind));
-        route(currentTab(), currentTab()->subTabLocation(*family[(at + by + family.size()) % family.size()]), false,
-              false);
+        const auto at = std::ranges::find(family, m_pages.find(place().kind)->subTab.position,
+                                          [](const PageSpec* spec) { return spec->subTab.position; });
+        showSubTab(family[(at - family.begin() + by + family.size()) % family.size()]->kind);
     };
     add(u"new"_s, tr("New tab"), Qt::CTRL | Qt::Key_T, 0, [this] { newTab(); });
     add(u"duplicate"_s, tr("Open this page in a new tab"), {}, 0,
@@ -173,6 +187,17 @@ void MainWindow::makeProgramActions() {
          .menu = u"main"_s,
          .run = [this] { (new KeysDialog(m_actions, place().kind, this))->open(); },
          .group = 8});
+    add({.id = u"help.show"_s,
+         .text = tr("Help"),
+         .key = QKeySequence(Qt::Key_F1),
+         .menu = u"main"_s,
+         .run = [this] { showHelp(m_actions, this); },
+         .group = 8});
+    add({.id = u"help.about"_s,
+         .text = tr("About Samsa"),
+         .menu = u"main"_s,
+         .run = [this] { showAbout(this); },
+         .group = 8});
     add({.id = u"file.quit"_s,
          .text = tr("Quit"),
          .key = QKeySequence(Qt::CTRL | Qt::Key_Q),
@@ -219,6 +244,7 @@ QList<std::pair<QString, QString>> MainWindow::submenus() {
 void MainWindow::makeMenuBar() {
     m_actions.find(u"file.preferences"_s)->setMenuRole(QAction::PreferencesRole);
     m_actions.find(u"file.quit"_s)->setMenuRole(QAction::QuitRole);
+    m_actions.find(u"help.about"_s)->setMenuRole(QAction::AboutRole);
     auto menus = submenus();
     menus.prepend({u"main"_s, tr("&File")});
     for (const auto& [id, title] : std::as_const(menus)) {
@@ -233,7 +259,7 @@ void MainWindow::makeMenuBar() {
             addGroups(menu, m_actions.actionsIn(place().kind), key);
         };
         connect(menu, &QMenu::aboutToShow, this, fill);
-        if (id == u"main") { // Its commands apply everywhere, and the application's menu takes two of them.
+        if (id == u"main") { // Its commands apply everywhere, and the application's menu takes three of them.
             fill();
         } else {
             empty();
@@ -283,9 +309,13 @@ QList<PaletteItem> MainWindow::placesForPalette() {
             auto& items = cluster.key == here.cluster ? own : others;
             const QString where = cluster.production ? tr("%1 · production").arg(cluster.name) : cluster.name;
             for (const PageSpec* spec : m_pages.sidebarEntries())
-                items.append({tr("Go"), spec->title, where, {cluster.key, spec->kind, {}, {}}});
+                items.append({.kind = tr("Go"),
+                              .text = spec->title,
+                              .note = where,
+                              .location = {cluster.key, spec->kind, {}, {}},
+                              .keywords = spec->keywords});
             for (const PageSpec& spec : m_pages.entries()) {
-                if (spec.subTab.title.isEmpty() || spec.subTab.title == spec.title)
+                if (spec.subTab.title.isEmpty() || spec.subTab.title == spec.title || repeatsSubTab(m_pages, spec))
                     continue;
                 const bool ofTopic = spec.subTab.family == kTopicFamily;
                 const QString name = ofTopic && onTopic && cluster.key == here.cluster ? here.name : QString();
@@ -293,8 +323,13 @@ QList<PaletteItem> MainWindow::placesForPalette() {
                 const QString parent = ofTopic            ? (name.isEmpty() ? tr("Topic") : name)
                                        : entry != nullptr ? entry->title
                                                           : QString();
-                items.append(
-                    {tr("Go"), spec.subTab.title, u"%1 · %2"_s.arg(parent, where), {cluster.key, spec.kind, name, {}}});
+                // The keywords of a topic's pages are offered together with a topic.
+                const bool hasKeywords = spec.title.isEmpty() && !ofTopic;
+                items.append({.kind = tr("Go"),
+                              .text = spec.subTab.title,
+                              .note = parent.isEmpty() ? where : u"%1 · %2"_s.arg(parent, where),
+                              .location = {cluster.key, spec.kind, name, {}},
+                              .keywords = hasKeywords ? spec.keywords : QString()});
             }
             clusters.append(
                 {.kind = tr("Cluster"), .text = cluster.name, .note = cluster.note, .run = [this, key = cluster.key] {

@@ -191,8 +191,6 @@ void MainWindow::present(Tab* tab) {
         ->setRefusal(tab->historyAt(-1).isEmpty() ? tr("There is no previous page") : QString());
     m_actions.find(u"go.forward"_s)->setRefusal(tab->historyAt(1).isEmpty() ? tr("There is no next page") : QString());
     const Location here = place();
-    const PageSpec* entry = m_pages.sidebarEntryOf(here.kind);
-    m_sidebar->setCurrent(tab->cluster(), entry != nullptr ? entry->kind : QString());
     assignPageKeys(m_actions, m_pages, tab->cluster());
     refreshStrip();
     refreshHeader();

@@ -53,7 +53,8 @@ QList<PaletteItem> commandsOfOtherPages(MainWindow& window, const PageRegistry& 
             items.append({.kind = Palette::tr("Do"),
                           .text = command.text,
                           .note = page.name(),
-                          .run = [&window, place, command] { runOnPage(window, place, command); }});
+                          .run = [&window, place, command] { runOnPage(window, place, command); },
+                          .keywords = command.keywords});
     }
     return items;
 }

@@ -8,7 +8,7 @@ namespace ui::shell {
 void assignPageKeys(const ActionRegistry& actions, const PageRegistry& pages, const QString& cluster) {
     int listed = 0;
     for (const PageSpec* spec : pages.sidebarEntries()) {
-        const bool hasKey = listed < 9 && (!spec->isListed || (!cluster.isEmpty() && spec->isListed(cluster)));
+        const bool hasKey = listed < 9 && pages.listedPageOf(*spec, cluster) != nullptr;
         listed += hasKey ? 1 : 0;
         if (Action* action = actions.find(QStringLiteral("go.place.") + spec->kind))
             action->setShortcut(hasKey ? QKeySequence(Qt::ALT | static_cast<Qt::Key>(Qt::Key_0 + listed))

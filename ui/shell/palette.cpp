@@ -21,7 +21,27 @@ namespace {
 constexpr int kItemsMax = 60;
 constexpr int kRow = 36;
 constexpr int kElsewherePenalty = 450; ///< It is more than a match at the start of a name earns.
+
+/// A whole keyword ranks below a name that begins with the words, and above a name that only contains them.
+int keywordScore(const PaletteItem& item, const QString& words) {
+    constexpr int kWhole = 1300, kBegun = 900;
+    int score = 0;
+    for (const QString& word : words.split(u' ', Qt::SkipEmptyParts)) {
+        if (beginsKeyword(word, item.keywords))
+            score = std::max(score, item.keywords.split(u' ').contains(word, Qt::CaseInsensitive) ? kWhole : kBegun);
+        else if (!item.text.contains(word, Qt::CaseInsensitive) && !item.kind.contains(word, Qt::CaseInsensitive))
+            return 0;
+    }
+    return score;
+}
 } // namespace
+
+bool beginsKeyword(const QString& word, const QString& keywords) {
+    static constexpr qsizetype kLettersMin = 3;
+    return std::ranges::any_of(QStringView(keywords).split(u' ', Qt::SkipEmptyParts), [&word](QStringView keyword) {
+        return word.size() >= std::min(kLettersMin, keyword.size()) && keyword.startsWith(word, Qt::CaseInsensitive);
+    });
+}
 
 int paletteScore(const QString& text, const QString& words, QList<std::pair<int, int>>* marks) {
     // Short names first among those that have the words. Without words each thing stands where its source put it.
@@ -142,15 +162,15 @@ private:
 };
 
 Palette::Palette(ActionRegistry& actions, QWidget* window) : QWidget(window), m_actions(actions), m_items(new Items(this)) {
-    setAccessibleName(tr("Go to anything or run a command"));
+    setAccessibleName(tr("Find anything"));
     m_panel = new Panel(this);
     auto* layout = new QVBoxLayout(m_panel);
     layout->setContentsMargins(1, 0, 1, 39);
     layout->setSpacing(0);
     m_words = new QLineEdit(m_panel);
     m_words->setFrame(false);
-    m_words->setPlaceholderText(tr("Go to anything or run a command"));
-    m_words->setAccessibleName(tr("Go to anything or run a command"));
+    m_words->setPlaceholderText(tr("A topic, a group, a command or an ID"));
+    m_words->setAccessibleName(tr("Find anything"));
     m_words->setFixedHeight(52);
     m_words->setTextMargins(14, 0, 14, 0);
     m_words->installEventFilter(this);
@@ -218,7 +238,10 @@ QList<PaletteItem> Palette::itemsFor(const QString& typed, const QString& contex
             for (const QString& english : models::language::englishOf(item.text))
                 score = std::max(score, paletteScore(english, words) /
                                             (english.startsWith(words, Qt::CaseInsensitive) ? 1 : 2));
-        if (score > 0)
+        score = std::max(score, keywordScore(item, words));
+        if (item.isLastResort)
+            found.append({std::numeric_limits<int>::min(), std::move(item)});
+        else if (score > 0)
             found.append({score + bonus - (item.isElsewhere ? kElsewherePenalty : 0), std::move(item)});
     };
     if (!onlyActions)
@@ -234,6 +257,7 @@ QList<PaletteItem> Palette::itemsFor(const QString& typed, const QString& contex
         item.text = action->text();
         item.note = action->refusal().isEmpty() ? action->spec().key.toString(QKeySequence::NativeText).replace(u'+', u' ') : action->refusal();
         item.action = action;
+        item.keywords = m_keywords.value(action->id());
         item.enabled = action->isEnabled();
         consider(std::move(item), (action->spec().context.isEmpty() ? 0 : 20) - (action->isEnabled() ? 0 : 25));
     }

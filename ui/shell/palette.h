@@ -1,5 +1,6 @@
 #pragma once
-// Ctrl+K: goes anywhere and does anything. Actions come from the registry, places and things from sources that app/ adds.
+// Find anything (Ctrl+K) goes anywhere and does anything. Actions come from the registry, places and things
+// from sources that app/ adds.
 
 #include "ui/shell/action_registry.h"
 #include "ui/shell/location.h"
@@ -20,6 +21,8 @@ struct PaletteItem {
     bool enabled = true;
     std::function<void()> run = {}; ///< instead of a location or an action
     bool isElsewhere = false;       ///< It belongs to another cluster than the current one, and ranks lower.
+    QString keywords = {};          ///< Other words that find it, separated by spaces.
+    bool isLastResort = false;      ///< It is offered for any words, after all that match them.
 };
 
 /// What a source gives: at most `max` items that may match; the palette sorts and cuts.
@@ -29,6 +32,9 @@ using PaletteSource = std::function<QList<PaletteItem>(const QString& words, int
 /// short text more than a long one. `marks` gets the matched ranges as (from, length).
 int paletteScore(const QString& text, const QString& words, QList<std::pair<int, int>>* marks = nullptr);
 
+/// Whether `word` is one of the `keywords`, or the first three or more letters of one.
+bool beginsKeyword(const QString& word, const QString& keywords);
+
 class Palette : public QWidget {
     Q_OBJECT
 public:
@@ -36,6 +42,8 @@ public:
     void addSource(PaletteSource source) { m_sources.append(std::move(source)); }
     /// Like a source, but its items are commands: they are also found after ">".
     void addCommands(PaletteSource source) { m_commands.append(std::move(source)); }
+    /// Gives keywords to the action with this ID, which need not exist yet.
+    void setKeywords(const QString& id, const QString& keywords) { m_keywords.insert(id, keywords); }
     /// `context` is the kind of the shown page: its actions come first.
     void open(const QString& context, const QString& words = {});
     void dismiss();
@@ -62,6 +70,7 @@ private:
     ActionRegistry& m_actions;
     QList<PaletteSource> m_sources;
     QList<PaletteSource> m_commands;
+    QHash<QString, QString> m_keywords;
     QString m_context;
     Panel* m_panel;
     QLineEdit* m_words;

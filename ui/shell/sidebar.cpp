@@ -1,13 +1,16 @@
 #include "ui/shell/sidebar.h"
 
 #include "ui/shell/pieces.h"
+#include "ui/shell/sidebar_rows.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/card.h"
 
 #include <QListView>
 #include <QMenu>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QStyledItemDelegate>
 #include <QVBoxLayout>
 
@@ -17,35 +20,67 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct SidebarRow {
-    enum class Kind { Heading, Page, Cluster };
-    Kind kind = Kind::Heading;
-    QString text = {};
-    QString note = {};
-    QString icon = {};
-    Location location = {};
-    QString tip = {};
-    theme::Tone tone = theme::Tone::Neutral;
-    bool current = false;
-    bool atBottom = false; ///< This heading takes the spare height, which moves the rows below it to the bottom.
-    bool operator==(const SidebarRow&) const = default;
-};
+constexpr int kEntryExtra = 2; ///< An entry is this much higher than a row of a table.
+constexpr int kTopicLess = 2;
+constexpr int kSectionGap = 10;
+constexpr int kTopicIndent = 12;
+constexpr int kTopicRowsMin = 3; ///< In a very low window, the list scrolls instead.
 
-QString sectionTitle(Section section) {
-    switch (section) {
-    case Section::Top:
-        break;
-    case Section::Data:
-        return Sidebar::tr("Data");
-    case Section::Pipelines:
-        return Sidebar::tr("Pipelines");
-    case Section::Cluster:
-        return Sidebar::tr("Cluster");
-    case Section::Lab:
-        return Sidebar::tr("Lab");
-    }
-    return {};
+int heightOfRow(const SidebarRow& row, const theme::Theme& t) {
+    return t.rowHeight() + (row.isTopic ? -kTopicLess : kEntryExtra) + (row.startsSection ? kSectionGap : 0);
 }
+
+/// A button as wide as the sidebar, which paints its action's icon, text and note.
+class SidebarButton : public widgets::Button {
+public:
+    /// With `isField`, it looks like a search field and shows its key as the note.
+    SidebarButton(QAction* action, bool isField, QWidget* parent)
+        : Button(action, theme::ButtonKind::Quiet, parent)
+        , m_isField(isField) {
+        setAttribute(Qt::WA_Hover);
+        setFocusPolicy(Qt::TabFocus);
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        const auto followNote = [this, action] {
+            if (action->isEnabled())
+                setAccessibleDescription(action->data().toString());
+            update();
+        };
+        connect(action, &QAction::changed, this, followNote);
+        followNote();
+    }
+    QSize sizeHint() const override { return {100, theme::of(this).rowHeight() + kEntryExtra}; }
+    QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        if (action() == nullptr)
+            return;
+        constexpr int kIcon = 15, kIconEnd = 23;
+        const auto& t = theme::of(this);
+        QPainter painter(this);
+        if (m_isField)
+            theme::drawBox(&painter, rect(), t.panel, underMouse() ? t.ink3 : t.line2);
+        else if (underMouse() && isEnabled())
+            theme::drawBox(&painter, rect(), theme::mix(t.ink, t.sunken, 0.05), {});
+        const auto mirrored = [this](const QRect& part) { return QStyle::visualRect(layoutDirection(), rect(), part); };
+        action()->icon().paint(&painter, mirrored({kIconEnd - kIcon, (height() - kIcon) / 2, kIcon, kIcon}));
+        const QString key = action()->shortcut().toString(QKeySequence::NativeText).replace(u'+', u' ');
+        PieceLine line{{Piece::text(text(), theme::Face::Text, isEnabled() ? t.ink2 : t.ink3, 1), Piece::stretch(),
+                        m_isField ? Piece{Piece::Kind::KeyCap, key}
+                                  : Piece::text(action()->data().toString(), theme::Face::Small, t.ink3)},
+                       4,
+                       m_isField ? 6 : 8};
+        const QRect box = rect().adjusted(kIconEnd, 0, 0, 0);
+        if (line.width(t) > box.width())
+            line.pieces.removeLast();
+        line.paint(&painter, mirrored(box), layoutDirection(), t);
+        if (hasFocus())
+            theme::drawFocusRing(&painter, rect(), t);
+    }
+
+private:
+    bool m_isField;
+};
 
 /// Only trouble has a color.
 theme::Tone troubleOf(const SidebarCluster& cluster) {
@@ -69,10 +104,6 @@ public:
         case Qt::AccessibleDescriptionRole: return row.tip;
         default: return {};
         }
-    }
-    Qt::ItemFlags flags(const QModelIndex& index) const override {
-        const bool heading = !index.isValid() || m_rows[index.row()].kind == SidebarRow::Kind::Heading;
-        return heading ? Qt::NoItemFlags : Qt::ItemIsEnabled | Qt::ItemIsSelectable;
     }
     void set(const QList<SidebarRow>& rows) {
         if (!std::ranges::equal(rows, m_rows, {}, &SidebarRow::location, &SidebarRow::location)) {
@@ -99,23 +130,14 @@ public:
         , m_view(view) {}
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const override {
-        const SidebarRow& row = m_model->rows()[index.row()];
-        int spare = row.atBottom ? m_view->height() : 0;
-        for (qsizetype i = 0; spare > 0 && i < m_model->rows().size(); ++i)
-            spare -= heightOf(m_model->rows()[i]);
-        return {100, heightOf(row) + std::max(0, spare)};
+        return {100, heightOfRow(m_model->rows()[index.row()], theme::of(m_view))};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         using theme::Face;
         const auto& t = theme::of(m_view);
         const SidebarRow& row = m_model->rows()[index.row()];
-        QRect box = option.rect;
-        if (row.kind == SidebarRow::Kind::Heading) {
-            box.setTop(box.bottom() - t.rowHeight() + 5);
-            PieceLine{{Piece::text(row.text, Face::SmallStrong, t.ink3, 1)}}.paint(painter, box, option.direction, t);
-            return;
-        }
+        const QRect box = option.rect.adjusted(0, row.startsSection ? kSectionGap : 0, 0, 0);
         painter->save();
         if (row.current)
             theme::drawBox(painter, box, t.select, {});
@@ -123,38 +145,27 @@ public:
             theme::drawBox(painter, box, theme::mix(t.ink, t.sunken, 0.05), {});
         const Piece name =
             Piece::text(row.text, row.current ? Face::Medium : Face::Text, row.current ? t.ink : t.ink2, 1);
-        const Piece note =
-            Piece::text(row.note, Face::Small, row.tone == theme::Tone::Neutral ? t.ink3 : t.toneInk(row.tone), 2);
-        PieceLine line{{Piece::icon(row.icon, row.current ? t.accent : t.ink2), name, Piece::stretch(), note}, 8};
-        if (row.kind == SidebarRow::Kind::Cluster) {
-            line = {{Piece::mark(row.location.cluster, 15), name, Piece::icon(row.icon, t.ink2, 12), Piece::stretch(),
-                     note},
-                    7};
+        const bool isTrouble = row.tone != theme::Tone::Neutral;
+        const Piece note = Piece::text(row.note, Face::Small, isTrouble ? t.toneInk(row.tone) : t.ink3);
+        PieceLine line{{Piece::icon(row.icon, row.current ? t.accent : t.ink2, row.isTopic ? 12 : 15), name,
+                        Piece::stretch(), note},
+                       row.isTopic ? 7 : 8};
+        const QRect inner =
+            QStyle::visualRect(option.direction, box, box.adjusted(row.isTopic ? kTopicIndent : 0, 0, 0, 0));
+        // A note that does not fit shrinks to an icon, and trouble keeps its number. The tooltip has the words.
+        if (line.width(t) > inner.width() && !row.note.isEmpty()) {
+            static const QRegularExpression number(u"\\d([\\d.,]*\\d)?"_s);
+            line.pieces.last() = Piece::icon(isTrouble ? u"warning"_s : u"info"_s, note.color, 13);
+            if (isTrouble)
+                line.pieces.append(Piece::text(number.match(row.note).captured(), Face::Small, note.color));
         }
-        // A count or a warning that does not fit shrinks to an icon. The tooltip has the words.
-        if (line.width(t) > box.width()) {
-            const QString neutral = row.kind == SidebarRow::Kind::Page && !row.note.isEmpty() ? u"info"_s : QString();
-            line.pieces.last() = Piece::icon(row.tone == theme::Tone::Neutral ? neutral : u"warning"_s, note.color, 13);
-        }
-        line.paint(painter, box, option.direction, t);
+        line.paint(painter, inner, option.direction, t);
         if (m_view->hasFocus() && m_view->currentIndex() == index)
             theme::drawFocusRing(painter, box, t);
         painter->restore();
     }
 
 private:
-    /// In a low window the rows move closer together, so that the other clusters stay in view.
-    [[nodiscard]] int heightOf(const SidebarRow& row) const {
-        const int usual = theme::of(m_view).rowHeight();
-        const auto& rows = m_model->rows();
-        const auto headings = static_cast<int>(std::ranges::count(rows, SidebarRow::Kind::Heading, &SidebarRow::kind));
-        const int missing = static_cast<int>(rows.size()) * usual + headings * kHeadingSpace - m_view->height();
-        // A heading gives twice as much as another row.
-        const int shares = static_cast<int>(rows.size()) + headings;
-        const int cut = std::clamp((missing + shares - 1) / shares, 0, kRowCutMax);
-        return row.kind == SidebarRow::Kind::Heading ? usual + kHeadingSpace - 2 * cut : usual - cut;
-    }
-    static constexpr int kHeadingSpace = 4, kRowCutMax = 4;
     Model* m_model;
     QListView* m_view;
 };
@@ -204,8 +215,11 @@ private:
     SidebarCluster m_cluster;
 };
 
-Sidebar::Sidebar(const QList<QAction*>& additions, QWidget* parent)
+Sidebar::Sidebar(const PageRegistry& pages, WindowState& state, const QList<QAction*>& additions, QAction* find,
+                 QWidget* parent)
     : QWidget(parent)
+    , m_pages(pages)
+    , m_topics(state)
     , m_additions(additions)
     , m_model(new Model(this)) {
     auto* layout = new QVBoxLayout(this);
@@ -213,8 +227,10 @@ Sidebar::Sidebar(const QList<QAction*>& additions, QWidget* parent)
     layout->setSpacing(0);
     m_switcher = new Switcher(widgets::localAction(this, tr("Switch cluster"), [this] { showSwitcher(); }), this);
     connect(m_switcher, &QWidget::customContextMenuRequested, this,
-            [this](const QPoint& at) { showClusterMenu(m_cluster, m_switcher->mapToGlobal(at)); });
+            [this](const QPoint& at) { showClusterMenu(m_here.cluster, m_switcher->mapToGlobal(at)); });
     layout->addWidget(m_switcher);
+    layout->addSpacing(8);
+    layout->addWidget(new SidebarButton(find, true, this));
     layout->addSpacing(8);
 
     m_list = new QListView(this);
@@ -226,32 +242,16 @@ Sidebar::Sidebar(const QList<QAction*>& additions, QWidget* parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_list->setContextMenuPolicy(Qt::CustomContextMenu);
-    m_list->setAccessibleName(tr("Clusters"));
+    m_list->setAccessibleName(tr("Pages and topics"));
     m_list->viewport()->setAutoFillBackground(false);
     m_list->setTabKeyNavigation(false);
     m_list->installEventFilter(this);
     m_list->viewport()->installEventFilter(this);
-    connect(m_list, &QWidget::customContextMenuRequested, this, [this](const QPoint& at) {
-        const SidebarRow row = m_model->rows().value(m_list->indexAt(at).row());
-        showClusterMenu(row.location.cluster, m_list->viewport()->mapToGlobal(at));
-    });
+    connect(m_list, &QWidget::customContextMenuRequested, this, &Sidebar::showRowMenu);
     layout->addWidget(m_list, 1);
-
-    auto* addAction = new QAction(tr("Add cluster"), this);
-    const auto plus = [addAction](const theme::Theme& t, bool) {
-        return PieceLine{{Piece::icon(u"plus"_s, t.ink2), Piece::text(addAction->text(), theme::Face::Text, t.ink2, 1)},
-                         7};
-    };
-    auto* add = new FlatButton(addAction, plus, this);
-    add->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    add->setMinimumHeight(26);
-    connect(addAction, &QAction::triggered, this, [this, add] {
-        QMenu* menu = newMenu(add->text());
-        menu->addActions(m_additions);
-        menu->popup(add->mapToGlobal(QPoint(0, -menu->sizeHint().height() - 2)));
-    });
-    layout->addWidget(add);
-    fill();
+    m_foot = new QVBoxLayout;
+    layout->addLayout(m_foot);
+    refresh();
 }
 
 QWidget* Sidebar::list() const { return m_list; }
@@ -266,75 +266,113 @@ const SidebarCluster* Sidebar::cluster(const QString& key) const {
 
 void Sidebar::setSections(const QList<SidebarSection>& sections) {
     m_sections = sections;
-    fill();
+    refresh();
 }
 
-void Sidebar::setCurrent(const QString& cluster, const QString& kind) {
-    m_cluster = cluster;
-    m_kind = kind;
-    fill();
+void Sidebar::setCurrent(const Location& place) {
+    if (m_here.sameLocation(place))
+        return;
+    m_here = {place.cluster, place.kind, place.name, {}};
+    if (m_pages.familyOf(place.kind) == kTopicFamily && hasTopic(place.name))
+        m_topics.noteVisit(place.cluster, place.name);
+    refresh();
     const auto current = std::ranges::find(m_model->rows(), true, &SidebarRow::current);
     if (current != m_model->rows().end())
         m_list->setCurrentIndex(m_model->index(static_cast<int>(current - m_model->rows().begin())));
 }
 
-void Sidebar::fill() {
-    using Kind = SidebarRow::Kind;
-    QList<SidebarRow> rows, others;
-    const SidebarCluster* shown = cluster(m_cluster);
-    Section section = Section::Top;
-    for (const auto& place : shown != nullptr ? shown->places : QList<SidebarEntry>()) {
-        if (std::exchange(section, place.section) != place.section)
-            rows.append({Kind::Heading, sectionTitle(section)});
-        const bool countsFaults = place.section == Section::Lab && !place.count.isEmpty();
-        rows.append({.kind = Kind::Page,
-                     .text = place.title,
-                     .note = place.count,
-                     .icon = place.icon,
-                     .location = place.location,
-                     .tip = place.count,
-                     .tone = countsFaults ? theme::Tone::Warn : theme::Tone::Neutral,
-                     .current = place.location.kind == m_kind});
-    }
-    for (const auto& group : std::as_const(m_sections))
-        for (const auto& one : group.clusters)
-            if (one.key != m_cluster)
-                others.append({Kind::Cluster,
-                               one.name,
-                               one.note,
-                               one.lockIcon,
-                               {one.key, {}, {}, {}},
-                               one.stateText.isEmpty() ? one.name : tr("%1: %2").arg(one.name, one.stateText),
-                               troubleOf(one)});
-    std::ranges::stable_partition(others,
-                                  [this](const SidebarRow& row) { return cluster(row.location.cluster)->production; });
-    if (!others.isEmpty())
-        rows.append({.text = shown != nullptr ? tr("Other clusters") : tr("Clusters"), .atBottom = shown != nullptr});
-    rows += others;
+bool Sidebar::hasTopic(const QString& topic) const {
+    return !topic.isEmpty() && (!m_topicSource || m_topicSource(m_here.cluster, {topic}).contains(topic));
+}
 
-    SidebarCluster none;
-    none.name = tr("No cluster");
-    none.summary = others.isEmpty() ? tr("Add one to begin") : tr("Choose one");
-    m_switcher->set(shown != nullptr ? *shown : none);
+bool Sidebar::isPinned(const QString& topic) const {
+    return m_topics.pinned(m_here.cluster).contains(topic);
+}
+
+void Sidebar::togglePin(const QString& topic) {
+    m_topics.togglePin(m_here.cluster, topic);
+    refresh();
+    emit pinsChanged();
+}
+
+QStringList Sidebar::listedTopics() const {
+    QStringList names;
+    for (const SidebarRow& row : m_model->rows())
+        if (row.isTopic)
+            names.append(row.text);
+    return names;
+}
+
+int Sidebar::topicRowsMax(const SidebarCluster& cluster) const {
+    const auto& t = theme::of(this);
+    const int room = m_list->height() - static_cast<int>(cluster.places.size()) * heightOfRow({}, t) - 2 * kSectionGap;
+    return std::max(kTopicRowsMin, room / heightOfRow({.isTopic = true}, t));
+}
+
+void Sidebar::refresh() {
+    QList<SidebarRow> rows;
+    if (const SidebarCluster* shown = cluster(m_here.cluster)) {
+        m_switcher->set(*shown);
+        rows = sidebarRows(
+            *shown, m_pages,
+            {m_topics.pinned(shown->key), m_topics.recent(shown->key), m_topicSource, topicRowsMax(*shown)}, m_here);
+    } else {
+        const bool isEmpty = std::ranges::all_of(m_sections, [](const auto& each) { return each.clusters.isEmpty(); });
+        SidebarCluster none;
+        none.name = tr("No cluster");
+        none.summary = isEmpty ? tr("Add one to begin") : tr("Choose one");
+        m_switcher->set(none);
+    }
     const Location before = m_model->rows().value(m_list->currentIndex().row()).location;
     m_model->set(rows);
     m_list->setFocusPolicy(rows.isEmpty() ? Qt::NoFocus : Qt::TabFocus);
-    for (int i = 0; i < rows.size() && !m_list->currentIndex().isValid(); ++i)
-        if (rows[i].kind != Kind::Heading && (rows[i].current || rows[i].location == before))
-            m_list->setCurrentIndex(m_model->index(i));
+    auto focused = std::ranges::find(rows, before, &SidebarRow::location);
+    if (focused == rows.end())
+        focused = std::ranges::find(rows, true, &SidebarRow::current);
+    if (!m_list->currentIndex().isValid() && focused != rows.end())
+        m_list->setCurrentIndex(m_model->index(static_cast<int>(focused - rows.begin())));
+    fillFoot();
+}
+
+void Sidebar::fillFoot() {
+    QList<QPointer<QAction>> actions;
+    for (QAction* action : m_footSource ? m_footSource(m_here.cluster) : QList<QAction*>())
+        actions.append(action);
+    if (std::exchange(m_footActions, actions) == actions)
+        return;
+    while (const QLayoutItem* item = m_foot->takeAt(0)) {
+        if (QWidget* widget = item->widget()) {
+            widget->hide();
+            widget->deleteLater(); // A click on it may have led here.
+        }
+        delete item;
+    }
+    if (actions.isEmpty())
+        return;
+    m_foot->addWidget(widgets::hairline(this));
+    m_foot->addSpacing(6);
+    QWidget* before = m_list;
+    for (QAction* action : std::as_const(actions)) {
+        auto* button = new SidebarButton(action, false, this);
+        connect(button, &QAbstractButton::clicked, action, [button, action] {
+            if (QMenu* menu = QMenu::menuInAction(action))
+                menu->popup(button->mapToGlobal(QPoint(0, -menu->sizeHint().height() - 2)));
+        });
+        m_foot->addWidget(button);
+        button->setVisible(action->isVisible());
+        setTabOrder(std::exchange(before, button), button);
+    }
 }
 
 void Sidebar::choose(const QModelIndex& index) {
     const SidebarRow row = m_model->rows().value(index.row()); // Going there replaces the rows.
-    if (row.kind == SidebarRow::Kind::Page)
+    if (!row.location.isEmpty())
         emit chosen(row.location);
-    else if (row.kind == SidebarRow::Kind::Cluster)
-        emit clusterChosen(row.location.cluster);
 }
 
 bool Sidebar::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_list && event->type() == QEvent::Resize)
-        m_list->doItemsLayout(); // The spare height has changed.
+        refresh(); // The room for topics has changed.
     if (watched == m_list && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space) {
@@ -362,6 +400,22 @@ QMenu* Sidebar::newMenu(const QString& name) {
     return menu;
 }
 
+void Sidebar::showRowMenu(const QPoint& position) {
+    const SidebarRow row = m_model->rows().value(m_list->indexAt(position).row());
+    const QPoint globalPosition = m_list->viewport()->mapToGlobal(position);
+    if (!row.isTopic)
+        return showClusterMenu(m_here.cluster, globalPosition);
+    QMenu* menu = newMenu(row.text);
+    menu->addAction(isPinned(row.text) ? tr("Unpin") : tr("Pin"), this, [this, row] { togglePin(row.text); });
+    for (const bool isButton : {false, true}) {
+        menu->addSeparator();
+        for (const PageSpec* spec : isButton ? m_pages.topicButtons() : m_pages.subTabsOf(kTopicHome))
+            menu->addAction(isButton ? spec->topicLink.text : spec->subTab.title, this,
+                            [this, place = spec->placeFor(m_here.cluster, row.text)] { emit chosen(place); });
+    }
+    menu->popup(globalPosition);
+}
+
 void Sidebar::showClusterMenu(const QString& key, const QPoint& globalPosition) {
     if (cluster(key) == nullptr || !m_fillMenu)
         return;
@@ -378,13 +432,13 @@ void Sidebar::showSwitcher() {
             const QString text = plainMenuText(one.name) + u'\t' + one.note;
             QAction* action = menu->addAction(theme::clusterIcon(one.key), text, this,
                                               [this, key = one.key] { emit clusterChosen(key); });
-            if (one.key == m_cluster)
+            if (one.key == m_here.cluster)
                 menu->setActiveAction(action);
         }
     }
     menu->addSeparator();
-    if (const SidebarCluster* shown = cluster(m_cluster); shown != nullptr && m_fillMenu)
-        m_fillMenu(menu->addMenu(tr("Manage %1").arg(plainMenuText(shown->name))), m_cluster);
+    if (const SidebarCluster* shown = cluster(m_here.cluster); shown != nullptr && m_fillMenu)
+        m_fillMenu(menu->addMenu(tr("Manage %1").arg(plainMenuText(shown->name))), m_here.cluster);
     menu->addActions(m_additions);
     menu->popup(m_switcher->mapToGlobal(QPoint(0, m_switcher->height() + 2)));
 }

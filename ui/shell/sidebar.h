@@ -1,12 +1,14 @@
 #pragma once
-// The sidebar: the current tab's cluster on top, its pages in sections, and the other clusters with one line each. It
-// shows values that app/ fills from its services.
+// The sidebar: the switcher of clusters, Find anything, the current cluster's entries and topics, and a foot. It shows
+// values that app/ fills from its services.
 
 #include "ui/shell/page_registry.h"
 #include "ui/shell/problem.h"
+#include "ui/shell/topic_memory.h"
 
 class QListView;
 class QMenu;
+class QVBoxLayout;
 
 namespace ui::shell {
 
@@ -14,8 +16,9 @@ struct SidebarEntry {
     Location location;
     QString title; ///< "Topics"
     QString count; ///< "14", may be empty
-    Section section = Section::Top;
+    Section section = Section::Data;
     QString icon = {};
+    bool countWarns = false;
     bool operator==(const SidebarEntry&) const = default;
 };
 struct SidebarCluster {
@@ -29,7 +32,7 @@ struct SidebarCluster {
     QList<SidebarEntry> places; ///< A new tab of the cluster shows the first.
     QString summary = {};       ///< Below its name in the switcher: "Production, 6 brokers".
     QString lockIcon = {};      ///< "lock" or "unlock" for a protected cluster.
-    QList<Problem> problems = {};
+    QList<Problem> problems = {}; ///< The first of `places` counts them all.
     bool operator==(const SidebarCluster&) const = default;
 };
 struct SidebarSection {
@@ -46,14 +49,22 @@ using FootActions = std::function<QList<QAction*>(const QString& cluster)>;
 class Sidebar : public QWidget {
     Q_OBJECT
 public:
-    /// "Add cluster" offers the actions of `additions`.
-    Sidebar(const QList<QAction*>& additions, QWidget* parent);
+    /// The switcher offers the actions of `additions`, and the field below it runs `find`.
+    Sidebar(const PageRegistry& pages, WindowState& state, const QList<QAction*>& additions, QAction* find,
+            QWidget* parent);
     void setSections(const QList<SidebarSection>& sections);
     [[nodiscard]] const QList<SidebarSection>& sections() const { return m_sections; }
     /// Null if there is none. It is valid until the next setSections().
     [[nodiscard]] const SidebarCluster* cluster(const QString& key) const;
-    /// Shows this cluster's pages and highlights the entry of that kind.
-    void setCurrent(const QString& cluster, const QString& kind);
+    /// Shows the place's cluster, highlights the row of the place, and remembers its topic as a recent one.
+    void setCurrent(const Location& place);
+    /// Reads the pins, the topics and the foot again.
+    void refresh();
+    /// These four are about the current cluster. A topic counts as existing until the cluster's topics are known.
+    [[nodiscard]] bool hasTopic(const QString& topic) const;
+    [[nodiscard]] bool isPinned(const QString& topic) const;
+    void togglePin(const QString& topic);
+    [[nodiscard]] QStringList listedTopics() const;
     [[nodiscard]] QWidget* list() const;
     /// `fill` adds a cluster's commands to a menu.
     void setClusterMenu(std::function<void(QMenu* menu, const QString& key)> fill) { m_fillMenu = std::move(fill); }
@@ -63,6 +74,7 @@ public:
 signals:
     void chosen(const ui::shell::Location& place);
     void clusterChosen(const QString& key);
+    void pinsChanged();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -72,19 +84,24 @@ private:
     class Model;
     class Delegate;
     class Switcher;
-    void fill();
+    void fillFoot();
+    [[nodiscard]] int topicRowsMax(const SidebarCluster& cluster) const;
+    void showRowMenu(const QPoint& position);
     void showSwitcher();
     void choose(const QModelIndex& index);
     void showClusterMenu(const QString& key, const QPoint& globalPosition);
     [[nodiscard]] QMenu* newMenu(const QString& name);
 
+    const PageRegistry& m_pages;
+    TopicMemory m_topics;
     QList<QAction*> m_additions;
     Switcher* m_switcher;
     QListView* m_list;
     Model* m_model;
     QList<SidebarSection> m_sections;
-    QString m_cluster;
-    QString m_kind;
+    QVBoxLayout* m_foot;
+    QList<QPointer<QAction>> m_footActions;
+    Location m_here;
     std::function<void(QMenu*, const QString&)> m_fillMenu;
     TopicSource m_topicSource;
     FootActions m_footSource;

@@ -88,7 +88,7 @@ StatusBar::StatusBar(const TaskList& tasks, QAction* showTasks, QAction* prefere
 }
 
 QSize StatusBar::sizeHint() const {
-    return {200, theme::of(this).rowHeight()};
+    return {200, std::max(theme::of(this).rowHeight(), theme::scaled(this, 24) + 2)}; // A notice must fit into it.
 }
 
 void StatusBar::setParts(const QStringList& parts) {

@@ -123,7 +123,9 @@ Location Tab::subTabLocation(const PageSpec& spec) const {
     const PageSpec* shown = m_specs.find(here.kind);
     const bool sameSubject = shown != nullptr && !spec.about.isEmpty() && shown->about == spec.about;
     const bool sharesName = spec.subTab.family == kTopicFamily || (sameSubject && spec.about != kAboutTopic);
-    if (sharesName ? last.name != here.name : sameSubject && last.name.isEmpty())
+    // The other ways to send follow the topic that a message is being composed for.
+    const bool follows = sameSubject && shown->requiresName && !here.name.isEmpty();
+    if (sharesName || follows ? last.name != here.name : sameSubject && last.name.isEmpty())
         return {m_cluster, spec.kind, here.name, {}};
     return last;
 }

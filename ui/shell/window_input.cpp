@@ -45,8 +45,15 @@ bool WindowInput::eventFilter(QObject* watched, QEvent* event) {
             emit historyWanted(mouse->button() == Qt::BackButton ? -1 : 1);
             return true;
         }
-        if (QWidget* under = m_window->childAt(m_window->mapFromGlobal(mouse->globalPosition().toPoint())))
-            emit pressed(under);
+        const QPoint at = m_window->mapFromGlobal(mouse->globalPosition().toPoint());
+        if (event->type() == QEvent::MouseButtonDblClick && m_pressedAt &&
+            (at - *m_pressedAt).manhattanLength() <= QApplication::startDragDistance() &&
+            (!m_pressed || !m_pressed->isVisible()))
+            return true;
+        m_pressed = m_window->childAt(at);
+        m_pressedAt = at;
+        if (m_pressed)
+            emit pressed(m_pressed);
         break;
     }
     case QEvent::Shortcut:

@@ -1,7 +1,11 @@
 #pragma once
-// Input that no single widget sees: Alt on its own, Ctrl+click, and the mouse's Back and Forward buttons.
+// Input that no single widget sees: Alt on its own, Ctrl+click, and the mouse's Back and Forward buttons. It also
+// drops the second half of a double click whose first half has led to another page.
 
 #include <QObject>
+#include <QPoint>
+#include <QPointer>
+#include <optional>
 
 namespace ui::shell {
 
@@ -22,6 +26,8 @@ protected:
 
 private:
     QWidget* m_window;
+    QPointer<QWidget> m_pressed; ///< The widget under the last press, which was at m_pressedAt.
+    std::optional<QPoint> m_pressedAt;
     bool m_altAlone = false;
     bool m_newTabClick = false;
 };

@@ -17,16 +17,16 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                              parent);
     };
     return {{.kind = u"sql"_s,
-             .title = SqlPage::tr("Query"),
+             .title = SqlPage::tr("SQL"),
              .make = shell::clusterPage(services, sql),
-             .section = shell::Section::Data,
              .icon = u"columns"_s,
-             .subTab = {u"query"_s, SqlPage::tr("SQL"), 0}},
+             .keywords = u"query select join"_s},
             {.kind = u"trace"_s,
              .title = {},
              .make = shell::clusterPage(services, trace),
              .icon = u"search"_s,
-             .subTab = {u"query"_s, TracePage::tr("Trace"), 1}}};
+             .subTab = {.title = TracePage::tr("Trace")},
+             .keywords = u"follow id correlation"_s}};
 }
 
 } // namespace ui::sql

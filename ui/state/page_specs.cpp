@@ -16,13 +16,14 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const Lo
         return new StatePage(context, services.changes(session->key()), local, parent);
     };
     return {{.kind = u"state"_s,
-             .title = StatePage::tr("State as code"),
+             .title = {},
              .make = shell::clusterPage(services, make),
              .commands = {{u"state.export"_s, StatePage::tr("Export the cluster's state")},
                           {u"state.open"_s, StatePage::tr("Compare with a state file\u2026")},
                           {u"state.local"_s, StatePage::tr("Start a local cluster like this one\u2026")}},
-             .section = shell::Section::Cluster,
-             .icon = u"export"_s}};
+             .icon = u"export"_s,
+             .subTab = {u"brokers"_s, StatePage::tr("State as code"), 4},
+             .keywords = u"gitops yaml drift"_s}};
 }
 
 } // namespace ui::state

@@ -30,15 +30,17 @@ shell::Location redirectFromCompaction(shell::Location place) {
     return place;
 }
 
-shell::PageSpec topicSubTab(const QString& kind, const shell::PageSpec::Factory& make, const shell::SubTab& subTab) {
+shell::PageSpec topicSubTab(const QString& kind, const shell::PageSpec::Factory& make, const shell::SubTab& subTab,
+                            const QString& keywords, const QString& linkText = {}) {
     return {.kind = kind,
             .title = {},
             .make = make,
             .about = shell::kAboutTopic,
             .requiresName = true,
-            .section = shell::Section::Data,
             .icon = u"topic"_s,
-            .subTab = subTab};
+            .subTab = subTab,
+            .keywords = keywords,
+            .topicLink = {linkText}};
 }
 
 } // namespace
@@ -80,22 +82,23 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .title = TopicsPage::tr("Topics"),
              .make = shell::clusterPage<TopicsPage>(services),
              .count = count,
-             .commands = {{u"topics.create"_s, TopicsPage::tr("Create topic")},
+             .commands = {{u"topics.create"_s, TopicsPage::tr("Create topic"), false, u"new add"_s},
                           {u"topics.setting"_s, TopicsPage::tr("Change a setting"), true},
                           {u"topics.partitions"_s, TopicsPage::tr("Add partitions"), true},
-                          {u"topics.purgeAll"_s, TopicsPage::tr("Purge all messages"), true},
+                          {u"topics.purgeAll"_s, TopicsPage::tr("Purge all messages"), true, u"empty truncate"_s},
                           {u"topics.clone"_s, TopicsPage::tr("Clone topic"), true},
                           {u"topics.copyFlink"_s, TopicsPage::tr("Copy as Flink SQL"), true},
                           {u"topics.copySpark"_s, TopicsPage::tr("Copy as Spark"), true},
                           {u"topics.delete"_s, TopicsPage::tr("Delete topic"), true}},
-             .section = shell::Section::Data,
              .icon = u"topic"_s,
              .redirect = redirectFromTopics},
             topicSubTab(u"partitions"_s, shell::clusterPage<PartitionsPage>(services),
-                        {u"topic"_s, TopicsPage::tr("Partitions"), 2, partitions}),
+                        {u"topic"_s, TopicsPage::tr("Partitions"), 2, partitions}, u"replicas leader isr"_s),
             topicSubTab(u"consumers"_s, shell::clusterPage<ConsumersPage>(services),
-                        {u"topic"_s, TopicsPage::tr("Consumers"), 3, consumers}),
-            topicSubTab(u"topic-settings"_s, settings, {u"topic"_s, TopicsPage::tr("Settings"), 4}),
+                        {u"topic"_s, TopicsPage::tr("Consumers"), 3, consumers}, u"lag offset offsets readers"_s),
+            topicSubTab(u"topic-settings"_s, settings, {u"topic"_s, TopicsPage::tr("Settings"), 4},
+                        u"compact compaction retention cleanup.policy ttl config"_s,
+                        TopicsPage::tr("Cleanup and settings")),
             {.kind = u"compaction"_s, .title = {}, .make = {}, .redirect = redirectFromCompaction}};
 }
 

@@ -27,9 +27,11 @@ void wrap(PlainLabel& label, int width) {
 
 } // namespace
 
-NoticeBar::NoticeBar(QWidget* over) : QWidget(over) {
+NoticeBar::NoticeBar(QWidget* over, const QWidget* strip)
+    : QWidget(over)
+    , m_strip(strip) {
     auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(28, 3, 4, 3);
+    layout->setContentsMargins(28, 0, 0, 0);
     layout->setSpacing(theme::kGap);
     m_text = new PlainLabel({}, this);
     m_do = localAction(this, QString(), [this] {
@@ -37,9 +39,17 @@ NoticeBar::NoticeBar(QWidget* over) : QWidget(over) {
         if (m_action)
             m_action();
     });
+    m_link = localAction(this, QString(), [this] {
+        m_link->setVisible(false);
+        m_action ? place() : hide();
+        std::exchange(m_follow, {})();
+    });
+    auto* link = (new Button(m_link, theme::ButtonKind::Normal, this))->small();
+    m_link->setVisible(false);
     m_doButton = (new Button(m_do, theme::ButtonKind::Normal, this))->small();
     auto* close = (new Button(localAction(this, tr("Close"), [this] { hide(); }), theme::ButtonKind::Quiet, this))->small();
     layout->addWidget(m_text, 1);
+    layout->addWidget(link);
     layout->addWidget(m_doButton);
     layout->addWidget(close);
     m_timer = new QTimer(this);
@@ -64,6 +74,7 @@ void NoticeBar::tell(const QString& text, theme::Tone tone, const QString& actio
     m_action = std::move(action);
     m_do->setText(actionText.isEmpty() ? tr("Show") : actionText);
     m_doButton->setVisible(m_action != nullptr);
+    m_link->setVisible(false);
     setAccessibleName(text);
     layout()->activate();
     show();
@@ -78,6 +89,16 @@ void NoticeBar::tell(const QString& text, theme::Tone tone, const QString& actio
     QAccessible::updateAccessibility(&told);
 }
 
+void NoticeBar::offerLink(const QString& text, std::function<void()> follow) {
+    if (isHidden())
+        return;
+    m_follow = std::move(follow);
+    m_link->setText(QString(text).replace(u'&', QStringLiteral("&&")));
+    m_link->setVisible(true);
+    m_timer->stop();
+    place();
+}
+
 void NoticeBar::setEndMargin(int margin) {
     if (std::exchange(m_endMargin, margin) != margin && isVisible())
         place();
@@ -88,15 +109,17 @@ void NoticeBar::place() {
     const int wanted = sizeHint().width();
     const int width = std::min(std::max(300, wanted), parentWidget()->width() - 32);
     // A failure ends with what to do about it, so it may cover the page rather than be cut.
-    if (m_tone == theme::Tone::Bad && wanted > width)
+    const bool wraps = m_tone == theme::Tone::Bad && wanted > width;
+    if (wraps)
         wrap(*m_text, m_text->sizeHint().width() - (wanted - width));
-    const int height = sizeHint().height();
-    // In the strip of the status line and the page's margin: what is said must not stand on what can be done.
-    // At its end, where the status line has least to say.
+    const int height = sizeHint().height() + (wraps ? theme::kGap : 0);
+    // One line lies within the status bar, where it covers nothing that can be pressed.
+    const int strip = m_strip->sizeHint().height();
+    const int below = wraps ? strip + theme::kGap : (strip - height) / 2;
     const int end = std::min(m_endMargin, parentWidget()->width() - width - 16);
-    const QRect at(parentWidget()->width() - width - end, parentWidget()->height() - height - 2, width, height);
+    const QRect at(parentWidget()->width() - width - end, parentWidget()->height() - height - below, width, height);
     setGeometry(QStyle::visualRect(layoutDirection(), parentWidget()->rect(), at));
-    emit placed(geometry());
+    emit placed(wraps ? QRect() : geometry());
 }
 
 void NoticeBar::hideEvent(QHideEvent* event) {
@@ -113,7 +136,7 @@ bool NoticeBar::eventFilter(QObject* watched, QEvent* event) {
 void NoticeBar::paintEvent(QPaintEvent*) {
     const theme::Theme& t = theme::of(this);
     QPainter painter(this);
-    theme::drawBox(&painter, rect(), t.raised, m_tone == theme::Tone::Bad ? t.bad : t.line2, theme::kRadius);
+    theme::drawBox(&painter, rect(), t.toneBg(m_tone), m_tone == theme::Tone::Bad ? t.bad : QColor(), theme::kRadius);
     drawDot(&painter, QPointF(layoutDirection() == Qt::RightToLeft ? width() - 16 : 16, height() / 2.0), m_tone, false, t);
 }
 

@@ -1,5 +1,6 @@
 #pragma once
-// What just happened, over the page's lower edge: "Copied the address". Goes by itself after six seconds, unless it is bad news or offers something to do.
+// What just happened, in the status bar: "Copied the address". It goes by itself after six seconds, unless it is bad
+// news or offers something to do.
 
 #include "ui/theme/theme.h"
 
@@ -17,8 +18,11 @@ class PlainLabel;
 class NoticeBar : public QWidget {
     Q_OBJECT
 public:
-    explicit NoticeBar(QWidget* over);
+    /// It lies within `strip`, at the lower edge of `over`. A notice of several lines lies above the strip.
+    NoticeBar(QWidget* over, const QWidget* strip);
     void tell(const QString& text, theme::Tone tone, const QString& actionText = {}, std::function<void()> action = {});
+    /// Adds a button that leads to what the last notice is about. Using it leaves the action on offer.
+    void offerLink(const QString& text, std::function<void()> follow);
     /// The width at the end of the status bar that the notice leaves free if it can.
     void setEndMargin(int margin);
 
@@ -37,6 +41,9 @@ private:
     QAction* m_do;
     QWidget* m_doButton;
     std::function<void()> m_action;
+    QAction* m_link;
+    std::function<void()> m_follow;
+    const QWidget* m_strip;
     QTimer* m_timer;
     int m_endMargin = 110;
 };

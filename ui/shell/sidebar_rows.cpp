@@ -1,0 +1,94 @@
+#include "ui/shell/sidebar_rows.h"
+
+namespace ui::shell {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int kUsualTopicRows = 6;     ///< Only pins and problems make the list longer.
+constexpr int kProblemsBeforePins = 3; ///< Where room is short, further problems give way to pins.
+
+/// The names that are listed: the pinned ones, then the others. Each part is sorted, so a click moves no row.
+QStringList listedTopics(const QString& cluster, const SidebarTopics& topics, const QString& shown,
+                         const QStringList& troubled) {
+    QStringList important = QStringList{shown} + troubled.mid(0, kProblemsBeforePins) + topics.pinned + troubled;
+    important.removeAll(QString());
+    QStringList names = important + topics.recent;
+    if (topics.source)
+        names = topics.source(cluster, names);
+    names.removeDuplicates();
+    qsizetype count = std::min<qsizetype>(names.size(), topics.rowsMax);
+    while (count > kUsualTopicRows && !important.contains(names[count - 1]))
+        --count;
+    names.resize(count);
+    std::ranges::sort(names, {},
+                      [&topics](const QString& name) { return std::pair(!topics.pinned.contains(name), name); });
+    return names;
+}
+
+} // namespace
+
+QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry& pages, const SidebarTopics& topics,
+                              const Location& here) {
+    QList<Problem> problems = cluster.problems;
+    std::ranges::stable_partition(problems, [](const Problem& problem) { return problem.tone == theme::Tone::Bad; });
+    QStringList troubled;
+    for (const Problem& problem : std::as_const(problems))
+        if (const QString topic = pages.topicOf(problem.place); !topic.isEmpty() && !troubled.contains(topic))
+            troubled.append(topic);
+    const QString shown = pages.familyOf(here.kind) == kTopicFamily ? here.name : QString();
+
+    QList<SidebarRow> rows;
+    Section section = cluster.places.value(0).section;
+    for (const SidebarEntry& entry : cluster.places) {
+        rows.append({.text = entry.title,
+                     .note = entry.count,
+                     .icon = entry.icon,
+                     .location = entry.location,
+                     .tip = entry.count,
+                     .tone = entry.countWarns ? theme::Tone::Warn : theme::Tone::Neutral,
+                     .startsSection = std::exchange(section, entry.section) != entry.section});
+        if (entry.location.kind != kTopicList)
+            continue;
+        for (const QString& name : listedTopics(cluster.key, topics, shown, troubled)) {
+            const bool isPinned = topics.pinned.contains(name);
+            const QString unpinned = topics.recent.contains(name) ? u"clock"_s : u"message"_s;
+            rows.append({.text = name,
+                         .icon = isPinned ? u"pin"_s : unpinned,
+                         .location = {cluster.key, kTopicHome, name, {}},
+                         .tip = isPinned ? Sidebar::tr("%1 (pinned)").arg(name) : name,
+                         .isTopic = true});
+        }
+    }
+
+    // A place belongs to the row of its topic. If that is not listed, it belongs to its page's entry.
+    const auto rowOf = [&](const Location& place) {
+        const auto ofTopic = std::ranges::find_if(
+            rows, [topic = pages.topicOf(place)](const SidebarRow& row) { return row.isTopic && row.text == topic; });
+        const PageSpec* entry = pages.sidebarEntryOf(place.kind);
+        if (ofTopic != rows.end() || entry == nullptr)
+            return ofTopic;
+        return std::ranges::find_if(rows, [&](const SidebarRow& row) {
+            return !row.isTopic && pages.sidebarEntryOf(row.location.kind) == entry;
+        });
+    };
+    if (const auto row = rowOf(here); row != rows.end())
+        row->current = true;
+    for (auto problem = problems.crbegin(); problem != problems.crend(); ++problem) { // The worst is written last.
+        const auto row = rowOf(problem->place);
+        if (row == rows.end() || problem->badge.isEmpty())
+            continue;
+        row->note = problem->badge;
+        row->tip = problem->sentence;
+        row->tone = problem->tone;
+    }
+    if (!problems.isEmpty() && !rows.isEmpty()) {
+        SidebarRow& overview = rows.first();
+        overview.tip = overview.note = Sidebar::tr("%n problem(s)", nullptr, static_cast<int>(problems.size()));
+        overview.tone = problems.first().tone;
+    }
+    return rows;
+}
+
+} // namespace ui::shell

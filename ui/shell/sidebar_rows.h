@@ -1,0 +1,32 @@
+#pragma once
+// Which rows the sidebar has: a cluster's entries with their counts, and a few topics beneath Topics.
+
+#include "ui/shell/sidebar.h"
+
+namespace ui::shell {
+
+struct SidebarRow {
+    QString text = {};
+    QString note = {};
+    QString icon = {};
+    Location location = {};
+    QString tip = {};
+    theme::Tone tone = theme::Tone::Neutral; ///< Of the note.
+    bool isTopic = false;
+    bool startsSection = false;
+    bool current = false;
+    bool operator==(const SidebarRow&) const = default;
+};
+
+struct SidebarTopics {
+    QStringList pinned;
+    QStringList recent; ///< The newest comes first.
+    TopicSource source;
+    int rowsMax = 0;
+};
+
+/// `here` is the place that the window shows. Its row is the current one.
+QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry& pages, const SidebarTopics& topics,
+                              const Location& here);
+
+} // namespace ui::shell
