@@ -118,6 +118,11 @@ public:
         offer("traffic", &Inspectors::traffic);
         offer("exchange", &Inspectors::exchange);
         offer("write-out", &Inspectors::writeOut);
+        hub.onCall("note-pause", [this](Json pause, LabHub::ClientId, const control::Reply& reply) {
+            pause.update({{"kind", "pause"}, {"atMs", wallMs()}}); // From supervisor_snapshots.cpp.
+            m_checkup.addEntry(pause);
+            reply(Json::object());
+        });
         hub.onMessage("tapped", [this](NodeId node, const Json& body, const control::Reply&) { take(node, body); });
         hub.onLaunch([this](NodeId node) {
             m_launchOf[node] = ++m_launches;

@@ -6,6 +6,7 @@
 //                    one was prepared, and `tag`, it commits that, starts all nodes, and answers when they serve.
 //   note-snapshot    Puts the snapshot `tag` on the timeline.
 #include "embedded-broker/cluster/lab_faults.h"
+#include "embedded-broker/cluster/pause_marks.h"
 #include "embedded-broker/cluster/rewind_commit.h"
 #include "embedded-broker/cluster/supervisor.h"
 
@@ -20,6 +21,41 @@ namespace {
 constexpr Duration kFreezeAnswerTimeout = seconds(3);
 constexpr Duration kFreezeMax = seconds(120);
 constexpr Duration kStoppedHoldMax = seconds(1800);
+/// A pause stays marked until clients have had time to hear from the brokers again.
+constexpr Duration kPauseMarkLingers = seconds(5);
+
+/// Tells the check-up and other programs of a hold, so that they blame neither brokers nor clients for it.
+class PauseNotes {
+public:
+    explicit PauseNotes(LabHub& hub)
+        : m_hub(hub) {
+        removeMarks(); // A supervisor that was killed may have left one.
+    }
+
+    void begin(bool forRewind) {
+        m_hub.cancel(std::exchange(m_removal, 0));
+        removeMarks();
+        platform::openFile(pathOf(forRewind ? kRewindPauseMark : kSnapshotPauseMark), platform::Open::Truncate);
+        m_hub.call("note-pause", {{"phase", "start"}, {"forRewind", forRewind}});
+    }
+
+    void end(bool forRewind) { m_hub.call("note-pause", {{"phase", "end"}, {"forRewind", forRewind}}); }
+
+    void removeMarksSoon() {
+        m_hub.cancel(m_removal);
+        m_removal = m_hub.after(kPauseMarkLingers, [this] { removeMarks(); });
+    }
+
+private:
+    [[nodiscard]] std::string pathOf(const char* mark) const { return m_hub.host().paths.directory + '/' + mark; }
+    void removeMarks() const {
+        for (const char* mark : {kSnapshotPauseMark, kRewindPauseMark})
+            platform::removeFile(pathOf(mark));
+    }
+
+    LabHub& m_hub;
+    LabHub::Timer m_removal = 0;
+};
 
 } // namespace
 
@@ -30,21 +66,25 @@ struct Supervisor::Hold {
     bool signalled = false;
     std::set<NodeId> stopped = {}; ///< The nodes that would be running without this hold.
     bool rewound = false;
+    PauseNotes* notes = nullptr;
 };
 
 void Supervisor::addSnapshotCalls() {
-    m_lab->onCall("hold-brokers", [this](const Json& arguments, LabHub::ClientId client, const control::Reply& reply) {
-        const bool stop = arguments.value("stop", false);
-        if (m_stopping)
-            return reply(fail(ErrorCode::Busy, "the cluster is shutting down; try again once it has stopped"));
-        // Callers take turns by a lock, so the last one is dead, and its connection is about to be seen closed.
-        releaseHold();
-        if (const auto finished = completeRewind(); !finished)
-            return reply(std::unexpected(finished.error()));
-        m_hold = std::make_shared<Hold>(Hold{.client = client, .reply = reply});
-        m_hold->timer = m_lab->after(stop ? kStoppedHoldMax : kFreezeMax, [this] { releaseHold(); });
-        stop ? stopForRewind() : freezeNodes();
-    });
+    auto* notes = &m_lab->keep<PauseNotes>();
+    m_lab->onCall(
+        "hold-brokers", [this, notes](const Json& arguments, LabHub::ClientId client, const control::Reply& reply) {
+            const bool stop = arguments.value("stop", false);
+            if (m_stopping)
+                return reply(fail(ErrorCode::Busy, "the cluster is shutting down; try again once it has stopped"));
+            // Callers take turns by a lock, so the last one is dead, and its connection is about to be seen closed.
+            releaseHold();
+            if (const auto finished = completeRewind(); !finished)
+                return reply(std::unexpected(finished.error()));
+            m_hold = std::make_shared<Hold>(Hold{.client = client, .reply = reply, .notes = notes});
+            notes->begin(stop);
+            m_hold->timer = m_lab->after(stop ? kStoppedHoldMax : kFreezeMax, [this] { releaseHold(); });
+            stop ? stopForRewind() : freezeNodes();
+        });
     m_lab->onCall("release-brokers",
                   [this](const Json& arguments, LabHub::ClientId client, const control::Reply& reply) {
                       if (!m_hold || m_hold->client != client)
@@ -126,9 +166,14 @@ void Supervisor::releaseHold(std::function<void(Result<void>)> done) {
     m_lab->cancel(hold->timer);
     if (hold->reply)
         hold->reply(fail(ErrorCode::Unavailable, "the brokers could not be held still; nothing changed"));
-    if (!done)
-        done = [](const Result<void>&) {};
     const bool stopped = std::exchange(m_heldStopped, false);
+    hold->notes->end(stopped);
+    done = [this, notes = hold->notes, tell = std::move(done)](const Result<void>& started) {
+        if (!m_hold)
+            notes->removeMarksSoon();
+        if (tell)
+            tell(started);
+    };
     if (stopped)
         m_faults->suspendDiskFaults(false);
     if (hold->rewound) {

@@ -80,6 +80,13 @@ void Checkup::addEntry(const nlohmann::json& entry) {
             m_context.beginDisturbance(name, atMs);
         if (phase == "end" || phase == "once")
             m_context.endDisturbance(name, atMs);
+    } else if (kind == "pause") { // A snapshot's own entry comes only when it is on the disk, which may be much later.
+        const bool forRewind = entry.contains("forRewind") && entry.at("forRewind") == true;
+        const std::string name = forRewind ? "a rewind" : "a snapshot";
+        if (text("phase") == "start")
+            m_context.beginDisturbance(name, atMs);
+        else
+            m_context.endDisturbance(name, atMs);
     } else if (kind == "snapshot") {
         const bool rewound = entry.contains("rewound") && entry.at("rewound") == true;
         const std::string name = rewound ? "a rewind" : "a snapshot";

@@ -14,6 +14,10 @@ constexpr WallMs kStormWindowMs = 60'000;
 constexpr std::size_t kEntriesPerGroupMax = 200;
 constexpr std::size_t kGroupEntriesMax = 50'000;
 constexpr std::size_t kGroupMembersMax = 20'000;
+/// A process's first join is recorded at most this long after its first request to the group.
+constexpr WallMs kFirstJoinMs = 5000;
+/// Longer than the default session timeout of 45 s, for which an abandoned membership stays in its group.
+constexpr WallMs kAbandonedMs = 60'000;
 /// The cause of an entry that comes from an observation. The timeline lists the same departure as "left".
 constexpr const char* kOverran = "overran";
 
@@ -86,15 +90,26 @@ private:
         return found != m_members.end() ? found->second.client->info : ClientInfo{.name = entry.client};
     }
 
-    /// KafkaJS sends no heartbeats while a handler runs, so a slow one loses its session. The same process then joins
-    /// again.
-    [[nodiscard]] bool cameBack(const RebalanceEntry& timeout, const std::vector<RebalanceEntry>& entries) const {
+    enum class Return { Never, BeforeTimeout, AfterTimeout };
+
+    /// When the process whose session timed out joined again. A client that has lost its member ID joins before the
+    /// timeout. KafkaJS joins after it if a handler is slow, because it sends no heartbeats meanwhile.
+    [[nodiscard]] Return cameBack(const RebalanceEntry& timeout, const std::vector<RebalanceEntry>& entries) const {
         const auto found = m_members.find({timeout.group, timeout.client});
-        return found != m_members.end() && found->second.client->info.pid != 0 &&
-               found->second.sinceMs < timeout.atMs && found->second.lastMs > timeout.atMs &&
-               std::ranges::any_of(entries, [&timeout](const RebalanceEntry& later) {
-                   return later.cause == "joined" && later.client == timeout.client && later.atMs > timeout.atMs;
-               });
+        if (found == m_members.end() || found->second.client->info.pid == 0 || found->second.sinceMs >= timeout.atMs ||
+            found->second.lastMs <= timeout.atMs)
+            return Return::Never;
+        const auto joinedIn = [&](WallMs afterMs, WallMs untilMs) {
+            return std::ranges::any_of(entries, [&](const RebalanceEntry& entry) {
+                return entry.cause == "joined" && entry.client == timeout.client && entry.atMs > afterMs &&
+                       entry.atMs <= untilMs;
+            });
+        };
+        if (joinedIn(timeout.atMs, kStillOpen))
+            return Return::AfterTimeout;
+        // The first join of a process does not count: it may replace one that ended without leaving.
+        const WallMs afterMs = std::max(found->second.sinceMs + kFirstJoinMs, timeout.atMs - kAbandonedMs);
+        return joinedIn(afterMs, timeout.atMs) ? Return::BeforeTimeout : Return::Never;
     }
 
     [[nodiscard]] ByRule judge(const std::string& group, const GroupHistory& history) const {
@@ -106,11 +121,12 @@ private:
         Entries late;
         Entries vanished;
         for (const auto& entry : history.entries) {
-            if (entry.cause == "poll-timeout" || entry.cause == kOverran ||
-                (entry.cause == "session-timeout" && cameBack(entry, history.entries)))
+            const bool timedOut = entry.cause == "session-timeout";
+            const Return back = timedOut ? cameBack(entry, history.entries) : Return::Never;
+            if (entry.cause == "poll-timeout" || entry.cause == kOverran || back == Return::AfterTimeout)
                 late.push_back(&entry);
             // Static members and Kafka Streams stay in their groups on purpose.
-            else if (entry.cause == "session-timeout" && !entry.isStatic && !entry.client.contains("StreamThread"))
+            else if (timedOut && back == Return::Never && !entry.isStatic && !entry.client.contains("StreamThread"))
                 vanished.push_back(&entry);
         }
         add(judgeRemovals(late, Remedy::PollInTime, "slow-poll", "polls too slowly",

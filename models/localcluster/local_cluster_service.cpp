@@ -1,5 +1,6 @@
 #include "models/localcluster/local_cluster_service.h"
 
+#include "embedded-broker/cluster/pause_marks.h"
 #include "embedded-broker/platform/files.h"
 #include "models/base/task.h"
 #include "models/localcluster/engine_types.h"
@@ -37,6 +38,13 @@ LocalClusterEvent::Kind kindOf(door::EventKind kind) {
         break; // told by the cluster's new state alone
     }
     return LocalClusterEvent::NodeDied;
+}
+
+Pause pauseOf(const LocalCluster& cluster) {
+    const auto has = [&cluster](const char* mark) {
+        return cluster.up && platform::exists(door::clusterDirectory(cluster.name.toStdString()) + '/' + mark);
+    };
+    return has(door::kSnapshotPauseMark) ? Pause::Snapshot : has(door::kRewindPauseMark) ? Pause::Rewind : Pause::None;
 }
 
 } // namespace
@@ -160,7 +168,9 @@ public:
                 done(why);
     }
 
-    void publish(const LocalCluster& cluster) {
+    void publish(LocalCluster cluster) {
+        if (!pretends)
+            cluster.pause = pauseOf(cluster);
         const auto it = std::ranges::find(clusters, cluster.name, &LocalCluster::name);
         if (it != clusters.end() && *it == cluster)
             return;
@@ -198,8 +208,11 @@ public:
         for (const auto& one : door::clusterNames()) {
             const QString name = text(one);
             names.append(name);
-            if (current(name))
+            if (current(name)) {
+                if (const auto* known = cluster(name))
+                    publish(*known); // A pause may have begun or ended.
                 continue;
+            }
             if (auto client = door::ClusterClient::connect(one)) {
                 adopt(name, std::move(*client)); // its state comes with the answer
                 if (!cluster(name))

@@ -366,6 +366,35 @@ private slots:
         }
     }
 
+    void aProcessThatRejoinsBeforeItsOldSessionEndsHasNotVanished() {
+        for (const auto& [pid, unclosed] : {std::pair(7, "absent"), {8, "warning"}}) {
+            Rig rig;
+            join(rig, rig.client("worker", 7));
+            rig.now += 40'000;
+            join(rig, rig.client("worker", pid));
+            rebalance(rig, {"joined"});
+            rig.now += 5000;
+            rebalance(rig, {"session-timeout"});
+            join(rig, rig.client("worker", pid));
+            QCOMPARE(rig.level("no-close"), unclosed);
+            QCOMPARE(rig.level("slow-poll"), "passed");
+        }
+    }
+
+    void aSnapshotExcusesFromTheStartOfItsPause() {
+        Rig rig;
+        join(rig, rig.client("worker"));
+        rig.entry({{"kind", "pause"}, {"phase", "start"}});
+        rig.now += 90'000;
+        rebalance(rig, {"session-timeout"});
+        QCOMPARE(rig.level("no-close"), "unknown");
+        QVERIFY(rig.finding("no-close").detail.ends_with("The cause may be a snapshot."));
+        rig.entry({{"kind", "pause"}, {"phase", "end"}});
+        rig.now += 90'000;
+        rebalance(rig, {"session-timeout"});
+        QCOMPARE(rig.level("no-close"), "warning");
+    }
+
     void countsWhatDoesNotFit() {
         Rig rig;
         for (std::int32_t pid = 1; pid <= 10'005; ++pid)

@@ -1,5 +1,6 @@
 #include "models/localcluster/local_cluster_service.h"
 
+#include "embedded-broker/cluster/lab_client.h"
 #include "models/changes/change_service.h"
 #include "models/localcluster/configure_cluster.h"
 #include "models/localcluster/delete_cluster.h"
@@ -123,6 +124,22 @@ private slots:
                  wide("The listener %1 already exists; choose a different name").arg(u"CONTROLLER"_s));
         QCOMPARE(changes.audit.newest({}, 1).result().value().value(0).detail,
                  u"The listener CONTROLLER already exists; choose a different name"_s);
+    }
+
+    void aSnapshotOfAnotherProgramIsKnownAsAPause() {
+        ClusterHome home;
+        LocalClusterService service;
+        Answer started;
+        service.start(options(u"c"_s, 1), started.done());
+        VERIFY_DONE(started);
+        const auto pause = [&service] { return service.cluster(u"c"_s).value_or(LocalCluster()).pause; };
+        QCOMPARE(pause(), Pause::None);
+        {
+            broker::cluster::LabClient caller("c");
+            QVERIFY(caller.callWithText("hold-brokers", "{}"));
+            QTRY_COMPARE_WITH_TIMEOUT(pause(), Pause::Snapshot, 30'000);
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(pause(), Pause::None, 30'000);
     }
 
     void aSecureOneHasUsersAndIsLoggedInToByItsFiles() {
