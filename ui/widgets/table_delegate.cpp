@@ -64,6 +64,12 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     theme::Face face = look.face.value_or(index.column() == 0 && !numeric ? theme::Face::Medium : theme::Face::Text);
     const QFont font = t.font(face);
     painter->setPen(t.colour(look.ink.value_or(theme::Ink::Primary)));
+    if (look.wraps) {
+        painter->setFont(font);
+        painter->drawText(box, Qt::AlignLeading | Qt::AlignVCenter | Qt::TextWordWrap, text);
+        painter->restore();
+        return;
+    }
     // A cell is one line: breaks and other control characters become spaces.
     QString line = models::format::inOrder(text.left(512));
     for (auto& c : line)
@@ -86,6 +92,11 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
             shown = QStringLiteral("\u2026");
     }
     theme::drawLine(painter, font, box, (numeric ? Qt::AlignTrailing : Qt::AlignLeading) | Qt::AlignVCenter, shown);
+    if (look.struck)
+        painter->fillRect(QStyle::alignedRect(option.direction,
+                                              (numeric ? Qt::AlignTrailing : Qt::AlignLeading) | Qt::AlignVCenter,
+                                              {theme::textWidth(font, shown), 1}, box.translated(0, 1)),
+                          painter->pen().color());
     painter->restore();
 }
 
@@ -93,7 +104,14 @@ QSize TableDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& in
     const theme::Theme& t = theme::of(m_view);
     const QString text = index.data(Qt::DisplayRole).toString();
     const QFontMetrics metrics(t.font(theme::Face::Medium));
-    return {std::min(420, metrics.horizontalAdvance(text) + 2 * kCellPad + 16), t.rowHeight()};
+    int height = t.rowHeight();
+    if (const auto look = m_view->m_cellStyle ? m_view->m_cellStyle(m_view->sourceIndex(index)) : CellStyle{};
+        look.wraps && !text.isEmpty()) {
+        const QFontMetrics own(t.font(look.face.value_or(theme::Face::Text)));
+        const QRect room(0, 0, m_view->columnWidth(index.column()) - 2 * kCellPad, 0);
+        height += own.boundingRect(room, Qt::TextWordWrap, text).height() - own.height();
+    }
+    return {std::min(420, metrics.horizontalAdvance(text) + 2 * kCellPad + 16), height};
 }
 
 bool TableDelegate::helpEvent(QHelpEvent* event, QAbstractItemView* view, const QStyleOptionViewItem& option, const QModelIndex& index) {

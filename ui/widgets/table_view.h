@@ -43,6 +43,8 @@ struct CellStyle {
     QList<double> spark = {};               ///< 0..1: painted as a small line instead of the text; NaN = gap
     std::optional<double> bar = {};         ///< 0..1: a bar behind the number
     QList<StackPart> stack = {};            ///< parts of a bar instead of the text; together at most 1
+    bool struck = false;                    ///< The text is struck out.
+    bool wraps = false; ///< The text takes several lines, in a table whose rows are resized to their contents.
 };
 
 class TableView : public QTableView {
