@@ -2,7 +2,7 @@ samsa_test(app_demo_test LABEL unit SOURCES settings_file_test.cpp shop_test.cpp
 
 if(TARGET app_desktop)
   samsa_test(app_desktop_test LABEL widgets SOURCES turn_probe_test.cpp LIBS app_desktop OWN_MAIN WIDGETS)
-  samsa_test(app_places_test LABEL widgets SOURCES time_places_test.cpp LIBS app_desktop WIDGETS)
+  samsa_test(app_places_test LABEL widgets SOURCES navigation_test.cpp time_places_test.cpp LIBS app_desktop WIDGETS)
   samsa_test(app_local_desk_test LABEL cluster TIMEOUT 180 SOURCES local_desk_test.cpp live_window_test.cpp LIBS app_desktop test_cluster_home WIDGETS)
   target_compile_definitions(app_local_desk_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
   target_compile_definitions(app_local_desk_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")

@@ -45,7 +45,7 @@ public:
 
     /// Clicks an entry of the sidebar, and then one of its sub-tabs.
     void open(const QString& page, const QString& subTab = {}) {
-        auto* list = named<QListView>("Clusters");
+        auto* list = named<QListView>("Pages and topics");
         const auto entry = waitUntil(page, [&] {
             const auto found =
                 list->model()->match(list->model()->index(0, 0), Qt::DisplayRole, page, 1, Qt::MatchExactly);

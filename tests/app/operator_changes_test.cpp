@@ -12,7 +12,7 @@ class OperatorChangesTest : public QObject, OperatorRig {
     /// Of a group that has read two of the five messages in orders.
     void resetOffsets(const QString& id, const QString& tool, const QString& described) {
         auto& user = *m_user;
-        user.open(u"Groups"_s);
+        user.open(u"Consumers"_s);
         UNTIL(group(id).members.isEmpty() && group(id).lag == 3);
         user.choose("Consumer groups", u"^%1\\|"_s.arg(id), {u"Reset offsets"_s});
         user.press(u"Show the plan"_s);
@@ -105,7 +105,7 @@ private slots:
                 return cluster().topics()->moving > 0 ? -1 : cluster().brokers()->find(id)->replicas;
             };
             const int before = held();
-            user.open(u"Brokers"_s);
+            user.open(u"Cluster"_s);
             user.select("Brokers", u"^%1\\|"_s.arg(id));
             user.press(u"Move partitions"_s);
             user.press(u"Show the plan"_s);
@@ -219,7 +219,7 @@ private slots:
     void deleteADeadGroup() {
         task([&](User& user) {
             commit(u"legacy"_s, 1);
-            user.open(u"Groups"_s);
+            user.open(u"Consumers"_s);
             user.choose("Consumer groups", uR"(^legacy\|)"_s, {u"Delete group"_s});
             user.confirm(u"legacy"_s);
             done();
@@ -233,7 +233,7 @@ private slots:
     void alertATeam() {
         task([&](User& user) {
             const tests::WebhookServer team;
-            user.open(u"Activity"_s);
+            user.press(u"Alerts"_s);
             user.press(u"Add recommended rules"_s);
             user.press(u"Set up webhook…"_s);
             user.fill({{"URL", team.url()}});

@@ -14,7 +14,7 @@ private slots:
 
     void whichGroupIsBehind() {
         task([&](User& user) {
-            user.open(u"Groups"_s);
+            user.open(u"Consumers"_s);
             const auto cells = user.row("Consumer groups", uR"(^billing\|classic\|empty\|0\|1\|3\|.*\d)"_s);
             done();
             agrees(u"consumer-groups @ --describe --group billing"_s,
@@ -94,7 +94,7 @@ private slots:
             UNTIL(m_raw->joinClassicGroup(u"workers"_s, "connect"));
             UNTIL(m_raw->joinConsumerGroup(u"modern"_s, u"orders"_s));
             QString listed = uR"((?s)\A(?=.*billing +Classic)(?=.*workers +Classic +connect)(?=.*modern +Consumer))"_s;
-            user.open(u"Groups"_s);
+            user.open(u"Consumers"_s);
             user.row("Consumer groups", uR"(^billing\|classic\|)"_s);
             user.row("Consumer groups", uR"(^workers\|connect\|.*no offsets\|.*Kafka Connect)"_s);
             user.row("Consumer groups", uR"(^modern\|consumer\|)"_s);
@@ -128,7 +128,7 @@ private slots:
             create(u"payments"_s);
             UNTIL(m_raw->initTransactions(u"payer"_s));
             UNTIL(m_raw->produce(u"payments"_s, m_nowMs - 7'200'000, 10, true)); // without telling the coordinator
-            user.open(u"Groups"_s, u"Transactions"_s);
+            user.open(u"Consumers"_s, u"Transactions"_s);
             user.row("Open transactions", uR"(\|hanging\|.*payments 0)"_s);
             done();
             const QString producer = user.row("Producers", u"payments"_s)[0];
@@ -144,7 +144,7 @@ private slots:
 
     void racksAndLogDirectories() {
         task([&](User& user) {
-            user.open(u"Brokers"_s);
+            user.open(u"Cluster"_s);
             user.showTab("Details", 0);
             const QString rack = user.row("Brokers", uR"(^2\|.*\|rack-2\|)"_s)[2];
             const QString path = user.row("Log directories", uR"(^2\|.*/data-2\|.*%)"_s)[1];
@@ -157,7 +157,7 @@ private slots:
 
     void versionsAndFeatureLevels() {
         task([&](User& user) {
-            user.open(u"Brokers"_s);
+            user.open(u"Cluster"_s);
             user.showTab("Details", 2);
             const QString version = user.row("Brokers", uR"(^1\|.*\|4\.\d\|)"_s)[3];
             const QString level = user.row("Features", uR"(^transaction.version\|\d)"_s)[1];
@@ -173,7 +173,7 @@ private slots:
 
     void isTheQuorumHealthy() {
         task([&](User& user) {
-            user.open(u"Brokers"_s);
+            user.open(u"Cluster"_s);
             user.showTab("Details", 1);
             UNTIL(user.rows("Controllers").filter(u"|voter|following|"_s).size() == 2);
             const QString leader = user.row("Controllers", u"active controller"_s)[0];
@@ -188,7 +188,7 @@ private slots:
             UNTIL(cluster().topics());
             create(u"fresh"_s);
             user.row("What happened", uR"(topic created\|fresh)"_s); // also when another client did it
-            user.open(u"Activity"_s, u"Audit log"_s);
+            user.open(u"History"_s);
             user.pick("Time", u"Last hour"_s);
             user.row("Changes", uR"(Create topic\|fresh\|.*kafka-topics.sh)"_s);
             done();

@@ -35,8 +35,7 @@ protected:
     }
     void goTo(const QString& words, const QString& kind) {
         m_desktop->key(u"ctrl+k"_s);
-        EXPECT(u"the palette is open"_s,
-               sight.over() == u"Go to anything or run a command"_s && sight.focusRole() == u"field"_s);
+        EXPECT(u"the palette is open"_s, sight.over() == u"Find anything"_s && sight.focusRole() == u"field"_s);
         m_desktop->type(words);
         EXPECT(u"the words are typed"_s, sight.all[u"focus"_s][u"value"_s].toString() == words);
         m_desktop->key(u"Return"_s);
@@ -112,8 +111,7 @@ protected:
     }
     void act(const QString& words, const QString& plan) {
         m_desktop->key(u"ctrl+shift+p"_s);
-        EXPECT(u"the palette is open"_s,
-               sight.over() == u"Go to anything or run a command"_s && sight.focusRole() == u"field"_s);
+        EXPECT(u"the palette is open"_s, sight.over() == u"Find anything"_s && sight.focusRole() == u"field"_s);
         m_desktop->type(words);
         EXPECT(u"the words are typed"_s, sight.all[u"focus"_s][u"value"_s].toString() == u'>' + words);
         m_desktop->key(u"Return"_s);

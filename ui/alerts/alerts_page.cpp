@@ -213,7 +213,7 @@ void AlertsPage::open(const shell::Location& place) {
 
 shell::PageHeader AlertsPage::header() const {
     shell::PageHeader header{
-        .title = tr("Activity"), .actions = {m_edit, m_silence, m_add}, .primary = m_add, .quiet = {m_edit}};
+        .title = tr("Alerts"), .actions = {m_edit, m_silence, m_add}, .primary = m_add, .quiet = {m_edit}};
     for (const auto& [status, text] :
          {std::pair(Status::Firing, tr("%1 firing")), std::pair(Status::Pending, tr("%1 pending")),
           std::pair(Status::Unknown, tr("%1 unknown"))})

@@ -191,7 +191,7 @@ models::Certainty ApplicationsPage::completeness() const {
 }
 
 shell::PageHeader ApplicationsPage::header() const {
-    shell::PageHeader header{tr("Groups")};
+    shell::PageHeader header{tr("Applications")};
     header.tools = m_search;
     header.quiet = {m_openTransactions, m_openGroup};
     header.actions = header.quiet + QList{m_reset};

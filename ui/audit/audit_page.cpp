@@ -423,7 +423,7 @@ void AuditPage::exportFile() {
 
 shell::PageHeader AuditPage::header() const {
     shell::PageHeader header;
-    header.title = tr("Activity");
+    header.title = tr("History");
     header.tools = m_search;
     header.actions = {m_copy, m_export, m_undo};
     header.quiet = {m_copy};

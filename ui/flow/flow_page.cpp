@@ -118,6 +118,16 @@ QLayout* FlowPage::makeBar() {
     connect(m_only, &widgets::SegmentedChoice::chosen, this,
             [this](int index) { setViewValue("only", index == 1 ? u"problems"_s : QString()); });
     bar->addWidget(m_only);
+    auto* look = new widgets::SegmentedChoice({tr("Map"), tr("List")}, this);
+    look->setAccessibleName(tr("How to show it"));
+    const int own = m_mode == Mode::Map ? 0 : 1;
+    look->setCurrent(own);
+    connect(look, &widgets::SegmentedChoice::chosen, this, [this, look, own](int index) {
+        look->setCurrent(own); // The other view is a page of its own.
+        if (index != own)
+            context().go({m_place.cluster, kindOf(index == 0 ? Mode::Map : Mode::List), {}, {}});
+    });
+    bar->addWidget(look);
     if (m_mode == Mode::Map) {
         m_map = new MapView(this);
         bar->addWidget(makeZoomButton());

@@ -441,7 +441,7 @@ shell::PageHeader GroupsPage::header() const {
     header.quiet = {m_delete};
     if (!m_place.name.isEmpty()) {
         header.title = m_place.name;
-        header.crumb = tr("Groups");
+        header.crumb = tr("Consumers");
         header.crumbLocation = {m_place.cluster, QStringLiteral("groups"), {}, {}};
         header.actions = {m_delete, m_access, m_openTopic, m_alert, m_reset};
         header.quiet = {m_delete, m_access};
@@ -460,7 +460,7 @@ shell::PageHeader GroupsPage::header() const {
             header.pills.append(pill);
         return header;
     }
-    header.title = tr("Groups");
+    header.title = tr("Consumers");
     header.tools = m_search;
     if (const auto groups = m_session->groups()) {
         // The sub-tab has the exact count, and "at least 0 groups" says nothing.

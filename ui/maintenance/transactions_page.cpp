@@ -118,7 +118,7 @@ void TransactionsPage::updateActions() {
 }
 
 shell::PageHeader TransactionsPage::header() const {
-    shell::PageHeader header{tr("Groups")};
+    shell::PageHeader header{tr("Transactions")};
     header.tools = m_search;
     header.actions = {m_abort};
     if (!hasContent())

@@ -129,7 +129,7 @@ void FieldTools::showMenu(const QPoint& at) {
     connect(m_tree->model(), &QAbstractItemModel::modelReset, menu, &QMenu::close);
     menu->addAction(tr("Find this value"), this, [this, place] { emit m_fields->findRequested(place); })
         ->setEnabled(FieldTree::canFind(item));
-    menu->addAction(tr("Follow this value"), this, [this, place] { emit m_fields->followRequested(place); })
+    menu->addAction(tr("Trace this value"), this, [this, place] { emit m_fields->followRequested(place); })
         ->setEnabled(FieldTree::canFind(item));
     menu->addAction(tr("Count by this field"), this, [this, place] { emit m_fields->countRequested(place); })
         ->setEnabled(FieldTree::canFind(item));

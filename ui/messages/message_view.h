@@ -76,6 +76,8 @@ public:
     [[nodiscard]] bool isColumnMasked(int column) const;
     /// Marks the column by which the page has sorted the rows; an empty ID marks none.
     void setSortMark(const QString& id, bool descending);
+    /// Highlights this text wherever a key, a header or a value shows it.
+    void setHighlight(const QString& text);
     /// The fields that the menu of columns offers.
     void setKnownFields(const QList<models::messages::FieldPath>& fields) { m_knownFields = fields; }
     void fillSortMenu(QMenu* menu);
@@ -198,6 +200,7 @@ private:
     };
     QHash<int, Measure> m_measures; ///< By column.
     QList<models::messages::FieldPath> m_knownFields;
+    QString m_highlight;
     QString m_sortId;
     bool m_descending = false;
     int m_zone = 0; ///< The time zone's generation when m_texts was filled.

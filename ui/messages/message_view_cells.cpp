@@ -269,6 +269,11 @@ int MessageView::columnUnder(int x) const {
     return -1;
 }
 
+void MessageView::setHighlight(const QString& text) {
+    m_highlight = text;
+    viewport()->update();
+}
+
 void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>& places) {
     const theme::Theme& theme = theme::of(this);
     const QFont mono = theme.font(theme::Face::Mono);
@@ -286,10 +291,18 @@ void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>
         painter.fillRect(
             QRect(places[column].left() - kEdgePad, line.bottom() - 1, places[column].width() + 2 * kEdgePad, 2),
             theme.accent);
-    const auto put = [&](const QRect& cell, const QString& text, const QColor& color, bool right) {
+    const auto put = [&](const QRect& cell, const QString& text, const QColor& color, bool right, bool isSearched) {
+        const QString shown = theme::elided(mono, text, Qt::ElideRight, cell.width());
+        const bool highlights = isSearched && !m_highlight.isEmpty() && !shown.isRightToLeft();
+        for (qsizetype at = highlights ? shown.indexOf(m_highlight) : -1; at >= 0;
+             at = shown.indexOf(m_highlight, at + m_highlight.size())) {
+            const int start = right ? cell.right() + 1 - theme::textWidth(mono, shown) : cell.left();
+            painter.fillRect(start + theme::textWidth(mono, shown.left(at)), cell.top() + 4,
+                             theme::textWidth(mono, m_highlight), cell.height() - 8,
+                             theme::mix(theme.warn, theme.panel, 0.25));
+        }
         painter.setPen(color);
-        theme::drawLine(&painter, mono, cell, (right ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter,
-                        theme::elided(mono, text, Qt::ElideRight, cell.width()));
+        theme::drawLine(&painter, mono, cell, (right ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter, shown);
     };
     QRect value = places[ValueColumn].isValid() ? places[ValueColumn].translated(0, y) : QRect();
     // A mark stays in sight. Without room for the value it stands at the edge, and cuts short the cell that it meets.
@@ -313,7 +326,11 @@ void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>
                            (!path.isEmpty() && MaskedFields::isMasked(record, path));
         const bool second =
             column == TimeColumn || column == DateColumn || column == OffsetColumn || column == HeadersColumn;
-        put(cell, cellText(row, column), faint ? theme.ink3 : second ? theme.ink2 : theme.ink, isRightAligned(column));
+        put(cell, cellText(row, column),
+            faint    ? theme.ink3
+            : second ? theme.ink2
+                     : theme.ink,
+            isRightAligned(column), column == KeyColumn || column == HeadersColumn || !path.isEmpty());
     }
     if (!pillText.isEmpty()) {
         const int drawn = widgets::drawPill(&painter, pill, pillText,
@@ -322,7 +339,7 @@ void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>
     }
     if (value.isValid())
         put(value, valueText(row), record.value && mark.isEmpty() && m_fields.isEmpty() ? theme.ink2 : theme.ink3,
-            false);
+            false, true);
 }
 
 void MessageView::paintHead(QPainter& painter, const QList<QRect>& places) {

@@ -56,7 +56,7 @@ void MessagesPage::makeSearchActions() {
                tr("Limit the time or the partitions, choose where to start, or add topics"),
                [this] { m_bar->showFilterMenu(); });
     addCommand("searchTopics"_L1, tr("Search more topics…"), {},
-               tr("Follow a customer or an order through several topics"),
+               tr("Search for a customer or an order in several topics"),
                [this] { m_bar->edit(query::Limit::Topics); });
     addCommand("searchStop"_L1, tr("Stop the search"), tr("Ctrl+."), tr("Stop the search. You can continue it later."),
                [this] { m_search.stop(); });

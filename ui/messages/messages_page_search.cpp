@@ -128,6 +128,7 @@ void MessagesPage::startSearch() {
                        m_showsOriginals && name == m_place.name});
     auto pattern = *m_query.pattern();
     pattern.setDecoders(topics.first().decoders);
+    m_found->setHighlight(m_query.kind == PatternKind::Text ? m_query.text : QString());
     m_search.setMasks(masks());
     m_search.start(m_session->config().client, topics, pattern, options);
     m_mode = Mode::Searching;

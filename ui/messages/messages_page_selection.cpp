@@ -78,7 +78,7 @@ void MessagesPage::addCellEntries(QMenu* menu, MessageView* view) {
         const QStringList place = view->columnAt(column).path;
         menu->addAction(tr("Show only %1").arg(cell), this, [this, place] { findValue(place, Filter::Keep); });
         menu->addAction(tr("Leave out %1").arg(cell), this, [this, place] { findValue(place, Filter::LeaveOut); });
-        menu->addAction(tr("Follow this value"), this, [this, place] { followValue(place); });
+        menu->addAction(tr("Trace this value"), this, [this, place] { followValue(place); });
     }
     menu->addSeparator();
 }
@@ -203,7 +203,7 @@ void MessagesPage::followValue(const QStringList& place) {
         },
         [this](const QString& id) {
             if (id.isEmpty())
-                return context().notify({tr("Only a text or a number can be followed."), theme::Tone::Warn});
+                return context().notify({tr("Only a text or a number can be traced."), theme::Tone::Warn});
             context().goInNewTab({m_place.cluster, u"trace"_s, {}, {{u"text"_s, id}, {u"do"_s, u"run"_s}}});
         });
 }

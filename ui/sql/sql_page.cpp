@@ -140,11 +140,14 @@ void SqlPage::addCommands() {
         place.cluster = m_place.cluster;
         context().goInNewTab(place);
     });
+    add(u"trace"_s, tr("Trace an ID"), tr("Search all topics for one ID"),
+        [this] { context().go({m_place.cluster, u"trace"_s, {}, {}}); });
     add(u"chart"_s, tr("Chart"), tr("Draw the numbers of the rows as bars"),
         [this] { m_rows->setChartWanted(m_actions[u"chart"_s]->isChecked()); });
     m_actions[u"chart"_s]->setCheckable(true);
-    add(u"replay"_s, tr("Replay all…"), tr("Send the messages of all shown rows again"), [this] { replayRows(false); });
-    add(u"replaySelected"_s, tr("Replay selected…"), tr("Send the messages of the selected rows again"),
+    add(u"replay"_s, tr("Send all again…"), tr("Send the messages of all shown rows again"),
+        [this] { replayRows(false); });
+    add(u"replaySelected"_s, tr("Send selected again…"), tr("Send the messages of the selected rows again"),
         [this] { replayRows(true); });
     add(u"examples"_s, tr("Examples"), tr("Start from a query for a common question"), [this] { showExamples(); });
 }
@@ -215,9 +218,10 @@ shell::Location SqlPage::location() const {
 
 shell::PageHeader SqlPage::header() const {
     return {.title = tr("SQL"),
-            .actions = {m_actions[u"open"_s], m_actions[u"export"_s], m_actions[u"stop"_s], m_actions[u"run"_s]},
+            .actions = {m_actions[u"trace"_s], m_actions[u"open"_s], m_actions[u"export"_s], m_actions[u"stop"_s],
+                        m_actions[u"run"_s]},
             .primary = m_actions[u"run"_s],
-            .quiet = {m_actions[u"open"_s], m_actions[u"export"_s]}};
+            .quiet = {m_actions[u"trace"_s], m_actions[u"open"_s], m_actions[u"export"_s]}};
 }
 
 QStringList SqlPage::status() const {

@@ -48,7 +48,7 @@ TracePage::TracePage(shell::PageContext& context, const models::session::Cluster
                                           u"value"_s, m_card))
     , m_stack(new widgets::StateStack(m_steps, m_card)) {
     m_run = context.actions().add({.id = u"trace.run"_s,
-                                   .text = tr("Follow"),
+                                   .text = tr("Trace"),
                                    .key = QKeySequence(u"Ctrl+Return"_s),
                                    .context = u"trace"_s,
                                    .explanation = tr("Search the topics for this ID"),
@@ -156,7 +156,7 @@ void TracePage::clear() {
         further->deleteLater();
     }
     m_stack->state()->showEmpty(
-        tr("Follow an ID through your topics"),
+        tr("Trace an ID through your topics"),
         tr("Samsa searches keys, headers and decoded values, and shows the messages in time order."), nullptr,
         u"search"_s);
     m_stack->showState();
@@ -220,7 +220,7 @@ void TracePage::showStory(const models::Result<Story>& story) {
     constexpr int kGap = 6;
     m_stop->setRefusal(tr("No search is running"));
     if (!story) {
-        m_stack->state()->showFailed(tr("The ID could not be followed"), shell::whatFailed(story.error()), {});
+        m_stack->state()->showFailed(tr("The ID could not be traced"), shell::whatFailed(story.error()), {});
         emit headerChanged();
         return;
     }
@@ -238,7 +238,7 @@ void TracePage::showStory(const models::Result<Story>& story) {
         m_further->setLayout(new widgets::FlowLayout(kGap));
         m_further->setContentsMargins(theme::kPad, kGap, theme::kPad, kGap);
         m_further->layout()->addWidget(
-            new widgets::PlainLabel(tr("Also follow"), m_further, theme::Face::Text, theme::Ink::Secondary));
+            new widgets::PlainLabel(tr("Also trace"), m_further, theme::Face::Text, theme::Ink::Secondary));
         for (const auto& [name, id] : story->further) {
             auto* follow =
                 widgets::localAction(m_further, QString(name + u' ' + id).replace(u'&', u"&&"_s), [this, next = id] {

@@ -244,7 +244,7 @@ shell::PageHeader TopicsPage::header() const {
         const auto favorites =
             std::ranges::count_if(m_favorites, [&](const auto& name) { return topics->find(name) != nullptr; });
         if (favorites > 0 && !m_place.view.contains(u"only"_s))
-            header.pills.append({tr("%Ln favorite(s)", nullptr, static_cast<int>(favorites)),
+            header.pills.append({tr("%Ln pinned", nullptr, static_cast<int>(favorites)),
                                  theme::Tone::Accent,
                                  {},
                                  {m_place.cluster, u"topics"_s, {}, {{u"only"_s, u"favorites"_s}}}});

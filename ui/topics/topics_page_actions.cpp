@@ -56,7 +56,7 @@ void TopicsPage::makeActions() {
                      [this, toggled] { toggled(u"internal"_s, m_internal); });
     m_grouped = add(u"grouped"_s, tr("Group by prefix"), {}, tr("Browse the topics by how their names begin"),
                     [this, toggled] { toggled(u"grouped"_s, m_grouped); });
-    m_favorite = add(u"favorite"_s, tr("Favorite"), {}, tr("Add the selected topics to your favorites, or remove them"),
+    m_favorite = add(u"favorite"_s, tr("Pin"), {}, tr("Keep the selected topics in the sidebar, or stop doing so"),
                      [this] { toggleFavorites(); });
     for (auto* action : {m_internal, m_grouped, m_favorite})
         action->setCheckable(true);
@@ -86,7 +86,7 @@ void TopicsPage::refreshActions() {
     emit headerChanged();
 }
 
-/// Favorites belong to the cluster, so another tab may have changed them.
+/// Pins belong to the cluster, so the sidebar or another tab may have changed them.
 void TopicsPage::loadFavorites() {
     const auto favorites = context().state(m_place, u"favorites"_s).toStringList();
     m_favorites = {favorites.begin(), favorites.end()};

@@ -9,6 +9,7 @@
 #include "ui/topics/topics_page.h"
 #include "ui/widgets/table_view.h"
 
+#include <QGuiApplication>
 #include <QHeaderView>
 #include <QJsonDocument>
 #include <QMenu>
@@ -92,10 +93,34 @@ void TopicsPage::setUpTable() {
         else
             context().go({m_place.cluster, u"messages"_s, name, {}});
     });
+    // A topic's name is a link. A click elsewhere in its row, or with Ctrl or Shift, only selects.
+    const auto linkAt = [](const QModelIndex& index) {
+        const QString name = index.data(TopicTableModel::TopicNameRole).toString();
+        return index.column() == TopicTableModel::NameColumn && !models::applications::isTopicFold(name) ? name
+                                                                                                         : QString();
+    };
+    connect(m_table, &QAbstractItemView::clicked, this, [this, linkAt](const QModelIndex& index) {
+        if (const QString name = linkAt(index);
+            !name.isEmpty() && QGuiApplication::keyboardModifiers() == Qt::NoModifier)
+            context().go({m_place.cluster, u"messages"_s, name, {}});
+    });
+    m_table->setMouseTracking(true);
+    connect(m_table, &QAbstractItemView::entered, this, [this, linkAt](const QModelIndex& index) {
+        m_table->viewport()->setCursor(linkAt(index).isEmpty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
+    });
+    connect(m_table, &QAbstractItemView::viewportEntered, m_table->viewport(), &QWidget::unsetCursor);
     connect(m_table, &widgets::TableView::stateChanged, this, [this] {
         context().setState(m_place, u"columns"_s, QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
     });
-    context().onTick(m_table, [this] { requestRetention(); });
+    context().onTick(m_table, [this] {
+        requestRetention();
+        const auto pinned = context().state(m_place, u"favorites"_s).toStringList();
+        if (QSet(pinned.begin(), pinned.end()) == m_favorites)
+            return;
+        loadFavorites();
+        m_table->viewport()->update();
+        refresh();
+    });
 }
 
 /// Names and warnings keep their room in a narrow window, and other columns are hidden instead.

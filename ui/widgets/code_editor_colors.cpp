@@ -29,11 +29,13 @@ const Language& protobuf() {
 
 const Language& sql() {
     static const Language language{
-        QStringLiteral("alter and as between by case cast changes connector create define delete describe drop else "
-                       "emit end exists explain extended final from full group having hopping if in inner insert into "
-                       "is join key left like limit list not null on or outer partition pause primary queries replace "
-                       "resume right select session set show stream streams table tables terminate then topic "
-                       "tumbling values when where window with within")
+        QStringLiteral(
+            "all alter and as asc between by case cast changes collate connector create cross define delete "
+            "desc describe distinct drop else emit end escape except exists explain extended false filter "
+            "final from full glob group having hopping if in inner insert intersect into is join key left "
+            "like limit list not null nulls on or order outer over partition pause primary queries recursive "
+            "regexp replace resume right select session set show stream streams table tables terminate then "
+            "topic true tumbling union using values when where window with within")
             .split(u' '),
         QStringLiteral("array bigint boolean bytes date decimal double int integer map string struct time timestamp "
                        "varchar")

@@ -127,6 +127,17 @@ private slots:
         QVERIFY(!stage.editor->document()->isUndoAvailable());
     }
 
+    void sqlColorsEveryWordOfAClause() {
+        EditorStage stage;
+        stage.editor->setSyntax(ui::widgets::Syntax::Sql);
+        stage.editor->setText(u"SELECT DISTINCT total FROM orders ORDER BY total DESC"_s);
+        stage.editor->grab();
+        QStringList colored;
+        for (const auto& range : stage.line(0).layout()->formats())
+            colored.append(stage.editor->text().mid(range.start, range.length));
+        QCOMPARE(colored.join(u' '), u"SELECT DISTINCT FROM ORDER BY DESC"_s);
+    }
+
     void whatIsTooLongIsKeptWhole() {
         EditorStage stage;
         const QString pasted(5'000'000, u'x');

@@ -77,6 +77,16 @@ private slots:
         m_window.append(records(10));
     }
 
+    void onlyTheMatchIsHighlighted() {
+        const auto cell = [this](int row) {
+            return m_view->viewport()->grab(m_view->cellRect(row, MessageView::KeyColumn)).toImage();
+        };
+        const QImage other = cell(1), match = cell(2);
+        m_view->setHighlight(QStringLiteral("k2"));
+        QCOMPARE(cell(1), other);
+        QVERIFY(cell(2) != match);
+    }
+
     void scrollingByOneRowRepaintsLittleAndLeavesNoTrace() {
         m_window.clear();
         m_window.append(records(200));

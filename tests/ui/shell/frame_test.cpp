@@ -4,6 +4,7 @@
 #include "tests/ui/shell/shell_rig.h"
 #include "ui/shell/band.h"
 #include "ui/shell/header_bar.h"
+#include "ui/shell/status_bar.h"
 #include "ui/shell/tab_strip.h"
 #include "ui/shell/task_list.h"
 #include "ui/theme/style.h"
@@ -69,9 +70,8 @@ private slots:
         QTRY_VERIFY(!sidebar->isVisible());
         rig.press(Qt::Key_0, Qt::AltModifier);
         QVERIFY(sidebar->isVisible() && sidebar->list()->hasFocus());
-        QTest::keyClick(sidebar->list(), Qt::Key_Down);
         QTest::keyClick(sidebar->list(), Qt::Key_Return);
-        QCOMPARE(rig.window->place().cluster, u"prod"_s);
+        QCOMPARE(rig.page()->opens, 2);
         QVERIFY(!sidebar->isVisible());
     }
 
@@ -86,7 +86,11 @@ private slots:
         QVERIFY(menu != nullptr);
         QCOMPARE(menu->actions().last()->text(), u"Quit"_s);
         QVERIFY(menu->actions().at(menu->actions().size() - 2)->isSeparator());
+        for (const auto* id : {u"help.show", u"help.about"})
+            QVERIFY(menu->actions().contains(rig.actions->find(QString::fromUtf16(id))));
         menu->close();
+        rig.press(Qt::Key_F1, Qt::NoModifier);
+        QCOMPARE(rig.window->findChild<ui::widgets::Dialog*>()->accessibleName(), u"Help"_s);
     }
 
     void altAndADigitCountOnlyListedPages() {
@@ -138,21 +142,60 @@ private slots:
         QCOMPARE(rig.page()->runs, 1);
     }
 
-    void aLowSidebarStillShowsProduction() {
+    void theFocusReturnsToThePageWhenItsControlGoes() {
         Rig rig;
-        auto sections = rig.window->sections();
-        auto& clusters = sections.first().clusters;
-        for (int i = 1; i < 19; ++i)
-            clusters.first().places.append({{u"dev"_s, u"page-%1"_s.arg(i), {}, {}}, u"Page"_s, {}});
-        for (int i = 0; i < 9; ++i)
-            clusters.insert(1,
-                            {.key = QString::number(i), .name = u"test"_s, .note = {}, .stateText = {}, .places = {}});
-        rig.window->setSidebar(sections);
         rig.window->go(Rig::at("dev", "overview"));
-        rig.window->resize(1024, 700);
-        const auto* list = qobject_cast<QAbstractItemView*>(rig.window->findChild<ui::shell::Sidebar*>()->list());
-        const auto prod = list->model()->match(list->model()->index(0, 0), Qt::DisplayRole, u"prod"_s).value(0);
-        QTRY_VERIFY(list->height() < 600 && list->rect().contains(list->visualRect(prod)));
+        auto* create = new QPushButton(u"Create"_s, rig.page());
+        create->show();
+        create->setFocus();
+        create->hide();
+        QTRY_VERIFY(rig.page()->hasFocus());
+
+        create->show();
+        create->setFocus();
+        auto* dialog = new ui::widgets::Dialog(u"Create"_s, {}, rig.page());
+        dialog->open();
+        create->hide();
+        dialog->dismiss();
+        QTRY_VERIFY(rig.page()->hasFocus());
+    }
+
+    void theRestOfADoubleClickDoesNotReachTheNextPage() {
+        Rig rig;
+        int presses = 0;
+        const auto addButton = [&rig] {
+            auto* button = new QPushButton(rig.page());
+            button->setGeometry(10, 10, 100, 30);
+            button->show();
+            return button;
+        };
+        rig.window->go(Rig::at("dev", "send"));
+        auto* second = addButton();
+        connect(second, &QPushButton::pressed, this, [&presses] { ++presses; });
+        rig.window->go(Rig::at("dev", "overview"));
+        auto* first = addButton();
+        connect(first, &QPushButton::clicked, this, [&rig] { rig.window->go(Rig::at("dev", "send")); });
+        const QPoint at = first->mapTo(rig.window.get(), first->rect().center());
+        QTest::mouseDClick(rig.window->windowHandle(), Qt::LeftButton, {}, at);
+        QCOMPARE(rig.window->place().kind, u"send"_s);
+        QCOMPARE(presses, 0);
+        QTest::mouseClick(rig.window->windowHandle(), Qt::LeftButton, {}, at);
+        QCOMPARE(presses, 1);
+    }
+
+    void aNoticeLeadsToItsResultAndKeepsItsUndo() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "overview"));
+        const auto topic = Rig::at("dev", "messages", "orders");
+        const ui::shell::Notice created{u"Created"_s, {}, u"Undo"_s, [] {}, u"dev"_s, u"Open topic"_s, topic};
+        rig.window->notify(created);
+        const QRect bar = rig.window->findChild<ui::shell::StatusBar*>()->geometry();
+        QVERIFY(bar.adjusted(0, 1, 0, 0).contains(rig.window->findChild<ui::widgets::NoticeBar*>()->geometry()));
+        rig.button(u"Open topic"_s)->click();
+        QCOMPARE(rig.window->place(), topic);
+        QVERIFY(rig.button(u"Undo"_s) != nullptr);
+        rig.window->notify(created);
+        QVERIFY(rig.button(u"Open topic"_s) == nullptr);
     }
 
     void theSidebarShowsACountWholeOrInItsTooltip() {

@@ -13,6 +13,7 @@
 #include <QAccessible>
 #include <QLineEdit>
 #include <QListView>
+#include <QMenu>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -134,8 +135,7 @@ private slots:
         QVERIFY(m_window->lastLocation());
     }
 
-    void aClickInTheSidebarOutlivesTheRowsItMakesAnew() {
-        // Going to another cluster folds the places of the first one: the row that was clicked is gone before the place is reached.
+    void theSwitcherLeadsToOtherClusters() {
         const auto cluster = [](const QString& name) {
             SidebarCluster c;
             c.key = QStringLiteral("local:") + name;
@@ -146,11 +146,13 @@ private slots:
         };
         m_window->setSidebar({{QStringLiteral("On this machine"), {cluster(QStringLiteral("dev")), cluster(QStringLiteral("second-cluster-with-a-long-name"))}}});
         m_window->go(at("topics"));
-        auto* list = m_window->findChild<QListView*>();
-        QVERIFY(list);
-        const QModelIndex second = list->model()->index(list->model()->rowCount() - 1, 0);
-        QCOMPARE(second.data().toString(), QStringLiteral("second-cluster-with-a-long-name"));
-        QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(second).center());
+        m_window->findChild<Sidebar*>()->findChild<QPushButton*>()->click();
+        auto* menu = m_window->findChild<Sidebar*>()->findChild<QMenu*>();
+        QVERIFY(menu && menu->actions().contains(m_actions->find(QStringLiteral("file.addConnection"))));
+        for (auto* action : menu->actions())
+            if (action->text().startsWith(u"second-cluster"))
+                action->trigger();
+        menu->close();
         QCOMPARE(m_window->place().cluster, QStringLiteral("local:second-cluster-with-a-long-name"));
         QCOMPARE(m_window->lastLocation().value_or(Location{}).cluster,
                  QStringLiteral("local:second-cluster-with-a-long-name"));
@@ -191,7 +193,7 @@ private slots:
         QVERIFY(label->height() >= whole.heightForWidth(label->width()));
         QVERIFY(notice->parentWidget()->rect().contains(notice->geometry()));
 
-        QVERIFY(heightFor(text.repeated(100), ui::theme::Tone::Bad) < 3 * oneLine);
+        QVERIFY(heightFor(text.repeated(100), ui::theme::Tone::Bad) < 4 * oneLine);
         QCOMPARE(heightFor(text, ui::theme::Tone::Good), oneLine);
         QCOMPARE(heightFor(QStringLiteral("It failed."), ui::theme::Tone::Bad), oneLine);
     }

@@ -27,7 +27,7 @@ public:
         ++opens;
     }
     [[nodiscard]] ui::shell::PageHeader header() const override {
-        return {.title = m_place.name.isEmpty() ? m_kind : m_place.name};
+        return {.title = m_place.name.isEmpty() ? m_kind : m_place.name, .crumb = crumb};
     }
     [[nodiscard]] ui::shell::Location location() const override { return m_place; }
     [[nodiscard]] QString tabTitle() const override { return m_place.view.value(u"text"_qs); }
@@ -38,6 +38,7 @@ public:
         emit headerChanged();
     }
     using Page::context;
+    QString crumb;
     int runs = 0;
     int ticks = 0;
     int opens = 0;

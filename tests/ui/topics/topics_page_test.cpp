@@ -70,6 +70,24 @@ private slots:
         m_session.reset();
     }
 
+    void aClickOnItsNameOpensATopic() {
+        session::TopicsSnapshot topics;
+        topics.topics.emplace_back().name = u"orders"_s;
+        SessionFiller::setState(*m_session, session::SessionState::Connected);
+        SessionFiller::show(*m_session, {}, topics, {}, 1);
+        m_page->open({u"payments"_s, u"topics"_s, {}, {}});
+        QTRY_COMPARE(list()->shownCount(), 1);
+        const auto click = [this](int column, Qt::KeyboardModifiers keys) {
+            QTest::mouseClick(list()->viewport(), Qt::LeftButton, keys,
+                              list()->visualRect(list()->model()->index(0, column)).center());
+        };
+        click(models::topics::TopicTableModel::StateColumn, {});
+        click(models::topics::TopicTableModel::NameColumn, Qt::ShiftModifier);
+        QVERIFY(m_context->went.isEmpty());
+        click(models::topics::TopicTableModel::NameColumn, {});
+        QCOMPARE(m_context->went.toText(), u"samsa:payments/messages/orders"_s);
+    }
+
     void aWarningLeadsToItsTopics() {
         session::TopicsSnapshot topics;
         for (const auto& name : {u"healthy"_s, u"ill"_s}) {
