@@ -94,14 +94,12 @@ QList<shell::PageSpec> pageSpecs(Services& services, const std::function<BytesVi
                          services.masks(session->key()), makeBytesView},
                         parent);
         };
-        return shell::PageSpec{
-            .kind = kind,
-            .title = {},
-            .make = shell::clusterPage(services, withTools),
-            .icon = u"experiments"_s,
-            .subTab = subTab,
-            .isListed = [](const QString& cluster) { return !Services::localName(cluster).isEmpty(); },
-            .needsConnection = false};
+        return shell::PageSpec{.kind = kind,
+                               .title = {},
+                               .make = shell::clusterPage(services, withTools),
+                               .icon = u"experiments"_s,
+                               .subTab = subTab,
+                               .needsConnection = false};
     };
     const auto page = []<class T>(std::type_identity<T>) -> Make {
         return [](shell::PageContext& context, const LabTools& tools, QWidget* parent) {
@@ -120,6 +118,7 @@ QList<shell::PageSpec> pageSpecs(Services& services, const std::function<BytesVi
     live.title = ExperimentsPage::tr("Lab");
     live.section = shell::Section::Cluster;
     live.count = std::bind_front(faultCount, std::ref(services));
+    live.isListed = [](const QString& cluster) { return !Services::localName(cluster).isEmpty(); };
     live.countWarns = true;
     live.keywords = u"chaos faults latency outage"_s;
     live.commands = {{u"experiments.fault"_s, LabPage::tr("Add fault")},

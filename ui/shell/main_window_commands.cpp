@@ -80,7 +80,7 @@ void MainWindow::makeGoActions() {
     for (const PageSpec& spec : m_pages.entries())
         if (spec.title.isEmpty() && !spec.subTab.title.isEmpty() && spec.subTab.family != kTopicFamily &&
             !repeatsSubTab(m_pages, spec))
-            addPlace(spec, u"none"_s);
+            addPlace(spec, spec.isListed ? u"go"_s : u"none"_s); // A page may be opened to set it up.
     add(u"go.sidebar"_s, tr("Focus the sidebar"), Qt::ALT | Qt::Key_0, 3, [this] {
         setDrawerOpen(true);
         m_sidebar->list()->setFocus(Qt::ShortcutFocusReason);
