@@ -105,13 +105,14 @@ QString axisLabel(double value, const ValueScale& scale, Unit unit, const QLocal
     const double base = isChinese ? 10'000 : 1000;
     std::size_t power = 0;
     double factor = 1;
-    while (power + 1 < units.size() && scale.top >= factor * base) {
+    // Counts are written out as long as the axis has room for their digits.
+    const bool isShortened = isBytes(unit) || scale.top >= 1'000'000;
+    while (isShortened && power + 1 < units.size() && value >= factor * base) {
         factor *= base;
         ++power;
     }
-    const double step = scale.step / factor;
     int decimals = 0;
-    for (double scaled = step; decimals < 3 && std::abs(scaled - std::round(scaled)) > 1e-6; scaled *= 10)
+    for (double scaled = value / factor; decimals < 3 && std::abs(scaled - std::round(scaled)) > 1e-6; scaled *= 10)
         ++decimals;
     const QString number = locale.toString(value / factor, 'f', decimals);
     const QString suffix = QString::fromUtf8(units[power]);

@@ -45,7 +45,7 @@ struct ValueScale {
 /// The smallest round scale that holds `highest`. `before` stays while it is not more than twice too large, so that the axis does not jump.
 ValueScale scaleFor(double highest, Unit unit, const ValueScale& before = {0, 0});
 
-/// "2.4 k", "1.2 MB/s", "0": every label of one axis in the same power of a thousand, that of `scale.top`.
+/// "750", "6,000", "1.2 M", "750 kB/s". A label has the unit of its own value, so it is never a fraction of a unit.
 QString axisLabel(double value, const ValueScale& scale, Unit unit, const QLocale& locale = QLocale());
 /// "2,431/s", "3.1 MB/s", "48,204"; an en dash for NaN.
 QString valueText(double value, Unit unit, const QLocale& locale = QLocale());

@@ -13,8 +13,9 @@ void TimeAxis::tick(qint64 nowMs) {
     if (m_live) {
         m_endMs = nowMs;
         if (!m_spanChosen) {
-            const qint64 age = m_startMs > 0 ? nowMs - m_startMs : kSpanAtFirstMs;
-            m_spanMs = age < 60'000 ? 60'000 : age < 120'000 ? 120'000 : m_defaultSpanMs;
+            constexpr qint64 kYoungestSpanMs = 3000;
+            const qint64 age = m_startMs > 0 ? nowMs - m_startMs : m_defaultSpanMs;
+            m_spanMs = std::min(std::max(age, kYoungestSpanMs), m_defaultSpanMs);
         }
     }
     emit moved();
@@ -47,7 +48,8 @@ void TimeAxis::setDefaultSpan(qint64 spanMs) {
 void TimeAxis::zoom(double factor, qint64 aroundMs) {
     const qint64 before = m_spanMs;
     m_spanChosen = true;
-    m_spanMs = std::clamp(static_cast<qint64>(std::llround(static_cast<double>(m_spanMs) * factor)), kSpanMinMs, kSpanMaxMs);
+    m_spanMs = std::clamp(static_cast<qint64>(std::llround(static_cast<double>(m_spanMs) * factor)),
+                          std::min(kSpanMinMs, before), kSpanMaxMs);
     if (!m_live && before > 0) {
         const double share = static_cast<double>(m_endMs - aroundMs) / static_cast<double>(before);
         m_endMs = std::min(m_nowMs, aroundMs + static_cast<qint64>(share * static_cast<double>(m_spanMs)));

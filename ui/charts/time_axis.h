@@ -13,7 +13,7 @@ class TimeAxis : public QObject {
 public:
     explicit TimeAxis(QObject* parent = nullptr);
 
-    /// Nothing was measured before; a live axis that nobody zoomed shows one or two minutes at first, so that a young chart is not empty.
+    /// Nothing was measured before. A live axis that nobody zoomed starts there, so a young chart uses its whole width.
     void setDataStart(qint64 startMs) { m_startMs = startMs; }
     /// The present moves on; live charts follow. Wall clock, milliseconds.
     void tick(qint64 nowMs);

@@ -205,10 +205,11 @@ void TimeChart::follow() {
     if (!isVisible() || !m_axis)
         return;
     const auto cut = alignedCut(m_axis->fromMs(), m_axis->toMs(), std::max(16, m_plot->plotRect().width()));
-    if (m_axis->spanMs() == m_spanMs && cut.toMs >= m_cut.toMs) {
+    const qint64 since = m_axis->nowMs() - m_drawnMs;
+    const bool hasGrown = since > 0 && m_axis->spanMs() - m_spanMs == since; // A young axis grows with the clock.
+    if (hasGrown || (m_axis->spanMs() == m_spanMs && cut.toMs >= m_cut.toMs)) {
         if (cut.toMs == m_cut.toMs && !m_hasNewSamples)
             return;
-        const qint64 since = m_axis->nowMs() - m_drawnMs;
         if (m_axis->isLive() && since >= 0 &&
             (since < kDrawEveryMs - 50 || (m_level && since < kLevelEveryMs && newest() == m_newest)))
             return;

@@ -80,8 +80,12 @@ private slots:
 
     void labelsCarryTheirUnit() {
         const QLocale c(QLocale::English, QLocale::UnitedStates);
-        QCOMPARE(axisLabel(3200, {3200, 800}, Unit::MessagesPerSecond, c), QStringLiteral("3.2 k"));
-        QCOMPARE(axisLabel(800, {3200, 800}, Unit::MessagesPerSecond, c), QStringLiteral("0.8 k"));
+        QCOMPARE(axisLabel(3200, {3200, 800}, Unit::MessagesPerSecond, c), QStringLiteral("3,200"));
+        QCOMPARE(axisLabel(800, {3200, 800}, Unit::MessagesPerSecond, c), QStringLiteral("800"));
+        QCOMPARE(axisLabel(750, {3000, 750}, Unit::Messages, c), QStringLiteral("750"));
+        QCOMPARE(axisLabel(0.75, {1, 0.25}, Unit::MessagesPerSecond, c), QStringLiteral("0.75"));
+        QCOMPARE(axisLabel(4e5, {1.6e6, 4e5}, Unit::Messages, c), QStringLiteral("400 k"));
+        QCOMPARE(axisLabel(750, {3000, 750}, Unit::BytesPerSecond, c), QStringLiteral("750 B/s"));
         QCOMPARE(axisLabel(0, {3200, 800}, Unit::MessagesPerSecond, c), QStringLiteral("0"));
         QCOMPARE(axisLabel(3, {4, 1}, Unit::Messages, c), QStringLiteral("3"));
         QCOMPARE(axisLabel(1.2e6, {1.6e6, 4e5}, Unit::BytesPerSecond, c), QStringLiteral("1.2 MB/s"));
@@ -122,6 +126,21 @@ private slots:
         QCOMPARE(axis.spanMs(), TimeAxis::kSpanMinMs);
         axis.reset();
         QCOMPARE(axis.spanMs(), TimeAxis::kSpanAtFirstMs);
+    }
+
+    void aYoungAxisSpansOnlyWhatWasMeasured() {
+        constexpr qint64 kStart = 1'000'000'000;
+        TimeAxis axis;
+        axis.setDataStart(kStart);
+        for (const qint64 age : {4000, 17'250, 61'000, 299'000}) {
+            axis.tick(kStart + age);
+            QCOMPARE(axis.fromMs(), kStart);
+        }
+        axis.tick(kStart + 900'000);
+        QCOMPARE(axis.spanMs(), TimeAxis::kSpanAtFirstMs);
+        axis.tick(kStart + 8000);
+        axis.zoom(0.5, axis.toMs());
+        QCOMPARE(axis.spanMs(), 8000); // Zooming in does not show more.
     }
 
     void momentsOfAnotherDaySayWhich() {
