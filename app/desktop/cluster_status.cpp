@@ -1,6 +1,8 @@
 #include "app/desktop/cluster_status.h"
 
 #include "models/base/format.h"
+#include "ui/overview/page_specs.h"
+#include "ui/overview/problem_watch.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/sidebar_health.h"
 #include "ui/shell/unreachable.h"
@@ -118,6 +120,8 @@ QList<ui::shell::SidebarSection> sidebarSections(Services& services, const ui::s
         for (SidebarCluster& row : section.clusters) {
             if (const auto* session = services.session(row.key); session != nullptr && session->isProtected())
                 row.lockIcon = session->isReadOnly() ? u"lock"_s : u"unlock"_s;
+            if (const auto* watch = row.off ? nullptr : ui::overview::problemWatch(services, row.key))
+                ui::overview::showProblems(row, watch->attention().problems);
             for (const auto* entry : entries)
                 if (const auto* page = pages.listedPageOf(*entry, row.key))
                     row.places.append(sidebarEntry(pages, *entry, {row.key, page->kind, {}, {}}));

@@ -77,7 +77,7 @@ QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& serv
 } // namespace
 
 void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services) {
-    pages.addAll(ui::overview::pageSpecs(services, std::bind_front(ui::connect::watchConnectors, std::ref(services))));
+    pages.addAll(ui::overview::pageSpecs(services));
     pages.addAll(ui::topics::pageSpecs(services));
     pages.addAll(ui::messages::pageSpecs(services));
     pages.addAll(ui::groups::pageSpecs(services));

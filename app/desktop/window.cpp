@@ -4,6 +4,8 @@
 #include "app/desktop/find_anything.h"
 #include "app/desktop/schema_drop.h"
 #include "models/maintenance/throttle_cleaner.h"
+#include "ui/overview/page_specs.h"
+#include "ui/overview/problem_watch.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/tab.h"
 #include "ui/widgets/dialog.h"
@@ -311,6 +313,8 @@ bool Window::showsAlertsOf(const QString& key) const {
 
 void Window::refreshSidebar() {
     refreshConnectAction();
+    if (auto* problems = ui::overview::problemWatch(m_services, m_main->place().cluster))
+        problems->poll(); // The sidebar counts the problems of this cluster only.
     m_main->setSidebar(sidebarSections(m_services, m_pages));
 }
 

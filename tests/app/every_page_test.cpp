@@ -121,8 +121,8 @@ private slots:
             rig.connectTo(key);
             rig.main().go({key, u"overview"_s, {}, {}});
             UNTIL(rig.services().session(key)->health().level == models::session::HealthLevel::Good);
-            UNTIL(rig.main().page()->header().pills.value(0).toolTip.contains(u"solo"));
-            UNTIL(std::ranges::count(rig.main().page()->header().pills, Tone::Good, &ui::shell::Pill::tone) == 0);
+            UNTIL(tests::CountingUser::has(rig.text(), u"^Broker . reports lost messages: .*solo"_s));
+            REQUIRE(!rig.text().contains(u"Nothing needs attention"));
         });
     }
 

@@ -105,6 +105,21 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(cluster()->groups()->groups.size(), 2, kWaitMs);
     }
 
+    void theSidebarCountsProblemsWhileAnotherPageIsShown() {
+        m_desk->main().go({m_key, u"topics"_s, {}, {}});
+        QVERIFY(apply(models::topics::CreateTopic{{u"prices.DLT"_s, 1, 1, {}}}));
+        QVERIFY(apply(models::replay::ProduceMessage{
+            u"prices.DLT"_s,
+            0,
+            "tea",
+            "3",
+            {{"__connect.errors.topic", "prices"}, {"__connect.errors.exception.class.name", "Error"}}}));
+        const auto row = [this] { return *m_desk->main().findChild<ui::shell::Sidebar*>()->cluster(m_key); };
+        QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count(row().problems, u"1 failed"_s, &ui::shell::Problem::badge), 1,
+                                  kWaitMs);
+        QVERIFY(row().tone != ui::theme::Tone::Good);
+    }
+
     void thePaletteFindsTheCommandsOfOtherPages() {
         const auto fromOverview = [this](const QString& words) {
             m_desk->main().go({m_key, u"overview"_s, {}, {}});

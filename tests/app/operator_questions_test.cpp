@@ -56,8 +56,9 @@ private slots:
 
             startOver();
             onBroker(broker::cluster::Action::StopNode, replicas[1]);
-            user.read(u"1 broker (is )?(down|stopped)"_s);
-            user.follow(u"1 of 2 replicas"_s);
+            user.read(u"^Broker %1 is down"_s.arg(replicas[1]));
+            user.read(u"^Replicas are out of sync in"_s);
+            user.press(u"Show topics"_s);
             user.row("Topics", uR"(^big\|.*1 under-replicated partition)"_s);
             done();
             agrees(u"topics @ --describe --under-replicated-partitions"_s,
@@ -187,7 +188,7 @@ private slots:
         task([&](User& user) {
             UNTIL(cluster().topics());
             create(u"fresh"_s);
-            user.row("What happened", uR"(topic created\|fresh)"_s); // also when another client did it
+            user.row("Recent events", uR"(topic created\|fresh)"_s); // also when another client did it
             user.open(u"History"_s);
             user.pick("Time", u"Last hour"_s);
             user.row("Changes", uR"(Create topic\|fresh\|.*kafka-topics.sh)"_s);

@@ -29,9 +29,13 @@ QString lastName() {
     return last;
 }
 
-QString cardText(const Sight& sight, int broker) { return sight.find(u"group"_s, u"^Broker %1$"_s.arg(broker))[u"description"_s].toString(); }
-/// The card of one of them says that it leads the quorum, once that is known, in place of that it is up.
-bool isUp(const Sight& sight, int broker) { return cardText(sight, broker).startsWith(u"up,"_s) || cardText(sight, broker).startsWith(u"quorum leader,"_s); }
+/// The cells of a broker's line on the overview.
+QStringList brokerLine(const Sight& sight, int broker) {
+    return sight.row(u"Brokers"_s, u"Broker %1"_s.arg(broker));
+}
+bool isUp(const Sight& sight, int broker) {
+    return brokerLine(sight, broker).value(1).startsWith(u"up"_s);
+}
 
 /// The number of messages of a topic as the table of topics says it.
 qint64 messagesOf(const Sight& sight, const QString& topic) {
@@ -79,12 +83,13 @@ class StoryTest : public QObject, tests::StoryHands {
 
     void aBrokerDies() {
         m_desktop->key(u"F6"_s);
-        EXPECT(u"a broker's card has the keyboard"_s, sight.focusName() == u"Broker 1"_s);
-        m_desktop->key(u"Right"_s);
-        EXPECT(u"the next card has it"_s, sight.focusName() == u"Broker 2"_s);
+        EXPECT(u"the brokers have the keyboard"_s, sight.focusName() == u"Brokers"_s);
+        pressUntil(u"Down"_s, u"Broker 2"_s, [](const Sight& sight) { return sight.chosen(u"Brokers"_s); });
         m_desktop->key(u"ctrl+shift+k"_s); // it can be undone, so nobody is asked
-        EXPECT(u"its card says so, and that it leads nothing"_s, cardText(sight, 2).contains(u"leads 0"_s) && !isUp(sight, 2), 30'000);
-        EXPECT(u"leadership moved, and the window tells it"_s, sight.says(u"leader"_s) && sight.count(u"What happened"_s) > 0);
+        EXPECT(u"its line says so, and that it leads nothing"_s,
+               brokerLine(sight, 2).value(4) == u"0" && !isUp(sight, 2), 30'000);
+        EXPECT(u"it needs attention, and the events tell the story"_s,
+               sight.says(u"^Broker 2 is down"_s) && sight.count(u"Recent events"_s) > 0);
         goTo(u"topics"_s, u"topics"_s);
         EXPECT(u"partitions are short of replicas"_s,
                sight.row(u"Topics"_s, u"orders"_s).join(u' ').contains(u"under-replicated"_s), 30'000);
@@ -92,7 +97,8 @@ class StoryTest : public QObject, tests::StoryHands {
         EXPECT(u"messages go on coming"_s, messagesOf(sight, u"orders"_s) > before + kRate / 2, 30'000);
         goTo(u"overview"_s, u"overview"_s);
         m_desktop->key(u"F6"_s);
-        EXPECT(u"the card of the dead broker has the keyboard"_s, sight.focusName() == u"Broker 2"_s);
+        EXPECT(u"the dead broker is still selected"_s,
+               sight.focusName() == u"Brokers"_s && sight.chosen(u"Brokers"_s) == u"Broker 2"_s);
         m_desktop->key(u"ctrl+shift+b"_s);
         EXPECT(u"it is back"_s, isUp(sight, 2), 60'000);
         goTo(u"topics"_s, u"topics"_s);
@@ -164,10 +170,10 @@ class StoryTest : public QObject, tests::StoryHands {
     void aBrokerHangs() {
         goTo(u"overview"_s, u"overview"_s);
         m_desktop->key(u"F6"_s);
-        EXPECT(u"a broker's card has the keyboard"_s, sight.focusName().startsWith(u"Broker"_s));
-        const QString broker = m_desktop->look().focusName().section(u' ', 1);
+        EXPECT(u"a broker is selected"_s, !sight.chosen(u"Brokers"_s).isEmpty());
+        const QString broker = m_desktop->look().chosen(u"Brokers"_s).section(u' ', 1);
         act(u"pause broker"_s, {});
-        EXPECT(u"it hangs"_s, cardText(sight, broker.toInt()).contains(u"paused"_s), 30'000);
+        EXPECT(u"it hangs"_s, brokerLine(sight, broker.toInt()).value(1).contains(u"paused"_s), 30'000);
         for (const auto& place : {u"topics"_s, u"groups"_s, u"messages"_s, u"overview"_s}) {
             goTo(place, place);
             const QJsonObject before = m_desktop->look().all;

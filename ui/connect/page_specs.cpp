@@ -1,6 +1,6 @@
 #include "ui/connect/page_specs.h"
 
-#include "ui/connect/connector_feed.h"
+#include "models/connect/connect_settings.h"
 #include "ui/connect/connectors_page.h"
 #include "ui/connect/sidebar_count.h"
 
@@ -20,33 +20,6 @@ SidebarCount* sidebarCount(models::workbench::Services& services, QObject* sessi
 }
 
 } // namespace
-
-shell::Pill watchConnectors(models::workbench::Services& services, const QString& cluster) {
-    auto* session = services.session(cluster);
-    auto* changes = services.changes(cluster);
-    if (session == nullptr || changes == nullptr || session->state() == models::session::SessionState::Idle)
-        return {};
-    auto* feed = changes->findChild<ConnectorFeed*>(QString(), Qt::FindDirectChildrenOnly);
-    if (feed == nullptr) {
-        feed = new ConnectorFeed(changes, changes);
-        auto* count = sidebarCount(services, session);
-        QObject::connect(feed, &ConnectorFeed::changed, count, [feed, count] { count->setText(feed->countText()); });
-    }
-    feed->setClusters(models::connect::connectClustersOf(session->config().client));
-    feed->poll();
-    if (const int failed = feed->failedCount(); failed > 0)
-        return {ConnectorsPage::tr("%n connector(s) failed", nullptr, failed),
-                theme::Tone::Bad,
-                {},
-                {cluster, kConnectorsKind, {}, {}}};
-    for (const auto& source : feed->sources())
-        if (source.error)
-            return {troubleText(source.cluster.name, *source.error),
-                    theme::Tone::Warn,
-                    source.error->why,
-                    {cluster, kConnectorsKind, {}, {}}};
-    return {};
-}
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {

@@ -1,5 +1,6 @@
 #pragma once
-// What one card says: Kafka's view of a broker joined with what the supervisor of a local cluster sees of its process. Pure.
+// What one line of the table says: Kafka's view of a broker joined with what the supervisor of a local cluster sees of
+// its process. Pure.
 
 #include "models/localcluster/local_cluster_service.h"
 #include "models/session/snapshots.h"

@@ -8,7 +8,6 @@
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/label.h"
-#include "ui/widgets/pill.h"
 
 #include <QActionGroup>
 #include <QMenu>
@@ -137,19 +136,13 @@ ChartRow::ChartRow(shell::PageContext& context, models::session::ClusterSession*
     lagCard->head()->addWidget(m_lag->legend(), 100);
     lagCard->head()->addWidget(m_lag->menuButton());
     lagCard->body()->addWidget(m_lag, 1);
-    auto* verdict = new QHBoxLayout;
-    verdict->setSpacing(6);
-    m_verdict = new widgets::PillLabel({}, theme::Tone::Neutral, lagCard);
-    m_verdictRest = new widgets::PlainLabel({}, lagCard, theme::Face::Small, theme::Ink::Secondary);
-    m_verdict->setMinimumWidth(64); // the name of a group may be of any length
-    m_verdictRest->lines(2); // the name in the pill is of any length
-    connect(m_verdict, &widgets::PillLabel::pressed, this, [this] { emit groupWanted(QString(m_verdictGroup)); });
-    verdict->addWidget(m_verdict);
-    verdict->addWidget(m_verdictRest, 1);
-    lagCard->body()->addLayout(verdict);
+    m_uncharted = (new widgets::PlainLabel({}, lagCard, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
+    lagCard->body()->addWidget(m_uncharted);
 
-    row->addWidget(m_flowCard, 58);
-    row->addWidget(lagCard, 42);
+    for (auto* card : {m_flowCard, lagCard}) {
+        card->body()->setContentsMargins(14, 7, 14, 7);
+        row->addWidget(card, 1);
+    }
     retitle();
 }
 
@@ -190,17 +183,17 @@ void ChartRow::placeLegend(widgets::Card* card, QWidget* legend) {
 
 void ChartRow::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    refresh(0);
+    refresh();
 }
 
 void ChartRow::choose(By by, bool bytes) {
     m_by = by;
     m_bytes = bytes;
     retitle();
-    refresh(0);
+    refresh();
 }
 
-void ChartRow::refresh(qint64 nowMs) {
+void ChartRow::refresh() {
     const auto* store = m_session->metrics();
     const auto lines = [this, store](const TimeChart* chart, Quantity quantity, Scope scope,
                                      const std::function<QString(const QString&)>& named) {
@@ -229,43 +222,17 @@ void ChartRow::refresh(qint64 nowMs) {
     case By::Broker: m_flow->setLines(lines(m_flow, quantity, Scope::Broker, [](const QString& id) { return tr("broker %1").arg(id); })); break;
     case By::Cluster: m_flow->setLines({{tr("whole cluster"), {quantity, Scope::Cluster, {}}}}); break;
     }
-    const auto* whole = store->series({quantity, Scope::Cluster, {}});
     const auto topics = m_session->topics();
-    const bool empty = topics && topics->topics.isEmpty(); // there is nothing to be read, once or twice
     const bool stale = topics && topics->health.kind == models::Certainty::Kind::Stale;
-    if (stale)
-        m_flow->setEmptyText(tr("Traffic is unknown while there is no connection."));
-    else if (topics && topics->leaderSilent + topics->offline > 0)
-        m_flow->setEmptyText(tr("Traffic is unknown while partition leaders do not answer."));
-    else if (empty && m_session->hasLimitedAccess())
-        m_flow->setEmptyText(tr("No topics are visible to this login."));
-    else
-        m_flow->setEmptyText(empty || (whole && !std::isnan(whole->last())) ? tr("No traffic at the moment.")
-                                                                            : tr("Collecting data…"));
+    m_flow->setEmptyText(emptyTrafficText(m_session->brokers().data.get(), topics.data.get(), m_bytes));
     m_lag->setLines(lines(m_lag, Quantity::Lag, Scope::Group, same));
     placeLegend(m_flowCard, m_flow->legend());
     placeLegend(m_lagCard, m_lag->legend());
-    if (nowMs > 0) {
-        const auto groups = m_session->groups();
-        m_lag->setEmptyText(stale ? tr("Lag is unknown while there is no connection.")
-                                  : emptyLagText(groups.data.get(), m_session->hasLimitedAccess()));
-        Sentence verdict = stale
-                               ? Sentence{tr("lag unknown"), theme::Tone::Neutral, models::explanation(topics->health)}
-                               : lagSentence(groups.data.get(), nowMs);
-        if (const QString idle = groups && !stale ? uncharted(*groups.data, m_lag->lines()) : QString();
-            !idle.isEmpty())
-            verdict.rest =
-                verdict.rest.isEmpty()
-                    ? idle
-                    : verdict.rest.chopped(verdict.rest.back().isPunct() && !verdict.rest.endsWith(u')') ? 1 : 0) +
-                          QStringLiteral("; ") + idle;
-        m_verdict->set(verdict.pill, verdict.tone);
-        m_verdict->setVisible(!verdict.pill.isEmpty());
-        m_verdictGroup = verdict.name;
-        m_verdict->setLink(!verdict.name.isEmpty());
-        if (m_verdictRest->text() != verdict.rest)
-            m_verdictRest->setText(verdict.rest);
-    }
+    const auto groups = m_session->groups();
+    m_lag->setEmptyText(stale ? tr("Lag is unknown while there is no connection.")
+                              : emptyLagText(groups.data.get(), m_session->hasLimitedAccess()));
+    m_uncharted->setText(groups && !stale ? uncharted(*groups.data, m_lag->lines()) : QString());
+    m_uncharted->setVisible(!m_uncharted->text().isEmpty());
 }
 
 } // namespace ui::overview

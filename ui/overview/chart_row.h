@@ -18,7 +18,6 @@ struct ChartLine;
 namespace ui::widgets {
 class Button;
 class Card;
-class PillLabel;
 class PlainLabel;
 } // namespace ui::widgets
 
@@ -34,12 +33,11 @@ public:
     void choose(By by, bool bytes);
     [[nodiscard]] By by() const { return m_by; }
     [[nodiscard]] bool bytes() const { return m_bytes; }
-    /// Which lines there are, and the verdict; once a second is enough.
-    void refresh(qint64 nowMs);
+    /// Chooses the lines again. Once a second is enough.
+    void refresh();
 
 signals:
     void chosen(); ///< by the user: to be remembered
-    void groupWanted(const QString& group); ///< that the verdict speaks of
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -52,10 +50,8 @@ private:
     charts::TimeChart* m_lag;
     widgets::Card* m_flowCard;
     widgets::Card* m_lagCard;
-    widgets::PillLabel* m_verdict;
-    QString m_verdictGroup;
     QSet<QString> m_activeGroups; ///< The groups that have been seen reading.
-    widgets::PlainLabel* m_verdictRest;
+    widgets::PlainLabel* m_uncharted;
     QAction* m_choice;
     QList<shell::Action*> m_choices;
     By m_by = By::Topic;

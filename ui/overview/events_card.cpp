@@ -35,7 +35,8 @@ theme::Tone toneOf(const QModelIndex& index) {
 
 EventsCard::EventsCard(shell::PageContext& context, models::session::ClusterSession* session,
                        const LeadershipHistory* history, charts::TimeAxis* axis, shell::Page* page)
-    : Card(tr("What happened"), {}, page)
+    : Card(tr("Recent events"), {}, page)
+    , m_history(history)
     , m_axis(axis)
     , m_strip(new LeadershipStrip(history, axis, this))
     , m_table(new widgets::TableView(this))
@@ -68,14 +69,14 @@ EventsCard::EventsCard(shell::PageContext& context, models::session::ClusterSess
 
     body()->addWidget(m_strip);
     m_table->setSource(m_model);
-    m_table->setAccessibleName(tr("What happened"));
+    m_table->setAccessibleName(tr("Recent events"));
     m_table->horizontalHeader()->hide();
     m_table->sortByColumn(EventTableModel::TimeColumn, Qt::DescendingOrder);
     m_table->setInitialWidths(
         {{QStringLiteral("time"), 116}, {QStringLiteral("event"), 244}, {QStringLiteral("since"), 96}},
         QStringLiteral("detail"));
     m_table->setEmptyText(tr("No events since connecting."));
-    m_table->setMinimumHeight(132);
+    m_table->setMinimumHeight(104);
     m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
@@ -102,13 +103,23 @@ EventsCard::EventsCard(shell::PageContext& context, models::session::ClusterSess
             emit topicWanted(topic);
     });
     body()->addWidget(m_table, 1);
-    body()->setContentsMargins(14, 12, 14, 6);
+    body()->setContentsMargins(14, 7, 14, 6);
     connect(axis, &charts::TimeAxis::moved, this, &EventsCard::retitle);
     retitle();
 }
 
 void EventsCard::retitle() {
-    setNote(m_axis->isLive() ? tr("leadership and replicas, last %1").arg(models::format::duration(m_axis->spanMs()))
+    // The strip tells the story of an outage. While every broker was up, the events get its room.
+    const auto hadOutage = [this](int broker) {
+        return std::ranges::any_of(
+            m_history->spans(broker, m_axis->fromMs(), m_axis->toMs() + 1),
+            [](const auto& span) { return span.standing != Liveness::Up && span.standing != Liveness::Unknown; });
+    };
+    m_strip->setVisible(std::ranges::any_of(m_history->brokers(), hadOutage));
+    if (m_strip->isHidden())
+        return setNote({});
+    const qint64 spanMs = m_axis->spanMs() - m_axis->spanMs() % 1000;
+    setNote(m_axis->isLive() ? tr("leadership and replicas, last %1").arg(models::format::duration(spanMs))
                              : tr("leadership and replicas, %1 to %2")
                                    .arg(charts::momentLabel(m_axis->fromMs(), m_axis->nowMs()),
                                         charts::momentLabel(m_axis->toMs(), m_axis->nowMs())));

@@ -41,6 +41,7 @@ signals:
 private:
     void applyFilter();
     void retitle();
+    const LeadershipHistory* m_history;
     charts::TimeAxis* m_axis;
     LeadershipStrip* m_strip;
     widgets::TableView* m_table;

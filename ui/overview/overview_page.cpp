@@ -10,16 +10,17 @@
 #include "ui/changes/change_flow.h"
 #include "ui/charts/chart_commands.h"
 #include "ui/charts/time_axis.h"
-#include "ui/overview/card_rows.h"
+#include "ui/overview/attention_card.h"
 #include "ui/overview/chart_row.h"
 #include "ui/overview/events_card.h"
 #include "ui/overview/log_dialog.h"
+#include "ui/overview/problem_watch.h"
 #include "ui/overview/sentences.h"
-#include "ui/shell/cluster_notice.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/state_view.h"
+#include "ui/widgets/table_view.h"
 
 #include <QDateTime>
 #include <QScrollArea>
@@ -29,11 +30,8 @@ namespace ui::overview {
 
 using models::localcluster::BrokerAction;
 using models::session::SessionState;
-using BrokerCommand = BrokerCard::BrokerCommand;
 
 namespace {
-
-constexpr int kCardWidthMin = 260;
 
 BrokerAction::Kind kindOf(BrokerCommand wish) {
     switch (wish) {
@@ -54,11 +52,12 @@ bool sameHeader(const shell::PageHeader& a, const shell::PageHeader& b) { return
 } // namespace
 
 OverviewPage::OverviewPage(shell::PageContext& context, models::session::ClusterSession* session,
-                           models::changes::ChangeService* changes, models::localcluster::LocalClusterService* local,
-                           const QString& localName, QWidget* parent)
+                           models::changes::ChangeService* changes, ProblemWatch* problems,
+                           models::localcluster::LocalClusterService* local, const QString& localName, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
+    , m_problems(problems)
     , m_throttles(changes != nullptr ? changes->findChild<models::maintenance::ThrottleCleaner*>() : nullptr)
     , m_local(localName.isEmpty() ? nullptr : local)
     , m_localName(localName)
@@ -69,13 +68,15 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
     auto* scroll = widgets::pageScroll(this);
     auto* content = scroll->widget();
     auto* page = widgets::pageLayout(content);
-    m_rows = new CardRows(kCardWidthMin, theme::kCardGap, content);
-    page->addWidget(m_rows);
+    m_attention = new AttentionCard(content);
+    page->addWidget(m_attention);
     m_charts = new ChartRow(context, session, m_axis, this);
     m_charts->setMinimumHeight(224);
-    page->addWidget(m_charts, 48);
+    page->addWidget(m_charts, 60);
+    m_brokers = new BrokersCard(m_local != nullptr, content);
+    page->addWidget(m_brokers);
     m_happened = new EventsCard(context, session, &m_history, m_axis, this);
-    page->addWidget(m_happened, 52);
+    page->addWidget(m_happened, 40);
     m_stack = new widgets::StateStack(scroll, this);
     m_stack->state()->asCard();
     layout->addWidget(m_stack);
@@ -87,9 +88,9 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
         this->context().setState(m_place, QStringLiteral("chart"), m_place.view.value(QStringLiteral("by")) + m_place.view.value(QStringLiteral("bytes")));
         emit locationChanged();
     });
-    connect(m_charts, &ChartRow::groupWanted, this, [this](const QString& group) {
-        this->context().go({m_place.cluster, QStringLiteral("groups"), group, {}});
-    });
+    connect(m_attention, &AttentionCard::chosen, this, &OverviewPage::follow);
+    connect(m_brokers, &BrokersCard::requested, this, &OverviewPage::carryOut);
+    connect(m_brokers, &BrokersCard::selectionChanged, this, &OverviewPage::refreshActions);
     connect(m_happened, &EventsCard::filterChanged, this, [this] {
         m_place.view[QStringLiteral("events")] = m_happened->filter();
         emit locationChanged();
@@ -126,6 +127,7 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
     connect(session, &ClusterSession::groupsChanged, this, later);
     connect(session, &ClusterSession::stateChanged, this, later);
     connect(session, &ClusterSession::readOnlyChanged, this, later);
+    connect(problems, &ProblemWatch::checked, this, later);
     if (m_throttles != nullptr)
         connect(m_throttles, &models::maintenance::ThrottleCleaner::pendingChanged, this, later);
     if (m_local) {
@@ -199,18 +201,19 @@ void OverviewPage::makeActions() {
                  });
              }},
         this);
-    // The commands for the broker whose card is selected; each card has its own buttons besides.
+    // These commands act on the selected broker. Each line of the table has its own buttons as well.
     const auto add = [&](BrokerCommand wish, const QString& id, const QString& text, const QKeySequence& key,
                          shell::Safety safety, const QString& explanation) {
-        m_brokerActions.insert(static_cast<int>(wish),
-                               actions.add({.id = QStringLiteral("overview.") + id,
-                                            .text = text,
-                                            .key = key,
-                                            .context = here,
-                                            .safety = safety,
-                                            .explanation = explanation,
-                                            .run = [this, wish] { carryOut(m_selected, wish); }},
-                                           this));
+        m_brokerActions.insert(
+            wish,
+            actions.add({.id = QStringLiteral("overview.") + id,
+                         .text = text,
+                         .key = key,
+                         .context = here,
+                         .safety = safety,
+                         .explanation = explanation,
+                         .run = [this, wish] { carryOut(m_brokers->selected().value_or(BrokerFacts()).id, wish); }},
+                        this));
     };
     add(BrokerCommand::Kill, QStringLiteral("kill"), tr("Kill the broker"), QKeySequence(tr("Ctrl+Shift+K")),
         shell::Safety::Destructive, tr("End its process immediately, like kill -9"));
@@ -250,11 +253,9 @@ void OverviewPage::tick() {
     m_axis->setDataStart(since > 0 ? since : now);
     m_axis->tick(now);
     if (++m_ticks % 4 == 0) { // ages and the lines that there are: once a second
+        m_problems->poll();
         refreshCards(now);
-        m_charts->refresh(now);
-        if (const auto pill = watchConnectors ? watchConnectors() : shell::Pill();
-            std::exchange(m_connectorPill, pill) != pill)
-            emit headerChanged();
+        m_charts->refresh();
     }
 }
 
@@ -270,7 +271,7 @@ void OverviewPage::refresh() {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     note(now);
     refreshCards(now);
-    m_charts->refresh(now);
+    m_charts->refresh();
     m_happened->refresh();
     refreshActions();
     refreshState();
@@ -284,54 +285,11 @@ void OverviewPage::refresh() {
     }
 }
 
-BrokerCard* OverviewPage::card(int broker) const {
-    for (auto* one : m_cards)
-        if (one->id() == broker)
-            return one;
-    return nullptr;
-}
-
 void OverviewPage::refreshCards(qint64 nowMs) {
-    QList<int> ids;
-    for (const auto& facts : std::as_const(m_facts))
-        ids.append(facts.id);
-    QList<int> shown;
-    for (const auto* one : std::as_const(m_cards))
-        shown.append(one->id());
-    if (ids != shown) {
-        // Cards that stay keep their widgets, so the keyboard stays where it is.
-        QList<BrokerCard*> cards;
-        for (const int id : ids) {
-            auto* one = card(id);
-            if (!one) {
-                one = new BrokerCard(id, m_rows);
-                connect(one, &BrokerCard::requested, this, [this, id](BrokerCommand wish) { carryOut(id, wish); });
-                connect(one, &BrokerCard::selected, this, [this, id] { select(id); });
-                connect(one, &BrokerCard::stepped, this, [this, one](int by) {
-                    if (auto* next = m_cards.value(m_cards.indexOf(one) + by, nullptr))
-                        next->setFocus(Qt::TabFocusReason);
-                });
-            }
-            cards.append(one);
-        }
-        for (auto* one : std::as_const(m_cards)) {
-            if (!cards.contains(one)) {
-                one->hide();
-                one->deleteLater();
-            }
-        }
-        m_cards = cards;
-        m_rows->setCards(QList<QWidget*>(cards.begin(), cards.end()));
-        if (!card(m_selected))
-            select(ids.value(0, -1));
-    }
-    for (const auto& facts : std::as_const(m_facts)) {
-        if (auto* one = card(facts.id)) {
-            const auto refusal = m_changes && m_local ? m_changes->refusal({.localCluster = true}) : std::nullopt;
-            one->setRefusal(refusal ? shell::whatFailed(*refusal) : QString());
-            one->show(facts, nowMs);
-        }
-    }
+    m_attention->setAttention(m_problems->attention());
+    const auto refusal = m_changes && m_local ? m_changes->refusal({.localCluster = true}) : std::nullopt;
+    m_brokers->setBrokers(m_facts, nowMs, refusal ? shell::whatFailed(*refusal) : QString());
+    m_brokers->setNote(brokersSummary(m_facts, m_session->health()));
 }
 
 bool OverviewPage::clusterStopped() const {
@@ -367,37 +325,29 @@ void OverviewPage::refreshState() {
 // ---------------------------------------------------------------------------------------------------------------------
 // What can be done
 
-void OverviewPage::select(int broker) {
-    if (broker == m_selected)
-        return;
-    m_selected = broker;
-    refreshActions();
+void OverviewPage::follow(const shell::Location& problem) {
+    static const QHash<QString, BrokerCommand> kCommands{{QStringLiteral("start"), BrokerCommand::Start},
+                                                         {QStringLiteral("resume"), BrokerCommand::Resume},
+                                                         {QStringLiteral("log"), BrokerCommand::Log}};
+    if (const auto command = kCommands.constFind(problem.view.value(kProblemCommand)); command != kCommands.cend())
+        carryOut(problem.view.value(kProblemBroker).toInt(), *command);
+    else
+        context().go(problem);
 }
 
 void OverviewPage::refreshActions() {
     m_tryAgain->setText(m_session->state() == SessionState::Idle ? tr("Connect") : tr("Refresh"));
     if (!m_local)
         return;
-    const auto* one = card(m_selected);
-    const BrokerFacts facts = one ? one->facts() : BrokerFacts{};
-    const bool dead = facts.isDead();
-    const auto set = [this, one](BrokerCommand wish, const QString& text, const QString& refusal) {
-        auto* action = m_brokerActions.value(static_cast<int>(wish));
-        action->setText(one ? text.arg(m_selected) : text.arg(QString()).simplified());
-        QString reason = !one ? tr("Select a broker first") : refusal;
-        if (reason.isEmpty() && wish != BrokerCommand::Log && m_changes)
-            if (const auto refused = m_changes->refusal({.localCluster = true}))
-                reason = shell::whatFailed(*refused);
+    const auto broker = m_brokers->selected();
+    const auto locked = m_changes ? m_changes->refusal({.localCluster = true}) : std::nullopt;
+    for (const auto& [command, action] : m_brokerActions.asKeyValueRange()) {
+        action->setText(broker ? commandText(command, broker->id) : action->spec().text);
+        QString reason = broker ? commandRefusal(command, *broker) : tr("Select a broker first");
+        if (reason.isEmpty() && command != BrokerCommand::Log && locked)
+            reason = shell::whatFailed(*locked);
         action->setRefusal(reason);
-    };
-    const QString down = tr("The broker is down"), up = tr("It is running");
-    const bool paused = facts.state == BrokerFacts::State::Paused;
-    set(BrokerCommand::Kill, tr("Kill broker %1"), dead ? down : QString());
-    set(BrokerCommand::Pause, tr("Pause broker %1"), dead ? down : paused ? tr("The broker is paused") : QString());
-    set(BrokerCommand::Resume, tr("Resume broker %1"), paused ? QString() : tr("The broker is not paused"));
-    set(BrokerCommand::Restart, tr("Restart broker %1"), dead ? down : paused ? tr("The broker is paused") : QString());
-    set(BrokerCommand::Start, tr("Start broker %1"), dead ? QString() : up);
-    set(BrokerCommand::Log, tr("Broker %1 log"), QString());
+    }
     m_start->setRefusal(clusterStopped() ? QString() : tr("It is running"));
     m_stop->setRefusal(clusterStopped() ? tr("It is already stopped") : QString());
 }
@@ -431,7 +381,7 @@ shell::PageHeader OverviewPage::header() const {
     const bool stopped = clusterStopped();
     if (stopped) {
         header.pills.append({tr("stopped")});
-    } else {
+    } else if (!m_local || m_local->cluster(m_localName)->pause == models::localcluster::Pause::None) {
         switch (m_session->state()) {
         case SessionState::Idle: header.pills.append({m_local ? tr("starting") : tr("not connected"), m_local ? theme::Tone::Info : theme::Tone::Neutral}); break;
         case SessionState::Connecting: header.pills.append({tr("connecting"), theme::Tone::Info}); break;
@@ -447,13 +397,8 @@ shell::PageHeader OverviewPage::header() const {
             header.pills.append({tr("no answer since %1").arg(models::format::clock(m_session->lastAnswerMs(), false)), theme::Tone::Bad, shell::whatFailed(m_session->stateError())});
             [[fallthrough]];
         case SessionState::Connected: {
-            for (const auto& sentence : healthSentences(m_facts, m_session->health(), m_session->topics().data.get()))
-                header.pills.append(
-                    {sentence.pill, sentence.tone, sentence.rest,
-                     sentence.kind.isEmpty()
-                         ? shell::Location{}
-                         : shell::Location{
-                               m_place.cluster, sentence.kind, {}, {{QStringLiteral("only"), sentence.only}}}});
+            if (m_session->health().mayHideTopics)
+                header.pills.append({tr("limited access: topics may be hidden"), theme::Tone::Info});
             const auto topics = m_session->topics();
             if (!topics || !m_session->brokers() || !m_session->brokers()->certainty.isExact() ||
                 m_session->brokers()->quorum.state == models::session::QuorumState::Lost)
@@ -475,36 +420,12 @@ shell::PageHeader OverviewPage::header() const {
         }
         }
     }
-    if (const auto cluster = m_local && !stopped ? m_local->cluster(m_localName) : std::nullopt)
-        for (const auto& node : cluster->nodes)
-            if (!node.loss.isEmpty()) {
-                shell::qualify(header.pills, {}, true);
-                header.pills.prepend({tr("broker %1 reports lost messages").arg(node.id), theme::Tone::Bad, node.loss});
-            }
-    if (!m_connectorPill.text.isEmpty())
-        header.pills.insert(std::min<qsizetype>(1, header.pills.size()), m_connectorPill);
     if (m_throttles != nullptr && !m_throttles->pendingText().isEmpty())
         header.pills.append(
             {tr("throttle still set"),
              theme::Tone::Warn,
              m_throttles->pendingText(),
              {m_place.cluster, QStringLiteral("brokers"), {}, {{QStringLiteral("show"), QStringLiteral("moves")}}}});
-    if (const auto cluster = m_local && !stopped ? m_local->cluster(m_localName) : std::nullopt;
-        cluster && cluster->registry) {
-        using models::localcluster::NodeState;
-        const auto& registry = *cluster->registry;
-        const bool runs = registry.state == NodeState::Running, failed = registry.state == NodeState::Crashed;
-        header.pills.append(
-            {runs     ? tr("schema registry")
-             : failed ? tr("schema registry down")
-                      : tr("schema registry starting"),
-             runs     ? theme::Tone::Neutral
-             : failed ? theme::Tone::Bad
-                      : theme::Tone::Info,
-             failed ? tr("It %1. It restarts automatically. Log: %2").arg(registry.lastExit, registry.logFile)
-                    : registry.url,
-             {m_place.cluster, QStringLiteral("schemas"), {}, {}}});
-    }
     header.actions = {m_copyAddress};
     header.quiet = {m_copyAddress};
     if (!m_local)
@@ -512,6 +433,8 @@ shell::PageHeader OverviewPage::header() const {
             header.actions.append(edit);
     if (m_local) {
         header.actions.append(stopped ? m_start : m_stop);
+        if (!stopped)
+            header.quiet.append(m_stop);
         if (stopped && m_stack->showsContent())
             header.primary = m_start;
     }
@@ -538,6 +461,8 @@ QStringList OverviewPage::status() const {
         parts.append(addresses.join(QStringLiteral(", ")));
     if (cluster) {
         parts.append(cluster->engine == QLatin1String("apache") ? tr("Apache Kafka") : tr("Samsa's engine"));
+        if (cluster->up && cluster->registry)
+            parts.append(tr("schema registry at %1").arg(cluster->registry->url));
         if (cluster->secure)
             parts.append(tr("TLS, users and ACLs"));
         if (cluster->up && cluster->leased)
@@ -559,6 +484,8 @@ QStringList OverviewPage::status() const {
 
 shell::Location OverviewPage::location() const { return m_place; }
 
-QWidget* OverviewPage::firstFocus() { return m_cards.isEmpty() ? nullptr : static_cast<QWidget*>(card(m_selected) ? card(m_selected) : m_cards.first()); }
+QWidget* OverviewPage::firstFocus() {
+    return m_brokers->table();
+}
 
 } // namespace ui::overview

@@ -1,8 +1,8 @@
 #pragma once
-// One cluster at a glance: its brokers, what goes through it, how far readers are behind, what happened. Brokers of a local cluster can
-// be killed, paused and started here.
+// One cluster at a glance: what needs attention, traffic and lag, its brokers, and recent events. The brokers of a
+// local cluster can be killed, paused and started here.
 
-#include "ui/overview/broker_card.h"
+#include "ui/overview/brokers_card.h"
 #include "ui/overview/leadership_history.h"
 #include "ui/shell/page.h"
 
@@ -30,19 +30,18 @@ class StateStack;
 
 namespace ui::overview {
 
-class CardRows;
+class AttentionCard;
 class ChartRow;
 class EventsCard;
+class ProblemWatch;
 
 class OverviewPage : public shell::Page {
     Q_OBJECT
 public:
     /// `local` is null and `localName` empty for a remote cluster. All must outlive the page.
-    OverviewPage(shell::PageContext& context, models::session::ClusterSession* session, models::changes::ChangeService* changes,
-        models::localcluster::LocalClusterService* local, const QString& localName, QWidget* parent = nullptr);
-
-    /// It is called once a second while the page is visible. An empty pill means that no connector is in trouble.
-    std::function<shell::Pill()> watchConnectors;
+    OverviewPage(shell::PageContext& context, models::session::ClusterSession* session,
+                 models::changes::ChangeService* changes, ProblemWatch* problems,
+                 models::localcluster::LocalClusterService* local, const QString& localName, QWidget* parent = nullptr);
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
@@ -59,14 +58,14 @@ private:
     void refreshState();
     void refreshActions();
     void tick();
-    void carryOut(int broker, BrokerCard::BrokerCommand wish);
+    void carryOut(int broker, BrokerCommand wish);
     void showLogOf(int broker);
-    void select(int broker);
-    [[nodiscard]] BrokerCard* card(int broker) const;
+    void follow(const shell::Location& problem);
     [[nodiscard]] bool clusterStopped() const; ///< a local one without a supervisor
 
     models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_changes;
+    ProblemWatch* m_problems;
     models::maintenance::ThrottleCleaner* m_throttles; ///< Null if the cluster has none.
     models::localcluster::LocalClusterService* m_local;
     QString m_localName;
@@ -74,22 +73,20 @@ private:
     charts::TimeAxis* m_axis;
     LeadershipHistory m_history;
     QList<BrokerFacts> m_facts;
-    QList<BrokerCard*> m_cards;
-    int m_selected = -1;
     int m_ticks = 0;
-    shell::Pill m_connectorPill;
     bool m_refreshPending = false;
     bool m_moreChanged = false; ///< than the brokers
 
     widgets::StateStack* m_stack;
-    CardRows* m_rows;
+    AttentionCard* m_attention;
     ChartRow* m_charts;
+    BrokersCard* m_brokers;
     EventsCard* m_happened;
     shell::Action* m_copyAddress;
     shell::Action* m_start = nullptr;
     shell::Action* m_stop = nullptr;
     shell::Action* m_tryAgain;
-    QHash<int, shell::Action*> m_brokerActions; ///< BrokerCard::Wish -> the command for the selected broker
+    QMap<BrokerCommand, shell::Action*> m_brokerActions; ///< They act on the selected broker.
     shell::Location m_place;
     shell::PageHeader m_lastHeader;
     QStringList m_lastStatus;

@@ -127,7 +127,7 @@ private slots:
         worker.setSinkOffset(u"story-sink"_s, topic, 0, 3);
         worker.failTask(u"story-sink"_s, 0, FakeConnect::jsonTrace());
         window.main().go({window.key, u"overview"_s, {}, {}});
-        EVENTUALLY(window.main().page()->header().pills.value(1).text.startsWith(u"1 connector"));
+        EVENTUALLY(window.shows(u"The connector story-sink has failed."_s));
         window.go(u"story-sink"_s);
         STEP(diagnoseAndSkip(window, topic));
         QCOMPARE(worker.sinkOffset(u"story-sink"_s, topic, 0), 4);

@@ -1,8 +1,7 @@
-// What the overview says, from made-up snapshots: facts, sentences, history, rows of cards.
+// What the overview says, from made-up snapshots: facts, sentences and history.
 #include "tests/support/test_registry.h"
 #include "ui/charts/time_chart.h"
 #include "ui/overview/broker_facts.h"
-#include "ui/overview/card_rows.h"
 #include "ui/overview/chart_row.h"
 #include "ui/overview/leadership_history.h"
 #include "ui/overview/sentences.h"
@@ -15,7 +14,6 @@ using models::localcluster::LocalNode;
 using models::localcluster::NodeState;
 using models::session::BrokersSnapshot;
 using models::session::BrokerState;
-using models::session::GroupPace;
 using models::session::GroupsSnapshot;
 using models::session::TopicsSnapshot;
 using ui::theme::Tone;
@@ -58,71 +56,47 @@ class OverviewFactsTest : public QObject {
         all.underReplicated = underReplicated;
         return all;
     }
-    static GroupsSnapshot group(GroupPace pace, qint64 lag, double lagPerSecond, qint64 since = 0) {
-        GroupsSnapshot groups;
-        models::session::Group one;
-        one.id = QStringLiteral("warehouse");
-        one.pace = pace;
-        one.lag = lag;
-        one.lagPerSecond = lagPerSecond;
-        one.paceSinceMs = since;
-        groups.groups.append(one);
-        return groups;
-    }
-
-    static QList<Sentence> sentencesOf(const QList<BrokerFacts>& facts, const BrokersSnapshot& brokers,
-                                       const TopicsSnapshot* topics) {
-        return healthSentences(facts, models::session::assessCluster(&brokers, topics), topics);
-    }
 
 private slots:
-    void aLostQuorumComesFirstAndSaysWhatToDo() {
+    void silentBrokersAreNeitherUpNorDown() {
         auto brokers = threeBrokers();
         brokers.quorum = {models::session::QuorumState::Lost, QStringLiteral("2 of its 3 voters do not answer"), 1, 1};
-        brokers.brokers[0].state = brokers.brokers[1].state = BrokerState::NotResponding;
-        auto old = topics(0, 3);
-        old.health = models::Certainty::unknown(QStringLiteral("there is no quorum"));
-        auto facts = factsOf(&brokers, std::nullopt);
-        auto said = sentencesOf(facts, brokers, &old);
-        QCOMPARE(said.size(), 3);
-        QVERIFY(said[0].pill == u"no quorum" && said[0].tone == Tone::Bad);
-        QCOMPARE(said[1].pill, QStringLiteral("brokers 1, 2 not responding"));
-        QCOMPARE(said[2].pill, QStringLiteral("partition health unknown"));
-        QCOMPARE(stateSentence(facts[0], kNow).pill, QStringLiteral("not responding"));
-        QVERIFY(!facts[0].quorumLeader && !facts[2].leadership.isExact());
-
-        facts[0].local = facts[1].local = true;
-        facts[0].state = facts[1].state = BrokerFacts::State::Killed;
-        said = sentencesOf(facts, brokers, &old);
-        QCOMPARE(said[0].pill, QStringLiteral("no quorum: start 1 more broker(s)"));
-        QCOMPARE(said[1].pill, QStringLiteral("2 broker(s) down"));
-    }
-
-    void partitionsUnderMinIsrAreRedAndLinkToTheirTopics() {
-        const auto brokers = threeBrokers();
-        auto shrunk = topics(14, 1);
-        shrunk.underMinIsr = 14;
-        const auto said = sentencesOf(factsOf(&brokers, std::nullopt), brokers, &shrunk);
-        QCOMPARE(said[0].pill, QStringLiteral("14 partition(s) under min ISR"));
-        QVERIFY(said[0].tone == Tone::Bad && said[0].only == u"under-min-isr");
-    }
-
-    void anUnreachableClusterLosesItsGreen() {
-        auto brokers = threeBrokers();
-        auto old = topics(0, 3);
-        markStale(brokers, models::session::unansweredSince(kNow));
-        markStale(old, brokers.certainty);
+        brokers.brokers[0].state = BrokerState::NotResponding;
         const auto facts = factsOf(&brokers, std::nullopt);
-        QVERIFY(facts[0].state == BrokerFacts::State::Unknown);
-        QVERIFY(sentencesOf(facts, brokers, &old).isEmpty());
+        QCOMPARE(stateSentence(facts[0], kNow).text, QStringLiteral("not responding"));
+        QVERIFY(!facts[0].quorumLeader && !facts[2].leadership.isExact());
     }
 
-    void aPartialLagIsNotKeepingUp() {
-        auto groups = group(GroupPace::UpToDate, 0, 0);
-        groups.completeness = models::Certainty::atLeast(QStringLiteral("broker 2 does not answer"));
-        QVERIFY(lagSentence(&groups, kNow).tone == Tone::Neutral);
-        groups.groups[0].lagCertainty = std::exchange(groups.completeness, {});
-        QCOMPARE(lagSentence(&groups, kNow).pill, QStringLiteral("lag unknown"));
+    void replicasAreInSyncOnlyWithFreshEvidence() {
+        auto brokers = threeBrokers();
+        auto all = topics(0, 3);
+        const auto summary = [&] {
+            return brokersSummary(factsOf(&brokers, std::nullopt), models::session::assessCluster(&brokers, &all));
+        };
+        QCOMPARE(summary(), QStringLiteral("3 broker(s), all replicas in sync"));
+        all = topics(14, 2);
+        QCOMPARE(summary(), QStringLiteral("3 of 3 up"));
+        all = topics(0, 3);
+        markStale(brokers, models::session::unansweredSince(kNow));
+        markStale(all, brokers.certainty);
+        QVERIFY2(summary().contains(u"no connection"), qPrintable(summary()));
+        QVERIFY(stateSentence(factsOf(&brokers, std::nullopt)[0], kNow).tone == Tone::Neutral);
+    }
+
+    void noTrafficIsSaidOnlyOfRatesThatAreZero() {
+        auto brokers = threeBrokers();
+        auto all = topics(0, 3);
+        const auto text = [&](bool bytes = false) { return emptyTrafficText(&brokers, &all, bytes); };
+        for (const double rate : {-1.0, 28.0}) {
+            all.topics[0].messagesPerSecond = rate;
+            QCOMPARE(text(), QStringLiteral("Collecting data…"));
+        }
+        all.topics[0].messagesPerSecond = 0;
+        QVERIFY(text().startsWith(u"Only internal topics"));
+        for (auto& broker : brokers.brokers)
+            broker.messagesPerSecond = 0;
+        QCOMPARE(text(), QStringLiteral("No traffic at the moment."));
+        QCOMPARE(text(true), QStringLiteral("Collecting data…"));
     }
 
     void theSupervisorKnowsBetterThanKafka() {
@@ -142,80 +116,21 @@ private slots:
         QVERIFY(facts[1].isDead()); // Kafka still lists it
         QCOMPARE(facts[1].messagesPerSecond, -1.0);
         QVERIFY(stateSentence(facts[1], kNow) == (Sentence{QStringLiteral("killed 14 s ago"), Tone::Bad, {}}));
-        QCOMPARE(stateSentence(facts[0], kNow).pill, QStringLiteral("quorum leader"));
-        QCOMPARE(stateSentence(facts[2], kNow).pill, QString());
+        QVERIFY(facts[0].quorumLeader);
+        QCOMPARE(stateSentence(facts[2], kNow).text, QStringLiteral("up for 14 s"));
         QCOMPARE(facts[3].address, QStringLiteral("localhost:19094"));
-        QCOMPARE(stateSentence(facts[3], kNow).pill, QStringLiteral("starting"));
+        QCOMPARE(stateSentence(facts[3], kNow).text, QStringLiteral("starting"));
 
         const auto remote = factsOf(&brokers, std::nullopt);
         QVERIFY(!remote[0].local);
         QVERIFY(factsOf(nullptr, std::nullopt).isEmpty());
     }
 
-    void healthIsSaidInWords() {
-        auto brokers = threeBrokers();
-        auto facts = factsOf(&brokers, std::nullopt);
-        const auto well = topics(0, 3);
-        auto denied = brokers;
-        denied.visibility.clusterDenied = true;
-        const auto limited = sentencesOf(facts, denied, &well);
-        QCOMPARE(limited.size(), 1);
-        QVERIFY(limited[0].pill.contains(u"limited access"));
-        auto said = sentencesOf(facts, brokers, &well);
-        QCOMPARE(said.size(), 1);
-        QVERIFY(said[0].tone == Tone::Good);
-        QVERIFY(said[0].pill.startsWith(QStringLiteral("3 broker")));
-
-        facts[1].state = BrokerFacts::State::Killed;
-        brokers.brokers[1].state = BrokerState::Down;
-        const auto under = topics(14, 2);
-        said = sentencesOf(facts, brokers, &under);
-        QCOMPARE(said.size(), 2);
-        QVERIFY2(said[0].pill.endsWith(QStringLiteral("down, every partition has a leader")), qPrintable(said[0].pill));
-        QVERIFY(said[0].tone == Tone::Bad);
-        QVERIFY2(said[1].pill.startsWith(QStringLiteral("14 partition")) && said[1].pill.endsWith(QStringLiteral("2 of 3 replicas")), qPrintable(said[1].pill));
-
-        // Without an answer about partitions nothing is claimed about them.
-        said = sentencesOf(facts, brokers, nullptr);
-        QCOMPARE(said.last().pill, QStringLiteral("partition health unknown"));
-        QVERIFY(!said[0].pill.contains(QStringLiteral("leader")));
-        auto offline = topics(20, 1);
-        offline.offline = 3;
-        said = sentencesOf(facts, brokers, &offline);
-        QVERIFY(!said[0].pill.contains(QStringLiteral("every partition")));
-        QVERIFY(said[1].pill.contains(QStringLiteral("without a leader")));
-        for (auto& one : facts)
-            one.state = BrokerFacts::State::Killed;
-        QVERIFY(sentencesOf(facts, brokers, &offline)[0].pill.contains(QStringLiteral("all brokers down")));
-    }
-
-    void lagIsSaidInWords() {
-        QVERIFY(lagSentence(nullptr, kNow) == Sentence{});
-        const GroupsSnapshot none;
-        QVERIFY(lagSentence(&none, kNow) == Sentence{}); // the chart says it
-        QCOMPARE(emptyLagText(&none), QStringLiteral("No consumer groups in this cluster."));
+    void anEmptyLagChartSaysWhy() {
+        GroupsSnapshot groups;
+        QCOMPARE(emptyLagText(&groups), QStringLiteral("No consumer groups in this cluster."));
         QVERIFY(!emptyLagText(nullptr).contains(QStringLiteral("No consumer groups"))); // nobody has answered yet
-        auto groups = group(GroupPace::FallingBehind, 5600, 20.3, kNow - 600'000);
-        auto said = lagSentence(&groups, kNow);
-        QCOMPARE(said.pill, QStringLiteral("warehouse is falling behind"));
-        QVERIFY(said.tone == Tone::Warn);
-        QVERIFY2(said.rest.startsWith(QStringLiteral("Lag growing by 20 per second, since ")), qPrintable(said.rest));
-        groups.groups[0].judgement = {models::session::Verdict::Stop, {QStringLiteral("orders"), 3}, 1, false, kNow - 130'400, 9000, 1204};
-        said = lagSentence(&groups, kNow);
-        QCOMPARE(said.pill, QStringLiteral("warehouse is stopped"));
-        QVERIFY(said.tone == Tone::Warn);
-        QCOMPARE(said.rest, QStringLiteral("Nobody has read orders-3 for 2 min 10 s; 1,204 messages waiting"));
-        groups.groups[0].id = QStringLiteral("com.example.payments.settlement.retry-reader");
-        QCOMPARE(lagSentence(&groups, kNow).pill, QStringLiteral("com.example.\u2026retry-reader is stopped"));
-        groups = group(GroupPace::CatchingUp, 1200, -100);
-        QVERIFY(lagSentence(&groups, kNow).rest.contains(QStringLiteral("12 s to go")));
-        groups = group(GroupPace::UpToDate, 3, 0);
-        QVERIFY(lagSentence(&groups, kNow).tone == Tone::Good);
-        groups = group(GroupPace::Steady, 9100, 0);
-        QCOMPARE(lagSentence(&groups, kNow).pill, QStringLiteral("warehouse is still behind"));
-        groups = group(GroupPace::Unknown, 9100, 0);
-        QVERIFY(lagSentence(&groups, kNow).pill.isEmpty());
-        groups.groups[0].lagCertainty = models::Certainty::atLeast({});
+        groups.groups.emplaceBack().lagCertainty = models::Certainty::atLeast({});
         QVERIFY(emptyLagText(&groups, true).contains(u"whole lag"));
     }
 
@@ -236,15 +151,6 @@ private slots:
         for (int i = 0; i < 5000; ++i)
             history.note(100'000 + i, 3, Liveness::Up, i);
         QVERIFY(history.spans(3, 0, 1'000'000).size() <= LeadershipHistory::kChangesMax);
-    }
-
-    void rowsOfCardsAreEven() {
-        QCOMPARE(CardRows::columnsFor(1140, 3, 270, 14), 3);
-        QCOMPARE(CardRows::columnsFor(1140, 5, 270, 14), 3);
-        QCOMPARE(CardRows::columnsFor(1140, 9, 270, 14), 3);
-        QCOMPARE(CardRows::columnsFor(764, 3, 270, 14), 2);
-        QCOMPARE(CardRows::columnsFor(100, 9, 270, 14), 1);
-        QCOMPARE(CardRows::columnsFor(1140, 0, 270, 14), 1);
     }
 
     void linesDoNotComeAndGo() {

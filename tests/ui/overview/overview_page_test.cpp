@@ -6,13 +6,16 @@
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 #include "ui/charts/time_axis.h"
-#include "ui/overview/broker_card.h"
+#include "ui/overview/attention_card.h"
+#include "ui/overview/brokers_card.h"
 #include "ui/overview/leadership_strip.h"
 #include "ui/overview/overview_page.h"
+#include "ui/overview/problem_watch.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
+#include "ui/widgets/table_view.h"
 
 #include <QAccessible>
 #include <QDateTime>
@@ -31,114 +34,119 @@ class OverviewPageTest : public QObject {
         return nullptr;
     }
 
+    static BrokerFacts localBroker(BrokerFacts::State state) {
+        BrokerFacts facts;
+        facts.id = 2;
+        facts.local = true;
+        facts.state = state;
+        return facts;
+    }
+    static QString offered(const QWidget& card) {
+        QStringList texts;
+        for (const auto* one : card.findChildren<ui::widgets::Button*>())
+            if (one->isVisibleTo(&card) && !one->text().startsWith(u'+'))
+                texts.append(one->text());
+        return texts.join(u'|');
+    }
+
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
 
-    void theCardHasTheKeyboardWhenTheButtonThatWasPressedGoes() {
-        QWidget window;
-        BrokerCard card(2, &window);
-        card.resize(380, 150);
-        BrokerFacts facts;
-        facts.id = 2;
-        facts.local = true;
-        facts.state = BrokerFacts::State::Up;
-        card.show(facts, 1000);
-        window.show();
-        window.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&window));
-        button(card, QStringLiteral("Kill"))->setFocus();
-        facts.state = BrokerFacts::State::Killed;
-        card.show(facts, 2000);
-        QVERIFY(card.hasFocus()); // not "Last log lines", which stands next
+    void aLineOffersWhatCanBeDone() {
+        using State = BrokerFacts::State;
+        BrokersCard card(true);
+        card.resize(1100, 200);
+        card.setBrokers({localBroker(State::Up)}, 1000);
+        card.show();
+        card.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&card));
+        QList<std::pair<int, BrokerCommand>> requests;
+        connect(&card, &BrokersCard::requested, this,
+                [&](int broker, BrokerCommand command) { requests.append({broker, command}); });
+        QCOMPARE(offered(card), u"Log|Pause|Restart|Kill"_qs);
+        auto* kill = button(card, u"Kill"_qs);
+        QCOMPARE(kill->accessibleName(), u"Kill broker 2"_qs);
+        kill->setFocus();
+        QTest::keyClick(kill, Qt::Key_Return);
+        QVERIFY(requests.size() == 1 && requests[0] == std::pair(2, BrokerCommand::Kill));
+
+        card.setBrokers({localBroker(State::Killed)}, 2000);
+        QCOMPARE(offered(card), u"Log|Start"_qs);
+        QVERIFY(card.table()->hasFocus());
+        QCoreApplication::processEvents();
+        QVERIFY(!button(card, u"Start"_qs)->geometry().intersects(kill->geometry()));
+        card.setBrokers({localBroker(State::Paused)}, 3000);
+        QCOMPARE(offered(card), u"Log|Resume|Kill"_qs);
+
+        card.setBrokers({localBroker(State::Up)}, 4000, u"The cluster is read-only"_qs);
+        QVERIFY(!kill->isEnabled() && button(card, u"Log"_qs)->isEnabled());
+        QCOMPARE(kill->toolTip(), u"The cluster is read-only"_qs);
     }
 
-    void figuresFitTheirPlaceWhenItNarrows() {
-        QWidget window;
-        window.resize(1200, 400);
-        BrokerCard card(2, &window);
-        card.resize(380, 150);
-        window.show();
-        BrokerFacts facts;
-        facts.id = 2;
-        facts.state = BrokerFacts::State::Up;
-        facts.address = QStringLiteral("kafka-2.example.org:9092");
-        facts.leaders = 1234;
-        facts.replicas = 3702;
-        facts.notInSync = 17;
-        facts.bytes = 21'300'000'000;
-        card.show(facts, 1000);
-        for (const int width : {380, 366, 352, 340, 330, 318, 306, 280}) {
-            card.resize(width, 150);
-            QCoreApplication::processEvents();
-            for (const auto* label : card.findChildren<ui::widgets::PlainLabel*>())
-                if (label->mayBeCut() && !label->text().contains(u':'))
-                    QVERIFY2(!label->shownIn(label->width()).contains(QChar(0x2026)), qPrintable(QStringLiteral("%1 at %2").arg(label->text()).arg(width)));
-        }
-    }
-
-    /// A remote broker advertises what it likes.
-    void aHostNameIsNoMarkup() {
-        QWidget window;
-        BrokerCard card(1, &window);
+    void aRemoteBrokerHasNoButtonsAndNoBareDoubtfulFigures() {
+        BrokersCard card(false);
         BrokerFacts facts;
         facts.id = 1;
-        facts.state = BrokerFacts::State::Up;
-        facts.address = QStringLiteral("<img src=file:///etc/passwd>:9092");
-        card.show(facts, 1000);
-        bool seen = false;
-        for (auto* widget : card.findChildren<QWidget*>()) {
-            QVERIFY2(!widget->toolTip().contains(QStringLiteral("<img")), qPrintable(widget->toolTip()));
-            seen = seen || widget->toolTip().contains(QStringLiteral("&lt;img"));
-        }
-        QVERIFY(seen);
+        facts.state = BrokerFacts::State::NotResponding;
+        facts.leaders = facts.replicas = 14;
+        facts.leadership = models::Certainty::unknown(u"the cluster has no quorum"_qs);
+        facts.bytes = 500;
+        facts.size = models::Certainty::stale(1, u"the broker does not answer"_qs);
+        card.setBrokers({facts}, 1000);
+        QCOMPARE(offered(card), QString());
+        QCOMPARE(
+            card.table()->textOf(ui::widgets::TableView::Format::Tsv, false).section(u'\n', 1, 1).replace(u'\t', u'|'),
+            u"Broker 1|not responding|||\u2013|14|\u2013|\u2013|500 B (stale)"_qs);
     }
 
-    void aCardOffersWhatCanBeDone() {
-        QWidget window;
-        BrokerCard card(2, &window);
-        card.resize(380, 150);
-        QList<BrokerCard::BrokerCommand> wishes;
-        connect(&card, &BrokerCard::requested, this,
-                [&wishes](BrokerCard::BrokerCommand wish) { wishes.append(wish); });
-        BrokerFacts facts;
-        facts.id = 2;
-        facts.local = true;
-        facts.state = BrokerFacts::State::Up;
-        facts.address = QStringLiteral("localhost:19092");
-        card.show(facts, 1000);
-        QVERIFY(button(card, QStringLiteral("Kill")) && button(card, QStringLiteral("Pause")) && button(card, QStringLiteral("Restart")));
-        QVERIFY(!button(card, QStringLiteral("Start")));
-        QCOMPARE(button(card, QStringLiteral("Kill"))->accessibleName(), QStringLiteral("Kill broker 2"));
-        button(card, QStringLiteral("Kill"))->click();
-        QVERIFY(wishes == QList<BrokerCard::BrokerCommand>{BrokerCard::BrokerCommand::Kill});
+    void attentionIsOneLineOrAFewRows() {
+        AttentionCard card;
+        card.show();
+        const auto says = [&card](const QString& text) {
+            return std::ranges::any_of(card.findChildren<QLabel*>(), [&](const QLabel* label) {
+                return label->isVisible() && label->text().contains(text);
+            });
+        };
+        card.setAttention({{}, {u"consumer groups"_qs}, {}});
+        QVERIFY(card.tone() == ui::theme::Tone::Neutral && says(u"Not checked: consumer groups"_qs));
+        QVERIFY(!says(u"Nothing needs attention"_qs));
+        card.setAttention({});
+        QVERIFY(card.tone() == ui::theme::Tone::Good && says(u"Nothing needs attention"_qs));
 
-        facts.state = BrokerFacts::State::Killed;
-        card.show(facts, 1000);
-        QVERIFY(!button(card, QStringLiteral("Kill")));
-        QVERIFY(button(card, QStringLiteral("Start")) && button(card, QStringLiteral("Last log lines")));
-
-        facts.state = BrokerFacts::State::Paused;
-        card.show(facts, 1000);
-        QVERIFY(button(card, QStringLiteral("Resume")) && !button(card, QStringLiteral("Pause")));
-
-        facts.local = false; // of a remote cluster: nothing to press
-        facts.state = BrokerFacts::State::Down;
-        card.show(facts, 1000);
-        for (auto* one : card.findChildren<ui::widgets::Button*>())
-            QVERIFY(!one->isVisibleTo(&card));
+        Attention many;
+        for (int i = 1; i <= 6; ++i)
+            many.problems.append(
+                {.label = u"Label"_qs, .sentence = u"Sentence"_qs, .button = QString::number(i), .place = {}});
+        card.setAttention(many);
+        QCOMPARE(offered(card), u"Show all 6|1|2|3|4"_qs);
+        button(card, u"Show all 6"_qs)->click();
+        QCOMPARE(offered(card), u"Show fewer|1|2|3|4|5|6"_qs);
     }
 
-    void saysWhyItCannot() {
-        BrokerCard card(1);
-        card.setRefusal(QStringLiteral("The cluster is read-only"));
-        BrokerFacts facts;
-        facts.id = 1;
-        facts.local = true;
-        facts.state = BrokerFacts::State::Up;
-        card.show(facts, 1000);
-        QVERIFY(!button(card, QStringLiteral("Kill"))->isEnabled());
-        QCOMPARE(button(card, QStringLiteral("Kill"))->toolTip(), QStringLiteral("The cluster is read-only"));
-        QVERIFY(button(card, QStringLiteral("Log"))->isEnabled());
+    void nothingIsGreenAboveAStalledGroup() {
+        using namespace models::session;
+        tests::FakePageContext context;
+        SessionConfig config;
+        config.key = config.name = u"shop"_qs;
+        ClusterSession session(config);
+        models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
+        ProblemWatch problems(&session, &changes, {});
+        OverviewPage page(context, &session, &changes, &problems, nullptr, {});
+        page.show();
+        BrokersSnapshot brokers;
+        brokers.brokers.emplaceBack().id = 1;
+        brokers.brokers[0].state = BrokerState::Up;
+        GroupsSnapshot groups;
+        groups.groups.emplaceBack().id = u"warehouse"_qs;
+        groups.groups[0].lag = 432;
+        groups.groups[0].judgement = {Verdict::Stall, {u"orders"_qs, 3}, 1, true};
+        SessionFiller::setState(session, SessionState::Connected);
+        SessionFiller::show(session, brokers, {}, groups, 1);
+        QVERIFY(session.health().level == HealthLevel::Good);
+        QTRY_VERIFY(page.findChild<AttentionCard*>()->tone() == ui::theme::Tone::Bad);
+        QCOMPARE(std::ranges::count(page.header().pills, ui::theme::Tone::Good, &ui::shell::Pill::tone), 0);
+        button(page, u"See why"_qs)->click();
+        QCOMPARE(context.went.toText(), u"samsa:shop/groups/warehouse"_qs);
     }
 
     void whatNobodySawIsNotDrawnAsHealthy() {
@@ -148,7 +156,8 @@ private slots:
         config.client.bootstrapServers = QStringLiteral("127.0.0.1:1");
         models::session::ClusterSession session(config);
         models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
-        OverviewPage page(context, &session, &changes, nullptr, {});
+        ProblemWatch problems(&session, &changes, {});
+        OverviewPage page(context, &session, &changes, &problems, nullptr, {});
         models::session::BrokersSnapshot brokers;
         models::session::Broker broker;
         broker.id = 1;
@@ -178,7 +187,8 @@ private slots:
         config.client.bootstrapServers = QStringLiteral("kafka-1:9092,kafka-1:9093,kafka-2:9092");
         models::session::ClusterSession session(config);
         models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
-        OverviewPage page(context, &session, &changes, nullptr, {});
+        ProblemWatch problems(&session, &changes, {});
+        OverviewPage page(context, &session, &changes, &problems, nullptr, {});
         page.resize(1140, 760);
         page.open({QStringLiteral("7"), QStringLiteral("overview"), {}, {{QStringLiteral("events"), QStringLiteral("quorum")}}});
         QVERIFY2(context.registry.problems().isEmpty(), qPrintable(context.registry.problems().join(u'\n')));

@@ -1,0 +1,66 @@
+// Dead letters on a real broker, from the topic to the problem.
+#include "models/changes/change_service.h"
+#include "models/replay/replay_history.h"
+#include "models/session/cluster_session.h"
+#include "models/workbench/session_target.h"
+#include "tests/support/failed_messages.h"
+#include "tests/support/process_cluster.h"
+#include "tests/support/test_registry.h"
+#include "ui/overview/problem_watch.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+class ProblemWatchTest : public QObject {
+    Q_OBJECT
+private slots:
+    void countsTheDeadLettersThatWereNotSentAgain() {
+        constexpr int kWaitMs = 90'000;
+        const QTemporaryDir home;
+        qputenv("SAMSA_HOME", home.path().toLocal8Bit());
+        tests::ProcessCluster cluster(1, 1);
+        QVERIFY2(cluster.start(), cluster.logs().c_str());
+        using Failed = tests::FailedMessages;
+        Failed failed(QByteArray::fromStdString(cluster.bootstrap()));
+        for (const char* topic : {"orders", "orders.DLT", "big-dlq", "empty.DLT"})
+            QVERIFY(failed.topic(topic, 1));
+        QVERIFY(failed.send("orders.DLT", "o", "{}", Failed::spring("orders", 0, 40, "java.lang.Error"), 3));
+        QVERIFY(failed.send("orders.DLT", "no dead letter", "{}", {}));
+        QVERIFY(failed.send("big-dlq", "b", "{}", Failed::spring("big", 0, 1, "java.lang.Error"), 1001));
+
+        const auto database = models::store::Database::open(home.path() + u"/samsa.db"_s).value();
+        models::session::SessionConfig config;
+        config.key = config.name = u"here"_s;
+        config.client.bootstrapServers = QString::fromStdString(cluster.bootstrap());
+        models::session::ClusterSession session(config);
+        models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
+        ui::overview::ProblemWatch watch(&session, &changes, {.database = database});
+        session.connectToCluster();
+        QTRY_VERIFY_WITH_TIMEOUT(session.topics() && session.topics()->messages == 1005, kWaitMs);
+        QVERIFY(watch.attention().unchecked.contains(u"dead letters")); // Nobody has polled yet.
+
+        const auto badges = [&watch] {
+            watch.poll();
+            QStringList all;
+            for (const auto& problem : watch.attention().problems)
+                all.append(problem.place.name + u": "_s + problem.badge);
+            return all.join(u'|').remove(u',');
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 1001 failed|orders: 3 failed"_s, kWaitMs);
+        QCOMPARE(watch.attention().problems[0].names, {u"big-dlq"_s});
+        QCOMPARE(watch.attention().problems[1].names, QStringList({u"orders"_s, u"billing"_s}));
+
+        models::replay::ReplayStore store(database);
+        for (const qint64 offset : {0, 1, 1})
+            for (const auto& topic : {u"orders.DLT"_s, u"big-dlq"_s})
+                QVERIFY(models::replay::noteSentBack(store, config.client, topic, 0, offset));
+        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|orders: 1 failed"_s, kWaitMs);
+        QVERIFY(models::replay::noteSentBack(store, config.client, u"orders.DLT"_s, 0, 2));
+        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed"_s, kWaitMs);
+    }
+};
+
+SAMSA_TEST(ProblemWatchTest)
+#include "problem_watch_test.moc"

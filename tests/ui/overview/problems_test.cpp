@@ -1,0 +1,220 @@
+// What needs attention, from made-up evidence.
+#include "models/session/cluster_health.h"
+#include "tests/support/test_registry.h"
+#include "ui/overview/problems.h"
+#include "ui/shell/sidebar.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+class ProblemsTest : public QObject {
+    Q_OBJECT
+    using Tone = ui::theme::Tone;
+    using Certainty = models::Certainty;
+    using Verdict = models::session::Verdict;
+    using BrokerState = models::session::BrokerState;
+    using NodeState = models::localcluster::NodeState;
+    using AlertKind = models::alerts::Kind;
+
+    models::session::BrokersSnapshot m_brokers;
+    models::session::TopicsSnapshot m_topics;
+    models::session::GroupsSnapshot m_groups;
+    ui::overview::Evidence m_evidence;
+
+    [[nodiscard]] ui::overview::Attention assess() const { return ui::overview::assess(m_evidence); }
+    /// A test program has no plural forms.
+    [[nodiscard]] QStringList sentences() const {
+        QStringList all;
+        for (auto problem : assess().problems)
+            all.append(problem.sentence.replace(u"(s)"_s, u"s"_s));
+        return all;
+    }
+    models::session::Group& addGroup(const QString& id, Verdict verdict, qint64 lag) {
+        auto& group = m_groups.groups.emplaceBack();
+        group.id = id;
+        group.lag = lag;
+        group.judgement = {verdict, {u"orders"_s, 3}, 1, true, 5000};
+        return group;
+    }
+    void makeLocal(const QList<NodeState>& states) {
+        auto& cluster = m_evidence.local.emplace();
+        cluster.up = true;
+        for (const auto state : states) {
+            auto& node = cluster.nodes.emplaceBack();
+            node.id = static_cast<int>(cluster.nodes.size());
+            node.state = state;
+        }
+    }
+    void fire(AlertKind kind, const QString& text, const QString& group = {}) {
+        auto rule = models::alerts::defaultRule(kind);
+        rule.group = group;
+        models::alerts::WatchedRule watched{models::alerts::Alert(rule)};
+        watched.alert.resumeFiring(7000);
+        watched.reading = {1, text};
+        m_evidence.alerts->insert(rule.id(), watched);
+    }
+
+private slots:
+    void init() {
+        m_brokers = {};
+        m_topics = {};
+        m_groups = {};
+        for (int id = 1; id <= 3; ++id) {
+            auto& broker = m_brokers.brokers.emplaceBack();
+            broker.id = id;
+            broker.state = BrokerState::Up;
+        }
+        m_evidence = {u"shop"_s, 0, &m_brokers, &m_topics, &m_groups};
+        m_evidence.connectors.emplace();
+        m_evidence.letters.emplace();
+        m_evidence.backups.emplace();
+        m_evidence.alerts.emplace();
+    }
+
+    void goodNewsNeedsEvidenceOfEverything() {
+        addGroup(u"billing"_s, Verdict::Ok, 3);
+        QVERIFY(assess() == ui::overview::Attention());
+        QCOMPARE(ui::overview::assess({}).unchecked.join(u'|'),
+                 u"brokers|partitions|consumer groups|connectors|dead letters|backups|alerts"_s);
+
+        addGroup(u"new"_s, Verdict::Unknown, 40); // It may turn out to be stalled.
+        QCOMPARE(assess().unchecked, {u"1 consumer group(s)"_s});
+        m_groups.groups.last().judgement.verdict = Verdict::Ok;
+        m_groups.groups.last().lagCertainty = Certainty::atLeast(u"broker 2 does not answer"_s);
+        QVERIFY(assess().reasons.value(0).contains(u"broker 2 does not answer"));
+        m_groups.completeness = std::exchange(m_groups.groups.last().lagCertainty, {});
+        QCOMPARE(assess().unchecked, {u"consumer groups"_s});
+
+        init();
+        m_topics.topics.resize(1);
+        m_brokers.visibility.clusterDenied = true;
+        QCOMPARE(assess().unchecked, {u"topics that this login cannot see"_s});
+        init();
+        makeLocal({NodeState::Running, NodeState::Starting, NodeState::Running});
+        QCOMPARE(assess().unchecked, {u"brokers"_s});
+    }
+
+    void aStalledGroupComesFirstAndColorsTheSwitcher() {
+        m_topics.underReplicated = 14;
+        addGroup(u"audit"_s, Verdict::Warn, 900);
+        addGroup(u"replay"_s, Verdict::Stop, 10).isReplay = true;
+        addGroup(u"warehouse"_s, Verdict::Stall, 432).lagCertainty = Certainty::atLeast({});
+        QCOMPARE(sentences(),
+                 QStringList({u"warehouse is stuck in partition 3 of orders and is at least 432 messages behind."_s,
+                              u"Replicas are out of sync in 14 partitions."_s,
+                              u"audit reads more slowly than messages arrive, and is 900 messages behind."_s}));
+        const auto stalled = assess().problems.first();
+        QCOMPARE(stalled.place.toText(), u"samsa:shop/groups/warehouse"_s);
+        QCOMPARE(stalled.badge, u"1 stalled"_s);
+        QCOMPARE(stalled.sinceMs, 5000);
+
+        ui::shell::SidebarCluster row;
+        ui::overview::showProblems(row, assess().problems);
+        QVERIFY(row.tone == Tone::Bad && row.problems.size() == 3);
+        ui::overview::showProblems(row, assess().problems.mid(1));
+        QVERIFY(row.tone == Tone::Bad); // A warning does not make a red mark better.
+    }
+
+    void manyOfOneKindAreOneRow() {
+        for (int i = 0; i < 999; ++i) {
+            addGroup(u"group-%1"_s.arg(i), Verdict::Stall, i == 500 ? 9000 : 5);
+            m_evidence.letters->append({u"t%1.DLT"_s.arg(i), u"t%1"_s.arg(i), {i == 7 ? 80 : 1, {}}});
+        }
+        QCOMPARE(sentences(), QStringList({u"999 groups are stalled, and group-500 is furthest behind."_s,
+                                           u"999 dead-letter topics hold messages, and t7.DLT has the most: 80."_s}));
+        QCOMPARE(assess().problems[0].place.toText(), u"samsa:shop/groups?only=behind"_s);
+        QCOMPARE(assess().problems[0].badge, u"999 stalled"_s);
+    }
+
+    void aLostQuorumComesFirstAndSaysWhatToDo() {
+        m_brokers.quorum = {models::session::QuorumState::Lost, u"2 of its 3 voters do not answer"_s, 1, 1};
+        m_brokers.brokers[0].state = m_brokers.brokers[1].state = BrokerState::NotResponding;
+        m_topics.health = Certainty::unknown(u"there is no quorum"_s);
+        QCOMPARE(sentences(),
+                 QStringList(
+                     {u"The cluster has no quorum and cannot elect leaders, because 2 of its 3 voters do not answer."_s,
+                      u"Brokers 1, 2 do not respond."_s}));
+        QVERIFY(assess().unchecked.contains(u"partitions"));
+
+        makeLocal({NodeState::Killed, NodeState::Killed, NodeState::Running});
+        QVERIFY(sentences()[0].contains(u"until you start 1 more"));
+        QCOMPARE(sentences()[1], u"Brokers 1, 2 are down."_s);
+        QCOMPARE(assess().problems[1].button, u"Start broker 1"_s);
+
+        m_evidence.local->pause = models::localcluster::Pause::Snapshot;
+        QCOMPARE(sentences(), {u"The cluster is paused while Samsa takes a snapshot."_s});
+    }
+
+    void onlyTheMetadataCanSayThatEveryPartitionHasALeader() {
+        makeLocal({NodeState::Running, NodeState::Killed, NodeState::Running});
+        QCOMPARE(sentences(), {u"Broker 2 is down."_s});
+        m_brokers.brokers[1].state = BrokerState::Down;
+        QCOMPARE(sentences(), {u"Broker 2 is down, but every partition has a leader."_s});
+        m_topics.offline = 3;
+        m_topics.underMinIsr = 14;
+        QCOMPARE(sentences()[0], u"Broker 2 is down."_s);
+        QVERIFY(sentences()[1].startsWith(u"Nobody can read or write 3 partitions"));
+        QCOMPARE(assess().problems[2].place.view.value(u"only"_s), u"under-min-isr"_s);
+    }
+
+    void oldSnapshotsProveNothing() {
+        m_topics.offline = 3;
+        addGroup(u"warehouse"_s, Verdict::Stall, 432);
+        markStale(m_brokers, models::session::unansweredSince(9000));
+        markStale(m_topics, m_brokers.certainty);
+        markStale(m_groups, m_brokers.certainty);
+        m_evidence.silentSinceMs = 9000;
+        QCOMPARE(sentences(), {u"The cluster does not answer, so what you see may be out of date."_s});
+        QCOMPARE(assess().unchecked.join(u'|'), u"brokers|partitions|consumer groups|dead letters"_s);
+    }
+
+    void deadLettersSayOnlyWhatWasRead() {
+        m_evidence.letters = {{{u"orders.DLT"_s, u"orders"_s, {12, {}}, u"orders"_s, u"billing"_s},
+                               {u"big-dlq"_s, u"big-dlq"_s, {480, Certainty::atMost({})}},
+                               {u"sent.DLT"_s, u"sent"_s, {0, {}}},
+                               {u"silent.DLT"_s, u"silent"_s}}};
+        QCOMPARE(sentences(),
+                 QStringList({u"12 messages of orders failed in billing and have not been sent again."_s,
+                              u"big-dlq holds at most 480 dead letters that have not been sent again."_s}));
+        QCOMPARE(assess().problems[0].place.toText(), u"samsa:shop/deadletters/orders"_s);
+        QCOMPARE(assess().problems[0].badge, u"12 failed"_s);
+        QCOMPARE(assess().unchecked, {u"dead letters"_s});
+    }
+
+    void connectorsAndBackups() {
+        using models::connect::State;
+        m_evidence.connectors->connectors = {
+            {.cluster = u"main"_s,
+             .name = u"archive"_s,
+             .state = State::Degraded,
+             .tasks = {{0, State::Running}, {1, State::Failed}}},
+            {.cluster = u"main"_s, .name = u"fine"_s, .state = State::Running},
+            {.cluster = u"other"_s, .name = u"old"_s, .state = State::Failed, .staleSinceMs = 1}};
+        m_evidence.backups = {{{.place = u"/a"_s, .topics = {u"*"_s}, .hasFailed = true},
+                               {.place = u"/b"_s, .topics = {u"*"_s}, .savedMs = 1}}};
+        QCOMPARE(sentences(), QStringList({u"The connector archive runs only 1 of its 2 tasks."_s,
+                                           u"The last backup to /a failed."_s}));
+        QCOMPARE(assess().problems[0].place.toText(), u"samsa:shop/connectors/archive?connect=main"_s);
+        m_evidence.connectors->clusters = {{{}, models::Error()}};
+        QVERIFY(sentences()[1].startsWith(u"Kafka Connect could not be read"));
+        QCOMPARE(assess().unchecked, {u"connectors"_s});
+    }
+
+    void anAlertIsListedUnlessItsProblemIs() {
+        addGroup(u"warehouse"_s, Verdict::Stall, 432);
+        m_topics.underReplicated = 1;
+        fire(AlertKind::Lag, u"432 messages behind"_s, u"warehouse"_s);
+        fire(AlertKind::UnderReplicated, u"1 partition"_s);
+        QCOMPARE(sentences().size(), 2);
+        fire(AlertKind::Backup, u"The last backup to /a is 30 h old"_s);
+        fire(AlertKind::Disk, u"Broker 2 is 91% full"_s);
+        QCOMPARE(sentences().size(), 4);
+        QCOMPARE(assess().problems[2].label, u"Backup overdue"_s);
+        QVERIFY(sentences()[3].endsWith(u"is firing: Broker 2 is 91% full."));
+        QCOMPARE(assess().problems[3].place.toText(), u"samsa:shop/alerts/disk"_s);
+    }
+};
+
+SAMSA_TEST(ProblemsTest)
+#include "problems_test.moc"

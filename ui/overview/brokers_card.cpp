@@ -1,0 +1,258 @@
+#include "ui/overview/brokers_card.h"
+
+#include "models/base/format.h"
+#include "models/base/snapshot_table_model.h"
+#include "ui/overview/sentences.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/table_view.h"
+
+#include <QGridLayout>
+#include <QScrollBar>
+
+namespace ui::overview {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int kBrokerLinesMax = 8; ///< More brokers scroll, so that the events stay within reach.
+
+struct BrokerLine {
+    BrokerFacts facts;
+    Sentence state;
+    bool operator==(const BrokerLine&) const = default;
+};
+
+} // namespace
+
+QString commandText(BrokerCommand command, int broker) {
+    switch (command) {
+    case BrokerCommand::Kill:
+        return BrokersCard::tr("Kill broker %1").arg(broker);
+    case BrokerCommand::Pause:
+        return BrokersCard::tr("Pause broker %1").arg(broker);
+    case BrokerCommand::Resume:
+        return BrokersCard::tr("Resume broker %1").arg(broker);
+    case BrokerCommand::Restart:
+        return BrokersCard::tr("Restart broker %1").arg(broker);
+    case BrokerCommand::Start:
+        return BrokersCard::tr("Start broker %1").arg(broker);
+    case BrokerCommand::Log:
+        break;
+    }
+    return BrokersCard::tr("Broker %1 log").arg(broker);
+}
+
+QString commandRefusal(BrokerCommand command, const BrokerFacts& broker) {
+    const bool isPaused = broker.state == BrokerFacts::State::Paused;
+    if (command == BrokerCommand::Log)
+        return {};
+    if (command == BrokerCommand::Start)
+        return broker.isDead() ? QString() : BrokersCard::tr("It is running");
+    if (command == BrokerCommand::Resume)
+        return isPaused ? QString() : BrokersCard::tr("The broker is not paused");
+    if (broker.isDead())
+        return BrokersCard::tr("The broker is down");
+    return isPaused && command != BrokerCommand::Kill ? BrokersCard::tr("The broker is paused") : QString();
+}
+
+class BrokersCard::Model : public models::SnapshotTableModel<BrokerLine> {
+public:
+    enum Column { Name, State, Address, Role, Leaders, Replicas, Messages, BytesIn, OnDisk, Buttons };
+
+    Model(bool isLocal, QObject* parent)
+        : SnapshotTableModel(
+              QList<models::Column>{
+                  {u"broker"_s, BrokersCard::tr("Broker")},
+                  {u"state"_s, BrokersCard::tr("State")},
+                  {u"address"_s, BrokersCard::tr("Address")},
+                  {u"role"_s, BrokersCard::tr("Role")},
+                  {u"leaders"_s, BrokersCard::tr("Leaders"), true},
+                  {u"replicas"_s, BrokersCard::tr("Replicas"), true},
+                  {u"messages"_s, BrokersCard::tr("Messages"), true},
+                  {u"in"_s, BrokersCard::tr("Bytes in"), true},
+                  {u"disk"_s, BrokersCard::tr("On disk"), true},
+                  {.id = u"commands"_s, .title = BrokersCard::tr("Commands"), .numeric = true, .picture = true}}
+                  .first(isLocal ? Buttons + 1 : Buttons),
+              parent) {}
+
+protected:
+    [[nodiscard]] QString keyOf(const BrokerLine& line) const override { return QString::number(line.facts.id); }
+    [[nodiscard]] QVariant cell(const BrokerLine& line, int column, int role) const override {
+        namespace format = models::format;
+        const BrokerFacts& facts = line.facts;
+        const auto words = [role](const QString& text, const QString& toolTip = {}) {
+            return role == Qt::DisplayRole || role == models::SortRole ? QVariant(text)
+                   : role == Qt::ToolTipRole                           ? QVariant(toolTip)
+                                                                       : QVariant();
+        };
+        const auto figure = [&](double value, const QString& text, const models::Certainty& certainty = {}) {
+            if (role == models::SortRole || (role == models::NumberRole && value >= 0 && certainty.isExact()))
+                return QVariant(value);
+            return value < 0 ? words(text)
+                             : words(models::qualifiedShort(text, certainty), models::explanation(certainty));
+        };
+        // A local broker has a line before Kafka has said anything about it.
+        const bool isKnown = facts.state != BrokerFacts::State::Unknown || facts.replicas > 0;
+        switch (column) {
+        case Name:
+            return role == models::SortRole ? facts.id : words(BrokersCard::tr("Broker %1").arg(facts.id));
+        case State:
+            return words(line.state.text, line.state.toolTip);
+        case Address:
+            return words(facts.address);
+        case Role:
+            return words(facts.quorumLeader ? BrokersCard::tr("quorum leader") : QString());
+        case Leaders:
+            return figure(isKnown ? facts.leaders : -1, format::count(isKnown ? facts.leaders : -1), facts.leadership);
+        case Replicas:
+            return figure(isKnown ? facts.replicas : -1, format::count(isKnown ? facts.replicas : -1));
+        case Messages:
+            return figure(facts.messagesPerSecond, format::rate(facts.messagesPerSecond));
+        case BytesIn:
+            return figure(facts.bytesInPerSecond, format::byteRate(facts.bytesInPerSecond));
+        case OnDisk:
+            return figure(static_cast<double>(facts.bytes), format::bytes(facts.bytes), facts.size);
+        default:
+            return {};
+        }
+    }
+};
+
+/// The buttons of one line. Each keeps its place, so Kill never appears under a pointer that has just clicked Start.
+class BrokersCard::Commands : public QWidget {
+public:
+    Commands(int broker, BrokersCard* card)
+        : QWidget(card)
+        , m_table(card->m_table) {
+        auto* grid = new QGridLayout(this);
+        grid->setContentsMargins(0, 0, 2, 1);
+        grid->setSpacing(0);
+        grid->setColumnStretch(0, 1);
+        const auto add = [&](BrokerCommand command, const QString& text, int column) {
+            auto* action = widgets::localAction(this, commandText(command, broker), [card, broker, command] {
+                card->m_table->selectKey(QString::number(broker));
+                emit card->requested(broker, command);
+            });
+            auto* button = (new widgets::Button(action, text, theme::ButtonKind::Quiet, this))->small();
+            auto policy = button->sizePolicy();
+            policy.setRetainSizeWhenHidden(true);
+            button->setSizePolicy(policy);
+            grid->addWidget(button, 0, column, Qt::AlignHCenter);
+            m_buttons.append({command, button});
+        };
+        add(BrokerCommand::Log, BrokersCard::tr("Log"), 1);
+        add(BrokerCommand::Pause, BrokersCard::tr("Pause"), 2);
+        add(BrokerCommand::Resume, BrokersCard::tr("Resume"), 2);
+        add(BrokerCommand::Restart, BrokersCard::tr("Restart"), 3);
+        add(BrokerCommand::Start, BrokersCard::tr("Start"), 3);
+        add(BrokerCommand::Kill, BrokersCard::tr("Kill"), 4);
+    }
+
+    void follow(const BrokerFacts& broker, const QString& refusal) {
+        const bool isMoving =
+            broker.state == BrokerFacts::State::Starting || broker.state == BrokerFacts::State::Stopping;
+        for (const auto& [command, button] : std::as_const(m_buttons)) {
+            const bool isOffered = commandRefusal(command, broker).isEmpty();
+            const bool isRefused = command != BrokerCommand::Log && !refusal.isEmpty();
+            const bool isEnabled =
+                !isRefused && (!isMoving || command == BrokerCommand::Kill || command == BrokerCommand::Log);
+            if (button->hasFocus() && !(isOffered && isEnabled))
+                m_table->setFocus(Qt::OtherFocusReason); // Enter must not press the button that comes next.
+            button->setVisible(isOffered);
+            button->action()->setEnabled(isEnabled);
+            button->action()->setToolTip((isRefused ? refusal : button->action()->text()).toHtmlEscaped());
+        }
+    }
+    /// Returns the last button.
+    QWidget* putInTabOrder(QWidget* after) {
+        for (const auto& each : std::as_const(m_buttons))
+            setTabOrder(std::exchange(after, each.second), each.second);
+        return after;
+    }
+
+private:
+    widgets::TableView* m_table;
+    QList<std::pair<BrokerCommand, widgets::Button*>> m_buttons;
+};
+
+BrokersCard::BrokersCard(bool isLocal, QWidget* parent)
+    : Card(tr("Brokers"), {}, parent)
+    , m_model(new Model(isLocal, this))
+    , m_table(new widgets::TableView(this)) {
+    m_table->setSource(m_model);
+    m_table->setAccessibleName(tr("Brokers"));
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setEmptyText(tr("No broker has answered yet."));
+    m_table->setCellStyle([this](const QModelIndex& index) {
+        widgets::CellStyle look;
+        if (index.column() == Model::State)
+            look.dot = m_model->rowAt(index.row()).state.tone;
+        if (index.column() == Model::Address)
+            look.face = theme::Face::Mono;
+        if (index.column() == Model::Address || index.column() == Model::Role)
+            look.ink = theme::Ink::Secondary;
+        return look;
+    });
+    connect(m_table, &widgets::TableView::currentKeyChanged, this, &BrokersCard::selectionChanged);
+    fill(m_table);
+    body()->setContentsMargins(1, 7, 1, 4);
+    body()->setSpacing(2);
+    fitTable();
+}
+
+void BrokersCard::setBrokers(const QList<BrokerFacts>& brokers, qint64 nowMs, const QString& refusal) {
+    QList<BrokerLine> lines;
+    for (const auto& broker : brokers)
+        lines.append({broker, stateSentence(broker, nowMs)});
+    m_model->setRows(lines);
+    QWidget* last = m_table;
+    for (int row = 0; m_model->columnCount() > Model::Buttons && row < m_table->shownCount(); ++row) {
+        const QModelIndex index = m_table->model()->index(row, Model::Buttons);
+        const BrokerFacts& broker = m_model->rowAt(m_table->sourceIndex(index).row()).facts;
+        auto* commands = static_cast<Commands*>(m_table->indexWidget(index));
+        if (commands == nullptr) {
+            commands = new Commands(broker.id, this);
+            m_table->setIndexWidget(index, commands);
+        }
+        commands->follow(broker, refusal);
+        last = commands->putInTabOrder(last);
+    }
+    fitTable();
+}
+
+void BrokersCard::fitTable() {
+    const int lines = std::clamp(m_model->rowCount(), 1, kBrokerLinesMax);
+    const auto* bar = m_table->horizontalScrollBar();
+    m_table->setFixedHeight((lines + 1) * theme::of(this).rowHeight() +
+                            (bar->maximum() > 0 ? bar->sizeHint().height() : 0));
+    const auto* commands = m_table->indexWidget(m_table->model()->index(0, Model::Buttons));
+    const int width =
+        commands == nullptr ? 1 : static_cast<int>(commands->sizeHint().width() / theme::of(this).textScale) + 2;
+    if (std::exchange(m_commandsWidth, width) == width)
+        return;
+    m_table->setNarrow({{u"broker"_s, 84},
+                        {u"state"_s, 190},
+                        {u"address"_s, 134},
+                        {u"role"_s, 110},
+                        {u"leaders"_s, 70},
+                        {u"replicas"_s, 70},
+                        {u"commands"_s, width}},
+                       {u"in"_s, u"replicas"_s, u"role"_s, u"disk"_s, u"messages"_s, u"address"_s});
+    m_table->setInitialWidths({{u"broker"_s, 92},
+                               {u"state"_s, 200},
+                               {u"address"_s, 150},
+                               {u"role"_s, 116},
+                               {u"leaders"_s, 80},
+                               {u"replicas"_s, 84},
+                               {u"commands"_s, width}},
+                              m_model->columnCount() > Model::Buttons ? u"commands"_s : u"address"_s);
+}
+
+std::optional<BrokerFacts> BrokersCard::selected() const {
+    if (m_model->rowCount() == 0)
+        return std::nullopt;
+    return m_model->rowAt(std::max(0, m_model->rowOfKey(m_table->currentKey()))).facts;
+}
+
+} // namespace ui::overview

@@ -1,0 +1,513 @@
+#include "ui/overview/problems.h"
+
+#include "models/base/format.h"
+#include "models/session/cluster_health.h"
+#include "ui/overview/text.h"
+#include "ui/shell/sidebar.h"
+#include "ui/widgets/many.h"
+
+#include <set>
+
+namespace ui::overview {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using AlertKind = models::alerts::Kind;
+using models::Certainty;
+using models::connect::Connector;
+using models::replay::WaitingLetters;
+using models::session::Group;
+using models::session::GroupHealth;
+using models::store::BackupNote;
+using shell::Problem;
+using theme::Tone;
+
+QString figureText(const models::Figure& figure) {
+    return models::qualified(models::format::count(figure.value), figure.certainty);
+}
+
+/// "1 stalled", from "%1 stalled".
+QString badgeOf(const QString& text, const models::Figure& count) {
+    return text.arg(models::qualifiedShort(models::format::count(count.value), count.certainty));
+}
+
+class Assessor {
+public:
+    explicit Assessor(const Evidence& evidence)
+        : m_evidence(evidence)
+        , m_health(models::session::assessCluster(evidence.brokers, evidence.topics))
+        , m_isStale(m_health.brokersDown.certainty.kind == Certainty::Kind::Stale) {}
+
+    Attention run() {
+        if (m_evidence.local && m_evidence.local->pause != models::localcluster::Pause::None)
+            return pausedBySamsa();
+        checkBrokers();
+        checkLocalProcesses();
+        checkPartitions();
+        checkGroups();
+        checkConnectors();
+        checkLetters();
+        checkBackups();
+        checkAlerts(); // It comes last, because it leaves out what the others have reported.
+        std::ranges::stable_partition(m_result.problems, [](const Problem& each) { return each.tone == Tone::Bad; });
+        m_result.reasons.removeDuplicates();
+        return m_result;
+    }
+
+private:
+    [[nodiscard]] shell::Location at(const QString& kind, const QString& name = {},
+                                     const QMap<QString, QString>& view = {}) const {
+        return {m_evidence.cluster, kind, name, view};
+    }
+    [[nodiscard]] shell::Location commandAt(const QString& command, int broker) const {
+        return at(u"brokers"_s, {}, {{kProblemCommand, command}, {kProblemBroker, QString::number(broker)}});
+    }
+    void add(const Problem& problem, std::optional<AlertKind> covered = {}) {
+        m_result.problems.append(problem);
+        if (covered)
+            m_covered.insert(*covered);
+    }
+    void leaveUnchecked(const QString& what, const QString& reason = {}) {
+        m_result.unchecked.append(what);
+        if (!reason.isEmpty())
+            m_result.reasons.append(models::explanation(Certainty::unknown(reason)));
+    }
+    /// `items` has the worst first. If there are many, `fold` rewords the problem of that one for all of them.
+    template <class Item, class Word, class Fold>
+    void addEach(const QList<Item>& items, const Word& word, const Fold& fold) {
+        constexpr qsizetype kUnfoldedMax = 2;
+        if (items.size() <= kUnfoldedMax) {
+            for (const auto& item : items)
+                add(word(item));
+            return;
+        }
+        Problem problem = word(items.first());
+        problem.sinceMs = 0;
+        fold(problem, models::format::count(items.size()));
+        add(problem);
+    }
+
+    /// Silent brokers are no fault while Samsa itself holds them.
+    Attention pausedBySamsa() {
+        add({.label = Text::tr("Paused"),
+             .sentence = m_evidence.local->pause == models::localcluster::Pause::Snapshot
+                             ? Text::tr("The cluster is paused while Samsa takes a snapshot.")
+                             : Text::tr("The cluster is being rewound."),
+             .button = Text::tr("Open the lab"),
+             .place = at(u"experiments"_s)});
+        return m_result;
+    }
+
+    void checkBrokers() {
+        using State = BrokerFacts::State;
+        const bool isSupervised = m_evidence.local && !m_evidence.local->unanswered;
+        const auto brokers = factsOf(m_evidence.brokers, isSupervised ? m_evidence.local : std::nullopt);
+        QList<BrokerFacts> dead, silent, paused;
+        bool isSettled = m_health.brokersDown.certainty.isExact();
+        for (const auto& broker : brokers) {
+            if (broker.isDead() && (broker.local || !m_isStale))
+                dead.append(broker);
+            else if (broker.state == State::NotResponding && !m_isStale)
+                silent.append(broker);
+            else if (broker.state == State::Paused)
+                paused.append(broker);
+            else if (broker.state != State::Up)
+                isSettled = false;
+        }
+        if (!isSettled || m_health.quorum.state == models::session::QuorumState::InDoubt)
+            leaveUnchecked(Text::tr("brokers"), m_health.brokersDown.certainty.reason);
+
+        const Problem shown{.tone = Tone::Bad,
+                            .label = {},
+                            .sentence = {},
+                            .button = Text::tr("Show brokers"),
+                            .place = at(u"brokers"_s)};
+        if (m_evidence.silentSinceMs > 0) {
+            Problem problem = shown;
+            problem.label = Text::tr("No answer");
+            problem.sentence = Text::tr("The cluster does not answer, so what you see may be out of date.");
+            problem.sinceMs = m_evidence.silentSinceMs;
+            add(problem, AlertKind::Unreachable);
+        }
+        if (m_health.quorum.state == models::session::QuorumState::Lost) {
+            Problem problem = shown;
+            problem.label = Text::tr("No quorum");
+            problem.sentence =
+                isSupervised && !dead.isEmpty() && m_health.quorum.votersNeeded > 0
+                    ? Text::tr("The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).",
+                               nullptr, m_health.quorum.votersNeeded)
+                    : Text::tr("The cluster has no quorum and cannot elect leaders, because %1.")
+                          .arg(m_health.quorum.reason);
+            problem.badge = Text::tr("no quorum");
+            add(problem, AlertKind::Quorum);
+        }
+        // All brokers in one state share a row, because the table below has a line for each.
+        const auto about = [&shown](const QList<BrokerFacts>& some, const QString& label, const QString& one,
+                                    const QString& several, const QString& badge) {
+            QStringList ids;
+            for (const auto& broker : some)
+                ids.append(QString::number(broker.id));
+            Problem problem = shown;
+            problem.label = label;
+            problem.sentence = (ids.size() == 1 ? one : several).arg(models::alerts::someOf(ids));
+            problem.sinceMs = std::ranges::min(some, {}, &BrokerFacts::sinceMs).sinceMs;
+            problem.badge = badge.arg(ids.size());
+            return problem;
+        };
+        if (!dead.isEmpty()) {
+            // The supervisor knows of a death before the session does, so the metadata must agree before it reassures.
+            const bool isLed = m_health.offline == models::Figure{0, {}} && m_health.underMinIsr.value == 0 &&
+                               m_health.brokersDown.value >= dead.size() && dead.size() < brokers.size();
+            Problem problem = about(dead, Text::tr("Broker down"),
+                                    isLed ? Text::tr("Broker %1 is down, but every partition has a leader.")
+                                          : Text::tr("Broker %1 is down."),
+                                    isLed ? Text::tr("Brokers %1 are down, but every partition has a leader.")
+                                          : Text::tr("Brokers %1 are down."),
+                                    Text::tr("%1 down"));
+            if (dead.first().local) {
+                problem.button = Text::tr("Start broker %1").arg(dead.first().id);
+                problem.place = commandAt(u"start"_s, dead.first().id);
+            }
+            add(problem, AlertKind::BrokersDown);
+        }
+        if (!silent.isEmpty())
+            add(about(silent, Text::tr("Not responding"), Text::tr("Broker %1 does not respond."),
+                      Text::tr("Brokers %1 do not respond."), Text::tr("%1 down")),
+                AlertKind::BrokersDown);
+        if (!paused.isEmpty()) {
+            Problem problem = about(paused, Text::tr("Paused"), Text::tr("Broker %1 is paused."),
+                                    Text::tr("Brokers %1 are paused."), Text::tr("%1 paused"));
+            problem.tone = Tone::Warn;
+            problem.button = Text::tr("Resume broker %1").arg(paused.first().id);
+            problem.place = commandAt(u"resume"_s, paused.first().id);
+            add(problem, AlertKind::BrokersDown);
+        }
+    }
+
+    void checkLocalProcesses() {
+        if (!m_evidence.local)
+            return;
+        for (const auto& node : m_evidence.local->nodes)
+            if (!node.loss.isEmpty())
+                add({.tone = Tone::Bad,
+                     .label = Text::tr("Messages lost"),
+                     .sentence = Text::tr("Broker %1 reports lost messages: %2").arg(node.id).arg(node.loss),
+                     .button = Text::tr("Show the log"),
+                     .place = commandAt(u"log"_s, node.id)});
+        if (const auto& registry = m_evidence.local->registry;
+            registry && registry->state == models::localcluster::NodeState::Crashed)
+            add({.tone = Tone::Bad,
+                 .label = Text::tr("Registry down"),
+                 .sentence = Text::tr("The schema registry is down and restarts automatically; its log is %1.")
+                                 .arg(registry->logFile),
+                 .button = Text::tr("Show schemas"),
+                 .place = at(u"schemas"_s),
+                 .badge = Text::tr("down")});
+    }
+
+    void checkPartitions() {
+        const auto& [offline, underMinIsr, underReplicated] =
+            std::tie(m_health.offline, m_health.underMinIsr, m_health.underReplicated);
+        if (const auto doubt = models::weakest(offline.certainty, underMinIsr.certainty);
+            !doubt.isExact() || m_health.mayHideTopics)
+            leaveUnchecked(doubt.isExact() ? Text::tr("topics that this login cannot see") : Text::tr("partitions"),
+                           doubt.reason);
+        const auto report = [this](const models::Figure& count, AlertKind kind, const QString& label,
+                                   const QString& sentence, const QString& badge) {
+            if (count.value <= 0 || m_isStale)
+                return;
+            const QString only = kind == AlertKind::UnderMinIsr ? u"under-min-isr"_s : u"faulty"_s;
+            add({.tone = kind == AlertKind::UnderReplicated ? Tone::Warn : Tone::Bad,
+                 .label = label,
+                 .sentence = sentence.arg(figureText(count)),
+                 .button = Text::tr("Show topics"),
+                 .place = at(u"topics"_s, {}, {{u"only"_s, only}}),
+                 .badge = badgeOf(badge, count)},
+                kind);
+        };
+        report(offline, AlertKind::Offline, Text::tr("Offline"),
+               Text::tr("Nobody can read or write %1 partition(s), because no leader answers.", nullptr,
+                        widgets::many(offline.value)),
+               Text::tr("%1 offline"));
+        report(
+            underMinIsr, AlertKind::UnderMinIsr, Text::tr("Under min ISR"),
+            Text::tr("Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.",
+                     nullptr, widgets::many(underMinIsr.value)),
+            Text::tr("%1 at risk"));
+        report(underReplicated, AlertKind::UnderReplicated, Text::tr("Under-replicated"),
+               Text::tr("Replicas are out of sync in %1 partition(s).", nullptr, widgets::many(underReplicated.value)),
+               Text::tr("%1 not in sync"));
+    }
+
+    [[nodiscard]] Problem problemOf(const Group& group, GroupHealth health, qsizetype count) const {
+        const auto& judgement = group.judgement;
+        const QString& topic = judgement.partition.topic;
+        const QString lag = figureText(group.lagFigure());
+        const int n = widgets::many(group.lag);
+        Problem problem{.label = {},
+                        .sentence = {},
+                        .names = {group.id},
+                        .sinceMs = judgement.sinceMs,
+                        .button = Text::tr("See why"),
+                        .place = at(u"groups"_s, group.id)};
+        switch (health) {
+        case GroupHealth::Stalled:
+            problem.tone = Tone::Bad;
+            problem.label = Text::tr("Stalled");
+            problem.badge = Text::tr("%1 stalled");
+            if (judgement.partitions > 1) {
+                problem.sentence = Text::tr("%1 is stuck in %2 partitions and is %3 message(s) behind.", nullptr, n)
+                                       .arg(group.id, models::format::count(judgement.partitions), lag);
+                break;
+            }
+            problem.names.append(topic);
+            problem.sentence = Text::tr("%1 is stuck in partition %2 of %3 and is %4 message(s) behind.", nullptr, n)
+                                   .arg(group.id, QString::number(judgement.partition.partition), topic, lag);
+            break;
+        case GroupHealth::LagGrowing:
+            problem.label = Text::tr("Lag growing");
+            problem.badge = Text::tr("%1 behind");
+            problem.sentence =
+                Text::tr("%1 reads more slowly than messages arrive, and is %2 message(s) behind.", nullptr, n)
+                    .arg(group.id, lag);
+            if (judgement.verdict != models::session::Verdict::Warn)
+                problem.sinceMs = group.paceSinceMs;
+            break;
+        case GroupHealth::Stopped:
+            problem.label = Text::tr("Stopped");
+            problem.badge = Text::tr("%1 stopped");
+            problem.names.append(topic);
+            problem.sentence = Text::tr("%1 has stopped reading %2 and is %3 message(s) behind.", nullptr, n)
+                                   .arg(group.id, topic, lag);
+            break;
+        default:
+            problem.label = Text::tr("Rewound");
+            problem.badge = Text::tr("%1 rewound");
+            problem.names.append(topic);
+            problem.sentence = Text::tr("%1 went back in %2 and gets those messages again.").arg(group.id, topic);
+            break;
+        }
+        problem.badge = badgeOf(problem.badge, {count, {}});
+        return problem;
+    }
+
+    void checkGroups() {
+        if (m_evidence.groups == nullptr || m_isStale)
+            return leaveUnchecked(Text::tr("consumer groups"));
+        QMap<GroupHealth, QList<const Group*>> byHealth;
+        int unknown = 0;
+        QString reason;
+        for (const auto& group : m_evidence.groups->groups) {
+            if (group.isReplay || (group.readsNothing() && !group.pending))
+                continue;
+            const auto health = groupHealth(group);
+            if (health >= GroupHealth::Stopped) {
+                byHealth[health].append(&group);
+                m_reportedGroups.insert(group.id);
+            } else if (group.pending || !group.lagCertainty.isUpperBound() ||
+                       (health == GroupHealth::Unknown && (group.lag != 0 || group.judgement.isPastEnd()))) {
+                ++unknown;
+                reason = reason.isEmpty() ? group.lagCertainty.reason : reason;
+            }
+        }
+        if (const auto& completeness = m_evidence.groups->completeness;
+            m_evidence.groups->pending || !completeness.isExact())
+            leaveUnchecked(Text::tr("consumer groups"), completeness.reason);
+        else if (unknown > 0)
+            leaveUnchecked(Text::tr("%Ln consumer group(s)", nullptr, unknown),
+                           reason.isEmpty() ? Text::tr("Samsa has not seen enough commits") : reason);
+
+        for (const auto health :
+             {GroupHealth::Stalled, GroupHealth::LagGrowing, GroupHealth::Stopped, GroupHealth::Rewound}) {
+            auto& groups = byHealth[health];
+            if (groups.size() > 2) // The order of two stays, so that their buttons do not trade places.
+                std::iter_swap(groups.begin(), std::ranges::max_element(groups, {}, &Group::lag));
+            const auto fold = [&](Problem& problem, const QString& count) {
+                problem.names = {groups.first()->id};
+                problem.sentence =
+                    (health == GroupHealth::Stalled ? Text::tr("%1 groups are stalled, and %2 is furthest behind.")
+                     : health == GroupHealth::LagGrowing
+                         ? Text::tr("The lag of %1 groups is growing, and %2 is furthest behind.")
+                     : health == GroupHealth::Stopped
+                         ? Text::tr("%1 groups have stopped reading, and %2 is furthest behind.")
+                         : Text::tr("%1 groups were rewound, and %2 is furthest behind."))
+                        .arg(count, groups.first()->id);
+                problem.button = Text::tr("Show groups");
+                problem.place = isBehind(health) ? at(u"groups"_s, {}, {{u"only"_s, u"behind"_s}}) : at(u"groups"_s);
+            };
+            addEach(groups, [&](const Group* group) { return problemOf(*group, health, groups.size()); }, fold);
+        }
+    }
+
+    void checkConnectors() {
+        using models::connect::State;
+        if (!m_evidence.connectors)
+            return leaveUnchecked(Text::tr("connectors"));
+        auto failed = m_evidence.connectors->connectors;
+        failed.removeIf([](const Connector& each) { return each.staleSinceMs != 0 || each.state > State::Degraded; });
+        const auto word = [&](const Connector& connector) {
+            const bool isDown = connector.state == State::Failed;
+            return Problem{.tone = isDown ? Tone::Bad : Tone::Warn,
+                           .label = isDown ? Text::tr("Connector failed") : Text::tr("Task failed"),
+                           .sentence =
+                               isDown ? Text::tr("The connector %1 has failed.").arg(connector.name)
+                                      : Text::tr("The connector %1 runs only %2 of its %3 tasks.")
+                                            .arg(connector.name, QString::number(connector.countTasks(State::Running)),
+                                                 QString::number(connector.tasks.size())),
+                           .names = {connector.name},
+                           .button = Text::tr("See the error"),
+                           .place = at(u"connectors"_s, connector.name, {{u"connect"_s, connector.cluster}}),
+                           .badge = badgeOf(Text::tr("%1 failed"), {failed.size(), {}})};
+        };
+        addEach(failed, word, [&](Problem& problem, const QString& count) {
+            problem.sentence = Text::tr("%1 connectors have failed or have failed tasks, among them %2.")
+                                   .arg(count, failed.first().name);
+            problem.button = Text::tr("Show connectors");
+            problem.place = at(u"connectors"_s);
+        });
+        if (!failed.isEmpty())
+            m_covered.insert(AlertKind::FailedTasks);
+        if (std::ranges::any_of(m_evidence.connectors->clusters, [](const auto& each) { return bool(each.error); })) {
+            leaveUnchecked(Text::tr("connectors"));
+            add({.label = Text::tr("No answer"),
+                 .sentence = Text::tr("Kafka Connect could not be read, so connectors may have failed unnoticed."),
+                 .button = Text::tr("Show connectors"),
+                 .place = at(u"connectors"_s),
+                 .badge = Text::tr("no answer")});
+        }
+    }
+
+    void checkLetters() {
+        auto waiting = m_isStale ? QList<WaitingLetters>() : m_evidence.letters.value_or(QList<WaitingLetters>());
+        if (!m_evidence.letters || m_isStale ||
+            std::ranges::any_of(waiting, [](const WaitingLetters& each) { return each.count.value < 0; }))
+            leaveUnchecked(Text::tr("dead letters"));
+        waiting.removeIf([](const WaitingLetters& each) { return each.count.value <= 0; });
+        if (waiting.size() > 2)
+            std::iter_swap(waiting.begin(),
+                           std::ranges::max_element(waiting, {}, [](const auto& each) { return each.count.value; }));
+        const auto word = [this](const WaitingLetters& letters) {
+            const QString count = figureText(letters.count);
+            const int n = widgets::many(letters.count.value);
+            const bool isTraced = !letters.origin.isEmpty() && !letters.consumer.isEmpty();
+            return Problem{
+                .label = Text::tr("Dead letters"),
+                .sentence = isTraced
+                                ? Text::tr("%1 message(s) of %2 failed in %3 and have not been sent again.", nullptr, n)
+                                      .arg(count, letters.origin, letters.consumer)
+                                : Text::tr("%1 holds %2 dead letter(s) that have not been sent again.", nullptr, n)
+                                      .arg(letters.topic, count),
+                .names = isTraced ? QStringList{letters.origin, letters.consumer} : QStringList{letters.topic},
+                .sinceMs = letters.sinceMs,
+                .button = Text::tr("Open dead letters"),
+                .place = at(u"deadletters"_s, letters.listedAt),
+                .badge = badgeOf(Text::tr("%1 failed"), letters.count)};
+        };
+        addEach(waiting, word, [&](Problem& problem, const QString& count) {
+            problem.names = {waiting.first().topic};
+            problem.sentence = Text::tr("%1 dead-letter topics hold messages, and %2 has the most: %3.")
+                                   .arg(count, waiting.first().topic, figureText(waiting.first().count));
+        });
+    }
+
+    void checkBackups() {
+        if (!m_evidence.backups)
+            return leaveUnchecked(Text::tr("backups"));
+        const auto isDamaged = [](const BackupNote& note) {
+            return note.verifiedMs >= note.savedMs && !note.damagedFiles.isEmpty();
+        };
+        auto notes = *m_evidence.backups;
+        notes.removeIf([&](const BackupNote& note) {
+            return note.topics.isEmpty() ||
+                   !(note.hasFailed || note.isMissing || isDamaged(note) || !note.problem.isEmpty());
+        });
+        const auto word = [&](const BackupNote& note) {
+            return Problem{.label = Text::tr("Backup"),
+                           .sentence = (note.isMissing    ? Text::tr("The backup in %1 is missing.")
+                                        : note.hasFailed  ? Text::tr("The last backup to %1 failed.")
+                                        : isDamaged(note) ? Text::tr("The backup in %1 has damaged files.")
+                                                          : Text::tr("The last backup to %1 has gaps."))
+                                           .arg(note.place),
+                           .names = {note.place},
+                           .button = Text::tr("Show backups"),
+                           .place = at(u"backups"_s),
+                           .badge = Text::tr("%Ln backup(s)", nullptr, widgets::many(notes.size()))};
+        };
+        addEach(notes, word, [](Problem& problem, const QString& count) {
+            problem.sentence = Text::tr("The backups in %1 places have failed or are incomplete.").arg(count);
+        });
+        if (!notes.isEmpty())
+            m_covered.insert(AlertKind::Backup);
+    }
+
+    void checkAlerts() {
+        using models::alerts::Status;
+        using models::alerts::WatchedRule;
+        if (!m_evidence.alerts)
+            return leaveUnchecked(Text::tr("alerts"));
+        QList<const WatchedRule*> firing;
+        int unknown = 0;
+        const auto take = [&](const WatchedRule& watched) {
+            const auto& rule = watched.alert.rule();
+            if (!watched.alert.isFiring() || m_covered.contains(rule.kind) ||
+                (watchesGroups(rule.kind) && m_reportedGroups.contains(rule.group)))
+                return;
+            if (rule.kind != AlertKind::Backup)
+                return firing.append(&watched);
+            // Only this rule says how often backups are due.
+            add({.label = Text::tr("Backup overdue"),
+                 .sentence = Text::tr("A backup is overdue: %1.").arg(watched.reading.text),
+                 .sinceMs = watched.alert.sinceMs(),
+                 .button = Text::tr("Show backups"),
+                 .place = at(u"backups"_s),
+                 .badge = Text::tr("backup overdue")});
+        };
+        for (const auto& watched : *m_evidence.alerts) {
+            unknown += watched.status() == Status::Unknown ? 1 : 0;
+            take(watched);
+            std::for_each(watched.matches.cbegin(), watched.matches.cend(), take);
+        }
+        if (unknown > 0)
+            leaveUnchecked(Text::tr("%Ln alert(s)", nullptr, unknown));
+        const auto word = [this](const WatchedRule* watched) {
+            auto rule = watched->alert.rule();
+            const QString title = titleOf(rule);
+            if (!rule.pattern.isEmpty())
+                rule.group.clear(); // The page lists the pattern, and not its groups.
+            return Problem{.label = Text::tr("Alert"),
+                           .sentence = Text::tr("The alert %1 is firing: %2.").arg(title, watched->reading.text),
+                           .names = {title},
+                           .sinceMs = watched->alert.sinceMs(),
+                           .button = Text::tr("Show alerts"),
+                           .place = at(u"alerts"_s, rule.id())};
+        };
+        addEach(firing, word, [](Problem& problem, const QString& count) {
+            problem.sentence = Text::tr("%1 alerts are firing, among them %2.").arg(count, problem.names.first());
+        });
+    }
+
+    const Evidence& m_evidence;
+    const models::session::ClusterHealth m_health;
+    const bool m_isStale; ///< The snapshots are old, so they prove neither a problem nor its absence.
+    Attention m_result;
+    std::set<AlertKind> m_covered;
+    QSet<QString> m_reportedGroups;
+};
+
+} // namespace
+
+Attention assess(const Evidence& evidence) {
+    return Assessor(evidence).run();
+}
+
+void showProblems(shell::SidebarCluster& row, const QList<Problem>& problems) {
+    row.problems = problems;
+    if (problems.isEmpty() || row.tone == Tone::Bad || row.tone == problems.first().tone)
+        return;
+    row.tone = problems.first().tone;
+    row.stateText = Text::tr("%1; %Ln problem(s)", nullptr, widgets::many(problems.size())).arg(row.stateText);
+}
+
+} // namespace ui::overview

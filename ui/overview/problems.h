@@ -1,0 +1,46 @@
+#pragma once
+// Decides what needs attention in a cluster, and words it. The overview and the sidebar both show the result. Pure.
+
+#include "models/alerts/watched_rule.h"
+#include "models/connect/connect_queries.h"
+#include "models/replay/waiting_letters.h"
+#include "models/store/backup_notes.h"
+#include "ui/overview/broker_facts.h"
+#include "ui/shell/problem.h"
+
+namespace ui::shell {
+struct SidebarCluster;
+}
+
+namespace ui::overview {
+
+/// What is known about a cluster. A part that is null or has no value has not been checked.
+struct Evidence {
+    QString cluster;          ///< Its key.
+    qint64 silentSinceMs = 0; ///< The time of its last answer if it has stopped answering, and otherwise 0.
+    const models::session::BrokersSnapshot* brokers = nullptr;
+    const models::session::TopicsSnapshot* topics = nullptr;
+    const models::session::GroupsSnapshot* groups = nullptr;
+    std::optional<models::localcluster::LocalCluster> local = {}; ///< A remote cluster has none.
+    std::optional<models::connect::ConnectorList> connectors = {};
+    std::optional<QList<models::replay::WaitingLetters>> letters = {};
+    std::optional<QList<models::store::BackupNote>> backups = {};
+    std::optional<QMap<QString, models::alerts::WatchedRule>> alerts = {};
+};
+
+struct Attention {
+    QList<shell::Problem> problems; ///< The worst comes first. More than two of one kind are folded into one.
+    QStringList unchecked;          ///< Where problems may be hiding, such as "partitions".
+    QStringList reasons;            ///< Sentences that say why, as far as that is known.
+    bool operator==(const Attention&) const = default;
+};
+
+Attention assess(const Evidence& evidence);
+/// Gives the sidebar the problems to count, and makes the cluster's mark no better than the worst of them.
+void showProblems(shell::SidebarCluster& row, const QList<shell::Problem>& problems);
+
+/// The place of a problem that a local broker's command solves has that command and the broker's ID in its view. Only
+/// the problem's button runs the command; a link to the place never does.
+inline const QString kProblemCommand = QStringLiteral("command"), kProblemBroker = QStringLiteral("broker");
+
+} // namespace ui::overview
