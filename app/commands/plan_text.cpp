@@ -33,7 +33,11 @@ QString planText(const models::operations::Plan& plan, const models::operations:
     if (!rows.isEmpty())
         text += u'\n' + alignedRows(rows, {}, u"  "_s);
 
-    QStringList sentences = plan.consequences;
+    QStringList sentences = plan.consequences + plan.details;
+    if (!plan.headline.isEmpty() && !(sentences + plan.losses).contains(plan.headline))
+        sentences.prepend(plan.headline);
+    for (const auto& each : plan.affected)
+        sentences.append(Text::tr("Affects %1: %2").arg(each.name, each.effect));
     for (const auto& assumption : plan.assumptions)
         if (!assumption.statement.isEmpty())
             sentences.append(Text::tr("Assumes: %1").arg(assumption.statement));

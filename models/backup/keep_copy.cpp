@@ -33,7 +33,6 @@ using operations::Plan;
 
 namespace {
 
-constexpr int kCopyDays = 7;
 constexpr auto kOpenTransactionWaitMax = 20s;
 constexpr auto kKeepCopyOption = "keep-copy"_L1;
 
@@ -135,6 +134,10 @@ struct BringBack {
         if (messages) {
             plan.lines = first.lines + plan.lines;
             plan.consequences = first.consequences + plan.consequences;
+            if (!first.headline.isEmpty() && !(first.consequences + first.losses).contains(first.headline))
+                plan.consequences.prepend(first.headline);
+            plan.details = first.details + plan.details;
+            plan.affected = first.affected + plan.affected;
             plan.losses = first.losses + plan.losses;
             plan.warnings = first.warnings + plan.warnings;
             plan.servers += first.servers;
@@ -246,6 +249,28 @@ Result<void> addUndo(Context& context, const Doomed& doomed, const QString& plac
     return {};
 }
 
+QString copyNote(qint64 bytes, qint64 freeBytes) {
+    return Text::tr("The copy stays on this computer, and is not encrypted.") + u' ' + spaceSentence(bytes, freeBytes);
+}
+
+/// Words the plan so that it calls nothing permanent that the copy brings back.
+void describeCopy(Context& context, const Doomed& doomed, Plan& plan) {
+    if (!plan.lossesWithCopy.isEmpty())
+        plan.losses = plan.lossesWithCopy;
+    const auto topics = static_cast<int>(doomed.topics.size());
+    const QString loss = plan.lossesWithCopy.size() == 1 && topics == 1
+                             ? plan.losses.first()
+                             : Text::tr("Messages of %n topic(s) will be deleted.", nullptr, topics);
+    plan.headline = loss + u' ' + Text::tr("You can undo this for %n day(s).", nullptr, kCopyDays);
+    const qint64 bytes = bytesOf(context, doomed), free = openPlace(copiesFolder())->freeBytes();
+    plan.keepsCopy = true;
+    plan.copyNote = copyNote(bytes, free);
+    plan.details.prepend(Text::tr("Afterwards, only the copy has these messages."));
+    (free >= 0 && bytes > free ? plan.warnings : plan.details)
+        .append(Text::tr("A copy of the messages is kept on this computer first.") + u' ' + spaceSentence(bytes, free));
+    plan.action = doomed.survivors.isEmpty() ? Text::tr("Copy, then delete") : Text::tr("Copy, then apply");
+}
+
 Result<Plan> KeepCopy::plan(Context& context) const {
     Plan plan = TRY(change->plan(context));
     if (!plan.change)
@@ -267,10 +292,7 @@ Result<Plan> KeepCopy::plan(Context& context) const {
                 Text::tr("The copy holds the originals of %1, which the audit log records.").arg(topic));
     if (const auto operators = context.backend<changes::OperatorCheck>()) // The pipeline cannot see into this change.
         addAdvice(plan, TRY((*operators)->check(plan.change, context)));
-    const qint64 bytes = bytesOf(context, doomed), free = openPlace(copiesFolder())->freeBytes();
-    (free >= 0 && bytes > free ? plan.warnings : plan.consequences)
-        .append(Text::tr("A copy of the messages is kept on this computer first.") + u' ' + spaceSentence(bytes, free));
-    plan.consequences.prepend(Text::tr("Afterwards, only the copy has these messages."));
+    describeCopy(context, doomed, plan);
     plan.command.clear(); // Kafka's tools keep no copy.
     KeepCopy decided{plan.change, place, stopper};
     if (decided.place.isEmpty())
@@ -358,16 +380,24 @@ Change withCopy(const Change& change) {
     return KeepCopy{change};
 }
 
+Change withoutCopy(const Change& change) {
+    const auto* keeping = change.as<KeepCopy>();
+    return keeping != nullptr ? keeping->change : change;
+}
+
 void provideCopyOffer(operations::Backends& backends) {
-    const auto describe = [](const Plan& plan, Context& context) -> QString {
+    const auto addOffer = [](Plan& plan, Context& context) {
         if (!canKeepCopy(plan))
-            return {};
-        return Text::tr("If you keep a copy of the messages first (--keep-copy), undo can bring them back.") + u' ' +
-               spaceSentence(bytesOf(context, doomedBy(plan.change)), openPlace(copiesFolder())->freeBytes());
+            return;
+        const qint64 bytes = bytesOf(context, doomedBy(plan.change)), free = openPlace(copiesFolder())->freeBytes();
+        plan.copyNote = copyNote(bytes, free);
+        plan.details.append(
+            Text::tr("If you keep a copy of the messages first (--keep-copy), undo can bring them back.") + u' ' +
+            spaceSentence(bytes, free));
     };
-    backends.provide<changes::CopyOffer>([describe]() -> Result<std::shared_ptr<changes::CopyOffer>> {
+    backends.provide<changes::CopyOffer>([addOffer]() -> Result<std::shared_ptr<changes::CopyOffer>> {
         (void)keptCopies(); // Old copies go with the next change of any kind.
-        return std::make_shared<changes::CopyOffer>(changes::CopyOffer{describe});
+        return std::make_shared<changes::CopyOffer>(changes::CopyOffer{addOffer});
     });
 }
 
@@ -396,8 +426,9 @@ void addKeepCopyOption(operations::Operation& operation) {
     operation.parameters.append(
         {.name = kKeepCopyOption,
          .type = operations::Parameter::Type::Flag,
-         .help = Text::tr(
-             "Save the messages that this deletes on this computer first, so that undo can bring them back.")});
+         .help =
+             Text::tr("Save the messages that this deletes on this computer first, so that undo can bring them back."),
+         .label = Text::tr("Keep a copy")});
     operation.change = [make = operation.change](const operations::Arguments& arguments,
                                                  Context& context) -> Result<Change> {
         const Change change = TRY(make(arguments, context));

@@ -116,6 +116,47 @@ QString batchTitle(const QList<Plan>& plans) {
     return alike ? title : Text::tr("Apply %n change(s)", nullptr, count);
 }
 
+QString batchHeadline(const QList<Plan>& plans, const Plan& batch) {
+    const auto count = static_cast<int>(plans.size());
+    if (count == 1)
+        return plans.first().headline;
+    const auto headlineBy = [count](const Plan& plan) {
+        return plan.headlineOfMany ? plan.headlineOfMany(count) : QString();
+    };
+    const QString headline = headlineBy(plans.first());
+    if (!headline.isEmpty() &&
+        std::ranges::all_of(plans, [&](const Plan& plan) { return headlineBy(plan) == headline; }))
+        return headline;
+    return batch.losses.isEmpty() ? Text::tr("%n change(s) will be applied.", nullptr, count)
+                                  : Text::tr("%n change(s) will be applied, and data will be lost.", nullptr, count);
+}
+
+/// Adds the sentences of all plans, who is affected by them, and the result that they share.
+void addWords(Plan& batch, const QList<Plan>& plans) {
+    batch.consequences = sentencesOf(plans, &Plan::consequences);
+    batch.losses = sentencesOf(plans, &Plan::losses);
+    batch.lossesWithCopy = sentencesOf(
+        plans, [](const Plan& plan) { return plan.lossesWithCopy.isEmpty() ? plan.losses : plan.lossesWithCopy; });
+    batch.warnings = sentencesOf(plans, &Plan::warnings);
+    batch.headline = batchHeadline(plans, batch);
+    batch.details = sentencesOf(plans, [&plans](const Plan& plan) {
+        const bool isSaid = plans.size() == 1 || plan.headline.isEmpty() || plan.losses.contains(plan.headline) ||
+                            plan.consequences.contains(plan.headline);
+        return isSaid ? plan.details : QStringList{plan.headline} + plan.details;
+    });
+    for (const auto& plan : plans)
+        for (auto each : plan.affected) {
+            if (plans.size() > 1 && each.name != plan.target)
+                each.effect = u"%1: %2"_s.arg(plan.target, each.effect);
+            batch.affected.append(each);
+        }
+    const auto& result = plans.first().result;
+    if (std::ranges::all_of(plans, [&result](const Plan& plan) {
+            return plan.result.page == result.page && plan.result.name == result.name;
+        }))
+        batch.result = result;
+}
+
 /// "Deleted topic orders and 8 more"
 QString batchDoneText(const QList<Plan>& plans, const QStringList& targets) {
     const auto verbOf = [](const Plan& plan) {
@@ -137,7 +178,7 @@ void addState(Plan& batch, const QList<Plan>& plans) {
     for (const auto& plan : plans) {
         expectations.append(plan.expectation);
         for (auto line : plan.lines) {
-            if (plan.linesOmitTarget)
+            if (plan.linesOmitTarget && line.what != plan.target)
                 line.what.prepend(plan.target + u": "_s);
             batch.lines.append(line);
         }
@@ -257,10 +298,8 @@ Result<Plan> Batch::plan(Context& context) const {
         batch.subject = subjects.first();
     if (!commands.contains(QString()))
         batch.command = commands.join(u'\n');
-    batch.consequences = sentencesOf(all, &Plan::consequences);
-    batch.losses = sentencesOf(all, &Plan::losses);
-    batch.warnings = sentencesOf(all, &Plan::warnings);
     batch.hasSteps = true;
+    addWords(batch, all);
     addState(batch, all);
     addUndo(batch, all, runner);
     batch.change = planned;

@@ -62,6 +62,8 @@ Result<Plan> makePlan(const Pipeline::Setup& setup, const Change& change) {
     Plan plan = TRY(change->plan(context));
     if (!plan.change)
         plan.change = change;
+    if (plan.headline.isEmpty())
+        plan.headline = (plan.losses + plan.consequences).value(0);
     if (plan.samsaCommand.isEmpty())
         plan.samsaCommand = samsaLines(plan.change->commands(), plan.change, setup.cluster);
     assumeServers(plan, setup.cluster.config);
@@ -203,8 +205,7 @@ Result<Plan> Pipeline::plan(const Change& change) const {
     plan.typeToConfirm = confirmationFor(plan, m_setup.cluster, m_setup.cluster.production || protection.production);
     Context context(m_setup.cluster, m_setup.backends);
     if (const auto offer = context.backend<CopyOffer>())
-        if (const QString sentence = (*offer)->describe(plan, context); !sentence.isEmpty())
-            plan.consequences.append(sentence);
+        (*offer)->addTo(plan, context);
     if (const auto operators = context.backend<OperatorCheck>())
         addAdvice(plan, TRY((*operators)->check(plan.change, context)));
     return plan;
@@ -226,7 +227,7 @@ Result<Plan> Pipeline::planUndo(const audit::AuditEntry& entry) const {
         then.assumptions = stateIn(QJsonDocument::fromJson(entry.leftBehind.toUtf8()).object()).assumptions;
         if (const QString moved = changedSincePlan(then, here); !moved.isEmpty())
             return fail(ErrorCode::ChangedMeanwhile, {},
-                        Text::tr("%1; on the command line, name it with --registry").arg(moved));
+                        Text::tr("%1 (on the command line, name it with --registry)").arg(moved));
     }
     Plan undo = TRY(plan(change));
     const QString undone = m_setup.registry->titleOfKind(entry.kind);

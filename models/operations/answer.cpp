@@ -45,6 +45,22 @@ QString safetyName(Safety safety) {
     return u"destructive"_s;
 }
 
+QString affectedKindName(Affected::Kind kind) {
+    switch (kind) {
+    case Affected::Kind::Group:
+        return u"group"_s;
+    case Affected::Kind::Producers:
+        return u"producers"_s;
+    case Affected::Kind::User:
+        return u"user"_s;
+    case Affected::Kind::Connector:
+        return u"connector"_s;
+    case Affected::Kind::Clients:
+        break;
+    }
+    return u"clients"_s;
+}
+
 } // namespace
 
 QJsonValue toJson(const PlainCell& cell) {
@@ -80,11 +96,20 @@ QJsonObject toJson(const Plan& plan) {
     for (const auto& assumption : plan.assumptions)
         if (!assumption.statement.isEmpty())
             assumptions.append(assumption.statement);
+    QJsonArray affected;
+    for (const auto& each : plan.affected)
+        affected.append(QJsonObject{{u"kind"_s, affectedKindName(each.kind)},
+                                    {u"name"_s, each.name},
+                                    {u"effect"_s, each.effect},
+                                    {u"isHarmed"_s, each.isHarmed}});
     return {{u"kind"_s, plan.change ? QJsonValue(plan.change->auditKind()) : QJsonValue()},
             {u"title"_s, plan.title},
             {u"target"_s, plan.target},
             {u"safety"_s, safetyName(plan.safety)},
+            {u"headline"_s, plan.headline},
             {u"lines"_s, lines},
+            {u"affected"_s, affected},
+            {u"details"_s, QJsonArray::fromStringList(plan.details)},
             {u"losses"_s, QJsonArray::fromStringList(plan.losses)},
             {u"warnings"_s, QJsonArray::fromStringList(plan.warnings)},
             {u"consequences"_s, QJsonArray::fromStringList(plan.consequences)},

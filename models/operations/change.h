@@ -127,6 +127,7 @@ struct Affected {
     QString name;          ///< "billing", or a translated word such as "Producers".
     QString effect;        ///< "Has no members, and 18,400 unread messages."
     bool isHarmed = false; ///< It loses, repeats or is refused something, or Samsa could not find out.
+    QString replaces = {}; ///< The plan's warning that says the same. The window shows this row instead.
     bool operator==(const Affected&) const = default;
 };
 
@@ -146,7 +147,7 @@ struct Plan {
     QString doneText; ///< "Deleted topic orders"
     QString target;   ///< "orders", for the audit log.
     QString subject;  ///< The name of the topic, group, user or subject, if the change concerns exactly one.
-    QString headline; ///< The main consequence, in one sentence.
+    QString headline; ///< The main consequence, in one sentence. If it is empty, the first loss or consequence is.
     QList<PlanLine> lines;
     QList<Affected> affected;
     ResultLink result;
@@ -173,6 +174,7 @@ struct Plan {
     /// the change to find out.
     std::shared_ptr<const Plan> settledUndo;
     std::function<QString(int)> titleOfMany; ///< "Delete 9 topics", for a batch of changes like this one.
+    std::function<QString(int)> headlineOfMany; ///< "9 topics and their messages will be permanently deleted."
     bool linesOmitTarget = false;            ///< A batch has to put the target before each line.
 
     // The pipeline fills in these.

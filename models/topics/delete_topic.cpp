@@ -1,5 +1,6 @@
 #include "models/topics/delete_topic.h"
 
+#include "models/base/format.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
 #include "models/providers/provider_admin.h"
@@ -16,22 +17,32 @@ namespace {
 
 void describeDeletedMessages(const QString& topic, const TopicContents& contents, operations::Plan& plan) {
     const Figure messages = contents.messages();
+    const auto addLine = [&plan](const QString& amount) {
+        plan.lines.append({.what = Text::tr("Messages"), .before = amount, .after = {}, .isInCopy = true});
+    };
     auto assumption = changes::assumeMessageCount(topic, std::max<qint64>(0, messages.value));
     if (!messages.certainty.isExact()) {
-        plan.losses.append(
-            messages.value > 0
-                ? Text::tr("All its messages will be permanently deleted. Only %1 could be counted, because %2.")
-                      .arg(messagesText(messages.value), messages.certainty.reason)
-                : Text::tr("All its messages will be permanently deleted. They could not be counted, because %1.")
-                      .arg(messages.certainty.reason));
+        const QString uncounted =
+            messages.value > 0 ? Text::tr("Only %1 could be counted, because %2.")
+                                     .arg(messagesText(messages.value), messages.certainty.reason)
+                               : Text::tr("They could not be counted, because %1.").arg(messages.certainty.reason);
+        plan.headline = Text::tr("The topic and all its messages will be permanently deleted.");
+        plan.losses.append(Text::tr("All its messages will be permanently deleted.") + u' ' + uncounted);
+        plan.lossesWithCopy.append(Text::tr("The topic and all its messages will be deleted.") + u' ' + uncounted);
+        addLine(Text::tr("unknown"));
         // The key stays, so that a plan that counted the messages is not applied once they cannot be counted.
         assumption = {assumption.key, u"unknown"_s, Text::tr("The number of messages in %1 is unknown.").arg(topic),
                       Text::tr("the messages in %1 can be counted now").arg(topic)};
     } else if (messages.value > 0) {
-        plan.losses.append(deletionSentence(messages.value));
-        plan.consequences.append(Text::tr("Messages that arrive before you confirm are deleted, too."));
+        const QString amount = messagesText(messages.value);
+        plan.headline = Text::tr("The topic and up to %1 will be permanently deleted.").arg(amount);
+        plan.losses.append(plan.headline);
+        plan.lossesWithCopy.append(Text::tr("The topic and up to %1 will be deleted.").arg(amount));
+        plan.details.append(Text::tr("Messages that arrive before you confirm are deleted, too."));
+        addLine(Text::tr("up to %1").arg(format::count(messages.value)));
     } else {
         plan.consequences.append(Text::tr("It contains no messages."));
+        plan.headline = Text::tr("The topic will be permanently deleted.") + u' ' + plan.consequences.last();
     }
     plan.assumptions.append(assumption);
 }
@@ -48,9 +59,19 @@ void warnOfWriters(operations::Context& context, const QString& topic, const Top
     if (queries.isEmpty() || !admin)
         return;
     const auto found = (*admin)->offsetsQuickly(queries).value_or(QList<client::OffsetResult>());
-    if (std::ranges::any_of(found, [](const auto& each) { return !each.error && each.offset >= 0; }))
-        plan.warnings.append(
-            Text::tr("It has received messages in the last ten minutes, so a producer may still write to it."));
+    operations::Affected producers{operations::Affected::Kind::Producers, Text::tr("Producers"),
+                                   Text::tr("No message has a timestamp in the last ten minutes.")};
+    if (std::ranges::any_of(found, [](const auto& each) { return !each.error && each.offset >= 0; })) {
+        producers.effect = producers.replaces =
+            Text::tr("It has received messages in the last ten minutes, so a producer may still write to it.");
+        producers.isHarmed = true;
+        plan.warnings.append(producers.replaces);
+    } else if (found.size() < queries.size() || !contents.messages().certainty.isExact() ||
+               std::ranges::any_of(found, [](const auto& each) { return each.error.has_value(); })) {
+        producers.effect = Text::tr("Samsa could not find out whether they still write to it.");
+        producers.isHarmed = true;
+    }
+    plan.affected.append(producers);
 }
 
 } // namespace
@@ -79,6 +100,9 @@ Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     operations::Plan plan;
     plan.title = Text::tr("Delete topic %1").arg(topic);
     plan.titleOfMany = [](int count) { return Text::tr("Delete %n topic(s)", nullptr, count); };
+    plan.headlineOfMany = [](int count) {
+        return Text::tr("%n topic(s) and their messages will be permanently deleted.", nullptr, count);
+    };
     plan.action = Text::tr("Delete topic");
     plan.doneText = Text::tr("Deleted topic %1").arg(topic);
     plan.target = plan.subject = topic;
@@ -87,6 +111,14 @@ Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     const auto contents = contentsOf(context, state);
     describeDeletedMessages(topic, contents, plan);
     warnOfReaders(context, topic, plan);
+    if (const auto readers = static_cast<int>(plan.affected.size()); readers > 0)
+        plan.lines.append({.what = Text::tr("Committed offsets"),
+                           .before = readers >= kReadersListedMax ? Text::tr("at least %n group(s)", nullptr, readers)
+                                                                  : Text::tr("%n group(s)", nullptr, readers),
+                           .after = {},
+                           .isInCopy = true});
+    plan.linesOmitTarget = true;
+    plan.details.append(Text::tr("ACLs and schemas that name the topic are not deleted."));
     warnOfWriters(context, topic, contents, plan);
     warnOfRegistryTopic(topic, plan);
     if (state.internal)

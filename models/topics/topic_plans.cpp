@@ -2,9 +2,11 @@
 
 #include "models/base/format.h"
 #include "models/base/names.h"
+#include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
 #include "models/topics/text.h"
+#include "models/topics/topic_contents.h"
 
 #include <future>
 
@@ -43,6 +45,40 @@ std::shared_ptr<GroupLookup> groupLookup(operations::Context& context) {
     return context.once(u"topics/group-lookup"_s, [&context] { return std::make_shared<GroupLookup>(context); });
 }
 
+/// The number of offsets that the group has not passed, or nothing if a partition leaves that open.
+std::optional<qint64> unreadBy(operations::Context& context, const QString& group, const QString& topic,
+                               const TopicContents& contents) {
+    const auto offsets = changes::groupOffsets(context, group, false);
+    if (!offsets || !contents.messages().certainty.isExact())
+        return std::nullopt;
+    QHash<int, qint64> committed;
+    for (const auto& each : *offsets)
+        if (each.partition.topic == topic && !each.error)
+            committed.insert(each.partition.partition, each.offset);
+    if (committed.isEmpty())
+        return std::nullopt;
+    qint64 unread = 0;
+    for (const auto& [id, partition] : contents.partitions.asKeyValueRange())
+        unread += std::max<qint64>(0, partition.end - std::max(partition.first, committed.value(id)));
+    return unread;
+}
+
+/// The rows stand for the plan's last warning.
+void addReaders(operations::Context& context, const QString& topic, const QStringList& groups, operations::Plan& plan) {
+    const auto state = findTopic(context, topic, {});
+    const TopicContents contents = state ? contentsOf(context, *state) : TopicContents();
+    for (const auto& group : groups) {
+        auto reader = changes::affectedGroup(context, group);
+        const auto unread = unreadBy(context, group, topic, contents);
+        reader.effect += u' ' + (!unread        ? Text::tr("How much it has read is unknown.")
+                                 : *unread == 0 ? Text::tr("It has read everything.")
+                                                : Text::tr("It has up to %1 left to read.").arg(messagesText(*unread)));
+        reader.isHarmed = reader.isHarmed || unread != 0;
+        reader.replaces = plan.warnings.last();
+        plan.affected.append(reader);
+    }
+}
+
 } // namespace
 
 Result<client::TopicState> findTopic(operations::Context& context, const QString& name, const QString& what) {
@@ -68,16 +104,19 @@ void startLookingForReaders(operations::Context& context) {
 }
 
 void warnOfReaders(operations::Context& context, const QString& topic, operations::Plan& plan) {
-    constexpr qsizetype kListedMax = 20; // groupsOf() stops there.
     const auto lookup = groupLookup(context);
     const auto groups = lookup->readersOf(topic);
     const QString names = groups.join(u", ");
     if (groups.size() == 1)
         plan.warnings.append(Text::tr("1 group reads it: %1").arg(names));
     else if (!groups.isEmpty())
-        plan.warnings.append((groups.size() >= kListedMax ? Text::tr("At least %1 groups read it: %2")
-                                                          : Text::tr("%1 groups read it: %2"))
+        plan.warnings.append((groups.size() >= kReadersListedMax ? Text::tr("At least %1 groups read it: %2")
+                                                                 : Text::tr("%1 groups read it: %2"))
                                  .arg(format::count(groups.size()), names));
+    if (!groups.isEmpty())
+        addReaders(context, topic, groups, plan);
+    if (groups.size() >= kReadersListedMax)
+        plan.warnings.append(Text::tr("More groups than those listed may read it."));
     const auto visibility = lookup->visibility();
     // The assumption breaks when groups become hidden, but not when they become visible.
     const qint64 hidden = visibility.isExact() ? 0 : 1;

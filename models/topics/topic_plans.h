@@ -13,9 +13,11 @@ Result<client::TopicState> findTopic(operations::Context& context, const QString
 /// Returns the setting's value, or nothing if the login may not read the topic's settings.
 std::optional<QString> topicSetting(operations::Context& context, const QString& topic, const QString& name);
 
+inline constexpr int kReadersListedMax = 20; ///< changes::groupsOf() stops there.
+
 /// Starts the requests of warnOfReaders() in the background. Call it before other slow reads.
 void startLookingForReaders(operations::Context& context);
-/// Warns about the groups that have offsets in the topic, and says so if there may be others.
+/// Lists the groups that have offsets in the topic as affected, warns about them, and says so if there may be others.
 void warnOfReaders(operations::Context& context, const QString& topic, operations::Plan& plan);
 
 /// Warns if the topic is the one in which a schema registry keeps its data.

@@ -1,15 +1,15 @@
 #include "ui/changes/change_flow.h"
 
 #include "models/backup/keep_copy.h"
+#include "models/base/flag_hints.h"
 #include "models/changes/operator_check.h"
 #include "models/changes/outcome_text.h"
 #include "ui/changes/plan_progress.h"
 #include "ui/changes/plan_view.h"
 #include "ui/shell/error_text.h"
-#include "ui/widgets/button.h"
 
-#include <QBoxLayout>
 #include <QCoreApplication>
+#include <QLineEdit>
 #include <QTimer>
 
 namespace ui::changes {
@@ -30,18 +30,42 @@ QString extentOf(const Plan& plan, const models::Error& error) {
 }
 
 QString planFailureText(const models::Error& error, bool isUndo) {
-    return isUndo && error.code == ErrorCode::ChangedMeanwhile ? ChangeFlow::tr("Not undone: %1.").arg(error.why)
-                                                               : shell::failureSentence(error);
+    return isUndo && error.code == ErrorCode::ChangedMeanwhile
+               ? ChangeFlow::tr("Not undone: %1.").arg(models::withoutFlagHints(error.why))
+               : shell::failureSentence(error);
 }
 
-shell::Notice outcomeNotice(const Plan& plan, const models::Result<Applied>& outcome) {
-    if (outcome)
-        return {models::changes::outcomeText(plan, *outcome), outcome->seen ? theme::Tone::Good : theme::Tone::Warn};
-    return {QString(shell::failureSentence(outcome.error()) + u' ' + extentOf(plan, outcome.error())).trimmed(),
-            theme::Tone::Bad};
+shell::Notice outcomeNotice(const Plan& plan, const models::Result<Applied>& outcome, const QString& clusterKey) {
+    if (!outcome)
+        return {QString(shell::failureSentence(outcome.error()) + u' ' + extentOf(plan, outcome.error())).trimmed(),
+                theme::Tone::Bad};
+    shell::Notice notice{models::changes::outcomeText(plan, *outcome),
+                         outcome->seen ? theme::Tone::Good : theme::Tone::Warn};
+    if (!plan.result.page.isEmpty() && !clusterKey.isEmpty()) {
+        notice.linkText = plan.result.text;
+        notice.link = {clusterKey, plan.result.page, plan.result.name, plan.result.view};
+    }
+    return notice;
+}
+
+/// Closes a plan without closing the form behind it.
+void dismissAlone(widgets::PlanDialog* dialog, const widgets::Dialog* form) {
+    if (form != nullptr)
+        dialog->disconnect(form);
+    dialog->dismiss();
 }
 
 } // namespace
+
+/// What the user asked for. It is planned again if the cluster changes under its plan.
+struct ChangeFlow::Request {
+    std::function<void(QObject* receiver, std::function<void(models::Result<Plan>)> deliver)> plan;
+    std::function<void()> done = {};
+    bool isUndo = false;
+    Review review = {};
+    QPointer<widgets::Dialog> form = {};
+    Refused failed = {}; ///< Set while the form waits for the outcome.
+};
 
 ChangeFlow::ChangeFlow(models::changes::ChangeService* service, shell::PageContext& context, QWidget* near)
     : QObject(near)
@@ -97,7 +121,7 @@ void ChangeFlow::saveFrom(widgets::Dialog* form, const Change& change, const Ref
     Request request = requestFor(change, closeForm);
     request.failed = [this, open = QPointer(form), refused](const models::Error& error) {
         if (open && !open->isHidden())
-            return refused(error);
+            return refused ? refused(error) : open->setProblem(shell::whatFailed(error));
         m_context.notify({shell::failureSentence(error), theme::Tone::Bad});
     };
     beginFrom(form, request, refused);
@@ -145,8 +169,10 @@ void ChangeFlow::begin(const Request& request, bool askIfSafe, const QString& ch
                                   : plan->safety == models::operations::Safety::Safe;
         if (!askIfSafe && harmless && !isLocked(*plan) && models::changes::operatorWarnings(*plan).isEmpty())
             return apply(*plan, request, nullptr);
-        if (!movedOn)
-            return show(*plan, request, changed);
+        if (!movedOn) {
+            show(*plan, request, changed);
+            return;
+        }
         const auto showNow = [self = QPointer(this), plan = *plan, request, changed] {
             if (self)
                 self->show(plan, request, changed);
@@ -156,37 +182,72 @@ void ChangeFlow::begin(const Request& request, bool askIfSafe, const QString& ch
     });
 }
 
-void ChangeFlow::beginFrom(widgets::Dialog* form, const Request& request, const Refused& refused) {
-    request.plan(this, [this, open = QPointer(form), request, refused](const models::Result<Plan>& plan) {
-        if (!open || open->isHidden())
+void ChangeFlow::beginFrom(widgets::Dialog* form, Request request, const Refused& refused) {
+    request.form = form;
+    if (!refused)
+        form->setProblem({});
+    request.plan(this, [this, request, refused](const models::Result<Plan>& plan) {
+        if (!request.form || request.form->isHidden())
             return;
         if (!plan)
-            return refused(plan.error());
+            return refused ? refused(plan.error()) : request.form->setProblem(shell::whatFailed(plan.error()));
         if (request.failed && plan->safety == models::operations::Safety::Safe && !isLocked(*plan))
             return apply(*plan, request, nullptr);
-        if (!request.failed)
-            open->dismiss();
         show(*plan, request);
     });
 }
 
-void ChangeFlow::show(const Plan& plan, const Request& request, const QString& changed) {
-    if (request.review.isCurrent && !request.review.isCurrent())
-        return m_context.notify(
+widgets::PlanDialog* ChangeFlow::show(const Plan& plan, const Request& request, const QString& changed) {
+    if (request.review.isCurrent && !request.review.isCurrent()) {
+        m_context.notify(
             {tr("The form changed after you asked for the plan, so nothing was done. Try again."), theme::Tone::Warn});
-    auto* dialog = openPlan(plan, m_service, m_context, m_near, changed);
+        return nullptr;
+    }
+    const auto shown = std::make_shared<widgets::PlanDialog*>();
+    widgets::PlanText text = planText(plan);
+    text.changed = changed;
+    if (request.form) {
+        request.form->suspend();
+        text.back = [shown, form = request.form] {
+            dismissAlone(*shown, form);
+            if (form)
+                form->resume();
+        };
+    }
+    if (!plan.copyNote.isEmpty() && !request.review.approved)
+        text.setKeepsCopy = [self = QPointer(this), plan, request, shown](bool keeps) {
+            if (self)
+                self->setKeepsCopy(keeps, plan, request, *shown);
+        };
+    auto* dialog = *shown = openPlan(plan, text, m_service, m_context, m_near);
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater); // It belongs to the window.
-    if (models::backup::canKeepCopy(plan) && !request.review.approved) {
-        auto* keep = widgets::localAction(dialog, tr("Keep a copy first"), [this, plan, request, dialog] {
-            dialog->dismiss();
-            begin(requestFor(models::backup::withCopy(plan.change), request.done), true);
-        });
-        connect(dialog, &widgets::PlanDialog::approved, keep, [keep] { keep->setEnabled(false); });
-        dialog->body()->insertWidget(1, new widgets::Button(keep, theme::ButtonKind::Normal, dialog), 0, Qt::AlignLeft);
+    if (request.form) {
+        connect(dialog, &widgets::Dialog::closed, request.form, &widgets::Dialog::dismiss);
+        connect(dialog, &QObject::destroyed, request.form, &QObject::deleteLater);
     }
     connect(dialog, &widgets::PlanDialog::approved, this, [this, plan, request, dialog] {
         dialog->setBusy(tr("Applying\u2026"));
         apply(plan, request, dialog);
+    });
+    return dialog;
+}
+
+void ChangeFlow::setKeepsCopy(bool keeps, const Plan& plan, const Request& request, widgets::PlanDialog* dialog) {
+    Request other = request;
+    other.plan =
+        requestFor(keeps ? models::backup::withCopy(plan.change) : models::backup::withoutCopy(plan.change), {}).plan;
+    dialog->setBusy(tr("Planning again\u2026"));
+    other.plan(this, [this, plan, request, other, old = QPointer(dialog)](const models::Result<Plan>& planned) {
+        if (!old || old->isHidden())
+            return;
+        const auto* typed = old->findChild<QLineEdit*>();
+        dismissAlone(old, request.form);
+        auto* next = planned ? show(*planned, other) : show(plan, request);
+        if (!planned)
+            next->setFailed(shell::failureSentence(planned.error()));
+        auto* name = next->findChild<QLineEdit*>();
+        if (name != nullptr && typed != nullptr)
+            name->setText(typed->text());
     });
 }
 
@@ -209,11 +270,11 @@ void ChangeFlow::apply(const Plan& plan, const Request& request, widgets::PlanDi
     } else {
         m_applying.append(applying);
     }
-    const auto deliver = [self = QPointer(this), applying, plan, request, shown = QPointer(dialog),
+    const auto deliver = [self = QPointer(this), applying, plan, request, key = m_clusterKey, shown = QPointer(dialog),
                           hadDialog = dialog != nullptr](const models::Result<Applied>& outcome) {
         applying->progress.finished = true;
         if (!self) {
-            applying->progress.outcome = outcomeNotice(plan, outcome);
+            applying->progress.outcome = outcomeNotice(plan, outcome, key);
             return;
         }
         self->m_applying.removeOne(applying);
@@ -240,14 +301,14 @@ void ChangeFlow::takeOutcome(const Plan& plan, const Request& request, widgets::
     if (error.code == ErrorCode::ChangedMeanwhile && error.changedNothing && (isOpen || !hadDialog))
         return planAgain(request, error, dialog);
     if (!isOpen)
-        return m_context.notify(outcomeNotice(plan, outcome));
+        return m_context.notify(outcomeNotice(plan, outcome, m_clusterKey));
     dialog->setFailed(shell::failureSentence(error));
     if (const QString extent = extentOf(plan, error); !extent.isEmpty())
         dialog->setFooterText(extent);
 }
 
 void ChangeFlow::planAgain(const Request& request, const models::Error& refusal, widgets::PlanDialog* dialog) {
-    const QString reason = tr("Nothing was changed, because %1.").arg(refusal.why);
+    const QString reason = tr("Nothing was changed, because %1.").arg(models::withoutFlagHints(refusal.why));
     const QString changed = tr("%1 This is the new plan.").arg(reason);
     if (dialog == nullptr)
         return begin(request, true, changed);
@@ -259,13 +320,13 @@ void ChangeFlow::planAgain(const Request& request, const models::Error& refusal,
             return shown->setOutdated(plan.error().code == ErrorCode::ChangedMeanwhile
                                           ? reason
                                           : reason + u' ' + shell::failureSentence(plan.error()));
-        shown->dismiss();
+        dismissAlone(shown, request.form);
         show(*plan, request, changed);
     });
 }
 
 void ChangeFlow::announce(const Plan& plan, const Applied& applied) {
-    shell::Notice notice = outcomeNotice(plan, applied);
+    shell::Notice notice = outcomeNotice(plan, applied, m_clusterKey);
     notice.cluster = placeOf(m_near).cluster;
     m_undoEntry = plan.undo ? applied.auditRow : 0;
     m_undoTitle = plan.title;

@@ -37,11 +37,12 @@ public:
     /// is false, a safe change to an unlocked cluster skips the dialog.
     void start(const models::operations::Change& change, bool askIfSafe = true, std::function<void()> done = {});
     using Refused = std::function<void(const models::Error&)>;
-    /// The same from a form, which the plan replaces. If no plan can be made, the form stays and `refused` is called.
-    void startFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused,
-                   const std::function<void()>& done);
+    /// The same from a form, which waits behind the plan: Back returns to it, and it closes with the plan. If no plan
+    /// can be made, the form stays and `refused` is called; without `refused`, the form shows the reason.
+    void startFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused = {},
+                   const std::function<void()>& done = {});
     /// Like startFrom(), but a safe change skips the dialog, and the form stays until the change has been applied.
-    void saveFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused,
+    void saveFrom(widgets::Dialog* form, const models::operations::Change& change, const Refused& refused = {},
                   const std::function<void()>& done = {});
     /// The same for the change that an operation makes of these arguments.
     void startFrom(widgets::Dialog* form, const models::operations::Operation& operation,
@@ -66,14 +67,7 @@ signals:
 
 private:
     using Plan = models::operations::Plan;
-    /// What the user asked for. It is planned again if the cluster changes under its plan.
-    struct Request {
-        std::function<void(QObject* receiver, std::function<void(models::Result<Plan>)> deliver)> plan;
-        std::function<void()> done = {};
-        bool isUndo = false;
-        Review review = {};
-        Refused failed = {}; ///< Set while a form waits for the outcome.
-    };
+    struct Request;
     struct Applying {
         QString title;
         shell::TaskProgress progress = {};
@@ -82,8 +76,10 @@ private:
     [[nodiscard]] bool isLocked(const Plan& plan) const;
     void undoEntry(qint64 id);
     void begin(const Request& request, bool askIfSafe, const QString& changed = {});
-    void beginFrom(widgets::Dialog* form, const Request& request, const Refused& refused);
-    void show(const Plan& plan, const Request& request, const QString& changed = {});
+    void beginFrom(widgets::Dialog* form, Request request, const Refused& refused);
+    /// Returns null if the request's form has changed meanwhile.
+    widgets::PlanDialog* show(const Plan& plan, const Request& request, const QString& changed = {});
+    void setKeepsCopy(bool keeps, const Plan& plan, const Request& request, widgets::PlanDialog* dialog);
     void apply(const Plan& plan, const Request& request, widgets::PlanDialog* dialog);
     void takeOutcome(const Plan& plan, const Request& request, widgets::PlanDialog* dialog, bool hadDialog,
                      const models::Result<models::changes::Applied>& outcome);

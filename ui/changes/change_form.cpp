@@ -2,10 +2,8 @@
 
 #include "ui/shell/error_text.h"
 #include "ui/widgets/fields.h"
-#include "ui/widgets/label.h"
 
 #include <QFormLayout>
-#include <QScrollArea>
 
 namespace ui::changes {
 
@@ -54,13 +52,7 @@ void ChangeForm::ask(const std::function<Outcome()>& read, const std::function<v
 }
 
 void ChangeForm::openWith(const std::function<void()>& submit) {
-    m_problem = new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Bad);
-    m_problem->setWordWrap(true);
-    m_problem->hide();
-    m_problem->setContentsMargins(22, 8, 22, 10);
-    auto* fields = findChild<QScrollArea*>(); // The problem stays in view while they scroll.
-    auto* panel = qobject_cast<QBoxLayout*>(fields->parentWidget()->layout());
-    panel->insertWidget(panel->indexOf(fields) + 1, m_problem);
+    connect(this, &Dialog::resumed, this, [this] { stopWaiting({}); });
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     m_submit = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this, submit] {
         m_submit->setEnabled(false);
@@ -71,8 +63,11 @@ void ChangeForm::openWith(const std::function<void()>& submit) {
 }
 
 void ChangeForm::showProblem(const models::Error& error) {
-    m_problem->setText(shell::whatFailed(error));
-    m_problem->show();
+    stopWaiting(shell::whatFailed(error));
+}
+
+void ChangeForm::stopWaiting(const QString& problem) {
+    setProblem(problem);
     m_submit->setEnabled(true);
     setFooterText({});
 }

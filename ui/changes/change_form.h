@@ -1,5 +1,5 @@
 #pragma once
-// A form that leads to a plan. It stays open, with what was entered, until a plan could be made.
+// A form that leads to a plan. It keeps what was entered until the plan is applied or cancelled.
 
 #include "ui/changes/change_flow.h"
 #include "ui/widgets/dialog.h"
@@ -25,14 +25,15 @@ public:
     static std::unexpected<models::Error> wrong(const QString& sentence);
 
 protected:
-    /// Opens it. `submit` starts to plan; the form waits until it is dismissed or showProblem() is called.
+    /// Opens it. `submit` starts to plan; the form waits until the plan is shown or showProblem() is called.
     void openWith(const std::function<void()>& submit);
     void showProblem(const models::Error& error);
     [[nodiscard]] ChangeFlow* flow() const { return m_flow; }
 
 private:
+    void stopWaiting(const QString& problem);
+
     ChangeFlow* m_flow;
-    widgets::PlainLabel* m_problem = nullptr;
     QAction* m_submit = nullptr;
     QFormLayout* m_form;
 };

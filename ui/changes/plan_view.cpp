@@ -1,41 +1,93 @@
 #include "ui/changes/plan_view.h"
 
+#include "models/backup/keep_copy.h"
+#include "models/base/flag_hints.h"
 #include "models/changes/operator_check.h"
 #include "ui/changes/operator_notice.h"
 
 #include <QBoxLayout>
 #include <QLineEdit>
 #include <QTimer>
+#include <algorithm>
 
 namespace ui::changes {
 
-widgets::PlanText planText(const models::operations::Plan& plan, const QString& clusterName) {
+namespace {
+
+QString iconOf(models::operations::Affected::Kind kind) {
+    using enum models::operations::Affected::Kind;
+    switch (kind) {
+    case Group:
+        return QStringLiteral("group");
+    case Producers:
+        return QStringLiteral("send");
+    case User:
+        return QStringLiteral("access");
+    case Connector:
+        return QStringLiteral("connector");
+    case Clients:
+        break;
+    }
+    return QStringLiteral("client");
+}
+
+} // namespace
+
+widgets::PlanText planText(const models::operations::Plan& plan) {
+    using models::withoutFlagHints;
+    const auto besideHeadline = [&plan](const QStringList& sentences) {
+        QStringList shown;
+        for (const auto& sentence : sentences)
+            if (!plan.headline.contains(sentence))
+                shown.append(withoutFlagHints(sentence));
+        return shown;
+    };
     widgets::PlanText text;
-    text.title = plan.title;
-    text.target = clusterName;
+    text.headline = withoutFlagHints(plan.headline);
     for (const auto& line : plan.lines)
-        text.lines.append({line.what, line.before, line.after, line.note});
+        text.lines.append({line.what, line.before,
+                           plan.keepsCopy && line.isInCopy ? widgets::PlanBody::tr("only in your copy") : line.after,
+                           line.note});
+    text.losses = besideHeadline(plan.losses);
+    text.consequences = besideHeadline(plan.consequences);
+    for (const auto& warning : plan.warnings) {
+        const auto replacesIt = [&warning](const models::operations::Affected& each) {
+            return !each.replaces.isEmpty() && warning.contains(each.replaces);
+        };
+        if (std::ranges::none_of(plan.affected, replacesIt))
+            text.warnings.append(withoutFlagHints(warning));
+    }
+    for (const auto& each : plan.affected)
+        text.affected.append({iconOf(each.kind), each.name, withoutFlagHints(each.effect), each.isHarmed});
+    text.undo = withoutFlagHints(plan.undoText);
+    text.destructive = plan.safety == models::operations::Safety::Destructive;
+    text.copyTitle = widgets::PlanBody::tr("Keep a copy for %n day(s)", nullptr, models::backup::kCopyDays);
+    text.copyNote = plan.copyNote;
+    text.keepsCopy = plan.keepsCopy;
+    text.details = plan.details;
     for (const auto& assumption : plan.assumptions)
         if (!assumption.statement.isEmpty())
             text.assumptions.append(assumption.statement);
-    text.losses = plan.losses;
-    text.consequences = plan.consequences;
-    text.warnings = plan.warnings;
     text.samsaCommand = plan.samsaCommand;
     text.command = plan.command;
-    text.undo = plan.undoText;
+    text.title = plan.title;
     text.typeToConfirm = plan.typeToConfirm;
     text.doText = plan.action;
-    text.destructive = plan.safety == models::operations::Safety::Destructive;
     return text;
 }
 
 widgets::PlanDialog* openPlan(const models::operations::Plan& plan, models::changes::ChangeService* service,
-                              shell::PageContext& context, QWidget* near, const QString& changed) {
-    const QString key = service->clusterKey();
-    widgets::PlanText text = planText(plan, service->clusterName());
-    text.changed = changed;
-    text.showLog = [&context, key] { context.go({key, QStringLiteral("audit"), {}, {}}); };
+                              shell::PageContext& context, QWidget* near) {
+    return openPlan(plan, planText(plan), service, context, near);
+}
+
+widgets::PlanDialog* openPlan(const models::operations::Plan& plan, widgets::PlanText text,
+                              models::changes::ChangeService* service, shell::PageContext& context, QWidget* near) {
+    const auto cluster = service->target().info();
+    const QString key = text.clusterKey = cluster.key;
+    text.cluster = cluster.name;
+    text.isProduction = cluster.production;
+    text.details.append(widgets::PlanDialog::tr("The change will be recorded in the audit log, under History."));
     // The window's action unlocks the cluster of the page that is shown, and a plan may be for another one.
     const QPointer unlock = context.actions().find(QStringLiteral("cluster.unlock"));
     if (unlock && placeOf(near).cluster == key)

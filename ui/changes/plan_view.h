@@ -3,16 +3,20 @@
 
 #include "models/changes/change_service.h"
 #include "ui/shell/page.h"
+#include "ui/widgets/plan_body.h"
 #include "ui/widgets/plan_dialog.h"
 
 namespace ui::changes {
 
-widgets::PlanText planText(const models::operations::Plan& plan, const QString& clusterName);
+/// For a widgets::PlanBody. It says no sentence twice, and names options only under Details.
+widgets::PlanText planText(const models::operations::Plan& plan);
 
-/// Opens the dialog, which follows the cluster's lock. Connect to its approved() signal to apply the plan. `changed`
-/// says why the plan replaces an earlier one.
+/// Opens the dialog, which follows the cluster's lock. Connect to its approved() signal to apply the plan.
 widgets::PlanDialog* openPlan(const models::operations::Plan& plan, models::changes::ChangeService* service,
-                              shell::PageContext& context, QWidget* near, const QString& changed = {});
+                              shell::PageContext& context, QWidget* near);
+/// The same with a `text` that the caller has added to.
+widgets::PlanDialog* openPlan(const models::operations::Plan& plan, widgets::PlanText text,
+                              models::changes::ChangeService* service, shell::PageContext& context, QWidget* near);
 
 /// The place that the page around `widget` shows. Empty if it is on no page.
 shell::Location placeOf(const QWidget* widget);

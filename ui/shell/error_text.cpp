@@ -2,6 +2,7 @@
 
 #include "embedded-broker/platform/socket.h"
 #include "embedded-broker/platform/system.h"
+#include "models/base/flag_hints.h"
 #include "models/base/reason.h"
 
 #include <QCoreApplication>
@@ -160,14 +161,15 @@ ErrorText errorText(const models::Error& error) {
 }
 
 QString whatFailed(const models::Error& error) {
-    if (error.what.isEmpty())
-        return error.why;
+    const QString why = models::withoutFlagHints(error.why);
+    if (error.what.isEmpty() || error.what.startsWith(u"--")) // The window has no options.
+        return why;
     QString what = error.what;
     // A phrase starts with a capital, but a name or an address stays as it is.
     const qsizetype space = what.indexOf(u' ');
     if (space > 0 && std::all_of(what.cbegin(), what.cbegin() + space, [](QChar c) { return c.isLetter(); }))
         what[0] = what[0].toUpper();
-    return error.why.isEmpty() ? what : QCoreApplication::translate("ErrorText", "%1: %2").arg(what, error.why);
+    return why.isEmpty() ? what : QCoreApplication::translate("ErrorText", "%1: %2").arg(what, why);
 }
 
 QString nextStep(const models::Error& error) { return errorText(error).nextStep; }

@@ -7,6 +7,7 @@
 #include "ui/widgets/label.h"
 #include "ui/widgets/number_box.h"
 #include "ui/widgets/pill.h"
+#include "ui/widgets/plan_body.h"
 #include "ui/widgets/plan_dialog.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
@@ -75,18 +76,18 @@ GalleryPage::GalleryPage(PageContext& context, QWidget* parent) : Page(context, 
          .context = QStringLiteral("gallery"),
          .run =
              [this] {
-                 (new PlanDialog(
-                      {tr("Delete topic orders"),
-                       QStringLiteral("orders-dev"),
-                       {{QStringLiteral("orders"), tr("6 partitions"), {}}},
-                       {tr("48,812,975 messages will be permanently deleted.")},
-                       {tr("2 groups are reading it: billing, warehouse.")},
-                       QStringLiteral("kafka-topics.sh --bootstrap-server localhost:19091 --delete --topic orders"),
-                       tr("This cannot be undone."),
-                       QStringLiteral("orders"),
-                       tr("Delete topic"),
-                       true},
-                      this))
+                 (new PlanDialog({.headline = tr("48,812,975 messages will be permanently deleted."),
+                                  .lines = {{QStringLiteral("orders"), tr("6 partitions"), {}}},
+                                  .warnings = {tr("2 groups are reading it: billing, warehouse.")},
+                                  .undo = tr("This cannot be undone."),
+                                  .destructive = true,
+                                  .command = QStringLiteral(
+                                      "kafka-topics.sh --bootstrap-server localhost:19091 --delete --topic orders"),
+                                  .title = tr("Delete topic orders"),
+                                  .cluster = QStringLiteral("orders-dev"),
+                                  .typeToConfirm = QStringLiteral("orders"),
+                                  .doText = tr("Delete topic")},
+                                 this))
                      ->open();
              }},
         this);

@@ -1,42 +1,20 @@
 #pragma once
-// Shows what a change will do: the values before and after, its effects in words, the equivalent commands, and a name
-// to type if it does harm. It knows nothing about Kafka; ui/changes/plan_view.h fills it from a plan.
+// Asks the user to approve a plan. plan_body.h draws the plan and declares its text; the dialog adds the cluster, the
+// lock, a name to type if the change does harm, and the buttons.
 
 #include "ui/widgets/dialog.h"
 
-#include <QStringList>
-
-class QLineEdit;
+#include <memory>
 
 namespace ui::widgets {
 
-struct PlanLine {
-    QString what, before, after; ///< empty before = new, empty after = goes
-    QString note = {};           ///< what it comes to
-};
-struct PlanText {
-    QString title;       ///< "Delete topic orders"
-    QString target;      ///< "orders-dev"
-    QList<PlanLine> lines;
-    QStringList consequences;
-    QStringList warnings;
-    QString command;     ///< empty = none
-    QString undo;        ///< how, or why not
-    QString typeToConfirm; ///< empty = one click
-    QString doText;      ///< "Delete topic"
-    bool destructive = false;
-    std::function<void()> showLog = {}; ///< goes to the audit log, which the dialog speaks of; the dialog closes first
-    QString samsaCommand = {};
-    QStringList losses = {};           ///< Sentences about data that is gone afterwards.
-    QStringList assumptions = {};      ///< Sentences about what is checked again before the change is applied.
-    QString changed = {};              ///< Why this plan replaces the one that the user approved.
-    std::function<void()> unlock = {}; ///< Offered while the plan is locked. The dialog stays open.
-};
+struct PlanText;
 
 class PlanDialog : public Dialog {
     Q_OBJECT
 public:
     PlanDialog(const PlanText& plan, QWidget* near);
+    ~PlanDialog() override;
     /// While the change is being made: choices off, `text` in the foot.
     void setBusy(const QString& text);
     /// It did not work: says why, choices on again.
@@ -50,17 +28,8 @@ signals:
     void approved();
 
 private:
-    enum class State { Open, Busy, Outdated };
-    [[nodiscard]] bool canApply() const;
-    PlainLabel* addText(const QString& text, theme::Ink ink, theme::Face face = theme::Face::Text);
-    void addCommand(const QString& title, const QString& command);
-    QString m_type;
-    State m_state = State::Open;
-    QLineEdit* m_name = nullptr;
-    QAction* m_do = nullptr;
-    QWidget* m_lock;
-    PlainLabel* m_lockText;
-    PlainLabel* m_problem;
+    struct Parts;
+    std::unique_ptr<Parts> m_parts;
 };
 
 } // namespace ui::widgets

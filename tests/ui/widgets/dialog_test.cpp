@@ -5,6 +5,7 @@
 #include "ui/widgets/command_box.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/plan_body.h"
 #include "ui/widgets/plan_dialog.h"
 
 #include <QAction>
@@ -27,8 +28,8 @@ private slots:
         QWidget window;
         window.resize(900, 700);
         window.show();
-        auto* dialog = new PlanDialog({QStringLiteral("Delete topic orders"), QStringLiteral("dev"), {}, {QStringLiteral("Messages go.")}, {}, {}, {}, QStringLiteral("orders"),
-                                       QStringLiteral("Delete topic"), true}, &window);
+        auto* dialog =
+            new PlanDialog({.destructive = true, .typeToConfirm = u"orders"_qs, .doText = u"Delete topic"_qs}, &window);
         dialog->open();
         QSignalSpy approved(dialog, &PlanDialog::approved);
         auto* name = dialog->findChild<QLineEdit*>();
@@ -42,7 +43,7 @@ private slots:
         QCOMPARE(approved.size(), 1);
     }
 
-    void longCommandsLeaveTheNameFieldInSight() {
+    void aLongPlanLeavesTheNameFieldInSight() {
         QWidget window;
         window.resize(900, 500);
         window.show();
@@ -50,7 +51,7 @@ private slots:
         PlanText plan;
         plan.title = plan.doText = QStringLiteral("Delete 40 topics");
         plan.typeToConfirm = QStringLiteral("dev");
-        plan.samsaCommand = QStringLiteral("samsa topic delete orders -c dev\n").repeated(40);
+        plan.warnings = QStringList(40, u"A group reads it."_qs);
         auto* dialog = new PlanDialog(plan, &window);
         dialog->open();
         QTRY_VERIFY(!dialog->findChild<QLineEdit*>()->visibleRegion().isEmpty());
@@ -276,14 +277,14 @@ private slots:
         };
         PlanText plan;
         plan.title = QStringLiteral("Send message");
-        plan.target = QStringLiteral("dev");
+        plan.cluster = QStringLiteral("dev");
         plan.doText = QStringLiteral("Send");
         plan.lines = {{QStringLiteral("key"), {}, QStringLiteral("null")}, {QStringLiteral("value"), {}, QStringLiteral("7 B")}};
         QVERIFY(!texts(plan).contains(QStringLiteral("\u2013")));
-        QVERIFY(!texts(plan).contains(QStringLiteral("Now")));
+        QVERIFY(!texts(plan).contains(QStringLiteral("Before")));
         plan.lines.append({QStringLiteral("retention.ms"), QStringLiteral("1"), QStringLiteral("2")}); // beside what changes it is worth a word
         QCOMPARE(texts(plan).count(QStringLiteral("\u2013")), 2);
-        QVERIFY(texts(plan).contains(QStringLiteral("Now")));
+        QVERIFY(texts(plan).contains(QStringLiteral("Before")));
     }
 
     void theKeyboardWaitsForAButtonThatWorks() {
