@@ -31,9 +31,9 @@ samsa_library(app_rdkafka
   LINKS broker_base
   PRIVATE_LINKS fmt::fmt PkgConfig::RDKAFKA)
 samsa_library(app_demo
-  SOURCES demo/group_member.cpp demo/load.cpp demo/ownership.cpp demo/shop.cpp
+  SOURCES demo/group_member.cpp demo/load.cpp demo/ownership.cpp demo/shop.cpp demo/stories.cpp demo/story_messages.cpp
   LINKS app_rdkafka broker_base
-  PRIVATE_LINKS fmt::fmt PkgConfig::RDKAFKA Threads::Threads)
+  PRIVATE_LINKS fmt::fmt nlohmann_json::nlohmann_json PkgConfig::RDKAFKA Threads::Threads)
 add_executable(samsa-demo demo/main.cpp demo/target.cpp)
 target_link_libraries(samsa-demo PRIVATE project_warnings app_demo broker_cluster fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 add_dependencies(samsa samsa-demo)
@@ -83,7 +83,7 @@ if(SAMSA_BUILD_DESKTOP)
 
   samsa_qt_library(app_demo_workbench
     SOURCES demo/workbench_target.cpp demo/queue.cpp
-    LINKS app_common app_demo models_client PkgConfig::RDKAFKA models_wire)
+    LINKS app_common app_demo models_client models_registry PkgConfig::RDKAFKA models_wire)
   target_link_libraries(samsa-demo PRIVATE app_demo_workbench)
 
   # samsa-commands: every command that needs Qt Core but no window.

@@ -13,17 +13,20 @@ using Clock = std::chrono::steady_clock;
 /// The checks are limited, because a member may rightly get no partition of a topic when a second demo joins.
 constexpr int kAssignmentChecks = 4;
 constexpr std::chrono::seconds kAssignmentCheckInterval{10};
+/// It is longer than the interval of commits, because seeking drops an offset that has not been committed yet.
+constexpr std::chrono::seconds kRetryAfter{3};
 
 broker::Result<std::unique_ptr<GroupMember>> GroupMember::start(common::Handle consumer,
                                                                 const std::vector<std::string>& topics,
-                                                                Capacity capacity, const std::string& name) {
+                                                                Capacity capacity, Handler handler,
+                                                                const std::string& name) {
     rd_kafka_poll_set_consumer(consumer.get());
     const common::PartitionList list(rd_kafka_topic_partition_list_new(static_cast<int>(topics.size())));
     for (const auto& topic : topics)
         rd_kafka_topic_partition_list_add(list.get(), topic.c_str(), RD_KAFKA_PARTITION_UA);
     if (const auto error = rd_kafka_subscribe(consumer.get(), list.get()); error != RD_KAFKA_RESP_ERR_NO_ERROR)
         return broker::fail(broker::ErrorCode::Internal, fmt::format("the group member cannot subscribe: {}", rd_kafka_err2str(error)));
-    std::unique_ptr<GroupMember> member(new GroupMember(std::move(consumer), std::move(capacity)));
+    std::unique_ptr<GroupMember> member(new GroupMember(std::move(consumer), std::move(capacity), std::move(handler)));
     member->m_thread = std::thread([raw = member.get(), name] {
         platform::nameThread(name);
         raw->work();
@@ -31,9 +34,10 @@ broker::Result<std::unique_ptr<GroupMember>> GroupMember::start(common::Handle c
     return member;
 }
 
-GroupMember::GroupMember(common::Handle consumer, Capacity capacity)
+GroupMember::GroupMember(common::Handle consumer, Capacity capacity, Handler handler)
     : m_consumer(std::move(consumer))
-    , m_capacity(std::move(capacity)) {}
+    , m_capacity(std::move(capacity))
+    , m_handler(std::move(handler)) {}
 
 GroupMember::~GroupMember() {
     requestStop();
@@ -63,6 +67,8 @@ void GroupMember::work() {
         const common::MessagePtr message(rd_kafka_consumer_poll(m_consumer.get(), 100));
         if (message && message->err == RD_KAFKA_RESP_ERR_NO_ERROR) {
             m_consumed.fetch_add(1, std::memory_order_relaxed);
+            if (m_handler)
+                handle(*message);
             if (const double capacity = m_capacity(Clock::now() - begin); capacity > 0)
                 owed += 1 / capacity;
         }
@@ -87,6 +93,13 @@ void GroupMember::work() {
     if (m_resubscribed)
         rd_kafka_unsubscribe(m_consumer.get());
     rd_kafka_consumer_close(m_consumer.get());
+}
+
+void GroupMember::handle(rd_kafka_message_t& message) {
+    if (m_handler(message))
+        rd_kafka_error_destroy(rd_kafka_offset_store_message(&message));
+    else if (workFor(kRetryAfter))
+        rd_kafka_seek(message.rkt, message.partition, message.offset, 1000);
 }
 
 /// A broker may not know a new topic yet. If the group's leader asks that broker while it assigns partitions,

@@ -3,7 +3,8 @@
 #include "app/common/rdkafka.h"
 #include "app/demo/group_member.h"
 #include "app/demo/ownership.h"
-#include "app/demo/shop.h"
+#include "app/demo/requests.h"
+#include "app/demo/stories.h"
 
 #include <algorithm>
 #include <cmath>
@@ -22,7 +23,6 @@ namespace {
 
 constexpr int kMembersPerGroup = 2;
 constexpr int kConnectTimeoutMs = 15'000;
-constexpr WantedTopic kTopics[] = {{kOrders, 6}, {kPayments, 6}, {kShipments, 3}};
 constexpr const char* kGroups[] = {"billing", "warehouse"};
 
 std::int64_t toMs(Clock::duration time) { return std::chrono::duration_cast<milliseconds>(time).count(); }
@@ -43,13 +43,21 @@ public:
         : m_options(options)
         , m_events(events)
         , m_stop(stop)
-        , m_shop(options.seed != 0 ? options.seed : std::random_device{}()) {}
+        , m_shop(options.seed != 0 ? options.seed : std::random_device{}()) {
+        if (!options.stories)
+            return;
+        m_stories.emplace(m_shop);
+        m_topics.insert(m_topics.end(), std::begin(kStoryTopics), std::end(kStoryTopics));
+        m_groups.push_back(kAccounting);
+    }
 
     Result<Progress> run() {
         m_begin = Clock::now();
         m_producer = TRY(makeProducer(Role::General));
         TRY(mayLoad());
         TRY(makeTopics());
+        if (m_stories)
+            TRY(setUpStories());
         if (m_options.local)
             m_checkout = TRY(makeProducer(Role::Checkout));
         TRY(joinGroups());
@@ -60,6 +68,8 @@ public:
             member->requestStop();
         for (auto& member : m_warehouse)
             member->requestStop();
+        if (m_accounting)
+            m_accounting->requestStop();
         flush();
         m_failed = m_produced - m_acknowledged; // What is still unacknowledged is given up.
         const Progress last = progress();
@@ -94,6 +104,8 @@ private:
                                {"compression.type", m_options.local ? "lz4" : "none"}};
         if (m_options.local)
             own.emplace_back("client.id", role == Role::Checkout ? "checkout" : "fulfillment");
+        if (m_stories) // A topic that the user deletes must not come back without its limit.
+            own.emplace_back("allow.auto.create.topics", "false");
         const common::Properties shared = common();
         auto conf = TRY(common::makeConf({&shared, &own, &m_options.properties}));
         rd_kafka_conf_set_opaque(conf.get(), this);
@@ -131,7 +143,7 @@ private:
         if (m_options.mayWrite)
             TRY(m_options.mayWrite());
         const common::Properties shared = common();
-        return onlyOwnOnes(m_producer.get(), {&shared, &m_options.properties}, kTopics, kGroups);
+        return onlyOwnOnes(m_producer.get(), {&shared, &m_options.properties}, m_topics, m_groups);
     }
 
     /// Replicated as widely as the cluster can, at most three times. Topics that exist stay as they are.
@@ -147,11 +159,13 @@ private:
         std::vector<common::NewTopic> topics;
         std::vector<rd_kafka_NewTopic_t*> raw;
         char why[512] = "";
-        for (const auto& [name, partitions] : kTopics) {
+        for (const auto& [name, partitions, setting] : m_topics) {
             topics.emplace_back(rd_kafka_NewTopic_new(name, partitions, replication, why, sizeof why));
             if (!topics.back())
                 return fail(ErrorCode::Internal, fmt::format("invalid request to create the topic {}: {}", name, why));
             rd_kafka_NewTopic_set_config(topics.back().get(), "min.insync.replicas", replication >= 3 ? "2" : "1");
+            if (setting.first != nullptr)
+                rd_kafka_NewTopic_set_config(topics.back().get(), setting.first, setting.second);
             raw.push_back(topics.back().get());
         }
         const common::Queue queue(rd_kafka_queue_new(m_producer.get()));
@@ -176,14 +190,32 @@ private:
         return {};
     }
 
+    Result<void> setUpStories() {
+        std::optional<int> schemaId;
+        if (m_options.registerSchema) {
+            if (const auto id = m_options.registerSchema(fmt::format("{}-value", kRefunds), kRefundSchema))
+                schemaId = *id;
+            else
+                notice(fmt::format("refunds are written without a schema: {}", id.error().message));
+        }
+        common::Properties properties = common();
+        properties.insert(properties.end(), m_options.properties.begin(), m_options.properties.end());
+        return m_stories->setUp(properties, schemaId, wallMs());
+    }
+
     Result<void> joinGroups() {
         const double warehouseRate = m_options.messagesPerSecond * 2 / 3; // orders and shipments are two of three messages
         const auto keepsUp = [](Clock::duration) { return 0.0; };
         const auto inWaves = [warehouseRate](Clock::duration since) {
             return warehouseRate / kMembersPerGroup * warehouseSwing(std::chrono::duration<double>(since).count());
         };
+        GroupMember::Handler bill;
+        if (m_stories) {
+            bill = std::bind_front(&Stories::bill, &*m_stories);
+            m_accounting = TRY(join(kAccounting, 0, {kRefunds}, keepsUp, &Stories::account));
+        }
         for (int i = 0; i < kMembersPerGroup; ++i) {
-            auto billing = TRY(join("billing", i, {kOrders, kPayments}, keepsUp));
+            auto billing = TRY(join("billing", i, {kOrders, kPayments}, keepsUp, bill));
             m_billing.push_back(std::move(billing));
             auto warehouse = TRY(join("warehouse", i, {kOrders, kShipments}, inWaves));
             m_warehouse.push_back(std::move(warehouse));
@@ -192,13 +224,15 @@ private:
     }
 
     Result<std::unique_ptr<GroupMember>> join(const std::string& group, int index,
-                                              const std::vector<std::string>& topics, GroupMember::Capacity capacity) {
+                                              const std::vector<std::string>& topics, GroupMember::Capacity capacity,
+                                              GroupMember::Handler handler = {}) {
         const std::string name = fmt::format("{}-{}", group, index + 1);
         const common::Properties own{
             {"group.id", group},
             {"client.id", name},
             {"auto.offset.reset", "earliest"},
             {"auto.commit.interval.ms", "1000"},
+            {"enable.auto.offset.store", handler ? "false" : "true"},
             {"session.timeout.ms",
              "6000"}, // the least that Kafka allows: members that were killed hold their group up no longer
             {"heartbeat.interval.ms", "2000"},
@@ -208,7 +242,7 @@ private:
         auto conf = TRY(common::makeConf({&shared, &own, &m_options.properties}));
         rd_kafka_conf_set_log_cb(conf.get(), [](const rd_kafka_t*, int, const char*, const char*) {});
         auto consumer = TRY(common::makeClient(RD_KAFKA_CONSUMER, std::move(conf)));
-        return GroupMember::start(std::move(consumer), topics, std::move(capacity), name);
+        return GroupMember::start(std::move(consumer), topics, std::move(capacity), std::move(handler), name);
     }
 
     Result<void> produceUntilStopped() {
@@ -230,6 +264,14 @@ private:
             owed += m_options.messagesPerSecond * loadSwing(since) * opening(std::chrono::duration<double>(now - opened).count()) * std::chrono::duration<double>(now - before).count();
             before = now;
             owed = std::min(owed, std::max(1.0, m_options.messagesPerSecond)); // after a hang: no burst of more than a second
+            const bool isPaused = m_options.paused != nullptr && *m_options.paused;
+            if (isPaused) {
+                owed = 0;
+                m_lastAcknowledged = now; // A pause is not a silence of the cluster.
+            }
+            if (m_stories)
+                for (const auto& message : m_stories->due(wallMs(), isPaused))
+                    produce(message);
             while (owed >= 1 && produce(m_shop.next(wallMs())))
                 owed -= 1;
             if (now >= nextReport) {
@@ -252,20 +294,12 @@ private:
 
     /// False: librdkafka's queue is full (the cluster is slower than the load, or away); the message is dropped.
     bool produce(const Message& message) {
-        rd_kafka_headers_t* const headers = rd_kafka_headers_new(message.headers.size());
-        for (const auto& [name, value] : message.headers)
-            rd_kafka_header_add(headers, name, -1, value.data(), static_cast<ssize_t>(value.size()));
         const auto& producer = m_checkout && std::string_view(message.topic) == kOrders ? m_checkout : m_producer;
-        const auto error =
-            rd_kafka_producev(producer.get(), RD_KAFKA_V_TOPIC(message.topic),
-                              RD_KAFKA_V_KEY(const_cast<char*>(message.key.data()), message.key.size()),
-                              RD_KAFKA_V_VALUE(const_cast<char*>(message.value.data()), message.value.size()),
-                              RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_HEADERS(headers), RD_KAFKA_V_END);
+        const auto error = enqueue(producer.get(), message);
         if (error == RD_KAFKA_RESP_ERR_NO_ERROR) {
             ++m_produced;
             return true;
         }
-        rd_kafka_headers_destroy(headers); // ours again when it was not taken
         if (error != RD_KAFKA_RESP_ERR__QUEUE_FULL)
             notice(fmt::format("a message could not be produced: {}", rd_kafka_err2str(error)));
         return false;
@@ -285,6 +319,8 @@ private:
             m_longestSilence = std::max(m_longestSilence, now - m_lastAcknowledged);
         }
         m_lastAcknowledged = now;
+        if (m_stories && std::string_view(rd_kafka_topic_name(message.rkt)) == kShipments)
+            m_shippedOrder.assign(static_cast<const char*>(message.key), message.key_len);
     }
 
     Progress progress() const {
@@ -294,6 +330,7 @@ private:
         now.acknowledged = m_acknowledged;
         now.failed = m_failed;
         now.longestSilenceMs = toMs(m_longestSilence);
+        now.order = m_shippedOrder;
         for (const auto& member : m_billing) {
             now.consumedBilling += member->consumed();
             now.lagBilling += member->lag();
@@ -317,10 +354,15 @@ private:
     const LoadEvents& m_events;
     const std::atomic<bool>& m_stop;
     Shop m_shop;
+    std::optional<Stories> m_stories; ///< It outlives the members that call it.
+    std::vector<WantedTopic> m_topics{std::begin(kShopTopics), std::end(kShopTopics)};
+    std::vector<const char*> m_groups{std::begin(kGroups), std::end(kGroups)};
+    std::string m_shippedOrder;
     common::Handle m_producer;
     common::Handle m_checkout; ///< Null unless the cluster is local.
     std::vector<std::unique_ptr<GroupMember>> m_billing;
     std::vector<std::unique_ptr<GroupMember>> m_warehouse;
+    std::unique_ptr<GroupMember> m_accounting; ///< Null without stories.
     Clock::time_point m_begin;
     Clock::time_point m_lastAcknowledged;
     Clock::duration m_longestSilence{0};

@@ -32,6 +32,11 @@ struct LoadOptions {
     std::function<broker::Result<void>()> mayWrite;
     /// Starts the share group of queue.h, which runs until the result is destroyed. Null: the load has no queue.
     std::function<std::shared_ptr<void>()> startQueue;
+    bool stories = false; ///< See stories.h.
+    /// Registers a JSON Schema and returns its ID. Null if the cluster has no registry.
+    std::function<broker::Result<int>(const std::string& subject, const std::string& schema)> registerSchema;
+    /// While it is set, the shop produces nothing. The consumers stay in their groups. It may be null.
+    const std::atomic<bool>* paused = nullptr;
 };
 
 /// What was seen so far, in all.
@@ -45,6 +50,7 @@ struct Progress {
     std::int64_t lagBilling = 0; ///< messages, over the partitions that its members hold
     std::int64_t lagWarehouse = 0;
     std::int64_t longestSilenceMs = 0; ///< the longest time without any acknowledgement since the first one
+    std::string order;                 ///< With stories: the ID of the order whose shipment was acknowledged last.
 };
 
 /// All are called from run()'s thread.

@@ -25,6 +25,7 @@ using nlohmann::ordered_json;
 constexpr int kUnfinished = -1;
 
 std::atomic<bool> g_stop{false};
+std::atomic<bool> gPaused{false};
 std::atomic<bool> gHasDeadline{false};
 std::atomic<int> gExitCode{kUnfinished};
 
@@ -42,6 +43,19 @@ void exitSoon() {
         platform::startThread("deadline", exitAtDeadline);
 }
 
+void readPauseCommands() {
+    std::string line;
+    for (char letter = 0; platform::read(platform::kStandardInput, &letter, 1) == 1;) {
+        if (letter != '\n') {
+            line += letter;
+            continue;
+        }
+        if (line.starts_with("pause") || line.starts_with("resume"))
+            gPaused = line.starts_with("pause");
+        line.clear();
+    }
+}
+
 /// JSON lines for a program that watches, sentences for a person.
 class Report {
 public:
@@ -50,15 +64,19 @@ public:
         , m_json(json || fd) {}
 
     void progress(const Progress& now) {
-        if (m_json)
-            return line({{"event", "progress"},
-                         {"elapsedMs", now.elapsedMs},
-                         {"produced", now.produced},
-                         {"acknowledged", now.acknowledged},
-                         {"failed", now.failed},
-                         {"consumed", {{"billing", now.consumedBilling}, {"warehouse", now.consumedWarehouse}}},
-                         {"lag", {{"billing", now.lagBilling}, {"warehouse", now.lagWarehouse}}},
-                         {"longestSilenceMs", now.longestSilenceMs}});
+        if (m_json) {
+            ordered_json object{{"event", "progress"},
+                                {"elapsedMs", now.elapsedMs},
+                                {"produced", now.produced},
+                                {"acknowledged", now.acknowledged},
+                                {"failed", now.failed},
+                                {"consumed", {{"billing", now.consumedBilling}, {"warehouse", now.consumedWarehouse}}},
+                                {"lag", {{"billing", now.lagBilling}, {"warehouse", now.lagWarehouse}}},
+                                {"longestSilenceMs", now.longestSilenceMs}};
+            if (!now.order.empty())
+                object["order"] = now.order;
+            return line(object);
+        }
         const double seconds = static_cast<double>(now.elapsedMs - m_before.elapsedMs) / 1000;
         const double rate = seconds > 0 ? static_cast<double>(now.acknowledged - m_before.acknowledged) / seconds : 0;
         write(fmt::format(
@@ -106,6 +124,7 @@ int runDemo(int argc, char** argv) {
     std::vector<std::string> properties;
     std::int64_t durationS = 0;
     bool json = false;
+    bool pausable = false;
     std::optional<int> reportFd;
     auto* local =
         app.add_option("CLUSTER", wanted.localCluster, "a local cluster (default: $BOOTSTRAP_SERVERS, else local)");
@@ -124,6 +143,10 @@ int runDemo(int argc, char** argv) {
     app.add_option("--seed", options.seed, "the same seed produces the same data");
     app.add_option("--unlock", wanted.unlock,
                    "name of the connection, when the cluster is marked production or read-only in the window");
+    app.add_flag(
+        "--stories", options.stories,
+        "on a local cluster: add dead letters, a stuck group and a topic to compact, and limit the topics' size");
+    app.add_flag("--pausable", pausable, "obey the lines 'pause' and 'resume' on standard input");
     app.add_flag("--json", json, "print JSON, one object per line");
     app.add_option("--report-fd", reportFd,
                    "write the same output to this file descriptor; exit when its reader or the parent process does");
@@ -145,6 +168,8 @@ int runDemo(int argc, char** argv) {
     app::demo::Target target;
     if (const int code = target.open(wanted, options); code != kOk)
         return code;
+    if (options.stories && !options.local)
+        return app::demo::failWith(kUsage, "--stories changes the settings of topics, so it needs a local cluster");
 
     using enum platform::Signal;
     platform::startThread("signals", [watch = new platform::SignalWatch({Interrupt, Terminate, HangUp})] {
@@ -152,6 +177,9 @@ int runDemo(int argc, char** argv) {
         g_stop = true;
         exitSoon();
     });
+    options.paused = &gPaused;
+    if (pausable)
+        platform::startThread("pause", readPauseCommands);
     platform::ignoreBrokenPipes();
     if (reportFd)
         platform::endWithParent(Terminate);

@@ -1,42 +1,16 @@
 #include "app/demo/ownership.h"
 
-#include "app/demo/shop.h"
+#include "app/demo/requests.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <string_view>
-#include <thread>
 
 namespace app::demo {
 namespace {
 
-constexpr int kTimeoutMs = 15'000;
 constexpr const char* kOwnSetting = "min.insync.replicas"; ///< the demo sets it on each of its topics
-
-/// A broker that restarts, or hands a partition over, fails a request now and then. That says nothing about whose a
-/// topic is.
-template <class Attempt>
-bool succeedsInTime(Attempt attempt, int timeoutMs = kTimeoutMs) {
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(timeoutMs);
-    for (;;) {
-        const rd_kafka_resp_err_t error = attempt();
-        const bool refused = error == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED;
-        if (error == RD_KAFKA_RESP_ERR_NO_ERROR || refused || std::chrono::steady_clock::now() >= deadline)
-            return error == RD_KAFKA_RESP_ERR_NO_ERROR;
-        std::this_thread::sleep_for(std::chrono::milliseconds(100));
-    }
-}
-
-/// What the cluster answers to one admin question; null: nothing in time.
-template <class Ask>
-common::EventPtr ask(rd_kafka_t* client, Ask question) {
-    const common::Queue queue(rd_kafka_queue_new(client));
-    question(queue.get());
-    common::EventPtr event(rd_kafka_queue_poll(queue.get(), kTimeoutMs));
-    return event && rd_kafka_event_error(event.get()) == RD_KAFKA_RESP_ERR_NO_ERROR ? std::move(event)
-                                                                                    : common::EventPtr();
-}
 
 /// Set on the topic itself, as the demo does.
 bool hasOwnSetting(rd_kafka_t* client, const char* topic) {
@@ -87,7 +61,7 @@ bool holdsOthersMessages(rd_kafka_t* reader, const char* topic, int partitions) 
         if (first >= next)
             continue;
         rd_kafka_topic_t* handle = rd_kafka_topic_new(reader, topic, nullptr);
-        rd_kafka_consume_start(handle, partition, first);
+        rd_kafka_consume_start(handle, partition, RD_KAFKA_OFFSET_BEGINNING); // Retention may have moved `first`.
         const common::MessagePtr message(rd_kafka_consume(handle, partition, kTimeoutMs));
         const bool own = message && message->err == RD_KAFKA_RESP_ERR_NO_ERROR && isOfTheShop(*message);
         rd_kafka_consume_stop(handle, partition);

@@ -3,6 +3,7 @@
 // Private to this library.
 
 #include "app/common/rdkafka.h"
+#include "app/demo/shop.h"
 
 #include <span>
 
@@ -12,7 +13,10 @@ namespace app::demo {
 struct WantedTopic {
     const char* name;
     int partitions;
+    std::pair<const char*, const char*> setting = {}; ///< One more setting of its own, if it has a name.
 };
+
+inline constexpr WantedTopic kShopTopics[] = {{kOrders, 6}, {kPayments, 6}, {kShipments, 3}};
 
 /// Ok: what is there by these names was made by a demo. Else AlreadyExists, with the names. Reads one message of each
 /// topic at most; changes nothing. `client`: any handle of the cluster; `common`: the properties that reach it.

@@ -2,9 +2,11 @@
 
 #include "embedded-broker/platform/system.h"
 
+#include <cmath>
 #include <ctime>
 #include <fmt/format.h>
 #include <iterator>
+#include <nlohmann/json.hpp>
 
 namespace app::demo {
 
@@ -41,11 +43,12 @@ std::string isoTime(std::int64_t ms) {
 
 std::string money(std::int64_t cents) { return fmt::format("{}.{:02}", cents / 100, cents % 100); }
 
-std::vector<std::pair<const char*, std::string>> headers(const char* type, const char* source, const std::string& traceId) {
+} // namespace
+
+std::vector<std::pair<const char*, std::string>> shopHeaders(const char* type, const char* source,
+                                                             const std::string& traceId) {
     return {{"event-type", type}, {"source", source}, {"trace-id", traceId}, {"content-type", "application/json"}};
 }
-
-} // namespace
 
 Shop::Shop(std::uint64_t seed)
     : m_random(seed) {}
@@ -64,7 +67,7 @@ Message Shop::next(std::int64_t nowMs) {
     return due.shipment ? shipment(due.order, nowMs) : payment(due.order, nowMs);
 }
 
-Message Shop::newOrder(std::int64_t nowMs) {
+Message Shop::newOrder(std::int64_t nowMs, bool isPaid) {
     Order order;
     order.number = ++m_orders;
     // Few customers buy often, many seldom: keys are as uneven as in life.
@@ -80,25 +83,42 @@ Message Shop::newOrder(std::int64_t nowMs) {
         lines += fmt::format(R"({}{{"sku":"{}","name":"{}","quantity":{},"price":{}}})", i == 0 ? "" : ",", article.sku, article.name, quantity,
                              money(article.cents));
     }
-    Message message{kOrders, order.customer,
-                    fmt::format(R"({{"orderId":"O-{}","customerId":"{}","country":"{}","channel":"{}","placedAt":"{}","items":[{}],"total":{},"currency":"EUR"}})",
-                                order.number, order.customer, order.country, kChannels[pick(std::size(kChannels))], isoTime(nowMs), lines,
-                                money(order.cents)),
-                    headers("order.placed", "shop", order.traceId)};
-    plan(nowMs + 200 + static_cast<std::int64_t>(pick(2500)), false, std::move(order));
+    Message message{
+        kOrders, order.customer,
+        fmt::format(
+            R"({{"orderId":"O-{}","customerId":"{}","country":"{}","channel":"{}","placedAt":"{}","items":[{}],"total":{},"currency":"EUR"}})",
+            order.number, order.customer, order.country, kChannels[pick(std::size(kChannels))], isoTime(nowMs), lines,
+            money(order.cents)),
+        shopHeaders("order.placed", "shop", order.traceId)};
+    if (isPaid)
+        plan(nowMs + 200 + static_cast<std::int64_t>(pick(2500)), false, std::move(order));
     return message;
 }
 
-Message Shop::payment(const Order& order, std::int64_t nowMs) {
+std::optional<Message> Shop::pay(const std::string& order, const std::string& traceId, std::int64_t nowMs) {
+    try {
+        const auto json = nlohmann::json::parse(order);
+        return payment({std::stoull(json.at("orderId").get<std::string>().substr(2)),
+                        json.at("customerId").get<std::string>(), json.at("country").get<std::string>(),
+                        std::llround(json.at("total").get<double>() * 100), traceId, std::nullopt},
+                       nowMs, false);
+    } catch (const std::exception&) { // A dead letter can be edited before it is sent again.
+        return std::nullopt;
+    }
+}
+
+Message Shop::payment(const Order& order, std::int64_t nowMs, bool mayBeDeclined) {
     if (order.paid)
         return *order.paid;
-    const bool declined = pick(100) < 7;
+    const bool declined = mayBeDeclined && pick(100) < 7;
     const std::string reason = declined ? fmt::format(R"(,"reason":"{}")", kDeclines[pick(std::size(kDeclines))]) : std::string();
-    Message message{kPayments, fmt::format("O-{}", order.number),
-                    fmt::format(R"({{"paymentId":"P-{:08x}","orderId":"O-{}","customerId":"{}","amount":{},"currency":"EUR","method":"{}","status":"{}"{},"at":"{}"}})",
-                                static_cast<std::uint32_t>(m_random()), order.number, order.customer, money(order.cents),
-                                kMethods[pick(std::size(kMethods))], declined ? "declined" : "authorized", reason, isoTime(nowMs)),
-                    headers(declined ? "payment.declined" : "payment.authorized", "payments", order.traceId)};
+    Message message{
+        kPayments, fmt::format("O-{}", order.number),
+        fmt::format(
+            R"({{"paymentId":"P-{:08x}","orderId":"O-{}","customerId":"{}","amount":{},"currency":"EUR","method":"{}","status":"{}"{},"at":"{}"}})",
+            static_cast<std::uint32_t>(m_random()), order.number, order.customer, money(order.cents),
+            kMethods[pick(std::size(kMethods))], declined ? "declined" : "authorized", reason, isoTime(nowMs)),
+        shopHeaders(declined ? "payment.declined" : "payment.authorized", "payments", order.traceId)};
     if (!declined && order.number % kPaidTwiceEvery == 0) {
         Order again = order;
         again.paid = message;
@@ -110,11 +130,14 @@ Message Shop::payment(const Order& order, std::int64_t nowMs) {
 }
 
 Message Shop::shipment(const Order& order, std::int64_t nowMs) {
-    return {kShipments, fmt::format("O-{}", order.number),
-            fmt::format(R"({{"shipmentId":"S-{:08x}","orderId":"O-{}","country":"{}","warehouse":"{}","carrier":"{}","weightGrams":{},"shippedAt":"{}"}})",
-                        static_cast<std::uint32_t>(m_random()), order.number, order.country, kWarehouses[pick(std::size(kWarehouses))],
-                        kCarriers[pick(std::size(kCarriers))], 200 + pick(24000), isoTime(nowMs)),
-            headers("shipment.sent", "warehouse", order.traceId)};
+    return {
+        kShipments, fmt::format("O-{}", order.number),
+        fmt::format(
+            R"({{"shipmentId":"S-{:08x}","orderId":"O-{}","country":"{}","warehouse":"{}","carrier":"{}","weightGrams":{},"shippedAt":"{}"}})",
+            static_cast<std::uint32_t>(m_random()), order.number, order.country,
+            kWarehouses[pick(std::size(kWarehouses))], kCarriers[pick(std::size(kCarriers))], 200 + pick(24000),
+            isoTime(nowMs)),
+        shopHeaders("shipment.sent", "warehouse", order.traceId)};
 }
 
 } // namespace app::demo

@@ -23,7 +23,12 @@ struct Message {
     std::string key;   ///< orders: the customer; payments and shipments: the order
     std::string value; ///< JSON
     std::vector<std::pair<const char*, std::string>> headers;
+    std::int64_t timestampMs = 0; ///< 0 stands for the moment at which it is produced.
 };
+
+/// The headers that every message of the shop begins with.
+std::vector<std::pair<const char*, std::string>> shopHeaders(const char* type, const char* source,
+                                                             const std::string& traceId);
 
 class Shop {
 public:
@@ -32,6 +37,13 @@ public:
     /// The message that happens at `nowMs` (wall clock, never going back): a payment or a shipment that is due, else a new
     /// order.
     Message next(std::int64_t nowMs);
+    /// Leaves out so many order numbers, which an earlier run may have used.
+    void skipOrders(std::uint64_t count) { m_orders += count; }
+    /// A new order that nothing follows until pay() is called with it.
+    Message unpaidOrder(std::int64_t nowMs) { return newOrder(nowMs, false); }
+    /// The authorized payment of an order, which is shipped later. Nothing if the JSON is not that of an order.
+    std::optional<Message> pay(const std::string& order, const std::string& traceId, std::int64_t nowMs);
+    std::string traceId();
 
 private:
     struct Order {
@@ -50,12 +62,11 @@ private:
         bool operator<(const Due& other) const { return std::pair(atMs, sequence) > std::pair(other.atMs, other.sequence); }
     };
 
-    Message newOrder(std::int64_t nowMs);
-    Message payment(const Order& order, std::int64_t nowMs);
+    Message newOrder(std::int64_t nowMs, bool isPaid = true);
+    Message payment(const Order& order, std::int64_t nowMs, bool mayBeDeclined = true);
     Message shipment(const Order& order, std::int64_t nowMs);
     void plan(std::int64_t atMs, bool shipment, Order order);
     std::uint64_t pick(std::uint64_t count);
-    std::string traceId();
 
     std::mt19937_64 m_random;
     std::uint64_t m_orders = 100'000;

@@ -10,8 +10,11 @@
 #include "models/client/route_settings.h"
 #include "models/client/routed_sockets.h"
 #include "models/client/service_settings.h"
+#include "models/registry/registry_connection.h"
 
 #include <QCoreApplication>
+#include <QJsonDocument>
+#include <QJsonObject>
 
 namespace app::demo {
 namespace {
@@ -62,6 +65,24 @@ Result<common::Properties> prepareClients(const client::ClientConfig& config) {
     return all;
 }
 
+broker::Result<int> registerJsonSchema(const client::ClientConfig& config, const std::string& subject,
+                                       const std::string& schema) {
+    constexpr std::chrono::seconds kPatience{10};
+    registry::RegistryConnection connection(config, kPatience, std::chrono::milliseconds(200), -1);
+    const QJsonObject body{{u"schemaType"_s, u"JSON"_s}, {u"schema"_s, QString::fromStdString(schema)}};
+    // Registering a schema twice returns the same ID, so the request may be repeated.
+    const auto response = connection.send(
+        {u"/subjects/%1/versions"_s.arg(QString::fromStdString(subject)), "POST", QJsonDocument(body).toJson()},
+        registry::RegistryConnection::Clock::now() + kPatience);
+    if (!response)
+        return broker::fail(broker::ErrorCode::Unavailable, response.error().why.toStdString());
+    const QJsonValue id = QJsonDocument::fromJson(response->body).object().value(u"id");
+    if (!id.isDouble())
+        return broker::fail(broker::ErrorCode::Unavailable,
+                            "the registry answered with HTTP " + std::to_string(response->status));
+    return id.toInt();
+}
+
 } // namespace
 
 int Target::open(TargetOptions wanted, LoadOptions& options) {
@@ -105,6 +126,8 @@ int Target::open(TargetOptions wanted, LoadOptions& options) {
     options.local = info.local;
     if (info.local)
         options.startQueue = [config = info.config] { return startQueue(config); };
+    if (info.config.properties.contains(u"schema.registry.url"_s))
+        options.registerSchema = std::bind_front(registerJsonSchema, info.config);
     options.mayWrite = [target = state->cluster.get(),
                         unlock = QString::fromStdString(wanted.unlock)]() -> broker::Result<void> {
         if (const auto passed = common::passLock(*target, unlock); !passed)

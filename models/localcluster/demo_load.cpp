@@ -62,7 +62,8 @@ void DemoLoad::start(const QString& cluster, double messagesPerSecond, bool stor
     m_asked = false;
     m_paused = false;
     m_cluster = cluster;
-    QStringList arguments{cluster, u"--rate"_s, QString::number(messagesPerSecond, 'f', 3), u"--json"_s};
+    QStringList arguments{cluster, u"--rate"_s, QString::number(messagesPerSecond, 'f', 3), u"--json"_s,
+                          u"--pausable"_s};
     if (stories)
         arguments << u"--stories"_s;
     m_process.start(programPath(), arguments);

@@ -6,14 +6,6 @@ namespace models::localcluster {
 
 using namespace Qt::StringLiterals;
 
-std::optional<LocalAddress> loginAddress(const LocalCluster& cluster) {
-    if (cluster.secure)
-        return LocalAddress{u"SASL_SSL"_s, cluster.bootstrapServers, cluster.nodes.value(0).port, u"SASL_SSL"_s};
-    const auto found = std::ranges::find_if(
-        cluster.elsewhere, [](const LocalAddress& address) { return address.protocol.startsWith(u"SASL_"); });
-    return found == cluster.elsewhere.end() ? std::nullopt : std::optional(*found);
-}
-
 std::optional<StartOptions> withLogins(StartOptions options) {
     const QList<std::pair<QString, QString>> added{
         {u"authorizer.class.name"_s, u"org.apache.kafka.metadata.authorizer.StandardAuthorizer"_s},
@@ -28,6 +20,19 @@ std::optional<StartOptions> withLogins(StartOptions options) {
         return std::nullopt;
     options.settings += added;
     options.listen = options.listen.value_or(QList<Listener>()) << Listener{u"LOGIN://localhost"_s, {}};
+    return options;
+}
+
+StartOptions asSample(StartOptions options) {
+    if (!options.kafkaHome.isEmpty())
+        return options;
+    options = withLogins(options).value_or(options);
+    options.registry = true;
+    const QList<std::pair<QString, QString>> limits{{u"log.retention.check.interval.ms"_s, u"10000"_s},
+                                                    {u"share.coordinator.state.topic.segment.bytes"_s, u"1048576"_s}};
+    for (const auto& limit : limits)
+        if (std::ranges::count(options.settings, limit.first, &std::pair<QString, QString>::first) == 0)
+            options.settings.append(limit);
     return options;
 }
 

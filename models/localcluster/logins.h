@@ -6,11 +6,11 @@
 
 namespace models::localcluster {
 
-/// Where clients log in with SCRAM: the usual address of a secure cluster, else its first listener with SASL.
-std::optional<LocalAddress> loginAddress(const LocalCluster& cluster);
-
 /// Adds the listener and the authorizer to the options of a cluster. Returns nothing if the cluster is secure, runs
 /// Apache Kafka, or has settings of its own for listeners, SASL or the authorizer.
 std::optional<StartOptions> withLogins(StartOptions options);
+
+/// Adds what the sample needs: logins, a schema registry, and settings that keep it small. What is set already stays.
+StartOptions asSample(StartOptions options);
 
 } // namespace models::localcluster

@@ -1,0 +1,66 @@
+#pragma once
+// What `samsa demo --stories` adds to the load, so that there is something to find and to repair:
+//
+// - `billing` has put twelve orders into orders.DLT. When one of them is sent again, its payment and shipment follow.
+// - `accounting` is stuck on a refund that it cannot read. Refunds have a schema, and retention never deletes them.
+// - `customers` has ten values for each key, and is not compacted.
+// - The topics that keep growing get a limit on their size.
+//
+// A topic that has messages is left as it is, so a second run doubles nothing. Private to this library.
+
+#include "app/demo/ownership.h"
+#include "app/demo/story_messages.h"
+
+#include <map>
+#include <mutex>
+
+namespace app::demo {
+
+inline constexpr const char* kAccounting = "accounting";
+inline constexpr WantedTopic kStoryTopics[] = {
+    {kDeadOrders, 1}, {kCustomers, 1, {"segment.ms", "3600000"}}, {kRefunds, 1, {"retention.ms", "-1"}}};
+
+/// No more refunds are granted once their topic has so many.
+inline constexpr std::int64_t kRefundsMax = 5'000;
+/// The smallest segment that Kafka allows.
+inline constexpr std::int64_t kSmallSegmentBytes = 1 << 20;
+struct SizeLimit {
+    const char* topic;
+    std::int64_t retentionBytes; ///< For each partition. It is -1 where compaction or a coordinator removes messages.
+};
+/// Shipments are kept longest and orders shortest, so that the oldest orders do not look unpaid or unshipped.
+inline constexpr SizeLimit kSizeLimits[] = {{kOrders, 2 << 20},
+                                            {kPayments, 2 << 20},
+                                            {kShipments, 6 << 20},
+                                            {"__consumer_offsets", -1},
+                                            {"__share_group_state", -1}};
+
+class Stories {
+public:
+    explicit Stories(Shop& shop)
+        : m_shop(shop) {}
+
+    /// Limits and fills the topics, which must exist. Call it before the groups join.
+    broker::Result<void> setUp(const common::Properties& properties, std::optional<int> schemaId, std::int64_t nowMs);
+    /// The payments of orders that were sent again and, unless the load is paused, a refund every second.
+    std::vector<Message> due(std::int64_t nowMs, bool isPaused);
+
+    // What the groups do with a message, on their own threads.
+    bool bill(const rd_kafka_message_t& message);
+    static bool account(const rd_kafka_message_t& message);
+
+private:
+    class Clients;
+    broker::Result<void> setUpDeadLetters(Clients& clients, std::int64_t nowMs);
+    broker::Result<void> setUpRefunds(Clients& clients);
+
+    Shop& m_shop;
+    std::optional<int> m_schemaId;
+    std::int64_t m_refunds = 0;
+    std::int64_t m_nextRefundMs = 0;
+    std::map<std::string, Position> m_failed; ///< The orders that failed, by trace ID. It is constant after setUp().
+    std::mutex m_mutex;                       ///< Guards m_sentAgain.
+    std::vector<std::pair<std::string, std::string>> m_sentAgain; ///< Each order's JSON and trace ID.
+};
+
+} // namespace app::demo
