@@ -91,7 +91,7 @@ int runDesktop(int argc, char** argv) {
                                    QStringLiteral("With --demo: run briefly, save a screenshot and print a summary"),
                                    QStringLiteral("file"));
     const QCommandLineOption rate(QStringLiteral("rate"), QStringLiteral("With --demo: messages per second"),
-                                  QStringLiteral("number"), QStringLiteral("200"));
+                                  QStringLiteral("number"), QString::number(app::desktop::Sample::kRate));
     for (const auto& option : {gallery, picture, after, place, scheme, size, palette, demo, check, rate})
         parser.addOption(option);
     parser.addHelpOption();
@@ -165,7 +165,7 @@ int runDesktop(int argc, char** argv) {
     });
     const auto door = app::desktop::StateSocket::open(window);
     if (parser.isSet(demo))
-        window.startLocal(demoRate);
+        window.sample().startInAnyCluster(demoRate);
     if (!parser.isSet(demo) || start)
         window.start(start);
     if (language.lacksFont)

@@ -196,6 +196,10 @@ void ConnectionActions::edit(const QString& key) {
     openForm(known ? *known : ConnectionProfile{});
 }
 
+void ConnectionActions::addPasted(const QString& text, bool production) {
+    openForm({})->presentPasted(text, production);
+}
+
 ui::connections::ConnectionDialog* ConnectionActions::openForm(const ConnectionProfile& profile) {
     auto* dialog = new ui::connections::ConnectionDialog(profile, m_services.secrets.get(), &m_main);
     connect(dialog, &ui::connections::ConnectionDialog::findWanted, this, [this, dialog] { findClusters(dialog); });

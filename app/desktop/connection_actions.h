@@ -25,6 +25,8 @@ public:
     ~ConnectionActions() override { m_main.setLockBand({}); }
 
     void edit(const QString& key); ///< empty = a new one
+    /// Opens the form of a new connection, filled in from the text, and tests it.
+    void addPasted(const QString& text, bool production);
     void unlock(const QString& key);
     void lock(const QString& key);
     void openVault();

@@ -7,6 +7,7 @@
 #include "models/base/task.h"
 #include "models/localcluster/configure_cluster.h"
 #include "models/localcluster/delete_cluster.h"
+#include "models/localcluster/logins.h"
 #include "ui/changes/change_flow.h"
 #include "ui/localcluster/close_dialog.h"
 #include "ui/localcluster/start_cluster_dialog.h"
@@ -44,6 +45,13 @@ QString whileLeased(const LocalCluster& cluster) {
 }
 QString whileSecure(const LocalCluster& cluster) {
     return cluster.secure ? QString() : LocalClusterActions::tr("Only secure clusters have users");
+}
+
+QString withoutLogins(const LocalCluster& cluster) {
+    const auto takesLogins = [](const auto& address) { return address.protocol.startsWith(u"SASL_"); };
+    return cluster.secure || std::ranges::any_of(cluster.elsewhere, takesLogins)
+               ? LocalClusterActions::tr("It already takes logins")
+               : QString();
 }
 
 QString withoutRegistry(const LocalCluster& cluster) {
@@ -93,6 +101,9 @@ void LocalClusterActions::makeCommands() {
         {},
         {"local.settings", tr("Cluster settings…"), Safety::Changes,
          tr("Broker settings, and where it listens for containers and other machines"), nullptr, &D::changeSettings},
+        {"local.enableAcls", tr("Turn on ACLs…"), Safety::Changes,
+         tr("Adds an address for logins, where ACLs are enforced. The usual address stays open to everyone"),
+         withoutLogins, &D::enableAcls},
         {"local.add", tr("Add a broker"), Safety::Changes, tr("Ready in a moment; existing partitions are not moved"),
          whileUp, &D::addBroker},
         {"local.startRegistry", tr("Start a schema registry"), Safety::Changes,
@@ -209,9 +220,17 @@ localcluster::Done LocalClusterActions::reportResult(const LocalCluster& cluster
     };
 }
 
-void LocalClusterActions::promptForNewCluster() {
-    StartOptions proposal;
-    proposal.name = u"dev"_s;
+void LocalClusterActions::create(const StartOptions& options) {
+    m_main.notify({tr("Starting the local cluster %1").arg(options.name), Tone::Info});
+    m_services.local.start(options, [this, name = options.name](const Outcome& problem) {
+        if (problem)
+            m_main.notify({tr("Could not start the local cluster %1: %2").arg(name, *problem), Tone::Bad});
+        else
+            emit started(name);
+    });
+}
+
+void LocalClusterActions::promptForNewCluster(const StartOptions& proposal) {
     startLocalCluster(m_services, proposal, {}, &m_main, [self = QPointer(this)](const QString& name) {
         if (self)
             emit self->started(name);
@@ -285,6 +304,21 @@ void LocalClusterActions::changeSettings(const LocalCluster& cluster) {
                     });
                 });
         dialog->open();
+    });
+}
+
+void LocalClusterActions::enableAcls(const LocalCluster& cluster) {
+    m_services.local.optionsOf(cluster.name, [this, cluster](const StartOptions& now, const Outcome& problem) {
+        const QString key = Services::localKey(cluster.name);
+        const auto wanted = localcluster::withLogins(now);
+        if (problem || !wanted)
+            reportResult(cluster)(
+                problem.value_or(tr("%1 runs Apache Kafka, or has its own settings for listeners or security. Set "
+                                    "authorizer.class.name in its cluster settings.")
+                                     .arg(cluster.name)));
+        else if (auto* flow = flowOf(key))
+            flow->start(localcluster::ConfigureCluster{cluster.name, wanted->settings, *wanted->listen}, true,
+                        [this, key] { m_main.reloadPages(key); });
     });
 }
 
@@ -385,16 +419,23 @@ void LocalClusterActions::remove(const LocalCluster& cluster) {
     confirmDelete(cluster, false);
 }
 
-void LocalClusterActions::confirmDelete(const LocalCluster& cluster, bool dataOnly) {
-    const QString key = Services::localKey(cluster.name);
+ui::changes::ChangeFlow* LocalClusterActions::flowOf(const QString& key) {
     auto* service = m_services.changes(key);
     if (service == nullptr)
-        return;
+        return nullptr;
     if (!m_flows.contains(key)) {
         m_flows.insert(key, new ui::changes::ChangeFlow(service, m_main, &m_main));
         connect(service, &QObject::destroyed, this, [this, key] { delete m_flows.take(key); });
     }
-    m_flows[key]->start(localcluster::DeleteCluster{cluster.name, dataOnly}, true, [this, key, dataOnly] {
+    return m_flows[key];
+}
+
+void LocalClusterActions::confirmDelete(const LocalCluster& cluster, bool dataOnly) {
+    const QString key = Services::localKey(cluster.name);
+    auto* flow = flowOf(key);
+    if (flow == nullptr)
+        return;
+    flow->start(localcluster::DeleteCluster{cluster.name, dataOnly}, true, [this, key, dataOnly] {
         if (dataOnly) { // The pages still show what was deleted.
             m_main.reloadPages(key);
             return;

@@ -20,7 +20,9 @@ public:
     LocalClusterActions(models::workbench::Services& services, ui::shell::MainWindow& main,
                         ui::shell::WindowState& state);
 
-    void promptForNewCluster();
+    void promptForNewCluster(const models::localcluster::StartOptions& proposal);
+    /// Starts a new cluster without a form.
+    void create(const models::localcluster::StartOptions& options);
     void fillMenu(QMenu* menu, const QString& name);
     /// False: programs of others use a cluster that would stop with the window, and the user is asked; or it is being
     /// kept, and then the window closes.
@@ -53,6 +55,7 @@ private:
     void restart(const LocalCluster& cluster);
     void upgrade(const LocalCluster& cluster);
     void changeSettings(const LocalCluster& cluster);
+    void enableAcls(const LocalCluster& cluster);
     void copyProperties(const LocalCluster& cluster);
     void copyEnvironment(const LocalCluster& cluster);
     void showUsers(const LocalCluster& cluster);
@@ -61,6 +64,8 @@ private:
     void confirmDelete(const LocalCluster& cluster, bool dataOnly);
     /// Applies the settings of the form, which has already said what will happen.
     void applySettings(const models::localcluster::StartOptions& wanted, const Done& done);
+    /// Null if there is no such cluster.
+    ui::changes::ChangeFlow* flowOf(const QString& key);
     void keepAndClose(const QStringList& names);
     [[nodiscard]] Done reportResult(const LocalCluster& cluster, const QString& success = {});
     [[nodiscard]] std::optional<LocalCluster> here() const;

@@ -59,13 +59,9 @@ ui::flow::ConnectorDetails makeConnectorDetails(models::workbench::Services& ser
             }};
 }
 
-QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& services) {
-    const auto hasClusters = [&services] {
-        return !services.local.clusters().isEmpty() ||
-               (services.connections && !services.connections->profiles().isEmpty());
-    };
-    const auto welcome = [hasClusters](ui::shell::PageContext& context, const QString&, QWidget* parent) {
-        return new WelcomePage(context, hasClusters, parent);
+QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& services, const WelcomeChoices& choices) {
+    const auto welcome = [&services, choices](ui::shell::PageContext& context, const QString&, QWidget* parent) {
+        return new WelcomePage(context, services.local, choices, parent);
     };
     const auto gallery = [](ui::shell::PageContext& context, const QString&, QWidget* parent) {
         return new ui::shell::GalleryPage(context, parent);
@@ -76,7 +72,8 @@ QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& serv
 
 } // namespace
 
-void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services) {
+void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services,
+                   const WelcomeChoices& choices) {
     pages.addAll(ui::overview::pageSpecs(services));
     pages.addAll(ui::topics::pageSpecs(services));
     pages.addAll(ui::messages::pageSpecs(services));
@@ -104,7 +101,7 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::alerts::pageSpecs(services, std::bind_front(openVaultDialog, services.secrets.get())));
     pages.addAll(ui::audit::pageSpecs(services));
     pages.addAll(ui::lab::pageSpecs(services, makeBytesView));
-    pages.addAll(pagesWithoutCluster(services));
+    pages.addAll(pagesWithoutCluster(services, choices));
 }
 
 } // namespace app::desktop

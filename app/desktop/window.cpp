@@ -23,7 +23,6 @@ using ui::shell::Location;
 using ui::theme::Tone;
 
 namespace {
-constexpr double kDemoRate = 200; ///< messages a second: enough to see, little for any computer
 
 /// Whether the connection or its masking rules are still being read.
 bool awaitsMasks(Services& services, const QString& key) {
@@ -50,12 +49,21 @@ QSet<QByteArray> placesWithQueries(const ui::shell::MainWindow& main) {
 
 Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::Appearance& appearance, QObject* parent)
     : QObject(parent), m_services(services), m_appearance(appearance), m_sidebarTimer(new QTimer(this)) {
-    registerPages(m_pages, services);
+    WelcomeChoices choices{{},
+                           [this](const auto& options) { m_clusters->create(options); },
+                           [this](const auto& proposal) { m_clusters->promptForNewCluster(proposal); }};
+    if (services.connections)
+        choices.connect = [this](const QString& text, bool production) { m_connections->addPasted(text, production); };
+    registerPages(m_pages, services, choices);
     ui::shell::WindowCommands commands;
-    commands.startCluster = [this] { m_clusters->promptForNewCluster(); };
+    commands.startCluster = [this] {
+        localcluster::StartOptions proposal;
+        proposal.name = QStringLiteral("dev");
+        m_clusters->promptForNewCluster(proposal);
+    };
     if (services.connections)
         commands.addConnection = [this] { m_connections->edit({}); };
-    commands.startDemo = [this] { startDemo(); };
+    commands.startDemo = [this] { m_sample->start(); };
     commands.allClustersPage = QStringLiteral("audit");
     commands.homePage = QStringLiteral("welcome");
     commands.setAppearance = [this](const ui::shell::Preferences& preferences) {
@@ -84,6 +92,12 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     new SchemaDrop(*m_main);
     m_clusters = std::make_unique<LocalClusterActions>(services, *m_main, state);
     connect(m_clusters.get(), &LocalClusterActions::started, this, &Window::arrive);
+    m_sample = std::make_unique<Sample>(services, *m_main, state);
+    connect(m_sample.get(), &Sample::started, this, &Window::arrive);
+    connect(m_sample.get(), &Sample::changed, this, &Window::refreshSidebar);
+    m_main->setFootActions([sample = QPointer(m_sample.get())](const QString& key) {
+        return sample ? sample->footActions(key) : QList<QAction*>();
+    });
     m_main->setCloseGuard([this] { return mayClose(); });
     m_replays = std::make_unique<InterruptedReplays>(services, *m_main);
     if (services.connections) {
@@ -127,10 +141,6 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     connect(&services, &Services::alertsUnblocked, this,
             [this](const QString&, const QString& problem) { m_main->withdrawNotice(problem); });
     connect(&services, &Services::throttleStuck, this, &Window::notifyStuckThrottle);
-    connect(&services.demo, &localcluster::DemoLoad::ended, this, [this](const QString& problem) {
-        if (!problem.isEmpty())
-            m_main->notify({tr("Stopped producing sample data. %1").arg(problem), Tone::Bad});
-    });
     connect(m_main.get(), &ui::shell::MainWindow::aboutToShowCluster, &services, &Services::connectTo);
     connect(m_main.get(), &ui::shell::MainWindow::currentLocationChanged, this, &Window::refreshConnectAction);
     connect(&services, &Services::sessionCreated, this, [this](const session::ClusterSession* session) {
@@ -232,44 +242,6 @@ void Window::start(const std::optional<Location>& place) {
     m_main->go({{}, QStringLiteral("welcome"), {}, {}});
 }
 
-void Window::startLocal(double demoRate) {
-    m_demoRate = demoRate;
-    for (const auto& cluster : m_services.local.clusters()) {
-        if (cluster.up && cluster.serving()) {
-            m_demoCluster = cluster.name;
-            arrive(cluster.name);
-            return;
-        }
-    }
-    localcluster::StartOptions options;
-    if (!m_services.local.clusters().isEmpty())
-        options.name = m_services.local.clusters().first().name;
-    m_demoCluster = options.name;
-    startCluster(options);
-}
-
-void Window::startDemo() {
-    // A cluster of its own: nobody's own one is filled with what is made up.
-    m_demoRate = kDemoRate;
-    localcluster::StartOptions options;
-    options.name = m_demoCluster = QStringLiteral("demo");
-    if (const auto there = m_services.local.cluster(options.name); there && there->up && there->serving())
-        arrive(options.name);
-    else
-        startCluster(options);
-}
-
-void Window::startCluster(const localcluster::StartOptions& options) {
-    m_main->notify({tr("Starting the local cluster %1").arg(options.name), Tone::Info});
-    m_services.local.start(options, [this, options](const localcluster::Outcome& problem) {
-        if (problem)
-            m_main->notify({tr("Could not start the local cluster %1: %2").arg(options.name, *problem), Tone::Bad,
-                            tr("Try again"), [this, options] { startCluster(options); }});
-        else
-            arrive(options.name);
-    });
-}
-
 void Window::arrive(const QString& name) {
     const QString key = Services::localKey(name);
     m_services.connectTo(key);
@@ -277,11 +249,6 @@ void Window::arrive(const QString& name) {
     if (m_services.session(key) != nullptr && m_main->place().cluster != key)
         m_main->showCluster(key);
     m_main->notify({tr("%1 is running").arg(name), Tone::Good});
-    if (name != m_demoCluster)
-        return;
-    m_demoCluster.clear();
-    if (m_demoRate > 0 && !m_services.demo.running())
-        m_services.demo.start(name, m_demoRate);
 }
 
 void Window::notifyAlert(const QString& key, const alerts::Event& event) {

@@ -4,6 +4,8 @@
 #include "app/desktop/connection_actions.h"
 #include "app/desktop/interrupted_replays.h"
 #include "app/desktop/local_cluster_actions.h"
+#include "app/desktop/sample.h"
+#include "app/desktop/welcome_page.h"
 #include "models/workbench/services.h"
 #include "ui/shell/desktop_notifier.h"
 #include "ui/shell/main_window.h"
@@ -22,15 +24,12 @@ public:
 
     [[nodiscard]] ui::shell::MainWindow& main() { return *m_main; }
     [[nodiscard]] ui::shell::ActionRegistry& actions() { return m_actions; }
+    [[nodiscard]] Sample& sample() { return *m_sample; }
     /// Shows `place`, else the last tab, else the first cluster, else the welcome page.
     void start(const std::optional<ui::shell::Location>& place);
-    /// Starts a local cluster (or takes the running one) and goes to its overview; a demo load of so many messages a second follows, 0 = none.
-    void startLocal(double demoRate);
 
 private:
-    void startDemo(); ///< a local cluster named "demo", and a light load
-    void startCluster(const models::localcluster::StartOptions& options);
-    void arrive(const QString& name); ///< a local cluster serves: connect, show, start the load if it was asked for
+    void arrive(const QString& name); ///< Connects to a local cluster that has begun to serve, and shows it.
     void refreshSidebar();
     void refreshConnectAction();
     void connectShown();
@@ -51,16 +50,16 @@ private:
     ui::shell::DesktopNotifier m_notifier;
     std::unique_ptr<ConnectionActions> m_connections; ///< Null without a database.
     std::unique_ptr<LocalClusterActions> m_clusters;
+    std::unique_ptr<Sample> m_sample;
     std::unique_ptr<InterruptedReplays> m_replays;
     QPointer<QWidget> m_quitQuestion;
     QHash<QString, QString> m_firingNotices; ///< The text of the notice of each firing alert, by cluster and rule.
     QTimer* m_sidebarTimer;
     ui::shell::Action* m_connect = nullptr;
-    QString m_demoCluster; ///< gets the demo load once it serves, and no other one does; empty = none
-    double m_demoRate = 0; ///< of that load
 };
 
 /// The pages that there are, in the order of the sidebar.
-void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services);
+void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services,
+                   const WelcomeChoices& choices = {});
 
 } // namespace app::desktop

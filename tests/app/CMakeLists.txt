@@ -7,6 +7,13 @@ if(TARGET app_desktop)
   target_compile_definitions(app_local_desk_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
   target_compile_definitions(app_local_desk_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_local_desk_test samsa samsa-broker)
+  if(TARGET samsa-registry)
+    samsa_test(app_sample_test LABEL cluster TIMEOUT 400 SOURCES sample_test.cpp ../support/process_cluster.cpp
+      LIBS app_demo app_desktop test_cluster_home PkgConfig::RDKAFKA WIDGETS)
+    target_compile_definitions(app_sample_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
+      "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
+    add_dependencies(app_sample_test samsa samsa-broker samsa-registry)
+  endif()
   samsa_test(app_operator_tasks_test LABEL cluster TIMEOUT 400 SOURCES operator_changes_test.cpp operator_questions_test.cpp ../ui/maintenance/raw_clients.cpp
     LIBS app_desktop broker_protocol models_wire samsa_translations test_cluster_home WIDGETS)
   target_compile_definitions(app_operator_tasks_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""

@@ -105,8 +105,8 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         m_desktop->copy(m_settings);
         m_desktop->key(u"ctrl+shift+n"_s);
         EXPECT(u"the form is open"_s, sight.over() == u"Add a connection"_s);
-        tabTo(u"Paste"_s);
-        m_desktop->key(u"space"_s);
+        EXPECT(u"the box to paste into has the keyboard"_s, sight.focusName() == u"Paste anything"_s);
+        m_desktop->key(u"ctrl+v"_s);
         EXPECT(u"the form took the settings"_s, sight.find(u"field"_s, u"^Servers$"_s)[u"value"_s].toString() == m_cluster[u"bootstrapServers"_s].toString());
         fill(u"Name"_s, u"far away"_s);
         tabTo(u"Test"_s);

@@ -1,6 +1,8 @@
 #include "ui/connections/connection_dialog.h"
 
+#include "models/connections/connection_text.h"
 #include "ui/connections/connection_fields.h"
+#include "ui/connections/paste_box.h"
 #include "ui/connections/test_panel.h"
 #include "ui/connections/vault_dialog.h"
 #include "ui/theme/style.h"
@@ -26,12 +28,13 @@ constexpr int kTwoColumns = 860; ///< below, the test stands under the form
 
 ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretService* secrets, QWidget* near)
     : Dialog(profile.id.isEmpty() ? tr("Add a connection") : tr("Connection %1").arg(profile.name),
-             tr("Paste anything: servers, a client.properties, a kcat or librdkafka configuration, a connection "
-                "string. Or fill in the form."),
-             near)
+             profile.id.isEmpty() ? tr("Paste what you have, or fill in the form.") : QString(), near)
     , m_profile(profile)
     , m_secrets(secrets) {
     setBodyMargins(false);
+    body()->setSpacing(0);
+    if (profile.id.isEmpty())
+        makePasteBox();
     m_columns = new QBoxLayout(QBoxLayout::LeftToRight);
     m_columns->setSpacing(0);
     m_fields = new ConnectionFields(profile, secrets, this);
@@ -42,21 +45,27 @@ ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretServi
     m_columns->addWidget(m_test, 4);
     body()->addLayout(m_columns, 1);
     setPanelSize(kPanel);
-    m_paste = addChoice(tr("Paste"), theme::ButtonKind::Quiet, [this] { m_fields->paste(QApplication::clipboard()->text()); });
-    m_paste->setToolTip(tr("Fill in the form from the clipboard"));
-    if (profile.id.isEmpty())
+    if (profile.id.isEmpty()) {
         m_find = addChoice(tr("Find clusters…"), theme::ButtonKind::Quiet, [this] { emit findWanted(); });
-    else
+    } else {
+        addChoice(tr("Paste"), theme::ButtonKind::Quiet, [this] {
+            m_fields->paste(QApplication::clipboard()->text());
+        })->setToolTip(tr("Fill in the form from the clipboard"));
         addChoice(tr("Remove…"), theme::ButtonKind::Quiet, [this] {
             dismiss();
             emit removed(m_profile.id);
         });
+    }
     if (secrets != nullptr && profile.place == SecretStorage::Vault && !profile.missingSecrets().isEmpty())
         m_unlock = addChoice(tr("Unlock the vault…"), theme::ButtonKind::Normal, [this] { withSecrets(true, [this] { refresh(); }); });
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     m_save = addChoice(tr("Save"), theme::ButtonKind::Normal, [this] { save(false); });
     m_connect = addChoice(tr("Connect"), theme::ButtonKind::Primary, [this] { save(true); });
     connect(m_fields, &ConnectionFields::changed, this, &ConnectionDialog::refresh);
+    connect(m_test, &TestPanel::tlsWanted, this, [this] {
+        m_fields->turnOnTls();
+        m_test->start();
+    });
     arrange();
     refresh();
     // What is kept and can be had without asking anybody is fetched at once.
@@ -68,9 +77,42 @@ ConnectionDialog::ConnectionDialog(const ConnectionProfile& profile, SecretServi
         fetch([this] { refresh(); });
 }
 
+void ConnectionDialog::makePasteBox() {
+    auto* row = new QWidget(this);
+    auto* margins = new QVBoxLayout(row);
+    margins->setContentsMargins(22, 14, 22, 0);
+    m_box = new PasteBox(row);
+    m_box->setFixedHeight(theme::scaled(this, 56));
+    margins->addWidget(m_box);
+    body()->addWidget(row);
+    connect(m_box, &PasteBox::pasted, this, &ConnectionDialog::takePasted);
+    connect(m_box, &PasteBox::failed, this, &Dialog::setFooterText);
+    connect(m_box, &PasteBox::typed, this, [this] {
+        if (parsePasted(m_box->toPlainText()))
+            m_fields->paste(m_box->toPlainText());
+    });
+}
+
+void ConnectionDialog::takePasted() {
+    if (!m_fields->paste(m_box->toPlainText()))
+        return;
+    m_box->clear(); // The text may contain a password, which the form hides.
+    m_box->setPlaceholderText(tr("Samsa has filled in the form. Paste again to replace it."));
+}
+
+void ConnectionDialog::presentPasted(const QString& text, bool production) {
+    if (production)
+        m_fields->markAsProduction();
+    if (text.trimmed().isEmpty())
+        return;
+    m_box->setPlainText(text);
+    takePasted();
+    m_test->start();
+}
+
 void ConnectionDialog::presentFound(const QStringList& warnings) {
     setText(tr("Samsa has filled in the settings. Check the name and the access, and then connect."));
-    m_paste->setVisible(false);
+    m_box->parentWidget()->hide();
     m_find->setVisible(false);
     m_fields->showChoicesFirst();
     if (!warnings.isEmpty()) {
@@ -79,7 +121,6 @@ void ConnectionDialog::presentFound(const QStringList& warnings) {
         margins->addWidget(note);
         body()->insertLayout(0, margins);
         body()->insertWidget(1, widgets::hairline(this));
-        body()->setSpacing(0);
         margins->setContentsMargins(22, 10, 22, 10);
         showNote(note, warnings.join(u'\n'));
     }

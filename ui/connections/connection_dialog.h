@@ -10,6 +10,7 @@ class QBoxLayout;
 namespace ui::connections {
 
 class ConnectionFields;
+class PasteBox;
 class TestPanel;
 
 class ConnectionDialog : public widgets::Dialog {
@@ -20,6 +21,8 @@ public:
 
     /// For a new connection that FindClustersDialog has made.
     void presentFound(const QStringList& warnings);
+    /// Fills in a new connection from this text, and tests it.
+    void presentPasted(const QString& text, bool production);
 
     [[nodiscard]] TestPanel* test() const { return m_test; }
     [[nodiscard]] ConnectionFields* fields() const { return m_fields; }
@@ -34,6 +37,8 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    void makePasteBox();
+    void takePasted();
     void refresh();
     void save(bool connect);
     /// Fetches what the profile has elsewhere, unlocking the vault when it is needed; `then` runs when it is there.
@@ -47,7 +52,7 @@ private:
     QWidget* m_between;
     ConnectionFields* m_fields;
     TestPanel* m_test;
-    QAction* m_paste;
+    PasteBox* m_box = nullptr; ///< Only a new connection has it.
     QAction* m_find = nullptr;
     QAction* m_unlock = nullptr;
     QAction* m_save;

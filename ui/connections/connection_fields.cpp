@@ -115,7 +115,7 @@ PemField* ConnectionFields::pem(const QString& field, const QString& label) {
 
 void ConnectionFields::makeFields() {
     auto* title = line(QStringLiteral("name"), tr("Name"), tr("payments"), false);
-    // It has the focus at first, and settings with a password must not become the connection's name.
+    // Settings with a password must not become the connection's name.
     connect(title, &QLineEdit::textEdited, this, [this, title](const QString& text) {
         if (!text.contains(u'='))
             return;
@@ -131,6 +131,8 @@ void ConnectionFields::makeFields() {
         if (text.contains(QLatin1Char('\n')) || text.contains(QChar(0x2028)) || text.contains(QLatin1Char('=')))
             paste(text);
     });
+    m_production = makeAccessCombo(this);
+    addRow(QStringLiteral("production"), tr("Access"), m_production);
     QStringList names;
     for (const auto& one : services())
         names.append(one.name);
@@ -199,12 +201,10 @@ void ConnectionFields::makeFields() {
 }
 
 void ConnectionFields::makePlaces() {
-    m_services = new ServiceFields(m_form, this);
+    m_services = new ServiceFields(m_form, m_profile.id.isEmpty(), this);
     connect(m_services, &ServiceFields::changed, this, &ConnectionFields::refresh);
     m_place = makeStorageCombo(this, m_choices, true);
     addRow(QStringLiteral("place"), tr("Save passwords"), m_place);
-    m_production = makeAccessCombo(this);
-    addRow(QStringLiteral("production"), tr("Access"), m_production);
     m_further = new QPlainTextEdit(this);
     m_further->setAccessibleName(tr("More properties"));
     m_further->setPlaceholderText(QStringLiteral("client.rack=eu-1a\nsocket.keepalive.enable=true"));
@@ -222,6 +222,14 @@ void ConnectionFields::showChoicesFirst() {
         setTabOrder(m_lines[QStringLiteral("name")], box);
     }
     refresh();
+}
+
+void ConnectionFields::turnOnTls() {
+    m_protocol->setCurrentIndex(static_cast<int>(usesSasl(read().protocol) ? Protocol::SaslTls : Protocol::Tls));
+}
+
+void ConnectionFields::markAsProduction() {
+    m_production->setCurrentIndex(static_cast<int>(Access::Production));
 }
 
 Mechanism ConnectionFields::mechanism() const {

@@ -42,6 +42,9 @@ public:
     bool paste(const QString& text);
     /// Secrets of the profile that were fetched meanwhile: into their fields, unless something was typed there.
     void giveSecrets(const QMap<QString, QString>& secrets);
+    /// Keeps the login, if there is one.
+    void turnOnTls();
+    void markAsProduction();
     /// Moves the access and the place of the secrets up to the name, for a form whose other fields are filled in.
     void showChoicesFirst();
 

@@ -1,5 +1,6 @@
 #include "ui/connections/service_fields.h"
 
+#include "ui/connections/form_parts.h"
 #include "ui/connections/pem_field.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
@@ -11,10 +12,18 @@ namespace ui::connections {
 using namespace models::connections;
 using namespace Qt::StringLiterals;
 
-ServiceFields::ServiceFields(QFormLayout* layout, QWidget* parent)
+ServiceFields::ServiceFields(QFormLayout* layout, bool folded, QWidget* parent)
     : QObject(parent)
     , m_layout(layout)
-    , m_parent(parent) {
+    , m_parent(parent)
+    , m_folded(folded) {
+    m_unfoldButton =
+        makeSmallButton(parent, tr("Add a schema registry or other service"), theme::ButtonKind::Quiet, [this] {
+            m_folded = false;
+            emit changed();
+            m_rows.first().url->setFocus();
+        });
+    layout->addRow(m_unfoldButton);
     m_rows.append(insertRows(layout->rowCount(), tr("Schema registry"), tr("Registry"), Extra::None));
     m_rows.last().url->setToolTip(
         tr("Decodes Avro and Protobuf messages. Empty: none, or schema files for each topic."));
@@ -134,6 +143,8 @@ void ServiceFields::refresh(const QStringList& keptSecrets, const QString& keptH
         const Rows& rows = m_rows.at(i);
         const ServiceForm& service = services[i].form;
         const bool isGiven = !service.url.trimmed().isEmpty();
+        // An address that is being replaced is empty for a moment.
+        m_layout->setRowVisible(rows.url, !m_folded || isGiven || rows.url->hasFocus());
         for (auto* line : {rows.name, rows.selector, rows.user, rows.password})
             if (line != nullptr)
                 m_layout->setRowVisible(line, isGiven);
@@ -143,6 +154,7 @@ void ServiceFields::refresh(const QStringList& keptSecrets, const QString& keptH
         rows.user->setPlaceholderText(isKept ? keptHint : tr("Empty: no login"));
         rows.password->setPlaceholderText(isKept ? keptHint : QString());
     }
+    m_layout->setRowVisible(m_unfoldButton, m_folded);
     m_layout->setRowVisible(m_addButton, !m_rows.at(connectCount()).url->text().trimmed().isEmpty());
 }
 

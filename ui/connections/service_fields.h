@@ -17,8 +17,9 @@ class PemField;
 class ServiceFields : public QObject {
     Q_OBJECT
 public:
-    /// Appends its rows to `layout`, whose widgets belong to `parent`.
-    ServiceFields(QFormLayout* layout, QWidget* parent);
+    /// Appends its rows to `layout`, whose widgets belong to `parent`. While it is `folded`, a button stands in for
+    /// the services that have no address.
+    ServiceFields(QFormLayout* layout, bool folded, QWidget* parent);
 
     void fill(const models::connections::ConnectionForm& form);
     void readInto(models::connections::ConnectionForm& form) const;
@@ -50,6 +51,8 @@ private:
     QFormLayout* m_layout;
     QWidget* m_parent;
     QWidget* m_addButton;
+    QWidget* m_unfoldButton;
+    bool m_folded;
     QList<Rows> m_rows; ///< In the order of serviceSlotsOf().
 };
 

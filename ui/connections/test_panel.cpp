@@ -2,7 +2,9 @@
 
 #include "models/base/task.h"
 #include "models/client/route_settings.h"
+#include "models/connections/connection_form.h"
 #include "models/connections/step_description.h"
+#include "ui/connections/form_parts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
@@ -84,6 +86,11 @@ public:
         auto* buttons = new QHBoxLayout(m_buttons);
         buttons->setContentsMargins(0, 4, 0, 0);
         buttons->setSpacing(theme::kGap);
+        m_tls = makeSmallButton(m_buttons, TestPanel::tr("Turn on TLS"), theme::ButtonKind::Normal, [panel] {
+            panel->m_startButton->setFocus(); // This button is about to be hidden.
+            emit panel->tlsWanted();
+        });
+        buttons->addWidget(m_tls);
         m_certificate = (new widgets::Button(widgets::localAction(panel, TestPanel::tr("Show certificate"), [panel] { panel->showCertificate(); }), theme::ButtonKind::Normal, m_buttons))->small();
         buttons->addWidget(m_certificate);
         buttons->addWidget((new widgets::Button(widgets::localAction(panel, TestPanel::tr("Copy report"),
@@ -99,6 +106,8 @@ public:
         const auto words = describeStepOf(config, report, login);
         showWords(report.state, words.title, words.seen, words.next);
         m_buttons->setVisible(report.state == StepState::Failed || report.state == StepState::Warned);
+        m_tls->setVisible((report.finding == Finding::TlsWanted || report.finding == Finding::ClosedAtOnce) &&
+                          report.step != TestStep::Addresses && !usesTls(models::connections::formOf(config).protocol));
         m_certificate->setVisible(std::ranges::any_of(report.places, [](const auto& place) {
             return place.at == TestStep::Tls && place.finding != Finding::None && !place.chain.isEmpty();
         }));
@@ -130,6 +139,7 @@ private:
     widgets::PlainLabel* m_seen;
     widgets::PlainLabel* m_next;
     QWidget* m_buttons;
+    widgets::Button* m_tls;
     widgets::Button* m_certificate;
 };
 

@@ -30,6 +30,9 @@ public:
     void take(const models::wire::StepReport& report);
     void finish(const models::wire::TestOutcome& outcome);
 
+signals:
+    void tlsWanted(); ///< The test suspects a TLS port, and the user agreed.
+
 private:
     class Row;
     void clear();

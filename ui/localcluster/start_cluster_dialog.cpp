@@ -33,6 +33,8 @@ QStringList linesOf(const QPlainTextEdit* field) {
     return lines;
 }
 
+} // namespace
+
 /// The proposal may be the name of a connection, which can contain anything.
 QString freeName(const QString& proposal, const QSet<QString>& taken) {
     static const QRegularExpression forbidden(u"[^A-Za-z0-9._-]+"_s), edges(u"^[.-]+|-+$"_s);
@@ -45,7 +47,14 @@ QString freeName(const QString& proposal, const QSet<QString>& taken) {
     return name;
 }
 
-} // namespace
+QString nameProblem(const QString& name, const QSet<QString>& taken) {
+    static const QRegularExpression allowed(u"^[A-Za-z0-9_][A-Za-z0-9._-]{0,63}$"_s);
+    if (!name.isEmpty() && !allowed.match(name).hasMatch())
+        return StartClusterDialog::tr("Use 1 to 64 letters, digits, “.”, “_” and “-”. Do not start with “.” or “-”.");
+    return taken.contains(name)
+               ? StartClusterDialog::tr("A cluster with this name already exists. Start it from the sidebar.")
+               : QString();
+}
 
 StartClusterDialog::StartClusterDialog(const QSet<QString>& taken, const StartOptions& proposal, QWidget* near)
     : Dialog(tr("Start a local cluster"), tr("Starts real brokers on this computer, one process each."), near)
@@ -186,7 +195,8 @@ void StartClusterDialog::finish(const models::localcluster::Outcome& problem) {
 
 bool StartClusterDialog::listensElsewhere() const {
     for (const auto& line : linesOf(m_listen))
-        if (!line.startsWith(u"localhost"_s) && !line.startsWith(u"127."_s))
+        if (const QString address = line.section(u"://"_s, -1); // A listener's name may come first.
+            !address.startsWith(u"localhost"_s) && !address.startsWith(u"127."_s))
             return true;
     return false;
 }
@@ -218,13 +228,8 @@ StartOptions StartClusterDialog::options() const {
 void StartClusterDialog::check() {
     if (!m_do)
         return;
-    static const QRegularExpression allowed(u"^[A-Za-z0-9_][A-Za-z0-9._-]{0,63}$"_s);
     const QString name = m_name->text().trimmed();
-    QString problem;
-    if (!name.isEmpty() && !allowed.match(name).hasMatch())
-        problem = tr("Use 1 to 64 letters, digits, “.”, “_” and “-”. Do not start with “.” or “-”.");
-    else if (m_taken.contains(name))
-        problem = tr("A cluster with this name already exists. Start it from the sidebar.");
+    QString problem = nameProblem(name, m_taken);
     for (const auto& line : linesOf(m_settings))
         if (problem.isEmpty() && !line.contains(u'='))
             problem = tr("Enter one NAME=VALUE per line.");

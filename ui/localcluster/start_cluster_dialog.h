@@ -20,6 +20,11 @@ class PlainLabel;
 
 namespace ui::localcluster {
 
+/// A valid name like the proposal. If that is among `taken`, it gets a number.
+QString freeName(const QString& proposal, const QSet<QString>& taken);
+/// Why a new cluster cannot have this name. It is empty for a good name, and for none.
+QString nameProblem(const QString& name, const QSet<QString>& taken);
+
 class StartClusterDialog : public widgets::Dialog {
     Q_OBJECT
 public:

@@ -8,13 +8,18 @@
 #include "tests/support/wire_broker.h"
 #include "tests/ui/connections/desk.h"
 #include "ui/connections/connection_dialog.h"
+#include "ui/connections/connection_fields.h"
+#include "ui/connections/paste_box.h"
 #include "ui/connections/test_panel.h"
 #include "ui/widgets/plan_dialog.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
+#include <QDropEvent>
 #include <QLabel>
+#include <QMimeData>
 
 using namespace models;
 using namespace Qt::StringLiterals;
@@ -229,6 +234,70 @@ private slots:
         QCOMPARE(name->text(), u"analytics"_qs);
     }
 
+    void theFirstScreenTestsWhatWasPastedAndOffersTls() {
+        tests::WireBroker broker;
+        broker.useTls("localhost");
+        broker.start();
+        Desk desk(m_home->path());
+        QWidget* page = desk.main().page();
+        auto* box = page->findChild<ui::connections::PasteBox*>();
+        box->setPlainText(u"bootstrap.servers=%1\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-512\n"
+                          "sasl.username=alice\nsasl.password=planted"_s.arg(QString::fromStdString(broker.address())));
+        page->findChild<QCheckBox*>()->click();
+        Desk::button(page, u"Connect…"_s)->click();
+        auto* dialog = qobject_cast<ui::connections::ConnectionDialog*>(desk.dialog());
+        QVERIFY(dialog && dialog->fields()->profile().production);
+        for (const auto* text : desk.main().findChildren<QPlainTextEdit*>())
+            QVERIFY(!text->toPlainText().contains(u"planted"));
+
+        const auto offer = [dialog]() -> QPushButton* {
+            for (auto* button : dialog->findChildren<QPushButton*>())
+                if (button->isVisible() && button->text() == u"Turn on TLS")
+                    return button;
+            return nullptr;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(offer(), 30'000);
+        offer()->click();
+        QCOMPARE(dialog->fields()->profile().config.properties.value(u"security.protocol"_s), u"SASL_SSL"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(shows(dialog, u"CN=localhost"_s), 30'000); // The test ran again, and got further.
+        QVERIFY(!offer());
+    }
+
+    void theBoxTakesATypedAddressAndADroppedFile() {
+        Desk desk(m_home->path());
+        desk.action("file.addConnection")->trigger();
+        auto* dialog = desk.dialog();
+        auto* box = dialog->findChild<ui::connections::PasteBox*>();
+        QCOMPARE(dialog->focusWidget(), box);
+        QTest::keyClicks(box, u"kafka.example.org:9092"_s);
+        QCOMPARE(Desk::field(dialog, u"Servers"_s)->text(), u"kafka.example.org:9092"_s);
+        QCOMPARE(Desk::field(dialog, u"Name"_s)->text(), u"kafka.example.org"_s);
+        QVERIFY(!Desk::field(dialog, u"Schema registry"_s));
+
+        const auto dropFile = [box](const QString& path) {
+            QMimeData data;
+            data.setUrls({QUrl::fromLocalFile(path)});
+            QDragEnterEvent enter({5, 5}, Qt::MoveAction | Qt::CopyAction, &data, Qt::LeftButton, Qt::ShiftModifier);
+            QApplication::sendEvent(box->viewport(), &enter);
+            QDropEvent drop({5, 5}, Qt::MoveAction | Qt::CopyAction, &data, Qt::LeftButton, Qt::ShiftModifier);
+            QApplication::sendEvent(box->viewport(), &drop);
+            return drop.dropAction();
+        };
+        dropFile(m_home->path());
+        QTRY_VERIFY(shows(dialog, u"cannot be read as a file of client settings"_s));
+        QFile file(m_home->filePath(u"client.properties"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write("bootstrap.servers=other.example.org:9092\nschema.registry.url=https://schemas.example.org\n");
+        file.close();
+        QCOMPARE(dropFile(file.fileName()), Qt::CopyAction);
+        QTRY_COMPARE(Desk::field(dialog, u"Servers"_s)->text(), u"other.example.org:9092"_s);
+
+        // A service that has an address is shown, and the others are one click away.
+        QVERIFY(Desk::field(dialog, u"Schema registry"_s) && !Desk::field(dialog, u"ksqlDB"_s));
+        Desk::button(dialog, u"Add a schema registry or other service"_s)->click();
+        QVERIFY(Desk::field(dialog, u"ksqlDB"_s) && Desk::field(dialog, u"Kafka Connect"_s));
+    }
+
     void settingsPastedIntoTheNameFillTheForm() {
         Desk desk(m_home->path());
         desk.action("file.addConnection")->trigger();
@@ -298,7 +367,7 @@ private slots:
             desk.action("file.addConnection")->trigger();
             auto* dialog = desk.dialog();
             QGuiApplication::clipboard()->setText(u"bootstrap.servers=%1\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=alice\nsasl.password=right"_qs.arg(QString::fromStdString(broker.address())));
-            QTest::mouseClick(Desk::button(dialog, u"Paste"_qs), Qt::LeftButton);
+            QTest::keySequence(dialog->focusWidget(), QKeySequence::Paste);
             Desk::field(dialog, u"Name"_qs)->selectAll();
             QTest::keyClicks(Desk::field(dialog, u"Name"_qs), u"analytics"_qs);
             QTest::mouseClick(Desk::button(dialog, u"Save"_qs), Qt::LeftButton);

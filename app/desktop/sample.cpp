@@ -1,0 +1,197 @@
+#include "app/desktop/sample.h"
+
+#include "models/localcluster/logins.h"
+#include "ui/theme/icons.h"
+
+#include <QMenu>
+#include <bit>
+
+namespace app::desktop {
+
+using namespace Qt::StringLiterals;
+using models::localcluster::DemoLoad;
+using models::localcluster::StartOptions;
+using models::workbench::Services;
+using ui::theme::Tone;
+
+namespace {
+
+const auto kSampleCluster = u"demo"_s;
+const auto kSampleGroup = u"sample"_s;
+const auto kOpenedStories = u"openedStories"_s; ///< One bit for each story.
+
+} // namespace
+
+QList<SampleStory> sampleStories(const QString& order) {
+    return {{u"search"_s,
+             Sample::tr("Find one order"),
+             Sample::tr("and see everywhere it went"),
+             {{}, u"trace"_s, {}, {{u"text"_s, order}, {u"do"_s, u"run"_s}}}},
+            {u"group"_s,
+             Sample::tr("See why a group is behind"),
+             Sample::tr("and where it is stuck"),
+             {{}, u"groups"_s, u"accounting"_s, {}}},
+            {u"send"_s,
+             Sample::tr("Send a failed message again"),
+             Sample::tr("from the dead letters"),
+             {{}, u"deadletters"_s, u"orders"_s, {}}},
+            {u"topic"_s,
+             Sample::tr("Turn on compaction"),
+             Sample::tr("and see first what it removes"),
+             {{}, u"topic-settings"_s, u"customers"_s, {}}},
+            {u"access"_s,
+             Sample::tr("Give someone read access"),
+             Sample::tr("in one sentence"),
+             {{}, u"access"_s, {}, {{u"grant"_s, u"orders"_s}}}}};
+}
+
+Sample::Sample(Services& services, ui::shell::MainWindow& main, ui::shell::WindowState& state)
+    : m_services(services)
+    , m_main(main)
+    , m_state(state) {
+    auto* menu = new QMenu(tr("Sample stories"), &main);
+    menu->setAccessibleName(menu->title());
+    m_stories = menu->menuAction();
+    m_stories->setIcon(ui::theme::icon(u"play"_s));
+    for (const auto& story : sampleStories())
+        m_storyActions.append(menu->addAction(
+            story.title, this, [this, index = static_cast<int>(m_storyActions.size())] { openStory(index); }));
+    m_pause = main.actions().add({.id = u"sample.pause"_s,
+                                  .text = tr("Pause sample data"),
+                                  .menu = u"cluster"_s,
+                                  .explanation = tr("While it is paused, the shop writes nothing, and its consumers "
+                                                    "stay in their groups"),
+                                  .run = [this] { toggle(); }},
+                                 &main);
+    connect(&services.demo, &DemoLoad::progressed, this, &Sample::refresh);
+    connect(&services.demo, &DemoLoad::ended, this, [this](const QString& problem) {
+        if (!problem.isEmpty())
+            m_main.notify({tr("Stopped producing sample data. %1").arg(problem), Tone::Bad});
+        refresh();
+        emit changed();
+    });
+    connect(&services, &Services::clustersChanged, this, &Sample::followCluster);
+    connect(&main, &ui::shell::MainWindow::currentLocationChanged, this, &Sample::refresh);
+    refresh();
+}
+
+void Sample::start() {
+    const QString current = m_services.demo.cluster();
+    startIn(isRunningIn(current) ? current : kSampleCluster);
+}
+
+void Sample::startInAnyCluster(double rate) {
+    m_rate = rate;
+    const auto& clusters = m_services.local.clusters();
+    const auto serving = std::ranges::find_if(clusters, [](const auto& one) { return one.up && one.serving(); });
+    startIn(serving != clusters.end()                  ? serving->name
+            : m_services.local.cluster(kSampleCluster) ? kSampleCluster
+            : !clusters.isEmpty()                      ? clusters.first().name
+                                                       : StartOptions().name);
+}
+
+void Sample::startIn(const QString& cluster) {
+    StartOptions options;
+    options.name = cluster;
+    const auto known = m_services.local.cluster(cluster);
+    if (!known) {
+        startCluster(models::localcluster::asSample(options));
+    } else if (known->up && known->serving()) {
+        startLoad(cluster);
+    } else if (known->up || cluster != kSampleCluster) { // Somebody's own cluster keeps its settings.
+        startCluster(options);
+    } else { // An earlier version may have made it, without logins and limits.
+        m_services.local.optionsOf(cluster, [this, options](const StartOptions& stored, const auto& problem) {
+            startCluster(problem ? options : models::localcluster::asSample(stored));
+        });
+    }
+}
+
+void Sample::startCluster(const StartOptions& options) {
+    m_main.notify({tr("Starting the local cluster %1").arg(options.name), Tone::Info});
+    m_services.local.start(options, [this, name = options.name](const auto& problem) {
+        if (problem)
+            m_main.notify({tr("Could not start the local cluster %1: %2").arg(name, *problem), Tone::Bad,
+                           tr("Try again"), [this, name] { startIn(name); }});
+        else
+            startLoad(name);
+    });
+}
+
+void Sample::startLoad(const QString& cluster) {
+    emit started(cluster);
+    if (!isRunningIn(cluster)) {
+        m_clusterId = m_services.local.cluster(cluster).value_or(models::localcluster::LocalCluster()).clusterId;
+        m_services.demo.start(cluster, m_rate, true);
+    }
+    refresh();
+    emit changed();
+}
+
+/// Deleting a cluster or its data takes the load's topics away.
+void Sample::followCluster() {
+    const auto cluster = m_services.local.cluster(m_services.demo.cluster());
+    if (m_services.demo.running() && (!cluster || cluster->clusterId != m_clusterId))
+        m_services.demo.stop();
+}
+
+bool Sample::isSample(const QString& cluster) const {
+    return !cluster.isEmpty() && (cluster == kSampleCluster || cluster == m_services.demo.cluster());
+}
+
+bool Sample::isRunningIn(const QString& cluster) const {
+    return m_services.demo.running() && m_services.demo.cluster() == cluster;
+}
+
+QString Sample::shownCluster() const {
+    return Services::localName(m_main.place().cluster);
+}
+
+QList<QAction*> Sample::footActions(const QString& key) const {
+    const QString cluster = Services::localName(key);
+    if (isRunningIn(cluster))
+        return {m_stories, m_pause};
+    return isSample(cluster) ? QList<QAction*>{m_pause} : QList<QAction*>();
+}
+
+void Sample::toggle() {
+    const QString cluster = shownCluster();
+    if (!isRunningIn(cluster)) {
+        startIn(cluster);
+        return;
+    }
+    m_services.demo.setPaused(!m_services.demo.isPaused());
+    refresh();
+}
+
+void Sample::openStory(int index) {
+    auto place = sampleStories(m_services.demo.progress().order).at(index).place;
+    place.cluster = Services::localKey(m_services.demo.cluster());
+    m_state.setValue(kSampleGroup, kOpenedStories, m_state.value(kSampleGroup, kOpenedStories).toInt() | 1 << index);
+    m_main.go(place);
+    refresh();
+}
+
+void Sample::refresh() {
+    const QString cluster = shownCluster();
+    const bool isProducing = isRunningIn(cluster) && !m_services.demo.isPaused();
+    m_pause->setText(isProducing || !isSample(cluster) ? tr("Pause sample data")
+                     : isRunningIn(cluster)            ? tr("Resume sample data")
+                                                       : tr("Start sample data"));
+    m_pause->setIcon(ui::theme::icon(isProducing ? u"pause"_s : u"play"_s));
+    m_pause->setRefusal(isSample(cluster) ? QString() : tr("This cluster is not the sample"));
+
+    const auto stories = sampleStories();
+    const auto opened = m_state.value(kSampleGroup, kOpenedStories).toUInt() & ((1U << stories.size()) - 1);
+    m_stories->setData(tr("%1 of %2").arg(std::popcount(opened)).arg(stories.size()));
+    // The load reports nothing before it has filled the stories' topics, and no order before one has been shipped.
+    const auto& progress = m_services.demo.progress();
+    for (qsizetype i = 0; i < stories.size(); ++i) {
+        m_storyActions[i]->setIcon(ui::theme::icon((opened >> i & 1U) != 0 ? u"check"_s : stories[i].icon));
+        m_storyActions[i]->setEnabled(stories[i].place.kind == u"trace"
+                                          ? !progress.order.isEmpty()
+                                          : progress.acknowledged + progress.elapsedMs > 0);
+    }
+}
+
+} // namespace app::desktop
