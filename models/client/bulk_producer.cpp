@@ -17,8 +17,18 @@ struct BulkProducer::Private {
     QString topicName;
     bool transactional = false;
     bool idempotent = false;
-    std::mutex mutex; ///< guards failure: reports are served on whoever polls
+    std::mutex mutex; ///< guards the two below: reports are served on whoever polls
     std::optional<Error> failure;
+    Arrivals arrivals;
+
+    void noteReport(const rd_kafka_message_t& message) {
+        if (message.err != RD_KAFKA_RESP_ERR_NO_ERROR)
+            return failed(native::sendError(handle, message));
+        const std::lock_guard lock(mutex);
+        if (message.offset >= 0) // A retry of a batch that was stored may be answered without one.
+            arrivals[{native::text(rd_kafka_topic_name(message.rkt)), message.partition}].add(
+                {message.offset, message.offset, 1});
+    }
 
     void failed(const Error& error) {
         const std::lock_guard lock(mutex);
@@ -51,8 +61,6 @@ struct BulkProducer::Private {
 namespace {
 
 void onReport(rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
-    if (message->err == RD_KAFKA_RESP_ERR_NO_ERROR)
-        return;
     const auto& report =
         *static_cast<std::function<void(const rd_kafka_message_t*)>*>(native::companionOf(opaque).owner);
     report(message);
@@ -67,7 +75,8 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     const bool transactional = !options.transactionalId.isEmpty();
     auto extra = native::producerSettings(config, transactional || options.idempotent);
     extra.insert({
-        {QStringLiteral("delivery.report.only.error"), QStringLiteral("true")},
+        {QStringLiteral("delivery.report.only.error"),
+         options.reportsArrivals ? QStringLiteral("false") : QStringLiteral("true")},
         // librdkafka spins while a batch has lingered long enough but the one before it has no response yet.
         {QStringLiteral("linger.ms"), options.fillsBatches ? QStringLiteral("200") : QStringLiteral("20")},
         // By default this follows linger.ms, and a whole file of messages without keys would go to one partition.
@@ -94,7 +103,7 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     auto d = std::make_unique<Private>();
     // Outlives the handle: both are freed by the thread that destroys it.
     auto* report = new std::function<void(const rd_kafka_message_t*)>(
-        [raw = d.get()](const rd_kafka_message_t* message) { raw->failed(native::sendError(raw->handle, *message)); });
+        [raw = d.get()](const rd_kafka_message_t* message) { raw->noteReport(*message); });
     rd_kafka_conf_set_dr_msg_cb(conf.get(), onReport);
     conf.companion->owner = report;
     auto handle = native::makeHandle(RD_KAFKA_PRODUCER, std::move(conf));
@@ -153,11 +162,17 @@ bool BulkProducer::isLocked() const {
     return !d->plan->checkUnlocked();
 }
 
+Arrivals BulkProducer::arrivals() const {
+    const std::lock_guard lock(d->mutex);
+    return d->arrivals;
+}
+
 Result<void> BulkProducer::begin() {
     TRY(d->plan->checkUnlocked());
     {
         const std::lock_guard lock(d->mutex);
         d->failure.reset();
+        d->arrivals.clear();
     }
     if (d->transactional)
         if (auto* error = rd_kafka_begin_transaction(d->handle))

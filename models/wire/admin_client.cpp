@@ -77,8 +77,9 @@ Result<client::ClusterMetadata> AdminClient::metadata() {
     protocol::MetadataRequest request;
     request.topics = std::nullopt; // all
     request.allowAutoTopicCreation = false;
-    const auto answer = m_private->router.any<protocol::MetadataResponse>(request, Attempt::tr("metadata"));
-    return answer ? Result<client::ClusterMetadata>(metadataOf(*answer)) : std::unexpected(answer.error());
+    auto found = metadataOf(TRY(m_private->router.any<protocol::MetadataResponse>(request, Attempt::tr("metadata"))));
+    m_private->router.noteMetadata(found);
+    return found;
 }
 
 Result<QSet<int>> AdminClient::requests() {

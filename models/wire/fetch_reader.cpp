@@ -23,7 +23,20 @@ public:
         , m_committed(committed)
         , m_strict(strict)
         , m_wait(wait)
-        , m_router(config) {}
+        , m_router(config) {
+        if (const auto known = m_router.lastMetadata())
+            (void)takeLeaders(*known);
+    }
+
+    /// Sends both questions before it waits for an answer.
+    PartitionEnds bothEnds(const QList<client::OffsetQuery>& firsts, const QList<client::OffsetQuery>& ends,
+                           bool committed) {
+        if (const auto led = requireLeaders(firsts); !led)
+            return {std::unexpected(led.error()), std::unexpected(led.error())};
+        const auto askedFirsts = askOffsets(firsts, committed), askedEnds = askOffsets(ends, committed);
+        return {offsetsWithin(firsts, committed, 200ms, &askedFirsts),
+                offsetsWithin(ends, committed, 200ms, &askedEnds)};
+    }
 
     [[nodiscard]] bool adaptsWait() const override { return true; }
 
@@ -93,6 +106,8 @@ private:
     using SteadyClock = std::chrono::steady_clock;
     using Time = SteadyClock::time_point;
     using Code = protocol::KafkaError;
+    using Offsets = QList<client::OffsetResult>;
+    using OffsetRequests = std::vector<std::pair<QList<client::OffsetQuery>, client::Answer<Offsets>>>;
     static constexpr Versions kNoAutoCreate{.first = 4};
     static constexpr Versions kTopicsByName{.first = 4, .last = 12};
     static constexpr auto kRetryPause = 100ms;
@@ -150,7 +165,10 @@ private:
     }
 
     Result<client::TopicState> learnLeaders(const Result<protocol::MetadataResponse>& answer) {
-        const auto metadata = metadataOf(TRY(answer));
+        return takeLeaders(metadataOf(TRY(answer)));
+    }
+
+    Result<client::TopicState> takeLeaders(const client::ClusterMetadata& metadata) {
         for (const auto& broker : metadata.brokers)
             m_brokers.insert(broker.id, {broker.host, broker.port});
         m_router.noteBrokers(m_brokers.values());
@@ -202,37 +220,50 @@ private:
         return lost;
     }
 
-    Result<QList<client::OffsetResult>> offsetsWithin(QList<client::OffsetQuery> open, bool committed,
-                                                      std::chrono::milliseconds retryFor) {
+    Result<void> requireLeaders(const QList<client::OffsetQuery>& queries) {
+        if (!std::ranges::all_of(queries,
+                                 [this](const auto& query) { return m_leaders.contains(query.partition.partition); }))
+            TRY(topicState({}));
+        return {};
+    }
+
+    /// One request for each leader. Partitions without one are left out.
+    OffsetRequests askOffsets(const QList<client::OffsetQuery>& queries, bool committed) {
         using Response = protocol::ListOffsetsResponse;
-        using Offsets = QList<client::OffsetResult>;
+        std::map<int, QList<client::OffsetQuery>> byLeader;
+        for (const auto& query : queries)
+            if (m_leaders.contains(query.partition.partition))
+                byLeader[m_leaders[query.partition.partition]].append(query);
+        OffsetRequests requests;
+        for (const auto& [leader, some] : byLeader)
+            requests.emplace_back(
+                some, answered<Response>(*m_router.runtime(), m_brokers[leader],
+                                         offsetsRequest(some, RequestRouter::kWaitTimeout, committed), what(),
+                                         RequestRouter::kWaitTimeout, offsetsVersions(some),
+                                         [](const Response& answer) -> Result<Offsets> { return offsetsIn(answer); }));
+        return requests;
+    }
+
+    /// `asked`: the first attempt, if it is on its way already.
+    Result<Offsets> offsetsWithin(QList<client::OffsetQuery> open, bool committed, std::chrono::milliseconds retryFor,
+                                  const OffsetRequests* asked = nullptr) {
         const auto until = SteadyClock::now() + retryFor;
         QMap<int, client::OffsetResult> known;
         for (int attempt = 0; !open.isEmpty() && (attempt == 0 || m_router.restBefore(until, attempt)); ++attempt) {
-            if (!std::ranges::all_of(
-                    open, [this](const auto& query) { return m_leaders.contains(query.partition.partition); }))
-                TRY(topicState({}));
-            std::map<int, QList<client::OffsetQuery>> byLeader;
-            for (const auto& query : std::as_const(open)) {
+            const bool isAsked = asked != nullptr && attempt == 0;
+            if (!isAsked)
+                TRY(requireLeaders(open));
+            for (const auto& query : std::as_const(open))
                 known[query.partition.partition] = {query.partition, client::kUnknown, client::kUnknown,
                                                     errorOf(Code::LeaderNotAvailable)};
-                if (m_leaders.contains(query.partition.partition))
-                    byLeader[m_leaders[query.partition.partition]].append(query);
-            }
-            std::map<int, client::Answer<Offsets>> answers;
-            for (const auto& [leader, queries] : byLeader)
-                answers[leader] =
-                    answered<Response>(*m_router.runtime(), m_brokers[leader],
-                                       offsetsRequest(queries, RequestRouter::kWaitTimeout, committed), what(),
-                                       RequestRouter::kWaitTimeout, offsetsVersions(queries),
-                                       [](const Response& answer) -> Result<Offsets> { return offsetsIn(answer); });
-            for (const auto& [leader, future] : answers) {
+            const auto requests = isAsked ? *asked : askOffsets(open, committed);
+            for (const auto& [queries, future] : requests) {
                 const auto answer = future.result();
                 for (const auto& each : answer.value_or(Offsets()))
                     if (known.contains(each.partition.partition))
                         known[each.partition.partition] = each;
                 if (!answer)
-                    for (const auto& query : byLeader[leader])
+                    for (const auto& query : queries)
                         known[query.partition.partition].error = answer.error();
             }
             QList<client::OffsetQuery> again;
@@ -438,22 +469,38 @@ Result<std::unique_ptr<client::RecordReader>> openReader(const client::ClientCon
     return std::make_unique<FetchReader>(config, topic, committed, strict, wait);
 }
 
+PartitionEnds partitionEnds(client::RecordReader& reader, const QString& topic, const QList<int>& partitions,
+                            bool committed) {
+    if (partitions.isEmpty())
+        return {};
+    QList<client::OffsetQuery> firsts, ends;
+    for (const int partition : partitions) {
+        firsts.append({{topic, partition}, client::OffsetAt::Earliest});
+        ends.append({{topic, partition}, client::OffsetAt::Latest});
+    }
+    if (auto* own = dynamic_cast<FetchReader*>(&reader))
+        return own->bothEnds(firsts, ends, committed);
+    const auto answer = reader.offsets(firsts, committed);
+    if (!answer)
+        return {answer, answer};
+    for (const auto& first : *answer) // A partition that does not answer is not waited for twice.
+        if (first.error)
+            ends.removeIf([&first](const auto& query) { return query.partition == first.partition; });
+    return {answer, ends.isEmpty() ? answer : reader.offsets(ends, committed)};
+}
+
 Result<QMap<int, std::pair<qint64, qint64>>> committedExtents(client::RecordReader& reader, const QString& topic,
                                                               const QList<int>& partitions,
                                                               std::chrono::milliseconds timeout) {
-    const auto offsetsAt = [&](client::OffsetAt at, const QList<int>& asked) {
-        QList<client::OffsetQuery> queries;
-        for (const int partition : asked)
-            queries.append({{topic, partition}, at});
+    const auto known = [](const Result<QList<client::OffsetResult>>& answers) {
         QMap<int, qint64> offsets;
-        if (!queries.isEmpty())
-            for (const auto& answer : reader.offsets(queries, true).value_or(QList<client::OffsetResult>()))
-                if (!answer.error && answer.offset >= 0)
-                    offsets.insert(answer.partition.partition, answer.offset);
+        for (const auto& answer : answers.value_or(QList<client::OffsetResult>()))
+            if (!answer.error && answer.offset >= 0)
+                offsets.insert(answer.partition.partition, answer.offset);
         return offsets;
     };
-    const auto firsts = offsetsAt(client::OffsetAt::Earliest, partitions);
-    const auto ends = offsetsAt(client::OffsetAt::Latest, firsts.keys());
+    const auto answers = partitionEnds(reader, topic, partitions, true);
+    const auto firsts = known(answers.firsts), ends = known(answers.ends);
     QMap<int, std::pair<qint64, qint64>> extents;
     for (const int partition : partitions) {
         if (firsts.contains(partition) && ends.contains(partition))

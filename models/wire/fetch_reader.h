@@ -11,7 +11,14 @@ Result<std::unique_ptr<client::RecordReader>>
 openReader(const client::ClientConfig& config, const QString& topic, bool committed = false, bool strict = false,
            client::RecordReader::Wait wait = client::RecordReader::Wait::Short);
 
-/// RecordReader::extent for many partitions of a reader of committed messages, in two round trips instead of two each.
+struct PartitionEnds {
+    Result<QList<client::OffsetResult>> firsts, ends;
+};
+/// RecordReader::offsets for both ends of the partitions, in one round trip where the reader allows it.
+PartitionEnds partitionEnds(client::RecordReader& reader, const QString& topic, const QList<int>& partitions,
+                            bool committed);
+
+/// RecordReader::extent for many partitions of a reader of committed messages, in one round trip instead of two each.
 Result<QMap<int, std::pair<qint64, qint64>>> committedExtents(client::RecordReader& reader, const QString& topic,
                                                               const QList<int>& partitions,
                                                               std::chrono::milliseconds timeout);

@@ -5,6 +5,7 @@
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
 #include "models/base/reason.h"
+#include "models/wire/shared_connections.h"
 
 namespace models::wire {
 namespace {
@@ -28,6 +29,23 @@ bool passes(std::int16_t code) {
     default:
         return false;
     }
+}
+
+RequestRouter::RequestRouter(const client::ClientConfig& config)
+    : m_link(SharedConnections::current() != nullptr ? SharedConnections::current()->linkTo(config)
+                                                     : std::make_shared<ClusterLink>(config, false))
+    , m_runtime(m_link->runtime)
+    , m_servers(bootstrapAddresses(config)) {}
+
+void RequestRouter::noteMetadata(const client::ClusterMetadata& metadata) {
+    const std::lock_guard lock(m_link->mutex);
+    if (m_link->isShared)
+        m_link->metadata = std::make_shared<const client::ClusterMetadata>(metadata);
+}
+
+std::shared_ptr<const client::ClusterMetadata> RequestRouter::lastMetadata() const {
+    const std::lock_guard lock(m_link->mutex);
+    return m_link->metadata;
 }
 
 void RequestRouter::cancel() {
@@ -90,18 +108,30 @@ Result<Address> RequestRouter::controller() {
     return Address{nodes.first().host, nodes.first().port};
 }
 
-Result<client::Node> RequestRouter::coordinator(const QString& group) {
-    const QString what = Attempt::tr("coordinator of %1").arg(group);
+Result<client::Node> RequestRouter::coordinator(const QString& id, Coordinated kind) {
+    const bool isRemembered = m_link->isShared && kind == Coordinated::Group;
+    if (isRemembered) { // Only a router's first attempt guesses.
+        const std::scoped_lock lock(m_mutex, m_link->mutex);
+        if (m_link->coordinators.contains(id) && !m_guessed.contains(id)) {
+            m_guessed.insert(id);
+            return m_link->coordinators.value(id);
+        }
+    }
+    const QString what = Attempt::tr("coordinator of %1").arg(id);
     protocol::FindCoordinatorRequest request;
-    request.key = group.toStdString();
-    request.keyType = 0; // a group
-    const auto answer =
-        any<protocol::FindCoordinatorResponse>(request, what, {.last = 3}); // from 4 on it is asked for several
+    request.key = id.toStdString();
+    request.keyType = kind == Coordinated::Group ? 0 : 1;
+    // Version 0 knows only groups, and from 4 on the request is for several.
+    const auto answer = any<protocol::FindCoordinatorResponse>(request, what, {.first = request.keyType, .last = 3});
     if (!answer)
         return std::unexpected(answer.error());
     if (answer->errorCode != 0)
         return std::unexpected(kafkaError(what, answer->errorCode, answer->errorMessage));
-    return client::Node{answer->nodeId, QString::fromStdString(answer->host), answer->port, {}};
+    const client::Node node{answer->nodeId, QString::fromStdString(answer->host), answer->port, {}};
+    const std::lock_guard lock(m_link->mutex);
+    if (isRemembered)
+        m_link->coordinators.insert(id, node);
+    return node;
 }
 
 } // namespace models::wire

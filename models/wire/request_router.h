@@ -14,6 +14,19 @@ namespace models::wire {
 /// Whether it is not said for good: another broker, or the same one in a moment, may answer.
 bool passes(std::int16_t code);
 
+/// The connections to a cluster. If they are shared (shared_connections.h), so are the last answers about who leads and
+/// who coordinates. Those are only first guesses: a broker that is no longer responsible says so.
+struct ClusterLink {
+    ClusterLink(const client::ClientConfig& config, bool shared)
+        : runtime(std::make_shared<ClientRuntime>(config))
+        , isShared(shared) {}
+    const std::shared_ptr<ClientRuntime> runtime;
+    const bool isShared;
+    std::mutex mutex; ///< Guards what follows.
+    std::shared_ptr<const client::ClusterMetadata> metadata;
+    QHash<QString, client::Node> coordinators; ///< By group.
+};
+
 class RequestRouter {
 public:
     static constexpr std::chrono::seconds kTimeout{15};    ///< of a call
@@ -21,10 +34,9 @@ public:
     /// Of a change, which the broker answers after at most kTimeout, as it is asked to.
     static constexpr std::chrono::seconds kChangeTimeout{20};
     enum class Kind { Question, Change };
+    enum class Coordinated { Group, Transaction };
 
-    explicit RequestRouter(const client::ClientConfig& config)
-        : m_runtime(std::make_shared<ClientRuntime>(config))
-        , m_servers(bootstrapAddresses(config)) {}
+    explicit RequestRouter(const client::ClientConfig& config);
 
     [[nodiscard]] const std::shared_ptr<ClientRuntime>& runtime() const { return m_runtime; }
     [[nodiscard]] const QList<Address>& servers() const { return m_servers; }
@@ -74,7 +86,11 @@ public:
 
     /// Who takes changes of the cluster: with KRaft any broker, which hands them on.
     Result<Address> controller();
-    Result<client::Node> coordinator(const QString& group);
+    Result<client::Node> coordinator(const QString& id, Coordinated kind = Coordinated::Group);
+    /// Leaves the answer to the other clients of shared connections.
+    void noteMetadata(const client::ClusterMetadata& metadata);
+    /// Null unless the connections are shared, and one of their clients has asked.
+    [[nodiscard]] std::shared_ptr<const client::ClusterMetadata> lastMetadata() const;
     /// The brokers as one of them lists them.
     Result<QList<client::Node>> brokers();
     /// Brokers that any() may ask besides the bootstrap servers.
@@ -89,6 +105,7 @@ private:
     QList<Address> candidates();
     void noteAnswer(const Address& broker);
 
+    const std::shared_ptr<ClusterLink> m_link;
     const std::shared_ptr<ClientRuntime> m_runtime;
     const QList<Address> m_servers;
     std::mutex m_mutex; ///< guards what follows
@@ -96,6 +113,7 @@ private:
     bool m_cancelled = false;
     QList<Address> m_known;
     std::optional<Address> m_answered; ///< last
+    QSet<QString> m_guessed;           ///< Groups whose remembered coordinator this router has tried.
 };
 
 } // namespace models::wire

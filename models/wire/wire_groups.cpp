@@ -2,10 +2,14 @@
 #include "embedded-broker/protocol/messages/consumer_group_describe_request.h"
 #include "embedded-broker/protocol/messages/describe_groups_request.h"
 #include "embedded-broker/protocol/messages/list_groups_request.h"
+#include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/offset_fetch_request.h"
 #include "models/base/reason.h"
+#include "models/wire/all_groups.h"
 #include "models/wire/conversions.h"
+#include "models/wire/maintenance_client.h"
 #include "models/wire/promised.h"
+#include "models/wire/request_router.h"
 #include "models/wire/share_streams_groups.h"
 
 #include <algorithm>
@@ -307,6 +311,46 @@ client::Answer<CoordinatedGroups> WireClient::groups(const Address& broker, int 
     auto promise = promised<CoordinatedGroups>();
     std::make_shared<GroupRound>(m_runtime, broker, brokerId, patience, promise)->list();
     return promise.future;
+}
+
+AllGroups allGroups(const client::ClientConfig& config) {
+    RequestRouter router(config);
+    protocol::MetadataRequest request;
+    request.allowAutoTopicCreation = false;
+    request.topics.emplace().emplace_back().name = "__consumer_offsets";
+    const auto answer = router.any<protocol::MetadataResponse>(request, Attempt::tr("metadata"), {.first = 4});
+    if (!answer)
+        return {{}, Certainty::unknown(answer.error().why)};
+    const auto metadata = metadataOf(*answer);
+    std::vector<client::Answer<CoordinatedGroups>> rounds;
+    for (const auto& node : metadata.brokers) {
+        auto promise = promised<CoordinatedGroups>();
+        rounds.push_back(promise.future);
+        std::make_shared<GroupRound>(router.runtime(), Address{node.host, node.port}, node.id,
+                                     RequestRouter::kWaitTimeout, promise)
+            ->list();
+    }
+    AllGroups all;
+    for (const auto& topic : metadata.topics)
+        if (std::ranges::any_of(topic.partitions, [](const auto& partition) { return partition.leader < 0; }))
+            all.completeness = Certainty::atLeast(Reason::tr("some groups have no coordinator that answers"));
+    // Kafka lists all groups only to a login that may describe the cluster, which this request needs too.
+    for (const auto& each : MaintenanceClient(router).logDirectories(metadata.brokers, QList<client::TopicPartition>()))
+        if (!each && each.error().code == ErrorCode::NotAuthorized)
+            all.completeness = Certainty::atLeast(Reason::tr("some groups may not be visible to this login"));
+    std::size_t failures = 0;
+    for (const auto& round : rounds) {
+        const auto groups = round.result();
+        if (!groups) {
+            all.completeness = ++failures == rounds.size() ? Certainty::unknown(groups.error().why)
+                                                           : Certainty::atLeast(groups.error().why);
+            continue;
+        }
+        all.listings += groups->listings;
+        all.descriptions += groups->descriptions;
+        all.committed.insert(groups->committed);
+    }
+    return all;
 }
 
 } // namespace models::wire
