@@ -97,6 +97,9 @@ void ComposePage::makeActions() {
     });
     m_startOver = add(u"startOver"_s, tr("Start over"), {}, tr("Begin again with the seed's first message"),
                       [this] { m_composer->edit([](Draft& draft) { draft.skip = 0; }); });
+    m_leaveEmpty = add(u"leaveEmpty"_s, tr("Leave it empty"), {},
+                       tr("Allow a value of zero bytes. For a tombstone, choose Null as the value's format."),
+                       [this] { m_composer->editOpen([](OpenDraft& open) { open.isValueUntouched = false; }); });
     m_command = add(u"command"_s, tr("Show as a command"), {}, tr("The samsa command that sends these messages"),
                     [this] { showCommand(); });
     m_save = add(u"saveTemplate"_s, tr("Save template"), tr("Ctrl+S"), tr("Keep this draft under a name"),
@@ -131,6 +134,8 @@ QString ComposePage::sendRefusal() const {
         return tr("Fix the timestamp to send.");
     if (QString problem = m_preview->numberProblem(); !problem.isEmpty())
         return problem;
+    if (open.lacksValue())
+        return tr("Write a value to send.");
     const auto* error = firstError(*m_composer);
     return error != nullptr ? whatToFix(*error) : QString();
 }
@@ -152,6 +157,7 @@ void ComposePage::refreshActions() {
     m_sendAll->setRefusal(refusal);
     m_sendAll->setVisible(draft.count > 1 && !isRunning);
     m_stop->setVisible(isRunning);
+    m_leaveEmpty->setVisible(open.lacksValue() && !draft.topic.isEmpty() && !m_composer->isLoading());
     m_startOver->setVisible(draft.skip > 0 && !draft.origin);
     const auto& problems = m_composer->check().problems;
     const auto warning = std::ranges::find(problems, Problem::Place::Options, &Problem::place);
@@ -160,7 +166,9 @@ void ComposePage::refreshActions() {
     else if (refusal.isEmpty() && warning != problems.end() && m_composer->isChecked())
         m_preview->setVerdict(warning->sentence(), theme::Ink::Warn);
     else
-        m_preview->setVerdict(refusal, m_composer->isLoading() ? theme::Ink::Secondary : theme::Ink::Bad);
+        m_preview->setVerdict(refusal, m_composer->isLoading() || open.isBlank || open.lacksValue()
+                                           ? theme::Ink::Secondary
+                                           : theme::Ink::Bad);
 
     const bool ofKey = m_card->tab() == DraftCard::KeyTab;
     const auto format = draft.part(ofKey).format;

@@ -5,7 +5,6 @@
 #include "models/changes/change_service.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
-#include "models/session/first_topic.h"
 #include "ui/changes/change_flow.h"
 #include "ui/compose/composer.h"
 #include "ui/compose/draft_card.h"
@@ -36,7 +35,6 @@ namespace {
 constexpr int kLibraryBesideMin = 1060; ///< In a narrower page, the templates and the history become a tab.
 constexpr int kPlaceholdersBesideMin = 880;
 constexpr int kFullPreviewMin = 700;
-const QString kLastTopicKey = u"topic"_s;
 
 bool isInternalTopic(const ClusterSession& session, const QString& name) {
     const auto* topic = session.topics() ? session.topics()->find(name) : nullptr;
@@ -73,7 +71,8 @@ ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, 
     noteLayout->addWidget(m_retryButton);
     noteLayout->addWidget(m_moveButton);
     m_card = new DraftCard(m_composer, m_fill, m_format, content);
-    m_preview = new PreviewCard(m_composer, {m_sendOne, m_sendAll, m_stop, m_shuffle, m_startOver}, content);
+    m_preview =
+        new PreviewCard(m_composer, {m_sendOne, m_sendAll, m_stop, m_shuffle, m_startOver, m_leaveEmpty}, content);
     m_library = new LibraryPanel(m_composer, context, m_services.database, m_services.session->key(), m_new, content);
 
     auto* column = new QVBoxLayout;
@@ -95,7 +94,8 @@ ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, 
 
     connect(m_composer, &Composer::changed, this, [this] { refresh(); });
     connect(m_target, &TargetBar::topicChosen, this, [this](const QString& topic) {
-        m_request.clear();
+        if (!m_composer->draft().topic.isEmpty()) // Otherwise the request has been waiting for a topic.
+            m_request.clear();
         showTopic(topic);
     });
     connect(m_card, &DraftCard::tabChanged, this, [this] {
@@ -164,18 +164,6 @@ void ComposePage::resizeEvent(QResizeEvent* event) {
     m_preview->setRowsShown(isTall ? Composer::kPreviewRows : 3);
 }
 
-QString ComposePage::defaultTopic() const {
-    const auto& session = *m_services.session;
-    const QStringList names = writableTopics(session);
-    if (names.isEmpty())
-        return {};
-    const QString last = context().state({session.key(), u"send"_s, {}, {}}, kLastTopicKey).toString();
-    for (const QString& name : {last, models::session::firstTopic(*session.topics(), {})})
-        if (names.contains(name))
-            return name;
-    return names.first();
-}
-
 void ComposePage::showTopic(const QString& topic) {
     if (topic == m_composer->draft().topic)
         return;
@@ -186,8 +174,6 @@ void ComposePage::showTopic(const QString& topic) {
 
 void ComposePage::followCluster() {
     const auto& session = *m_services.session;
-    if (const QString first = m_composer->draft().topic.isEmpty() ? defaultTopic() : QString(); !first.isEmpty())
-        m_composer->showTopic(first);
     const QString name = m_composer->draft().topic;
     const auto* topic = session.topics() ? session.topics()->find(name) : nullptr;
     const int partitions = topic != nullptr ? static_cast<int>(topic->partitions.size()) : 0;
@@ -205,14 +191,14 @@ void ComposePage::followCluster() {
 
 void ComposePage::meetRequest() {
     const QString topic = m_composer->draft().topic;
-    if (m_request.isEmpty() || topic.isEmpty())
+    const QString saved = m_request.contains(u"template"_s) ? u"template"_s : u"history"_s;
+    if (m_request.isEmpty() || (topic.isEmpty() && !m_request.contains(saved))) // A saved draft names its topic.
         return;
     bool hasPartition = false, hasOffset = false;
     const QString source = m_request.value(u"from"_s, topic);
     const DraftOrigin origin{source, m_request.value(u"partition"_s).toInt(&hasPartition),
                              m_request.value(u"offset"_s).toLongLong(&hasOffset), source != topic};
     const bool wantsMessage = hasPartition && hasOffset && origin.partition >= 0 && origin.offset >= 0;
-    const QString saved = m_request.contains(u"template"_s) ? u"template"_s : u"history"_s;
     if (wantsMessage && (m_services.session->state() != SessionState::Connected ||
                          (m_services.masks != nullptr && !m_services.masks->isLoaded())))
         return;
@@ -297,19 +283,19 @@ void ComposePage::refresh() {
     const QString topic = m_composer->draft().topic;
     const QStringList now = QStringList{topic, tabTitle(), workInProgress()} + status();
     const QStringList before = std::exchange(m_lastHeader, now);
-    if (before.value(0) != topic) {
-        if (!isInternalTopic(*m_services.session, topic))
-            context().setState({m_services.session->key(), u"send"_s, {}, {}}, kLastTopicKey, topic);
+    if (before.value(0) != topic)
         emit locationChanged();
-    }
     if (before != now)
         emit headerChanged();
 }
 
 void ComposePage::refreshState() {
-    if (!m_composer->draft().topic.isEmpty())
-        return m_stack->showContent();
     const auto& session = *m_services.session;
+    const bool hasTopic = !m_composer->draft().topic.isEmpty();
+    m_card->setEnabled(hasTopic);
+    m_preview->setEnabled(hasTopic);
+    if (hasTopic || (session.state() == SessionState::Connected && !writableTopics(session).isEmpty()))
+        return m_stack->showContent();
     auto* state = m_stack->state();
     if (!session.topics() || session.state() != SessionState::Connected)
         shell::showNoAnswerYet(state, context().actions(), session, tr("Loading the topics of %1").arg(session.name()),
@@ -346,6 +332,8 @@ void ComposePage::refreshNote() {
                  ? tr("%1 is stopped. Your draft is kept, and you can send it once the cluster runs.")
                        .arg(session.name())
                  : tr("%1 is not connected. Your draft is kept.").arg(session.name()));
+    } else if (draft.topic.isEmpty()) {
+        warn(tr("Choose the topic to send to."), theme::Ink::Primary);
     } else if (isTopicMissing()) {
         warn(tr("The topic %1 does not exist. Your draft is kept: create the topic, or choose another one.")
                  .arg(draft.topic),
@@ -374,7 +362,7 @@ void ComposePage::refreshNote() {
     else if (original && !original->problem.isEmpty())
         warn(original->problem, theme::Ink::Bad);
     if (original && draft.origin && original->sentBackMs >= 0)
-        warn(tr("Sent back at %1. Sending it again creates a duplicate.")
+        warn(tr("It was sent again at %1. Sending it once more creates a duplicate.")
                  .arg(models::format::dateTime(original->sentBackMs)));
     if (original && draft.origin && !original->whyOnlyBytes.isEmpty())
         warn(tr("The value cannot be edited field by field. %1").arg(original->whyOnlyBytes));
@@ -417,6 +405,8 @@ shell::Location ComposePage::location() const {
 }
 
 QWidget* ComposePage::firstFocus() {
+    if (m_stack->showsContent() && m_composer->draft().topic.isEmpty())
+        return m_target;
     return m_stack->showsContent() && m_card->tab() <= DraftCard::KeyTab ? m_card->editor() : nullptr;
 }
 

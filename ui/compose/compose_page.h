@@ -70,7 +70,6 @@ protected:
 private:
     // compose_page.cpp
     void followCluster();
-    [[nodiscard]] QString defaultTopic() const;
     void showTopic(const QString& topic);
     void meetRequest();
     void openMessage(const models::compose::DraftOrigin& origin);
@@ -119,6 +118,7 @@ private:
     shell::Action* m_format = nullptr;
     shell::Action* m_shuffle = nullptr;
     shell::Action* m_startOver = nullptr;
+    shell::Action* m_leaveEmpty = nullptr;
     shell::Action* m_command = nullptr;
     shell::Action* m_save = nullptr;
     shell::Action* m_saveAs = nullptr;

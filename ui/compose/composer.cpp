@@ -107,7 +107,7 @@ void Composer::showTopic(const QString& topic) {
 
 void Composer::startBlank(const QString& topic) {
     auto blank = OpenDraft::of({.topic = topic, .seed = models::compose::newSeed()});
-    blank.isBlank = true;
+    blank.isBlank = blank.isValueUntouched = true;
     replace(blank);
 }
 
@@ -145,6 +145,7 @@ void Composer::editOpen(const std::function<void(OpenDraft&)>& change) {
     if (m_current.pinnedPartition >= 0)
         now.partition = keyIdentity(now.key) == m_current.pinnedKey ? m_current.pinnedPartition : -1;
     m_current.isBlank = false;
+    m_current.isValueUntouched = m_current.isValueUntouched && before.value == now.value;
     m_needsStart = m_needsStart && hasSameContent(before, now);
     store(m_current);
     const bool isTyping = before.value.text != now.value.text || before.key.text != now.key.text;

@@ -19,14 +19,15 @@ bool OpenDraft::hasUnsentChanges() const {
     return !settled || !hasSameContent(draft, *settled);
 }
 
+bool OpenDraft::lacksValue() const {
+    return isValueUntouched && draft.value.format == PartFormat::Text && draft.value.text.isEmpty();
+}
+
 QJsonObject OpenDraft::toJson() const {
-    return {{u"draft"_s, draft.toJson()},
-            {u"unsent"_s, hasUnsentChanges()},
-            {u"timestamp"_s, timestamp},
-            {u"name"_s, name},
-            {u"template"_s, templateId},
-            {u"seedChosen"_s, isSeedChosen},
-            {u"pinnedPartition"_s, pinnedPartition},
+    return {{u"draft"_s, draft.toJson()},    {u"unsent"_s, hasUnsentChanges()},
+            {u"timestamp"_s, timestamp},     {u"name"_s, name},
+            {u"template"_s, templateId},     {u"valueUntouched"_s, isValueUntouched},
+            {u"seedChosen"_s, isSeedChosen}, {u"pinnedPartition"_s, pinnedPartition},
             {u"pinnedKey"_s, pinnedKey}};
 }
 
@@ -38,6 +39,7 @@ OpenDraft OpenDraft::fromJson(const QJsonObject& json) {
         open.timestamp = json[u"timestamp"].toString();
     open.name = json[u"name"].toString();
     open.templateId = json[u"template"].toInteger();
+    open.isValueUntouched = json[u"valueUntouched"].toBool();
     open.isSeedChosen = json[u"seedChosen"].toBool();
     open.pinnedPartition = json[u"pinnedPartition"].toInt(-1);
     open.pinnedKey = json[u"pinnedKey"].toString();

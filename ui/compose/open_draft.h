@@ -17,6 +17,7 @@ struct OpenDraft {
     QString name = {};      ///< Of its template or its entry in the history.
     qint64 templateId = 0;
     bool isBlank = false;        ///< Samsa started it, and the user has changed nothing.
+    bool isValueUntouched = false; ///< The user has neither changed the value nor said that it should stay empty.
     bool isSeedChosen = false;   ///< The user typed the seed, so a template keeps it.
     bool holdsOriginals = false; ///< It shows masked fields, so it is never written to disk.
     /// A stored message keeps this partition while its key is `pinnedKey` and the user chooses no other. -1 for none.
@@ -24,6 +25,7 @@ struct OpenDraft {
     QString pinnedKey = {};
 
     [[nodiscard]] bool hasUnsentChanges() const;
+    [[nodiscard]] bool lacksValue() const;
     [[nodiscard]] QJsonObject toJson() const;
     static OpenDraft fromJson(const QJsonObject& json);
     /// A draft without unsent changes.

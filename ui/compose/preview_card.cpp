@@ -104,6 +104,7 @@ PreviewCard::PreviewCard(Composer* composer, const Actions& actions, QWidget* pa
     foot->addWidget(m_duration);
     foot->addStretch(1);
     foot->addWidget(m_verdict);
+    foot->addWidget(new widgets::Button(actions.leaveEmpty, ButtonKind::Quiet, this));
     foot->addWidget(m_sendOne);
     foot->addWidget(new widgets::Button(actions.sendAll, ButtonKind::Primary, this));
     foot->addWidget(new widgets::Button(actions.stop, tr("Stop"), ButtonKind::Normal, this));

@@ -25,6 +25,7 @@ public:
         QAction* stop;
         QAction* shuffle;
         QAction* startOver;
+        QAction* leaveEmpty;
     };
     PreviewCard(Composer* composer, const Actions& actions, QWidget* parent);
 

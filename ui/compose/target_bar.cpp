@@ -30,6 +30,7 @@ TargetBar::TargetBar(Composer* composer, QWidget* parent)
     row->addWidget(m_encoding);
     row->addStretch(1);
     row->addWidget(m_partition);
+    setFocusProxy(m_topic);
 
     connect(m_topic, &QComboBox::textActivated, this, &TargetBar::topicChosen);
     connect(m_subject, &QComboBox::activated, this, [this](int index) { chooseSubject(index); });
@@ -90,6 +91,8 @@ void TargetBar::refresh() {
             partitions.append(QString::number(partition));
     }
     m_partition->setChoices(partitions, draft.partition + 1);
+    m_partition->setEnabled(!draft.topic.isEmpty());
+    m_subject->setEnabled(!draft.topic.isEmpty());
     refreshSchema();
 }
 

@@ -108,6 +108,7 @@ private slots:
     void aLockedClusterSendsNothing() {
         ComposeTab tab(*m_cluster);
         QVERIFY(tab.open(u"notes"_s));
+        tab.write(u"hello"_s);
         m_cluster->session->setReadOnly(true);
         const auto unlock = qScopeGuard([this] { m_cluster->session->setReadOnly(false); });
         tab.action(u"message"_s)->trigger();
@@ -137,11 +138,31 @@ private slots:
         QVERIFY(soon([&] { return tab.card->tab() == ui::compose::DraftCard::ValueTab && history->isVisible(); }));
     }
 
-    void itNeverOpensOnAnInternalTopic() {
+    void itNeverChoosesATopicNorOpensOnAnInternalOne() {
+        for (const QString& name : {QString(), u"_schemas"_s}) {
+            ComposeTab tab(*m_cluster);
+            tab.page->open({u"dev"_s, u"send"_s, name, {}});
+            tab.window.show();
+            QCOMPARE(tab.page->location().name, QString());
+            QVERIFY(tab.said().contains(u"Choose the topic") && !tab.action(u"message"_s)->isEnabled());
+            QCOMPARE(tab.named<QComboBox>(u"Topic"_s)->findText(u"_schemas"_s), -1);
+            tab.choose(u"Topic"_s, u"notes"_s);
+            QVERIFY(tab.settles() && tab.card->isEnabled());
+        }
+    }
+
+    void anEmptyValueIsSentOnlyOnPurpose() {
         ComposeTab tab(*m_cluster);
-        QVERIFY(tab.open(u"_schemas"_s));
-        QVERIFY(!tab.page->location().name.startsWith(u'_'));
-        QCOMPARE(tab.named<QComboBox>(u"Topic"_s)->findText(u"_schemas"_s), -1);
+        QVERIFY(tab.open(u"notes"_s));
+        tab.composer->edit([](models::compose::Draft& draft) { draft.key = {.text = u"k"_s}; });
+        QCOMPARE(tab.action(u"message"_s)->refusal(), u"Write a value to send."_s);
+        ComposeTab restarted(*m_cluster, tab.keptInTab);
+        QVERIFY(restarted.open(u"notes"_s) && !restarted.action(u"message"_s)->isEnabled());
+        restarted.choose(u"Value format"_s, u"Null"_s);
+        QVERIFY(restarted.settles() && restarted.action(u"message"_s)->isEnabled());
+        tab.click(u"Leave it empty"_s);
+        QVERIFY(tab.settles() && tab.action(u"message"_s)->isEnabled());
+        QCOMPARE(tab.next().value, std::optional(QByteArray("")));
     }
 
     void aRepairWrapsItsLineAndHidesWhatOnlyGenerates() {
