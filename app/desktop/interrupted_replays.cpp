@@ -123,11 +123,11 @@ void InterruptedReplays::tell() {
 QString InterruptedReplays::titleOf(const Copy& copy) const {
     const auto& first = copy.first();
     if (first.edits && first.edits->toOriginal)
-        return tr("Send messages of %1 back").arg(first.sourceTopic);
+        return tr("Send messages from %1 again").arg(first.sourceTopic);
     if (first.isOfFile())
         return tr("Import %1 into %2").arg(first.sourceTopic, first.targetTopic);
     if (first.sourceServers == first.targetServers)
-        return tr("Replay %1 to %2").arg(first.sourceTopic, first.targetTopic);
+        return tr("Send messages from %1 again, to %2").arg(first.sourceTopic, first.targetTopic);
     const auto nameOf = [this](const QString& servers) {
         const QString key = keyOf(servers);
         const auto* profile = m_services.connections ? m_services.connections->find(key) : nullptr;
@@ -136,7 +136,7 @@ QString InterruptedReplays::titleOf(const Copy& copy) const {
     if (copy.size() > 1)
         return tr("Copy %n topic(s) on %1 to %2", nullptr, static_cast<int>(copy.size()))
             .arg(nameOf(first.sourceServers), nameOf(first.targetServers));
-    return tr("Replay %1 on %2 to %3 on %4")
+    return tr("Send messages from %1 on %2 again, to %3 on %4")
         .arg(first.sourceTopic, nameOf(first.sourceServers), first.targetTopic, nameOf(first.targetServers));
 }
 

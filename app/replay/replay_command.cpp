@@ -143,8 +143,10 @@ void printPlan(const models::operations::Plan& plan) {
         printLines(line.before.isEmpty()  ? u"  %1: %2"_qs.arg(line.what, line.after)
                    : line.after.isEmpty() ? u"  %1: %2 is removed"_qs.arg(line.what, line.before)
                                           : u"  %1: %2 -> %3"_qs.arg(line.what, line.before, line.after));
-    for (const auto& text : plan.consequences)
+    for (const auto& text : plan.consequences + plan.details)
         printLines(u"  "_qs + text);
+    for (const auto& each : plan.affected)
+        printLines(u"  %1: %2"_s.arg(each.name, each.effect));
     for (const auto& text : plan.warnings)
         printLines(u"  Warning: "_qs + text);
 }

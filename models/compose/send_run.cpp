@@ -82,7 +82,7 @@ private:
             // The reason is left out, because it quotes the message and this error goes into the audit log.
             if (!composeMessage(m_change, m_composer, first + m_queued, m_record))
                 return fail(ErrorCode::Refused, {},
-                            Text::tr("message %1 does not fit the schema; to see why, plan the same with --skip %2")
+                            Text::tr("message %1 does not fit the schema (to see why, plan the same with --skip %2)")
                                 .arg(format::count(first + m_queued + 1),
                                      QString::number(m_change.draft.skip + first + m_queued)));
             m_record.offset = first + m_queued + 1; // The producer's errors name it.

@@ -49,7 +49,8 @@ QString partitionerAdvice(const Transfer& transfer, std::optional<Partitioner> f
                       .arg(client::partitionOfKey(*fitting, *transfer.key, transfer.partitionCount));
     if (fitting && transfer.origin != Transfer::Origin::Form)
         advice << Text::tr(
-                      "To follow it, use --partitioner %1, or set partitioner=%2 in the target's client properties.")
+                      "To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's "
+                      "client properties.")
                       .arg(client::toId(*fitting), client::settingOf(*fitting));
     else if (fitting)
         advice << Text::tr("To follow it, set partitioner=%1 in the target's client properties.")

@@ -8,6 +8,7 @@
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
+#include "models/replay/plan_memory.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/resume.h"
@@ -31,6 +32,7 @@ using namespace std::chrono_literals;
 using Level = Finding::Level;
 
 constexpr qint64 kFileSampleMessages = 100'000;
+constexpr std::size_t kTopicsAtOnceMax = 8; ///< Each takes a thread, and dead letters may come from hundreds.
 constexpr qint64 kPreviewedMax = 100'000;
 constexpr qint64 kPreviewedQuicklyMax = 10'000; ///< For a plan that follows a form.
 
@@ -52,6 +54,35 @@ void addToSample(Sample& sample, const client::Record& record) {
 
 bool Prepared::blocked() const {
     return std::any_of(findings.begin(), findings.end(), [](const Finding& finding) { return finding.level == Level::Blocker; });
+}
+
+bool Prepared::goesBack() const {
+    return order.edits && order.edits->toOriginal;
+}
+
+QStringList Prepared::targetTopics() const {
+    return goesBack() ? editPreview->topics.keys() : QStringList(order.targetTopic);
+}
+
+PlannedCount countOf(const QList<Prepared>& parts) {
+    PlannedCount count;
+    qint64 guessed = 0;
+    bool hasGuess = false;
+    for (const auto& part : parts) {
+        const bool isNewImport = !part.order.file.isEmpty() && !part.earlier;
+        const auto exact = isNewImport ? std::optional(part.source.file.messages) : part.messagesLeft;
+        const qint64 limit = part.order.options.limit;
+        const qint64 most = exact.value_or(limit > 0 ? std::min(limit, part.offsetsLeft()) : part.offsetsLeft());
+        count.messages += most;
+        count.isExact = count.isExact && (exact || most == 0);
+        guessed += part.messagesGuess.value_or(most);
+        hasGuess = hasGuess || part.messagesGuess;
+        const qint64 bytes = isNewImport ? part.source.file.bytes : most == 0 ? 0 : part.bytesGuess();
+        count.bytes = bytes < 0 || count.bytes < 0 ? -1 : count.bytes + bytes;
+    }
+    if (hasGuess)
+        count.guess = guessed;
+    return count;
 }
 
 qint64 Prepared::offsetsLeft() const {
@@ -91,21 +122,24 @@ SchemaIds schemaIdsOf(const Prepared& prepared) {
 
 /// It reads the target while the caller reads the source, and the future's destructor waits for that. So a target
 /// that lacks a leader is only read if the caller asks for it.
-std::future<TargetSample> sampleOfTarget(const Prepared& prepared) {
-    const auto& target = prepared.target;
+std::future<TargetSample> sampleOfTarget(const Prepared& prepared, const PlanMemory& memory, const QString& topic,
+                                         const TargetFacts& target, bool mayReadAhead = true) {
+    if (memory.samples.contains(topic))
+        return std::async(std::launch::deferred, [known = memory.samples.value(topic)] { return known; });
     if (prepared.newTopic)
         return std::async(std::launch::deferred,
                           [count = target.partitions] { return TargetSample{MessageSummary(), KeySample{count}}; });
-    const bool readsAhead = target.exists && target.withoutLeader == 0 && !prepared.done();
-    return std::async(readsAhead ? std::launch::async : std::launch::deferred, sampleTarget, prepared.order.target,
-                      prepared.order.targetTopic, target.partitions);
+    const bool readsAhead = mayReadAhead && target.exists && target.withoutLeader == 0 && !prepared.done();
+    return wire::sideBySide([config = prepared.order.target, topic,
+                             count = target.partitions] { return sampleTarget(config, topic, count); },
+                            readsAhead ? std::launch::async : std::launch::deferred);
 }
 
 /// Checks the first messages of a file against what the target's consumers expect.
-Result<QList<Finding>> checkFileConsumers(Prepared& prepared) {
+Result<QList<Finding>> checkFileConsumers(Prepared& prepared, const PlanMemory& memory) {
     const Order& order = prepared.order;
     const auto& file = prepared.source.file;
-    const auto newest = sampleOfTarget(prepared).get();
+    const auto newest = sampleOfTarget(prepared, memory, order.targetTopic, prepared.target).get();
     decidePartitioner(prepared, {}, newest.keys);
     Transfer transfer{.target = producerConfig(order),
                       .topic = order.targetTopic,
@@ -137,7 +171,8 @@ Result<QList<Finding>> checkFileConsumers(Prepared& prepared) {
 }
 
 /// A file instead of a topic: every line is looked at, so nothing of it is a guess.
-Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, ReplayControl& control) {
+Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, ReplayControl& control,
+                                   const PlanMemory& memory) {
     Prepared prepared;
     prepared.order = asked;
     Order& order = prepared.order;
@@ -173,7 +208,7 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
     planTargetTopic(prepared);
     prepared.findings = judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
     if (!prepared.blocked() && !prepared.done())
-        prepared.findings += TRY(checkFileConsumers(prepared));
+        prepared.findings += TRY(checkFileConsumers(prepared, memory));
     order.planned = true;
     warnOfEarlierRuns(prepared, store);
     return prepared;
@@ -202,9 +237,49 @@ QList<Finding> checkEdits(const EditPreview& editPreview, const Edits& edits) {
     return all;
 }
 
+using ConfigQuestions = std::map<QString, std::future<QMap<QString, QString>>>;
+using SampleQuestions = std::map<QString, std::future<TargetSample>>;
+
+void askConfigs(ConfigQuestions& asked, wire::AdminClient& cluster, const QStringList& topics) {
+    for (const auto& topic : topics)
+        if (!asked.contains(topic))
+            asked.emplace(
+                topic, wire::sideBySide([&cluster, topic] { return configsOf(cluster, topic); },
+                                        asked.size() < kTopicsAtOnceMax ? std::launch::async : std::launch::deferred));
+}
+
+/// Notes the original topics that still exist, without their settings, and begins to sample them.
+void findOriginals(Prepared& prepared, const client::ClusterMetadata& metadata, const PlanMemory& memory,
+                   SampleQuestions& samples) {
+    for (const auto& name : prepared.targetTopics()) {
+        const auto* topic = topicIn(metadata, name);
+        if (topic == nullptr)
+            continue;
+        auto& target = prepared.originals[name] = prepared.target;
+        target.partitions = static_cast<int>(topic->partitions.size());
+        target.withoutLeader = static_cast<int>(
+            std::ranges::count_if(topic->partitions, [](const auto& partition) { return partition.leader < 0; }));
+        samples.emplace(name, sampleOfTarget(prepared, memory, name, target, samples.size() < kTopicsAtOnceMax));
+    }
+}
+
+/// It asks the cluster only if the list of groups cannot tell.
+bool hasNoMembers(const QString& id, wire::AdminClient& cluster, const PlanMemory& memory) {
+    if (memory.groups.valid()) {
+        const auto& all = memory.groups.get();
+        const auto listed = std::ranges::find(all.descriptions, id, &client::GroupDescription::id);
+        if (listed != all.descriptions.end())
+            return !listed->error && listed->members.isEmpty();
+        if (all.completeness.isExact())
+            return true;
+    }
+    const auto group = cluster.group(id);
+    return group && !group->error && group->members.isEmpty();
+}
+
 /// Each original topic is judged as a target of its own.
-QList<Finding> checkOriginals(const Order& order, const Prepared& prepared, wire::AdminClient& cluster,
-                              const client::ClusterMetadata& metadata) {
+QList<Finding> checkOriginals(const Prepared& prepared, wire::AdminClient& cluster, const PlanMemory& memory) {
+    const Order& order = prepared.order;
     QList<Finding> all;
     const auto add = [&all](const Finding& finding) {
         if (!all.contains(finding))
@@ -212,20 +287,13 @@ QList<Finding> checkOriginals(const Order& order, const Prepared& prepared, wire
     };
     const auto& editPreview = *prepared.editPreview;
     for (auto it = editPreview.topics.cbegin(); it != editPreview.topics.cend(); ++it) {
-        TargetFacts target = prepared.target;
-        const auto* topic = topicIn(metadata, it.key());
-        if (topic == nullptr) {
+        if (!prepared.originals.contains(it.key())) {
             add({Level::Blocker, (it.value() == 1 ? Text::tr("%1 message came from %2, which no longer exists.")
                                                   : Text::tr("%1 messages came from %2, which no longer exists."))
                                      .arg(format::count(it.value()), it.key())});
             continue;
         }
-        target.exists = true;
-        target.partitions = static_cast<int>(topic->partitions.size());
-        target.withoutLeader =
-            static_cast<int>(std::count_if(topic->partitions.begin(), topic->partitions.end(),
-                                           [](const auto& partition) { return partition.leader < 0; }));
-        target.configs = configsOf(cluster, it.key());
+        const TargetFacts target = prepared.originals.value(it.key());
         Order one = order;
         one.targetTopic = it.key();
         one.placement = Placement::ByKey;
@@ -241,7 +309,7 @@ QList<Finding> checkOriginals(const Order& order, const Prepared& prepared, wire
                                      .arg(it.key())});
     }
     for (const auto& id : editPreview.groups)
-        if (const auto group = cluster.group(id); group && !group->error && group->members.isEmpty())
+        if (hasNoMembers(id, cluster, memory))
             add({Level::Warning, Text::tr("The consumer group %1, which failed on these messages, has no members: "
                                           "nobody will read them until it runs again.")
                                      .arg(id)});
@@ -263,7 +331,7 @@ QList<Finding> planSchemas(Prepared& prepared, SchemaCopier& copier, const Resul
         if (!prepared.hasSchemaIds && !order.decided.hasSourceRegistry)
             return {{Level::Note, Text::tr("The source has no schema registry, so there are no schemas to copy.")}};
         return {{Level::Blocker, Text::tr("The messages carry schema IDs, but Samsa knows no schema registry for the "
-                                          "source. Add it to the connection, or name it with --registry.")}};
+                                          "source. Add it to the connection (or name it with --registry).")}};
     }
     order.decided.hasSourceRegistry = true;
     const auto copied =
@@ -334,23 +402,21 @@ KeySample sourceKeysToFollow(const Order& order, const KeySample& chosen, const 
     return read && found && detectPartitioner(chosen).matches.value(*found) == chosen.keys.size() ? more : chosen;
 }
 
-QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sampled, const TargetSample& newest,
-                                   const client::ClusterMetadata& sourceMetadata) {
+QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sampled,
+                                   const QMap<QString, TargetSample>& newest) {
     const Order& order = prepared.order;
-    const bool back = order.edits && order.edits->toOriginal;
+    const bool back = prepared.goesBack();
     const bool sameCluster = prepared.source.clusterId.isEmpty()
                                  ? order.source.bootstrapServers == order.target.bootstrapServers
                                  : prepared.source.clusterId == prepared.target.clusterId;
-    if (!back)
-        decidePartitioner(prepared, sourceKeysToFollow(order, sampled.keys, newest), newest.keys);
+    if (const auto target = newest.value(order.targetTopic); !back)
+        decidePartitioner(prepared, sourceKeysToFollow(order, sampled.keys, target), target.keys);
     QList<Finding> all;
     for (auto it = sampled.byTarget.cbegin(); it != sampled.byTarget.cend(); ++it) {
-        const auto* original = back ? topicIn(sourceMetadata, it.key()) : nullptr;
         const Transfer transfer{.target = producerConfig(order),
                                 .topic = it.key(),
-                                .partitionCount = original != nullptr ? static_cast<int>(original->partitions.size())
-                                                  : back              ? 0
-                                                                      : prepared.target.partitions,
+                                .partitionCount =
+                                    back ? prepared.originals.value(it.key()).partitions : prepared.target.partitions,
                                 .byKey = !back && order.placement == Placement::ByKey && !order.decided.keepsPartitions,
                                 .messages = it.value(),
                                 .isSample = !sampled.complete,
@@ -359,7 +425,8 @@ QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sample
                                 .sourceTopic = order.sourceTopic,
                                 .sourceKeys = sampled.keys,
                                 .schemaIds = schemaIdsOf(prepared)};
-        for (const auto& finding : back ? checkConsumers(transfer) : checkConsumers(transfer, newest))
+        for (const auto& finding :
+             newest.contains(it.key()) ? checkConsumers(transfer, newest[it.key()]) : checkConsumers(transfer))
             if (!all.contains(finding))
                 all.append(finding);
     }
@@ -414,6 +481,14 @@ Result<void> checkSourceIsSame(const Prepared& resumed, const client::TopicState
                     .arg(topic.name));
 }
 
+Result<EditPreview> tryEdits(const Order& order, const QList<Range>& ranges, const ReplayControl& control) {
+    const auto reader = TRY(wire::openReader(order.source, order.sourceTopic, true, true));
+    auto preview = TRY(previewEdits(*reader, ranges, order,
+                                    order.planningOffsetsMax > 0 ? kPreviewedQuicklyMax : kPreviewedMax, &control));
+    preview.all = preview.all && !order.needsSelection;
+    return preview;
+}
+
 void widenTimes(Sample& sample, qint64 oldestMs, qint64 newestMs) {
     if (oldestMs >= 0 && (sample.oldestMs < 0 || oldestMs < sample.oldestMs))
         sample.oldestMs = oldestMs;
@@ -422,16 +497,19 @@ void widenTimes(Sample& sample, qint64 oldestMs, qint64 newestMs) {
 
 } // namespace
 
-Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayControl& control) {
+Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayControl& control, PlanMemory* kept) {
+    PlanMemory own;
+    PlanMemory& memory = kept != nullptr ? *kept : own;
+    const wire::SharedConnections::Use use(&memory.connections);
     if (!asked.file.isEmpty())
-        return prepareFileReplay(asked, store, control);
+        return prepareFileReplay(asked, store, control, memory);
     Prepared prepared;
     prepared.order = asked;
     Order& order = prepared.order;
     TRY(restoreOptions(order));
     if (order.edits && order.edits->isEmpty())
         order.edits.reset();
-    const bool back = order.edits && order.edits->toOriginal;
+    const bool back = prepared.goesBack();
     if (back) {
         // The messages may go to many topics, so the position is kept for the one that they come from.
         order.target = order.source;
@@ -441,17 +519,25 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         return fail(ErrorCode::Invalid, Text::tr("replay"), Text::tr("a source and a target topic are needed"));
     const auto admin = providers::openAdmin(order.source);
     wire::AdminClient& cluster = *admin;
-    auto metadata = TRY(cluster.metadata());
+    const bool isOneCluster = order.target == order.source;
+    ConfigQuestions configs;
+    askConfigs(configs, cluster, {order.sourceTopic});
+    if (back)
+        askConfigs(configs, cluster, memory.samples.keys());
+    auto otherCluster = wire::sideBySide([order] { return targetFacts(order); },
+                                         isOneCluster ? std::launch::deferred : std::launch::async);
+    const auto answers = TRY(askFirst(cluster, isOneCluster ? order.targetTopic : order.sourceTopic));
+    const auto& metadata = answers.metadata;
     const auto* topic = topicIn(metadata, order.sourceTopic);
     if (topic == nullptr)
         return fail(ErrorCode::NotFound, Text::tr("replay %1").arg(order.sourceTopic), Text::tr("there is no such topic"));
     auto& source = prepared.source;
     source.partitions = static_cast<int>(topic->partitions.size());
     order.sourceCluster = source.clusterId = metadata.clusterId;
-    source.configs = configsOf(cluster, order.sourceTopic);
+    source.configs = configs.extract(order.sourceTopic).mapped().get();
     source.messageBytesMax =
         source.configs.value(QStringLiteral("max.message.bytes"), QStringLiteral("-1")).toLongLong();
-    prepared.target = TRY(order.target == order.source ? targetFacts(order, cluster, metadata) : targetFacts(order));
+    prepared.target = TRY(isOneCluster ? targetFacts(order, cluster, answers) : otherCluster.get());
     // A clone has the ID of its original, so the ID alone must not turn off the source's masking rules.
     prepared.withinCluster =
         source.clusterId == prepared.target.clusterId && order.source.bootstrapServers == order.target.bootstrapServers;
@@ -465,7 +551,9 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         order.decided.sourceTopicId = topic->topicId;
     TRY(decideMasks(prepared));
     planTargetTopic(prepared);
-    auto newest = back ? std::future<TargetSample>() : sampleOfTarget(prepared);
+    SampleQuestions newest;
+    if (!back)
+        newest.emplace(order.targetTopic, sampleOfTarget(prepared, memory, order.targetTopic, prepared.target));
     const QString cut =
         resumes || order.planned || !order.ranges.isEmpty() ? QString() : whyCutByTransaction(order, cluster, *topic);
     std::optional<MessageSelection> selection;
@@ -476,14 +564,19 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     if (order.id.isEmpty())
         order.id = newReplayId();
     const auto known = selection ? selection->ranges : leftOf(order.ranges, prepared.positions);
-    if (order.edits) {
-        auto preview = TRY(previewEdits(*reader, known, order,
-                                        order.planningOffsetsMax > 0 ? kPreviewedQuicklyMax : kPreviewedMax, &control));
-        preview.all = preview.all && !order.needsSelection;
-        prepared.editPreview = std::make_shared<const EditPreview>(std::move(preview));
-    }
+    auto previewing = order.edits
+                          ? wire::sideBySide([order, &known, &control] { return tryEdits(order, known, control); })
+                          : std::future<Result<EditPreview>>();
     // What the target will get decides what it takes, so the sample is of masked and edited messages.
     const auto sampled = TRY(sampleTopic(*reader, prepared, known));
+    if (order.edits)
+        prepared.editPreview = std::make_shared<const EditPreview>(TRY(previewing.get()));
+    if (back) {
+        findOriginals(prepared, metadata, memory, newest);
+        askConfigs(configs, cluster, prepared.originals.keys());
+        for (const auto& name : prepared.originals.keys())
+            prepared.originals[name].configs = configs[name].get();
+    }
     source.sample = sampled.sample;
     if (prepared.editPreview && prepared.editPreview->all)
         prepared.messagesLeft = prepared.editPreview->looked;
@@ -522,14 +615,17 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     if (order.edits)
         findings += checkEdits(*prepared.editPreview, *order.edits);
     findings +=
-        back ? checkOriginals(order, prepared, cluster, metadata)
+        back ? checkOriginals(prepared, cluster, memory)
              : judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
     if (!allTimesSeen)
         findings.append(
             {Level::Note, Text::tr("The target's limits on the age of messages were checked on a sample. Timestamps "
                                    "can be in any order, so other messages may be older or newer.")});
-    if (!prepared.blocked() && !prepared.done())
-        findings += checkTopicConsumers(prepared, sampled, back ? TargetSample() : newest.get(), metadata);
+    if (!prepared.blocked() && !prepared.done()) {
+        for (auto& [name, sample] : newest)
+            memory.samples.insert(name, sample.get());
+        findings += checkTopicConsumers(prepared, sampled, memory.samples);
+    }
     warnOfEarlierRuns(prepared, store);
     order.planned = true;
     return prepared;

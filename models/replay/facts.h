@@ -77,6 +77,7 @@ struct MaskingFacts {
 };
 
 struct EditPreview;
+struct PlanMemory;
 
 /// A replay that can be begun or gone on with.
 struct Prepared {
@@ -97,17 +98,30 @@ struct Prepared {
     SchemaCopyPlan schemas;
     MaskingFacts masking;
     bool hasSchemaIds = false; ///< Sampled messages name schemas.
+    QMap<QString, TargetFacts> originals; ///< The topics that dead letters go back to.
 
     [[nodiscard]] bool done() const {
         return earlier && earlier->state == ReplayState::Done;
     } ///< one with a name: there is nothing left to do
     [[nodiscard]] bool blocked() const;
+    [[nodiscard]] bool goesBack() const; ///< Whether these are dead letters that go to the topics where they failed.
+    [[nodiscard]] QStringList targetTopics() const;
     [[nodiscard]] qint64 offsetsLeft() const;
     [[nodiscard]] qint64 bytesGuess() const; ///< of what is left; -1 = nothing was seen
 };
 
+/// How many messages a plan sends.
+struct PlannedCount {
+    qint64 messages = 0; ///< Exact, or else an upper bound.
+    bool isExact = true;
+    std::optional<qint64> guess = {}; ///< From the first messages, if a filter was not applied to all.
+    qint64 bytes = 0;                 ///< An estimate, or -1.
+};
+PlannedCount countOf(const QList<Prepared>& parts);
+
 /// Asks both clusters and reads a few messages. With an id, or when the same request was begun earlier, it goes on with that one.
-Result<Prepared> prepareReplay(const Order& order, ReplayStore& store, ReplayControl& control);
+Result<Prepared> prepareReplay(const Order& order, ReplayStore& store, ReplayControl& control,
+                               PlanMemory* kept = nullptr);
 
 QList<Finding> judge(const Order& order, const SourceFacts& source, const TargetFacts& target, bool transactional, qint64 nowMs);
 

@@ -230,9 +230,8 @@ Result<ImportFormat> recognise(const QString& path, const ImportOptions& options
 
     auto format = detect(path, seen, options);
     if (!format)
-        return fail(
-            ErrorCode::Unsupported, what,
-            Text::tr("%1. To send each line as it is, use --lines (in the window: Read as)").arg(format.error()));
+        return fail(ErrorCode::Unsupported, what,
+                    Text::tr("%1. To send each line as it is, read the file as lines (--lines)").arg(format.error()));
     if (!file.form().isEmpty())
         format->name += QStringLiteral(", ") + file.form();
     return std::move(*format);
@@ -244,7 +243,7 @@ MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, const 
     if (message && *message && mayBeOrdinaryData(**message, format)) {
         static const QString onlyValue =
             Text::tr("Entries without a key or a partition are read as whole messages, so only their value field "
-                     "becomes the value. To send all their fields, use --values (in the window: Read as).");
+                     "becomes the value. To send all their fields, read the entries as values (--values).");
         if (!caveats.contains(onlyValue))
             caveats.append(onlyValue);
     }

@@ -321,8 +321,7 @@ QString whyUnreadableExport(const QList<ImportColumn>& columns) {
                (column.role == ColumnRole::Other || countRole(columns, column.role) > 1);
     });
     return Text::tr("this looks like exported messages, but Samsa cannot place the column “%1”. Remove the column, or "
-                    "use --values "
-                    "to send each row as a JSON object")
+                    "send each row as a JSON object by reading it as a value (--values)")
         .arg(unknown->name.left(60));
 }
 

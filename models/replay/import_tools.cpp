@@ -261,7 +261,7 @@ std::expected<void, QString> readToolField(const JsonField& field, JsonShape sha
     case ToolRole::Unknown:
         return std::unexpected(
             Text::tr("It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, "
-                     "or use --values to send the whole object as a value.")
+                     "or read the whole object as a value (--values).")
                 .arg(shownName(field.name)));
     default:
         return checkOriginal(field, role);
@@ -354,8 +354,9 @@ QString whyWrappedExport(std::string_view json) {
         if (!elements.isEmpty() && elements.first().kind == FieldKind::Object &&
             hasPosition(fieldsInside(elements.first())) &&
             shapeOf(viewOfBytes(*elements.first().bytes)) != JsonShape::Value)
-            return Text::tr("the field “%1” holds a list of exported messages: import that list alone (jq .%1), or use "
-                            "--values to send the whole object as one value")
+            return Text::tr(
+                       "the field “%1” holds a list of exported messages: import that list alone (jq .%1), or read "
+                       "the whole object as one value (--values)")
                 .arg(shownName(field.name));
     }
     return {};

@@ -131,7 +131,7 @@ void describeOrigin(const ProduceMessage& message, const operations::ClusterInfo
         describeChangedFields(message, *original, plan);
     }
     if (message.sentBefore)
-        plan.warnings.append(Text::tr("It has been sent back before. Sending it again creates a duplicate."));
+        plan.warnings.append(Text::tr("It has already been sent again. Sending it once more creates a duplicate."));
 }
 
 operations::ChangeType ProduceMessage::type() {

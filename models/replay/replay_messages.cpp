@@ -6,16 +6,19 @@
 #include "models/base/format.h"
 #include "models/base/language.h"
 #include "models/operations/operation.h"
+#include "models/replay/plan_memory.h"
 #include "models/replay/replay_command.h"
 #include "models/replay/text.h"
 #include "models/topics/topic_plans.h"
+
+#include <QScopeGuard>
 
 using namespace Qt::StringLiterals;
 
 namespace models::replay {
 
 operations::ChangeType ReplayMessages::type() {
-    return {{{u"ReplayMessages"_s, Text::tr("Replay or import")}}, {.kafka = true}};
+    return {{{u"ReplayMessages"_s, Text::tr("Send again or import")}}, {.kafka = true}};
 }
 
 QJsonObject ReplayMessages::toJson() const {
@@ -89,6 +92,9 @@ Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, oper
                     .result());
         }
     }
+    auto& connections = progress->memory->connections;
+    const auto release = qScopeGuard([&connections] { connections.release(); });
+    const wire::SharedConnections::Use use(&connections);
     progress->report = TRY(run(approved, progress->parts, progress->store, progress->control));
     const auto& tally = progress->report->tally;
     const QString sent = topics::messagesText(tally.sent);

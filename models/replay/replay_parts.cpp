@@ -1,6 +1,7 @@
 // Carries out a plan: it readies the target, and then runs one replay for each topic.
 
 #include "models/replay/message_selection.h"
+#include "models/replay/plan_memory.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_run.h"
 #include "models/replay/target_topic.h"
@@ -56,6 +57,10 @@ void addTally(Tally& sum, const Tally& more) {
 
 } // namespace
 
+ReplayContext::ReplayContext(std::shared_ptr<store::Database> database)
+    : store(std::move(database))
+    , memory(std::make_shared<PlanMemory>()) {}
+
 Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, ReplayStore& store,
                    ReplayControl& control) {
     QElapsedTimer elapsed;
@@ -89,6 +94,7 @@ Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, 
             total.finished = total.finished && report.finished;
             total.sentNow += report.sentNow;
             total.notes += report.notes;
+            total.arrivals.insert(report.arrivals);
             addTally(total.tally, report.tally);
         }
         total.ranges.insert(part.order.sourceTopic, part.order.ranges);
@@ -101,6 +107,11 @@ Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, 
     if (!total.transactional && total.tally.repeatedMax > 0)
         total.notes.append(Text::tr(
             "Some messages may be out of order, because the replay was interrupted or ran without idempotence."));
+    qint64 placed = 0;
+    for (const auto& arrival : std::as_const(total.arrivals))
+        placed += arrival.count;
+    if (placed != total.tally.sent)
+        total.arrivals.clear();
     total.notes.removeDuplicates();
     total.elapsedMs = elapsed.elapsed();
     return total;

@@ -8,11 +8,15 @@
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
+#include "models/replay/plan_memory.h"
+#include "models/replay/plan_readers.h"
 #include "models/replay/replay_command.h"
 #include "models/replay/replay_messages.h"
 #include "models/replay/text.h"
 #include "models/topics/create_topic.h"
 #include "models/topics/topic_plans.h"
+
+#include <QScopeGuard>
 
 namespace models::replay {
 namespace {
@@ -180,9 +184,9 @@ void nameReplay(const QList<Prepared>& parts, const operations::ClusterInfo& sou
         targets << part.order.targetTopic;
     if (order.edits && order.edits->toOriginal) {
         targets = prepared.editPreview->topics.keys();
-        plan.action = Text::tr("Send back");
-        plan.title = Text::tr("Send back messages from %1").arg(order.sourceTopic);
-        plan.doneText = Text::tr("Sent back messages from %1").arg(order.sourceTopic);
+        plan.action = Text::tr("Send again");
+        plan.title = Text::tr("Send messages from %1 again").arg(order.sourceTopic);
+        plan.doneText = Text::tr("Sent messages from %1 again").arg(order.sourceTopic);
     } else if (!order.file.isEmpty()) {
         plan.action = Text::tr("Import");
         plan.title = Text::tr("Import %1 into %2").arg(order.sourceTopic, order.targetTopic);
@@ -197,9 +201,11 @@ void nameReplay(const QList<Prepared>& parts, const operations::ClusterInfo& sou
                                     : order.targetTopic;
         const bool isCopy = across && (several || prepared.newTopic || !order.decided.rules.isEmpty() ||
                                        order.options.schemaIds == SchemaIds::Copy);
-        plan.action = isCopy ? Text::tr("Copy") : Text::tr("Replay");
-        plan.title = (isCopy ? Text::tr("Copy %1 to %2") : Text::tr("Replay %1 to %2")).arg(from, to);
-        plan.doneText = (isCopy ? Text::tr("Copied %1 to %2") : Text::tr("Replayed %1 to %2")).arg(from, to);
+        plan.action = isCopy ? Text::tr("Copy") : Text::tr("Send again");
+        plan.title =
+            (isCopy ? Text::tr("Copy %1 to %2") : Text::tr("Send messages from %1 again, to %2")).arg(from, to);
+        plan.doneText =
+            (isCopy ? Text::tr("Copied %1 to %2") : Text::tr("Sent messages from %1 again, to %2")).arg(from, to);
     }
     plan.target = targets.join(u", ");
     if (targets.size() == 1)
@@ -291,10 +297,21 @@ QString unmaskedWarning(const Order& order, const QString& field) {
 Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operations::ClusterInfo& source) {
     auto& progress = *change.progress;
     const auto masks = TRY(sourceMasksOf(change, source));
+    auto& memory = *progress.memory;
+    if (!change.order.planned)
+        memory.samples.clear();
+    if (!change.order.planned || !memory.groups.valid()) {
+        const wire::SharedConnections::Use use(&memory.connections);
+        const bool isBack = change.order.edits && change.order.edits->toOriginal;
+        memory.groups = wire::sideBySide(
+            [config = isBack ? change.order.source : change.order.target] { return wire::allGroups(config); });
+    }
+    // Otherwise the interface thread might have to wait for them when it drops a refused plan.
+    const auto awaitGroups = qScopeGuard([&memory] { memory.groups.wait(); });
     QList<Prepared> parts;
     for (auto order : QList<Order>{change.order} + change.further) {
         order.sourceMasks = masks;
-        parts.append(TRY(prepareReplay(order, progress.store, progress.control)));
+        parts.append(TRY(prepareReplay(order, progress.store, progress.control, &memory)));
     }
     const auto resumed = std::ranges::find_if(parts, [](const Prepared& part) { return part.earlier.has_value(); });
     const QString group = resumed != parts.end() ? resumed->order.decided.group
@@ -325,7 +342,7 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
     for (const auto& finding : findingsOf(parts))
         (finding.level == Finding::Level::Blocker   ? blockers
          : finding.level == Finding::Level::Warning ? plan.warnings
-                                                    : plan.consequences)
+                                                    : plan.details)
             .append(finding.text);
     // Under its real key, a masked message can take the place of the real one.
     const bool needsYes =
@@ -334,8 +351,8 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
         });
     if (needsYes && !order.allowsMasked)
         blockers.append(
-            Text::tr("These messages are masked, and %1 is protected. To send it substitutes in place of real "
-                     "values, add --allow-masked.")
+            Text::tr("These messages are masked, and %1 is protected. Allow it to get substitutes in place of real "
+                     "values (--allow-masked).")
                 .arg(context.cluster().name));
     else if (needsYes)
         plan.warnings.prepend(
@@ -365,6 +382,11 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
             decided.further.append(part.order);
     }
     describeWhole(parts, plan);
+    const auto& groups = progress->memory->groups.get();
+    plan.headline = headlineOf(parts, context.cluster().name, groups);
+    plan.affected = readersOf(parts, groups);
+    if (!plan.subject.isEmpty())
+        plan.result = {QStringLiteral("messages"), plan.subject, {}, Text::tr("Open %1").arg(plan.subject)};
     plan.safety = needsYes ? operations::Safety::Destructive : operations::Safety::Disruptive;
     plan.undoText = Text::tr("Cannot be undone: individual messages cannot be deleted from a topic.");
     plan.expectation = operations::fingerprint(facts);

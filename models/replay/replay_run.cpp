@@ -11,6 +11,8 @@
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
 #include "models/wire/admin_client.h"
+#include "models/wire/shared_connections.h"
+#include "models/wire/short_transaction.h"
 
 #include <QLockFile>
 #include <algorithm>
@@ -30,6 +32,15 @@ constexpr auto kStartSlice = 2s; ///< of it, between two looks at whether it is 
 constexpr auto kReadWaitMax = 120s;    ///< without a message although there are some
 constexpr qint64 kJumpOffsets = 5'000; ///< a gap between ranges that is not read through
 constexpr int kAttemptsMax = 5;
+constexpr qint64 kShortMessagesMax = 100, kShortBytesMax = 256 << 10, kRecordOverheadBytes = 32;
+
+/// Whether the replay is so small that connecting and starting a transaction take most of its time.
+bool isShortReplay(const Prepared& prepared) {
+    const Order& order = prepared.order;
+    return prepared.transactional && !prepared.earlier && order.file.isEmpty() && order.messagesPerSecond == 0 &&
+           order.offsetCount() <= kShortMessagesMax && prepared.messagesLeft &&
+           prepared.source.sample.bytes <= kShortBytesMax;
+}
 
 /// A run: everything that one call of run() holds.
 class Run {
@@ -42,6 +53,8 @@ public:
         , m_others(std::move(others)) {}
 
     Result<Report> operator()(const client::ApprovedPlan& plan) {
+        // A long replay keeps its fetches from holding up its other requests.
+        const wire::SharedConnections::Use use(m_isShort ? wire::SharedConnections::current() : nullptr);
         auto outcome = carryOut(plan);
         if (m_begun) {
             if (!outcome)
@@ -87,6 +100,11 @@ private:
         m_progress.offsetsTotal = m_others.offsetsTotal;
         tell();
 
+        std::future<Result<Source::Batch>> firstRead; // It goes on while the transaction starts.
+        if (m_isShort) {
+            TRY(openSource(plan));
+            firstRead = wire::sideBySide([this] { return readFirstBatch(); });
+        }
         TRY(openTarget(plan));
         if (m_prepared.transactional) // Before it is begun, so that a refused replay does not take the name.
             TRY(positionFromTarget(crashed));
@@ -105,14 +123,33 @@ private:
         }
         m_sentBefore = m_tally.sent;
         m_committed = {m_positions, m_tally};
+        if (!firstRead.valid())
+            TRY(openSource(plan));
+        else if (auto batch = firstRead.get(); m_positions == m_prepared.positions)
+            m_firstBatch = std::move(batch);
+        else // The target knows of an earlier run.
+            TRY(restartReader());
+        TRY(sendAll(plan));
+        return finish(plan);
+    }
+
+    Result<void> openSource(const client::ApprovedPlan& plan) {
         m_rewriter = TRY(Rewriter::open(m_order));
         if (m_order.options.schemaIds == SchemaIds::Copy)
             m_schemas.emplace(m_order, &plan);
         const auto makeMasker = TRY(maskersFor(m_order, appliedMasks(m_order)));
-        m_reader = TRY(m_order.file.isEmpty() ? TopicSource::open(m_order, makeMasker)
+        m_reader = TRY(m_order.file.isEmpty() ? TopicSource::open(m_order, makeMasker, !m_isShort)
                                               : FileSource::open(m_order.file, m_prepared.source.file));
-        TRY(sendAll(plan));
-        return finish(plan);
+        return restartReader();
+    }
+
+    Result<Source::Batch> readFirstBatch() {
+        for (const auto until = Clock::now() + kStartSlice;;) {
+            auto batch = TRY(m_reader->poll(1000, 4 << 20, 100ms));
+            if (!batch.records.isEmpty() || !batch.endReached.isEmpty() || !batch.failed.isEmpty() ||
+                Clock::now() >= until)
+                return batch;
+        }
     }
 
     Result<void> openTarget(const client::ApprovedPlan& plan) {
@@ -122,19 +159,25 @@ private:
         options.topic = m_order.targetTopic;
         options.idempotent = m_idempotent;
         options.messageBytesMax = known ? std::max<qint64>(largest, 1000) : std::max<qint64>(1'000'000, m_prepared.source.messageBytesMax);
-        const bool goesBack = m_order.edits && m_order.edits->toOriginal;
-        options.fillsBatches = m_prepared.transactional && known && !goesBack;
-        if (goesBack && m_prepared.editPreview) {
-            wire::AdminClient cluster(m_order.target);
-            for (const auto& topic : m_prepared.editPreview->topics.keys())
-                if (const qint64 limit =
-                        configsOf(cluster, topic).value(QStringLiteral("max.message.bytes")).toLongLong();
-                    limit > 0)
-                    options.batchBytesMax = std::min(options.batchBytesMax, limit);
-        }
+        options.fillsBatches = m_prepared.transactional && known && !m_prepared.goesBack();
+        for (const auto& original : std::as_const(m_prepared.originals))
+            if (const qint64 limit = original.configs.value(QStringLiteral("max.message.bytes")).toLongLong();
+                limit > 0)
+                options.batchBytesMax = std::min(options.batchBytesMax, limit);
+        options.reportsArrivals = m_order.offsetCount() <= kChunkMessages;
         if (m_prepared.transactional)
             options.transactionalId = groupOf(m_order.id);
         m_producer.reset();
+        // A short transaction sends one batch to each partition, and has no way to wait for a cluster that is not
+        // ready.
+        const auto& sample = m_prepared.source.sample;
+        const qint64 batchBytes = 2 * sample.bytes + kRecordOverheadBytes * sample.messages; // with a margin
+        if (m_isShort && batchBytes < std::min(options.batchBytesMax, options.messageBytesMax))
+            m_producer =
+                wire::openShortTransaction(plan, producerConfig(m_order), options.topic, options.transactionalId);
+        m_isShort = m_producer && m_producer->initTransactions(kStartSlice);
+        if (m_isShort)
+            return {};
         auto producer = TRY(client::BulkProducer::open(plan, producerConfig(m_order), options));
         m_producer = std::move(producer);
         if (!m_prepared.transactional)
@@ -208,7 +251,6 @@ private:
     }
 
     Result<void> sendAll(const client::ApprovedPlan& plan) {
-        TRY(restartReader());
         int failures = 0;
         while (!leftOf(m_order.ranges, m_positions).isEmpty() && !m_control.stopping()) {
             if (m_control.paused()) {
@@ -234,7 +276,11 @@ private:
                 TRY(restartReader());
                 continue;
             }
-            const bool again = m_inTransaction && (error.code == ErrorCode::TimedOut || error.code == ErrorCode::Unreachable || error.code == ErrorCode::Internal || error.code == ErrorCode::Refused);
+            const bool shortCommitFailed = std::exchange(m_isShort, false) && m_tally.sent != m_committed.tally.sent;
+            const bool again =
+                m_inTransaction &&
+                (shortCommitFailed || error.code == ErrorCode::TimedOut || error.code == ErrorCode::Unreachable ||
+                 error.code == ErrorCode::Internal || error.code == ErrorCode::Refused);
             if (!again || ++failures >= kAttemptsMax || !m_prepared.transactional) {
                 if (m_inTransaction)
                     (void)m_producer->abort(10s);
@@ -277,6 +323,7 @@ private:
         QList<Source::Start> starts;
         QSet<int> seen;
         m_reading.clear();
+        m_firstBatch.reset();
         for (const auto& range : leftOf(m_order.ranges, m_positions)) {
             if (seen.contains(range.partition))
                 continue;
@@ -297,8 +344,9 @@ private:
         bool jump = false;
         while (messages < messagesMax && bytes < m_scale * kChunkBytes && Clock::now() < until &&
                !m_reading.isEmpty() && !jump && !m_control.stopping() && !m_control.paused()) {
+            const auto recordsMax = static_cast<int>(std::min<qint64>(1000, messagesMax - messages));
             auto batch =
-                TRY(m_reader->poll(static_cast<int>(std::min<qint64>(1000, messagesMax - messages)), 4 << 20, 100ms));
+                TRY(m_firstBatch ? *std::exchange(m_firstBatch, {}) : m_reader->poll(recordsMax, 4 << 20, 100ms));
             TRY(checkReadErrors(batch));
             bool cut = false;
             for (const auto& record : batch.records) {
@@ -374,6 +422,9 @@ private:
                                m_prepared.transactional ? kCommitTimeout : std::chrono::seconds(320)));
         m_inTransaction = false;
         m_committed = {m_positions, m_tally};
+        const auto arrivals = m_producer->arrivals();
+        for (const auto& [partition, arrival] : arrivals.asKeyValueRange())
+            m_arrivals[partition].add(arrival);
         TRY(checkpoint());
         const auto now = Clock::now();
         const double seconds = std::chrono::duration<double>(now - m_lastCommit).count();
@@ -408,7 +459,7 @@ private:
             return Clock::now() < *fullSince + kCommitTimeout;
         };
         if (m_rewriter->isIdle() && !m_schemas) {
-            TRY(m_producer->send(record, partitionFor(record), patient));
+            TRY(m_producer->send(record, partitionFor(record), patient, {}));
             return record.sizeBytes();
         }
         auto made = m_rewriter->rewrite(record);
@@ -440,6 +491,8 @@ private:
     Result<int> partitionsOf(const QString& topic) {
         if (const auto known = m_partitionsOf.constFind(topic); known != m_partitionsOf.cend())
             return *known;
+        if (const auto planned = m_prepared.originals.constFind(topic); planned != m_prepared.originals.cend())
+            return planned->partitions;
         const auto metadata = TRY(wire::AdminClient(m_order.target).metadata());
         int count = 0;
         for (const auto& each : metadata.topics)
@@ -516,6 +569,7 @@ private:
         report.replayId = m_order.id;
         report.finished = leftOf(m_order.ranges, m_positions).isEmpty();
         report.tally = m_tally;
+        report.arrivals = m_arrivals;
         report.sentNow = m_tally.sent - m_sentBefore;
         report.transactional = m_prepared.transactional;
         report.elapsedMs = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - m_started).count();
@@ -558,16 +612,19 @@ private:
     ReplayControl& m_control;
     Order& m_order;
     const Progress m_others;
+    bool m_isShort = isShortReplay(m_prepared); ///< It ends with the first failure of its short transaction.
     bool m_begun = false;
     bool m_idempotent = true;     ///< where that is allowed
     bool m_inTransaction = false; ///< a portion was begun and has not arrived
     bool m_aborted = false;       ///< a transaction with messages may have been aborted, by a crash or a failure
     std::unique_ptr<Source> m_reader;
+    std::optional<Result<Source::Batch>> m_firstBatch; ///< It was read ahead.
     std::unique_ptr<Rewriter> m_rewriter;
     std::optional<SchemaCopier> m_schemas; ///< Empty if the IDs stay.
     QHash<QString, int> m_partitionsOf;
     QHash<int, QList<Range>> m_rangesOf; ///< by partition, in order: a search may have found very many
-    std::unique_ptr<client::BulkProducer> m_producer;
+    std::unique_ptr<client::PortionProducer> m_producer;
+    client::Arrivals m_arrivals;
     QMap<int, qint64> m_positions; ///< of what was sent
     Tally m_tally;
     TargetPosition m_committed; ///< of what has arrived

@@ -4,6 +4,7 @@
 // arrived, so that none is missing and those of one portion may come twice.
 
 #include "models/client/approved_plan.h"
+#include "models/client/portion_producer.h"
 #include "models/replay/facts.h"
 #include "models/replay/replay_control.h"
 
@@ -18,6 +19,8 @@ struct Report {
     bool transactional = false;
     QStringList notes;     ///< translated: what was out of the ordinary
     QMap<QString, QList<Range>> ranges; ///< By source topic: all that it was to send.
+    /// Where the messages are. It is empty unless that is known of all: a long or resumed replay does not know it.
+    client::Arrivals arrivals;
 };
 
 /// Creates the topics and schemas that the target lacks, and sends one topic after the other. It blocks until it is
@@ -31,10 +34,10 @@ Result<Report> runTopic(const client::ApprovedPlan& plan, Prepared prepared, Rep
 /// What a replay needs for as long as it lives, shared by its plan, its worker and whoever watches it. `parts` and
 /// `report` are written by the worker before its answer is delivered, and read after it.
 struct ReplayContext {
-    explicit ReplayContext(std::shared_ptr<store::Database> database)
-        : store(std::move(database)) {}
+    explicit ReplayContext(std::shared_ptr<store::Database> database);
     ReplayStore store;
     ReplayControl control;
+    std::shared_ptr<PlanMemory> memory;
     QList<Prepared> parts; ///< One for each topic. A plan that is refused because of its findings sets them too.
     std::optional<Report> report;
 };

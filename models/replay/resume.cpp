@@ -173,7 +173,7 @@ void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
         prepared.findings.prepend(
             {Finding::Level::Warning,
              Text::tr(
-                 "Up to %1 of these messages had already been sent back by %2 (replay %3): they will be duplicated.")
+                 "Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.")
                  .arg(format::count((*before)->offsets), format::dateTime((*before)->whenMs), (*before)->id)});
     else if (before && *before)
         prepared.findings.prepend(

@@ -5,6 +5,7 @@
 #include "models/wire/fetch_reader.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace models::replay {
 namespace {
@@ -120,27 +121,24 @@ bool sampleBothEnds(client::RecordReader& reader, const QList<Range>& ranges, co
 Result<void> sampleNewest(const client::ClientConfig& config, const QString& topic, int partitionCount,
                           const RecordVisitor& visit) {
     const auto reader = TRY(wire::openReader(config, topic));
-    QList<client::OffsetQuery> queries;
-    for (int partition = 0; partition < partitionCount; ++partition)
-        queries.append({{topic, partition}, client::OffsetAt::Earliest});
+    QList<int> partitions(partitionCount);
+    std::iota(partitions.begin(), partitions.end(), 0);
+    const auto answers = wire::partitionEnds(*reader, topic, partitions, false);
     std::optional<Error> error;
     QHash<int, qint64> begins;
-    const auto earliest = TRY(reader->offsets(std::exchange(queries, {}), false));
+    const auto earliest = TRY(answers.firsts), latest = TRY(answers.ends);
     for (const auto& answer : earliest) {
-        if (answer.error) {
+        if (answer.error)
             error = answer.error;
-            continue;
-        }
-        begins.insert(answer.partition.partition, answer.offset);
-        queries.append({answer.partition, client::OffsetAt::Latest});
+        else
+            begins.insert(answer.partition.partition, answer.offset);
     }
     QList<Range> ranges;
-    const auto latest = TRY(reader->offsets(queries, false));
     for (const auto& answer : latest) {
         const int partition = answer.partition.partition;
         if (answer.error)
             error = answer.error;
-        else if (answer.offset > begins.value(partition) && ranges.size() < kSampledPartitionsMax)
+        else if (answer.offset > begins.value(partition, answer.offset) && ranges.size() < kSampledPartitionsMax)
             ranges.append({partition, begins.value(partition), answer.offset});
     }
     const qint64 each = kSampledNewest / std::max<qint64>(1, ranges.size());

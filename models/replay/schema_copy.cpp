@@ -130,7 +130,7 @@ public:
         if (!ordered.isEmpty() && !m_target.isNamed())
             return fail(ErrorCode::Unsupported, Text::tr("copy schemas"),
                         Text::tr("The target has no schema registry. Add one to its connection, or start the local "
-                                 "cluster with --registry."));
+                                 "cluster with a registry (--registry)."));
         std::ranges::sort(ordered, {}, [](const auto& each) {
             return std::tuple(each.second->schema->subject, each.second->schema->version, each.second->schema->id);
         });

@@ -4,6 +4,7 @@
 #include "models/providers/provider_admin_topics.h"
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
+#include "models/wire/shared_connections.h"
 
 #include <algorithm>
 
@@ -43,14 +44,21 @@ const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const
     return nullptr;
 }
 
-Result<TargetFacts> targetFacts(const Order& order) {
-    const auto admin = providers::openAdmin(order.target);
-    const auto metadata = TRY(admin->metadata());
-    return targetFacts(order, *admin, metadata);
+Result<FirstAnswers> askFirst(wire::AdminClient& cluster, const QString& topic) {
+    auto configs = wire::sideBySide([&] { return configsOf(cluster, topic); });
+    auto requests = wire::sideBySide([&] { return cluster.requests(); });
+    auto metadata = TRY(cluster.metadata());
+    return FirstAnswers{std::move(metadata), configs.get(), requests.get()};
 }
 
-Result<TargetFacts> targetFacts(const Order& order, wire::AdminClient& cluster,
-                                const client::ClusterMetadata& metadata) {
+Result<TargetFacts> targetFacts(const Order& order) {
+    const auto admin = providers::openAdmin(order.target);
+    const auto answers = TRY(askFirst(*admin, order.targetTopic));
+    return targetFacts(order, *admin, answers);
+}
+
+Result<TargetFacts> targetFacts(const Order& order, wire::AdminClient& cluster, const FirstAnswers& answers) {
+    const auto& metadata = answers.metadata;
     TargetFacts facts;
     facts.brokers = static_cast<int>(metadata.brokers.size());
     facts.clusterId = metadata.clusterId;
@@ -60,7 +68,7 @@ Result<TargetFacts> targetFacts(const Order& order, wire::AdminClient& cluster,
         facts.partitions = static_cast<int>(topic->partitions.size());
         for (const auto& partition : topic->partitions)
             facts.withoutLeader += partition.leader < 0 ? 1 : 0;
-        facts.configs = configsOf(cluster, order.targetTopic);
+        facts.configs = answers.configs;
     } else if (order.options.createTopic) {
         facts.rules = TRY(providers::providerOf(cluster).topicRules());
         if (const QString full = providers::fullName(facts.rules, order.targetTopic); full != order.targetTopic)
@@ -77,8 +85,8 @@ Result<TargetFacts> targetFacts(const Order& order, wire::AdminClient& cluster,
                 if (entry.name == QLatin1String("transaction.state.log.replication.factor") && entry.value)
                     facts.transactionReplicas = entry.value->toInt();
     }
-    if (const auto requests = cluster.requests())
-        facts.transactions = hasTransactions(*requests);
+    if (answers.requests)
+        facts.transactions = hasTransactions(*answers.requests);
     return facts;
 }
 

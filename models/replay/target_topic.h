@@ -15,10 +15,17 @@ namespace models::replay {
 QMap<QString, QString> configsOf(wire::AdminClient& cluster, const QString& topic);
 /// Returns null if there is no such topic.
 const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name);
+
+/// What a plan asks first. The three questions go out together.
+struct FirstAnswers {
+    client::ClusterMetadata metadata;
+    QMap<QString, QString> configs; ///< Of one topic, as configsOf() returns them.
+    Result<QSet<int>> requests;
+};
+Result<FirstAnswers> askFirst(wire::AdminClient& cluster, const QString& topic);
 Result<TargetFacts> targetFacts(const Order& order);
-/// The same with a client that is already connected to the target's cluster.
-Result<TargetFacts> targetFacts(const Order& order, wire::AdminClient& cluster,
-                                const client::ClusterMetadata& metadata);
+/// The same with a client of the target's cluster, and its answers about the target topic.
+Result<TargetFacts> targetFacts(const Order& order, wire::AdminClient& cluster, const FirstAnswers& answers);
 
 /// A topic that takes the source's messages and keeps them. It is pure.
 client::NewTopic topicLike(const Order& order, const SourceFacts& source, int targetBrokers);

@@ -169,7 +169,7 @@ Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicP
             .arg(profile.topic);
     if (!profile.hasRegistry)
         return fail(ErrorCode::Invalid, what,
-                    Text::tr("the connection has no schema registry; add one to it, or use --registry"));
+                    Text::tr("the connection has no schema registry; add one to it (or use --registry)"));
     LoadedSchema loaded{.choice = choice};
     auto& chosen = loaded.choice;
     if (chosen.subject.isEmpty())

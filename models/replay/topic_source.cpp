@@ -101,19 +101,20 @@ private:
     std::thread m_thread;
 };
 
-TopicSource::TopicSource(const Order& order, MakeMasker makeMasker)
+TopicSource::TopicSource(const Order& order, MakeMasker makeMasker, bool scans)
     : m_config(order.source)
     , m_topic(order.sourceTopic)
     , m_ranges(order.ranges)
-    , m_makeMasker(std::move(makeMasker)) {
+    , m_makeMasker(std::move(makeMasker))
+    , m_scans(scans) {
     for (const auto& range : order.ranges)
         m_ends[range.partition] = std::max(m_ends.value(range.partition), range.until);
 }
 
 TopicSource::~TopicSource() = default;
 
-Result<std::unique_ptr<Source>> TopicSource::open(const Order& order, const MakeMasker& makeMasker) {
-    return ofSameTopic(order, std::unique_ptr<Source>(new TopicSource(order, makeMasker)));
+Result<std::unique_ptr<Source>> TopicSource::open(const Order& order, const MakeMasker& makeMasker, bool scans) {
+    return ofSameTopic(order, std::unique_ptr<Source>(new TopicSource(order, makeMasker, scans)));
 }
 
 void TopicSource::mask(QList<client::Record>& records, std::unique_ptr<masking::Masker>& masker) const {
@@ -132,7 +133,7 @@ void TopicSource::mask(QList<client::Record>& records, std::unique_ptr<masking::
 }
 
 Result<void> TopicSource::assign(const QList<Start>& starts) {
-    if (!m_scan && !m_reader) {
+    if (m_scans && !m_scan && !m_reader) {
         auto scan = TRY(wire::TopicScan::open(m_config));
         if (scan->route() == wire::TopicScan::Route::Native) {
             QList<wire::ScanRange> ranges;

@@ -14,14 +14,16 @@ class TopicSource : public Source {
 public:
     /// With `makeMasker`, no original leaves the source: a message is masked or withheld (Record::mask), and one
     /// outside the order's ranges has no content.
-    static Result<std::unique_ptr<Source>> open(const Order& order, const MakeMasker& makeMasker = {});
+    /// For a few messages, a scan costs more than it saves.
+    static Result<std::unique_ptr<Source>> open(const Order& order, const MakeMasker& makeMasker = {},
+                                                bool scans = true);
     ~TopicSource() override;
     Result<void> assign(const QList<Start>& starts) override;
     Result<Batch> poll(int recordsMax, qint64 bytesMax, std::chrono::milliseconds timeout) override;
 
 private:
     class ReadAhead;
-    TopicSource(const Order& order, MakeMasker makeMasker);
+    TopicSource(const Order& order, MakeMasker makeMasker, bool scans);
     /// `masker` is the calling thread's, and is made by the first call.
     void mask(QList<client::Record>& records, std::unique_ptr<masking::Masker>& masker) const;
 
@@ -29,6 +31,7 @@ private:
     const QString m_topic;
     const QList<Range> m_ranges;
     const MakeMasker m_makeMasker;
+    const bool m_scans;
     std::unique_ptr<masking::Masker> m_masker; ///< For what the strict reader returns.
     QHash<int, qint64> m_ends;                 ///< by partition
     QHash<int, qint64> m_next;                 ///< of the scan: after what was handed out

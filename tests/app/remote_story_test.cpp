@@ -180,9 +180,9 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         m_desktop->key(u"ctrl+r"_s);
         EXPECT(u"they are chosen on the page that sends"_s,
                sight.place().contains(u"/copy"_s) && sight.says(u"^%1 search results from"_s.arg(kFound)));
-        EXPECT(u"no button sends something else"_s, sight.find(u"button"_s, u"^Send 1"_s).isEmpty());
+        EXPECT(u"no button sends something else"_s, sight.find(u"button"_s, u"^Send 1$"_s).isEmpty());
         fillTarget(u"letters-again"_s);
-        applyPlan(u"^Replay %1$"_s.arg(kFound));
+        applyPlan(u"^Send %1 to letters-again$"_s.arg(kFound));
         EXPECT(u"each of them arrived"_s, sight.says(u"^%1 messages arrived"_s.arg(kFound)), 60'000);
         goTo(u"topic letters-again"_s, u"messages/letters-again"_s);
         EXPECT(u"and is read there"_s, sight.find(u"table"_s, u"^Messages"_s)[u"count"_s].toInt() == kFound, 30'000);

@@ -96,7 +96,7 @@ private slots:
             UNTIL(rig.text().contains(u"3 messages of a query"));
             rig.type(u"Leave out duplicates by"_s, u"value.total"_s);
             rig.type(u"To topic"_s, u"again"_s);
-            UNTIL(rig.text().contains(u"1 duplicate by value.total left out"));
+            UNTIL(rig.text().contains(u"1 duplicate by value.total will be left out"));
             UNTIL(rig.action(u"copy.apply"_s)->isEnabled());
             rig.trigger(u"copy.apply"_s);
             UNTIL(rig.kcat(key, {u"-Ceq"_s, u"-t"_s, u"again"_s, u"-f"_s, u"%k"_s}) == "ab");

@@ -258,6 +258,10 @@ private:
                            .sourceTopic = tab().topic};
         opened.selected = !tab().query.isEmpty() && tab().selected->size() == 1 ? listed() : *tab().selected;
         m_rig.trigger(u"messages.replay"_s);
+        // The walk keeps its sources as they are, so it drops the target that the form proposes.
+        auto* target = m_rig.find<QLineEdit>(u"To topic"_s);
+        REQUIRE(target->text() == opened.sourceTopic);
+        target->clear();
         adopt(opened);
     }
     void beginCopy() {
@@ -329,13 +333,15 @@ private:
                  .source = tab().source,
                  .sourceTopic = topic};
         m_rig.choose(u"From topic"_s, topic);
-        REQUIRE(!m_rig.action(u"copy.apply"_s)->isEnabled() && m_rig.all<QLabel>(u"Result"_s).isEmpty());
+        REQUIRE(!m_rig.action(u"copy.apply"_s)->isEnabled() && !m_rig.action(u"copy.arrival"_s)->isVisible());
     }
     void applyCopy() {
         const Values expected = m_world.copied(tab());
         const auto* button = m_rig.action(u"copy.apply"_s);
+        if (m_rig.action(u"copy.again"_s)->isVisible())
+            m_rig.trigger(u"copy.again"_s);
         UNTIL(button->isEnabled());
-        if (!button->text().contains(QRegularExpression(u"^(Replay|Copy) %1\\b"_s.arg(expected.size()))))
+        if (!button->text().contains(QRegularExpression(u"^(Send|Copy) %1\\b"_s.arg(expected.size()))))
             throw Stuck{u"The button says \"%1\" for %2 messages."_s.arg(button->text()).arg(expected.size())};
         const qint64 before = newestAuditEntry().id;
         m_rig.trigger(u"copy.apply"_s);

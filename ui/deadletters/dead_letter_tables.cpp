@@ -120,7 +120,7 @@ GroupTable::GroupTable(QObject* parent)
                           {QStringLiteral("consumer"), tr("Failed in"), false,
                            tr("The consumer group or connector that could not process the messages")},
                           {QStringLiteral("count"), tr("Messages"), true},
-                          {QStringLiteral("sent"), tr("Sent back"), true},
+                          {QStringLiteral("sent"), tr("Sent again"), true},
                           {QStringLiteral("first"), tr("First")},
                           {QStringLiteral("last"), tr("Last")}},
                          parent) {
@@ -134,7 +134,7 @@ LetterTable::LetterTable(QObject* parent)
            {QStringLiteral("from"), tr("Came from"), false, tr("Partition and offset in the original topic"), false},
            {QStringLiteral("key"), tr("Key")},
            {QStringLiteral("said"), tr("Error message")},
-           {QStringLiteral("sent"), tr("Sent back")}},
+           {QStringLiteral("sent"), tr("Sent again")}},
           parent) {
     setCellFunction(letterCell);
 }

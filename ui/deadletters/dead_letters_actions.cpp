@@ -19,18 +19,18 @@ void DeadLettersPage::makeActions() {
     const QString here = QStringLiteral("deadletters");
     m_send =
         actions.add({.id = QStringLiteral("deadletters.send"),
-                     .text = tr("Send back"),
+                     .text = tr("Send again…"),
                      .key = QKeySequence(tr("Ctrl+R")),
                      .context = here,
                      .explanation = tr(
-                         "Send the selected messages back to their original topic and partition, unchanged or edited"),
+                         "Send the selected messages to their original topic and partition again, unchanged or edited"),
                      .run = [this] { sendBack(); }},
                     this);
     m_edit = actions.add({.id = QStringLiteral("deadletters.edit"),
                           .text = tr("Edit as a draft"),
                           .key = QKeySequence(tr("Ctrl+E")),
                           .context = here,
-                          .explanation = tr("Edit this message and send it back to its original topic"),
+                          .explanation = tr("Edit this message and send it to its original topic again"),
                           .run = [this] { editAndSend(); }},
                          this);
     m_open = actions.add({.id = QStringLiteral("deadletters.open"),

@@ -79,7 +79,7 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
                                    {QStringLiteral("topic"), 160},
                                    {QStringLiteral("consumer"), 150},
                                    {QStringLiteral("count"), 90},
-                                   {QStringLiteral("sent"), 90},
+                                   {QStringLiteral("sent"), 100},
                                    {QStringLiteral("first"), 190},
                                    {QStringLiteral("last"), 190}},
                                   QStringLiteral("exception"));
@@ -188,7 +188,7 @@ void DeadLettersPage::makeLetterList(QWidget* parent) {
     column->addLayout(top);
     column->addWidget(m_letterView, 1);
     card->fill(content);
-    // The filter applies without the usual delay, because Send back takes the letters that are listed.
+    // The filter applies without the usual delay, because Send again takes the letters that are listed.
     connect(filter, &QLineEdit::textChanged, this, [this] { fillLetters(); });
     connect(filter, &widgets::SearchField::leftDown, m_letterView, qOverload<>(&QWidget::setFocus));
 }
@@ -469,11 +469,11 @@ void DeadLettersPage::refresh() {
     const auto count = chosen().size();
     const bool none = current() == nullptr;
     const QString select = tr("Select a single message first");
-    m_send->setText(count > 0 ? tr("Send %1 back").arg(format::count(count)) : tr("Send back"));
-    m_send->setRefusal(m_tools.selections == nullptr || m_rows->rowCount() == 0
-                           ? tr("There are no messages to send back")
-                       : count == 0 ? tr("All of these have been sent back. Select any you want to send again.")
-                                    : QString());
+    m_send->setText(count > 0 ? tr("Send %1 again…").arg(format::count(count)) : tr("Send again…"));
+    m_send->setRefusal(
+        m_tools.selections == nullptr || m_rows->rowCount() == 0 ? tr("There are no messages to send again")
+        : count == 0 ? tr("All of these have been sent again. Select any that you want to send once more.")
+                     : QString());
     m_edit->setRefusal(none ? select : QString());
     m_open->setRefusal(none ? select : QString());
     const auto related = relatedTopics();
@@ -555,7 +555,7 @@ shell::PageHeader DeadLettersPage::header() const {
     for (int i = 0; i < m_groups->rowCount(); ++i)
         sent += m_groups->rowAt(i).sent;
     if (sent > 0)
-        header.pills.append({tr("%1 sent back").arg(format::count(sent)), theme::Tone::Good});
+        header.pills.append({tr("%1 sent again").arg(format::count(sent)), theme::Tone::Good});
     header.actions = {m_again, m_open, m_edit, m_send};
     header.quiet = {m_again, m_open};
     if (m_topic != m_place.name) {

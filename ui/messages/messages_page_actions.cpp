@@ -150,11 +150,11 @@ void MessagesPage::makeListActions() {
     addCommand("copyToCluster"_L1, tr("Copy to a cluster…"), {},
                tr("Copy what the query finds, or the selected messages, to another cluster"),
                [this] { replayChosen(true); });
-    addCommand("replay"_L1, tr("Replay…"), tr("Ctrl+R"),
+    addCommand("replay"_L1, tr("Send again…"), tr("Ctrl+R"),
                tr("Send the selected messages, or all search results, to any topic, unchanged or edited"),
                [this] { replayChosen(false); });
     addCommand("letters"_L1, tr("Dead letters"), tr("Ctrl+Shift+X"),
-               tr("Show why these messages failed, repair them and send them back"),
+               tr("Show why these messages failed, repair them and send them again"),
                [this] { context().go({m_place.cluster, u"deadletters"_s, m_place.name, {}}); });
     addCommand("send"_L1, tr("Send a message"), {}, tr("Compose a new message for this topic"),
                [this] { context().goInNewTab({m_place.cluster, u"send"_s, m_place.name, {}}); });
@@ -182,7 +182,7 @@ void MessagesPage::makeMessageActions() {
                                               {u"offset"_s, QString::number(record->offset)}}});
                });
     addCommand("replayOne"_L1, tr("Send this message again…"), {},
-               tr("Replay only the message that the inspector shows"), [this] {
+               tr("Send only the message that the inspector shows again"), [this] {
                    if (const auto* view = shownView(); view->current() != nullptr)
                        replay({view->window()->idAt(view->currentRow())}, tr("%Ln selected message(s)", nullptr, 1),
                               false);
@@ -246,7 +246,7 @@ void MessagesPage::refreshActions() {
     refuse("replay"_L1, m_tools.selections == nullptr || !hasRows ? tr("Select messages first") : mixed);
     refuse("copyToCluster"_L1, selected > 1 ? mixed : noTopic.isEmpty() ? m_query.problem() : noTopic);
     const QString count = format::count(selected);
-    m_actions.value("replay"_L1)->setText(selected > 1 ? tr("Replay %1…").arg(count) : tr("Replay…"));
+    m_actions.value("replay"_L1)->setText(selected > 1 ? tr("Send %1 again…").arg(count) : tr("Send again…"));
     m_actions.value("copyToCluster"_L1)
         ->setText(selected > 1 ? tr("Copy %1 to a cluster…").arg(count) : tr("Copy to a cluster…"));
     const auto& kept = comparing().kept;

@@ -53,7 +53,7 @@ void MessagesPage::followSelection(MessageView* view) {
         menu->addAction(m_actions.value("edit"_L1));
         menu->addAction(m_actions.value(view->selectedCount() > 1 ? "replay"_L1 : "replayOne"_L1));
         if (const int rows = view->window()->rowCount(); replaysAllResults() && rows > 1)
-            menu->addAction(tr("Replay all %1 results…").arg(format::count(rows)), m_actions.value("replay"_L1),
+            menu->addAction(tr("Send all %1 results again…").arg(format::count(rows)), m_actions.value("replay"_L1),
                             &QAction::trigger);
         menu->addAction(m_actions.value("export"_L1));
     });

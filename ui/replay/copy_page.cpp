@@ -8,12 +8,14 @@
 #include "ui/replay/edits_panel.h"
 #include "ui/replay/form_parts.h"
 #include "ui/replay/masking_section.h"
+#include "ui/replay/messages_section.h"
 #include "ui/replay/schemas_section.h"
 #include "ui/widgets/flow_layout.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QJsonDocument>
+#include <QLineEdit>
 #include <QScopedValueRollback>
 #include <QTimer>
 
@@ -64,6 +66,9 @@ CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const 
     };
     m_source = section(tr("Source"), true, [&tools](QWidget* owner) { return new CopySource(tools, owner); });
     makeTargetSection();
+    m_messagesSection = addSection(tr("Messages"));
+    m_messages = new MessagesSection(m_messagesSection->parentWidget());
+    m_messagesSection->addWidget(m_messages);
     m_schemas = section(tr("Schemas"), false, [](QWidget* owner) { return new SchemasSection(owner); });
     m_partitioner = section(tr("Partitioner"), false, [](QWidget* owner) { return new PartitionerField(owner); });
     m_masking = section(tr("Masking"), false, [](QWidget* owner) { return new MaskingSection(owner); });
@@ -140,7 +145,11 @@ void CopyPage::open(const shell::Location& place) {
     const auto keptPlace = savedPlace(kept);
     if (place.view.isEmpty() && keptPlace && keptPlace->cluster == cluster())
         return restore(kept);
-    const CopyForm wanted = CopyForm::fromLocation(place);
+    CopyForm wanted = CopyForm::fromLocation(place);
+    // Messages that were found in a topic are most often meant for its own consumers.
+    const auto selection = tools().selections != nullptr ? tools().selections->find(wanted.selection) : std::nullopt;
+    if (selection && !selection->deadLetters && !place.view.contains(u"source"_s))
+        wanted.targetTopic = selection->topic;
     const bool continues =
         keptPlace && place.view.contains(u"source"_s) && hasSameMessages(wanted, CopyForm::fromLocation(*keptPlace));
     load(wanted, continues ? savedEdits(kept) : QList<Edit>());
@@ -248,7 +257,7 @@ bool CopyPage::sendsBack() const {
     return canSendBack() && m_back->isChecked();
 }
 
-std::expected<Order, QString> CopyPage::sourceOrder(const QString& topic) const {
+std::expected<Order, QString> CopyPage::readingOrder(const QString& topic) const {
     if (const QString problem = m_source->problem(); !problem.isEmpty())
         return std::unexpected(problem);
     const CopyForm wanted = form();
@@ -286,7 +295,12 @@ std::expected<Order, QString> CopyPage::sourceOrder(const QString& topic) const 
     std::tie(options.key, options.value) = query::chosenDecoders(context(), wanted.source, topic);
     if (from.session->config().local)
         options.registry = context().state(messages, u"registry"_s).toString();
+    return order;
+}
 
+std::expected<Order, QString> CopyPage::sourceOrder(const QString& topic) const {
+    Order order = TRY(readingOrder(topic));
+    const auto& options = order.options;
     if (const QString problem = m_edits->problem(); !problem.isEmpty())
         return std::unexpected(problem);
     Edits edits;
@@ -361,7 +375,16 @@ QString CopyPage::followClusters() {
             state << session->config().client.bootstrapServers
                   << models::client::registryOf(session->config().client).url;
     loadFields();
+    showMessages();
     return state.join(u'\n');
+}
+
+void CopyPage::showMessages() {
+    Order order = readingOrder(m_source->topics().value(0)).value_or(Order());
+    if (!order.chosen && !order.sourceTopic.isEmpty())
+        order.ranges = m_planned;
+    m_messages->follow(order);
+    showSection(m_messagesSection, !order.ranges.isEmpty());
 }
 
 void CopyPage::loadFields() {
@@ -398,6 +421,11 @@ void CopyPage::showPlanned(const QList<models::replay::Prepared>& parts) {
     m_schemas->showPlanned(parts);
     m_partitioner->showPlanned(parts);
     m_masking->showPlanned(parts);
+    const bool isDecided = !parts.isEmpty() && !parts.first().order.needsSelection &&
+                           parts.first().order.sourceTopic == m_source->topics().value(0);
+    m_planned =
+        isDecided ? leftOf(parts.first().order.ranges, parts.first().positions) : QList<models::replay::Range>();
+    showMessages();
     if (!parts.isEmpty()) // The source's rules are known by now, and decide what may be saved.
         emit locationChanged();
 }
@@ -420,11 +448,12 @@ shell::Location CopyPage::link() const {
 QWidget* CopyPage::firstFocus() {
     if (m_source->topics().isEmpty())
         return m_source;
+    m_topic->findChild<QLineEdit*>()->selectAll(); // Typing replaces the topic that is proposed.
     return sendsBack() ? static_cast<QWidget*>(m_edits) : m_topic;
 }
 
 QString CopyPage::tabTitle() const {
-    return m_source->topics().isEmpty() ? tr("Replay") : tr("Replay %1").arg(m_source->topics().first());
+    return m_source->topics().isEmpty() ? tr("Send again") : tr("Send again from %1").arg(m_source->topics().first());
 }
 
 } // namespace ui::replay

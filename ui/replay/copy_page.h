@@ -14,6 +14,7 @@ class ClusterBox;
 class CopySource;
 class EditsPanel;
 class MaskingSection;
+class MessagesSection;
 class PartitionerField;
 class SchemasSection;
 class TargetTopicField;
@@ -46,8 +47,11 @@ private:
     void saveTemplate();
     void moveTo(const QString& target);
     void loadFields();
+    void showMessages();
     /// The messages and what is done to them, without the target.
     [[nodiscard]] std::expected<models::replay::Order, QString> sourceOrder(const QString& topic) const;
+    /// The same without the edits.
+    [[nodiscard]] std::expected<models::replay::Order, QString> readingOrder(const QString& topic) const;
     [[nodiscard]] bool canSendBack() const;
     [[nodiscard]] bool sendsBack() const;
     /// Whether a typed value may be an original that must stay off the disk.
@@ -60,6 +64,9 @@ private:
     TargetTopicField* m_topic = nullptr;
     QCheckBox* m_keepTimestamps = nullptr;
     QCheckBox* m_keepHeaders = nullptr;
+    MessagesSection* m_messages;
+    QVBoxLayout* m_messagesSection;
+    QList<models::replay::Range> m_planned; ///< The first topic's messages, if the last plan has decided them.
     SchemasSection* m_schemas;
     PartitionerField* m_partitioner;
     MaskingSection* m_masking;

@@ -1,5 +1,6 @@
 #include "ui/replay/replay_page.h"
 
+#include "models/base/flag_hints.h"
 #include "models/base/format.h"
 #include "models/base/task.h"
 #include "models/replay/edits.h"
@@ -7,6 +8,7 @@
 #include "ui/changes/plan_view.h"
 #include "ui/replay/form_parts.h"
 #include "ui/replay/plan_card.h"
+#include "ui/replay/replay_text.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/command_box.h"
@@ -30,10 +32,11 @@ namespace {
 constexpr int kPlanDelayMs = 400;
 constexpr qint64 kLivePlanOffsetsMax = 50'000; ///< Shared by the topics, so that typing never scans production.
 constexpr int kTrialMessages = 10;
+constexpr int kButtonTopicMax = 20; ///< A longer name would not fit into the card.
 constexpr int kProgressSteps = 1000;
 constexpr int kSectionTitleWidth = 92;
-constexpr int kPlanWidth = 348, kNarrowPlanWidth = 260;
-constexpr int kTitlesBesideFrom = 800; ///< On a narrower page, each section's title stands above its fields.
+constexpr int kPlanWidth = 460, kNarrowPlanWidth = 300;
+constexpr int kTitlesBesideFrom = 960; ///< On a narrower page, each section's title stands above its fields.
 constexpr QLatin1StringView kSectionRow("sectionRow");
 
 /// The titles have one width, so that the fields line up. It follows the text size, and grows for a longer title.
@@ -157,15 +160,22 @@ void ReplayPage::makeActions() {
                         });
     m_command = addAction(u"command"_s, tr("Show as a command"), tr("The samsa command that does the same"),
                           [this] { showCommand(); });
+    m_arrival = addAction(u"arrival"_s, tr("Show the message"), tr("Open the topic where the messages arrived"),
+                          [this] { openArrival(); });
+    m_again =
+        addAction(u"again"_s, tr("Back to the plan"), tr("Plan the same once more. Nothing is sent yet."), [this] {
+            leaveResult();
+            replan();
+        });
 }
 
 void ReplayPage::makeFooter() {
     m_result = wrappedLabel({}, m_card);
-    m_result->setAccessibleName(tr("Result"));
+    m_result->setAccessibleName(tr("Last run"));
     m_bar = new QProgressBar(m_card);
     m_bar->setRange(0, kProgressSteps);
     m_bar->setTextVisible(false);
-    m_bar->setAccessibleName(tr("Replay progress"));
+    m_bar->setAccessibleName(tr("Progress"));
     m_card->footer()->addWidget(m_result);
     m_card->footer()->addWidget(m_bar);
     auto* buttons = new widgets::FlowLayout(theme::kGap);
@@ -173,6 +183,9 @@ void ReplayPage::makeFooter() {
     for (auto* action : {m_count, m_try, m_pause, m_stop})
         buttons->addWidget(new widgets::Button(action, theme::ButtonKind::Normal, m_card));
     buttons->addWidget(new widgets::Button(m_apply, theme::ButtonKind::Primary, m_card));
+    m_arrivalButton = new widgets::Button(m_arrival, theme::ButtonKind::Primary, m_card);
+    buttons->addWidget(m_arrivalButton);
+    buttons->addWidget(new widgets::Button(m_again, theme::ButtonKind::Quiet, m_card));
     m_card->footer()->addLayout(buttons);
 }
 
@@ -215,6 +228,7 @@ void ReplayPage::finishForm(QSpinBox* rate) {
 void ReplayPage::formEdited() {
     ++m_edits;
     m_tried.clear();
+    leaveResult();
     m_countsAll = m_withoutTransactions = m_plainOffered = false;
     if (!isRunning())
         m_result->setText({});
@@ -231,7 +245,9 @@ void ReplayPage::replan() {
     if (m_planning)
         m_planning->control.stop();
     m_clusterState = followClusters();
-    if (!isRunning()) {
+    if (m_finished) {
+        showResult();
+    } else if (!isRunning()) {
         m_card->markOutdated(tr("outdated, updating…"));
         if (const auto wanted = wholeChange(); !wanted) {
             m_needsPlan = false;
@@ -269,7 +285,7 @@ std::expected<ReplayMessages, QString> ReplayPage::wholeChange() const {
 }
 
 void ReplayPage::plan() {
-    if (m_planning || isRunning() || !m_needsPlan || !isVisible())
+    if (m_planning || isRunning() || m_finished || !m_needsPlan || !isVisible())
         return;
     const auto wanted = wholeChange();
     if (!wanted)
@@ -292,8 +308,8 @@ void ReplayPage::takePlan(const models::Result<Plan>& plan, const ReplayMessages
     if (plan)
         m_plan = *plan;
     else
-        m_refusal =
-            plan.error().code == models::ErrorCode::Refused ? plan.error().why : shell::whatFailed(plan.error());
+        m_refusal = plan.error().code == models::ErrorCode::Refused ? models::withoutFlagHints(plan.error().why)
+                                                                    : shell::whatFailed(plan.error());
     if (m_parts.isEmpty()) {
         m_card->showReason(shell::failureSentence(plan.error()), theme::Ink::Bad);
     } else {
@@ -302,8 +318,7 @@ void ReplayPage::takePlan(const models::Result<Plan>& plan, const ReplayMessages
         for (const auto& part : std::as_const(m_parts))
             if (part.newTopic)
                 m_tried.remove(part.order.sourceTopic);
-        const auto* session = target().session;
-        m_card->showPlan(m_parts, asked.source.name, session != nullptr ? session->name() : m_cluster, m_refusal);
+        m_card->showPlan(plan ? cardText(*plan, m_parts) : refusedText(m_parts, m_refusal));
     }
     showPlanned(m_parts);
     showState();
@@ -385,14 +400,56 @@ void ReplayPage::end() {
         for (const auto& [topic, ranges] : task->context->report->ranges.asKeyValueRange())
             m_tried[topic] =
                 wasTrial ? models::replay::joined(m_tried[topic] + ranges) : QList<models::replay::Range>();
+        m_finished = wasTrial ? nullptr : task;
     }
     replan();
+    const QWidget* focused = window()->focusWidget();
+    if (m_finished && isVisible() && (focused == nullptr || isAncestorOf(focused)))
+        m_arrivalButton->setFocus();
+}
+
+void ReplayPage::showResult() {
+    const auto* session = target().session;
+    const auto& report = *m_finished->context->report;
+    auto text = resultText(m_finished->plan, report, session != nullptr ? session->groups().data.get() : nullptr);
+    (m_finished->mayHaveRepeated() || !report.notes.isEmpty() ? text.warnings : text.consequences)
+        .prepend(m_finished->text());
+    QStringList shown = QStringList(text.headline) + text.warnings + text.consequences;
+    for (const auto& party : std::as_const(text.affected))
+        shown << party.name << party.effect;
+    if (std::exchange(m_resultShown, shown) != shown)
+        m_card->showResult(text);
+    m_arrival->setText(report.arrivals.isEmpty() ? tr("Open the topic")
+                       : report.tally.sent == 1  ? tr("Show the message")
+                                                 : tr("Show the first message"));
+}
+
+void ReplayPage::leaveResult() {
+    m_resultShown.clear();
+    if (std::exchange(m_finished, nullptr))
+        m_card->showReason({}, theme::Ink::Secondary);
+}
+
+void ReplayPage::openArrival() {
+    if (!m_finished)
+        return;
+    const auto& done = *m_finished->context;
+    shell::Location place{m_cluster, u"messages"_s, done.parts.first().targetTopics().value(0), {}};
+    if (const auto& arrivals = done.report->arrivals; !arrivals.isEmpty()) {
+        place.name = arrivals.firstKey().topic;
+        place.view = {{u"partition"_s, QString::number(arrivals.firstKey().partition)},
+                      {u"offset"_s, QString::number(arrivals.first().first)},
+                      {u"partitions"_s, u"all"_s}};
+    }
+    context().goInNewTab(place);
 }
 
 void ReplayPage::tick() {
     if (followClusters() != m_clusterState)
         replan();
-    if (isRunning())
+    if (m_finished)
+        showResult();
+    else if (isRunning())
         showState();
     else if (m_planning)
         if (const QString doing = m_planning->control.progress().waitingFor; !doing.isEmpty())
@@ -403,39 +460,44 @@ QString ReplayPage::applyText() const {
     const auto* session = target().session;
     const bool isImport = m_kind == u"import";
     if (!m_plan || session == nullptr)
-        return isImport ? tr("Import") : tr("Replay");
+        return isImport ? tr("Import") : tr("Send");
     const auto& first = m_parts.first();
     if (first.earlier)
         return tr("Continue");
-    const PlannedCount count = countOf(m_parts);
+    const auto count = countOf(m_parts);
     const QString number = models::format::count(count.messages);
     const QString amount = count.isExact ? number : tr("up to %1").arg(number);
-    if (first.order.edits && first.order.edits->toOriginal)
-        return tr("Send %1 back").arg(amount);
     if (isImport)
         return tr("Import %1").arg(amount);
-    return first.withinCluster ? tr("Replay %1").arg(amount) : tr("Copy %1 to %2").arg(amount, session->name());
+    if (!first.withinCluster)
+        return tr("Copy %1 to %2").arg(amount, session->name());
+    const QStringList topics = first.targetTopics();
+    return topics.size() == 1 && topics.first().size() <= kButtonTopicMax
+               ? tr("Send %1 to %2").arg(amount, topics.first())
+               : tr("Send %1").arg(amount);
 }
 
 void ReplayPage::showState() {
     const bool running = isRunning();
     const QString refusal = running                 ? tr("It is running")
+                            : m_finished            ? tr("These messages have been sent")
                             : !m_refusal.isEmpty()  ? m_refusal
                             : !m_plan || m_planning ? tr("The plan is being updated")
                                                     : QString();
     const bool changed = m_apply->refusal() != refusal;
     QString text = applyText();
     if (m_plan && formWasSent(m_tried) && !m_parts.first().earlier)
-        text = tr("%1 again…").arg(text);
+        text = tr("%1 once more…").arg(text);
     m_apply->setText(text.replace(u'&', u"&&"_s));
     m_apply->setRefusal(refusal);
+    m_apply->setVisible(!m_finished);
+    for (auto* action : {m_arrival, m_again})
+        action->setVisible(m_finished != nullptr);
     m_command->setRefusal(refusal);
     const bool isResumed = !m_parts.isEmpty() && m_parts.first().earlier;
-    m_try->setRefusal(!refusal.isEmpty()                            ? refusal
-                      : isResumed                                   ? tr("It has begun already")
-                      : countOf(m_parts).messages <= kTrialMessages ? tr("There are no more messages than that")
-                                                                    : QString());
-    m_try->setVisible(!running && m_kind != u"import");
+    m_try->setRefusal(refusal.isEmpty() && isResumed ? tr("It has begun already") : refusal);
+    const bool isFew = !m_parts.isEmpty() && countOf(m_parts).messages <= kTrialMessages;
+    m_try->setVisible(!running && !m_finished && !isFew && m_kind != u"import");
     m_count->setVisible(!running && m_plan &&
                         std::ranges::any_of(m_parts, [](const auto& part) { return part.order.needsSelection; }));
     m_pause->setVisible(running);
@@ -448,7 +510,7 @@ void ReplayPage::showState() {
         m_result->setText(m_task->text());
     }
     m_plain->setVisible(m_plainOffered && !m_withoutTransactions);
-    m_result->setVisible(!m_result->text().isEmpty());
+    m_result->setVisible(!m_finished && !m_result->text().isEmpty());
     if (changed)
         emit headerChanged();
 }
@@ -490,6 +552,8 @@ shell::PageHeader ReplayPage::header() const {
 QStringList ReplayPage::status() const {
     if (isRunning())
         return {tr("It keeps running if you close this tab.")};
+    if (m_finished)
+        return {};
     if (m_plan)
         return {m_result->text().isEmpty() ? tr("Plan is up to date. Nothing has been written yet.")
                                            : tr("Plan is up to date.")};
@@ -513,7 +577,7 @@ void ReplayPage::hideEvent(QHideEvent* event) {
 
 void ReplayPage::resizeEvent(QResizeEvent* event) {
     Page::resizeEvent(event);
-    m_card->setFixedWidth(std::clamp(width() * 3 / 10, kNarrowPlanWidth, theme::scaled(this, kPlanWidth)));
+    m_card->setFixedWidth(std::clamp(width() * 38 / 100, kNarrowPlanWidth, theme::scaled(this, kPlanWidth)));
     const bool beside = width() >= theme::scaled(this, kTitlesBesideFrom);
     for (auto* row : findChildren<QBoxLayout*>(kSectionRow))
         row->setDirection(beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);

@@ -1,6 +1,6 @@
 #pragma once
 // A form with its plan beside it. The plan is outdated from the moment the form changes, and is made again when the
-// typing pauses. The button applies exactly the plan that is shown.
+// typing pauses. The button applies exactly the plan that is shown, and the result then takes the plan's place.
 
 #include "models/replay/replay_messages.h"
 #include "ui/replay/replay_task.h"
@@ -13,6 +13,7 @@ class QTimer;
 class QVBoxLayout;
 
 namespace ui::widgets {
+class Button;
 class PlainLabel;
 }
 
@@ -75,6 +76,9 @@ private:
     void confirm(const models::operations::Plan& plan);
     void begin(const models::operations::Plan& plan);
     void end();
+    void showResult();
+    void leaveResult();
+    void openArrival();
     void showCommand();
     void showState();
     [[nodiscard]] QString applyText() const;
@@ -90,7 +94,8 @@ private:
     QProgressBar* m_bar = nullptr;
     widgets::PlainLabel* m_result = nullptr;
     shell::Action *m_apply = nullptr, *m_try = nullptr, *m_count = nullptr, *m_pause = nullptr, *m_stop = nullptr;
-    shell::Action *m_plain = nullptr, *m_command = nullptr;
+    shell::Action *m_plain = nullptr, *m_command = nullptr, *m_arrival = nullptr, *m_again = nullptr;
+    widgets::Button* m_arrivalButton = nullptr;
 
     quint64 m_revision = 0; ///< A plan for an earlier one is dropped.
     QString m_clusterState;
@@ -103,6 +108,8 @@ private:
     bool m_withoutTransactions = false;
     bool m_plainOffered = false;
     std::shared_ptr<ReplayTask> m_task;                  ///< Until its end has been shown.
+    std::shared_ptr<ReplayTask> m_finished;              ///< While its result is shown.
+    QStringList m_resultShown;
     QMap<QString, QList<models::replay::Range>> m_tried; ///< By source topic: what "Try 10 first" has sent.
     quint64 m_edits = 0, m_taskEdits = 0;                ///< They differ if the form was replaced during the run.
 };

@@ -91,12 +91,14 @@ void addRowsLeftOut(QGridLayout* grid, qsizetype rows, QWidget* parent) {
                         grid->rowCount(), 0);
 }
 
-QGridLayout* linesTable(const QList<PlanLine>& lines, bool destructive, QWidget* parent) {
+QGridLayout* linesTable(const QList<PlanLine>& lines, const PlanText& plan, QWidget* parent) {
     enum Column { What, Before, Arrow, After, Note };
     auto* grid = planTable();
     const auto add = [&](const QString& text, int row, Column column, Ink ink, Face face = Face::Text) {
         auto* label = new PlainLabel(text, parent, face, ink);
-        if (column < After) // A long value must not take the room of the names and the old values.
+        if (plan.isNarrow)
+            label->setWordWrap(true);
+        else if (column < After) // A long value must not take the room of the names and the old values.
             label->setMinimumWidth(std::min(label->sizeHint().width(), kPlanNameWidth));
         grid->addWidget(label, row, column);
     };
@@ -106,8 +108,14 @@ QGridLayout* linesTable(const QList<PlanLine>& lines, bool destructive, QWidget*
     if (!isNew)
         add(PlanBody::tr("Before"), 0, Before, Ink::Tertiary, Face::SmallMedium);
     add(isNew ? PlanBody::tr("New") : PlanBody::tr("After"), 0, After, Ink::Tertiary, Face::SmallMedium);
-    grid->setColumnMinimumWidth(What, kPlanNameWidth);
-    grid->setColumnStretch(Note, 1);
+    if (plan.isNarrow) {
+        grid->setHorizontalSpacing(theme::kGap);
+        for (const auto column : {What, Before, After})
+            grid->setColumnStretch(column, 1);
+    } else {
+        grid->setColumnMinimumWidth(What, kPlanNameWidth);
+        grid->setColumnStretch(Note, 1);
+    }
     for (const auto& line : lines.mid(0, kPlanRowsMax)) {
         const int row = nextPlanRow(grid, parent);
         add(line.what, row, What, Ink::Primary);
@@ -119,7 +127,7 @@ QGridLayout* linesTable(const QList<PlanLine>& lines, bool destructive, QWidget*
                 row, Arrow);
         }
         if (line.after.isEmpty())
-            add(destructive ? PlanBody::tr("deleted") : PlanBody::tr("removed"), row, After, Ink::Bad);
+            add(plan.destructive ? PlanBody::tr("deleted") : PlanBody::tr("removed"), row, After, Ink::Bad);
         else
             add(line.after, row, After, line.after == line.before ? Ink::Secondary : Ink::Primary);
         if (!line.note.isEmpty())
@@ -129,15 +137,15 @@ QGridLayout* linesTable(const QList<PlanLine>& lines, bool destructive, QWidget*
     return grid;
 }
 
-QGridLayout* partiesTable(const QString& title, const QList<PlanParty>& parties, QWidget* parent) {
+QGridLayout* partiesTable(const QString& title, const QList<PlanParty>& parties, bool isNarrow, QWidget* parent) {
     auto* grid = planTable();
     grid->addWidget(new PlainLabel(title, parent, Face::Strong), 0, 0, 1, 2);
-    grid->setColumnMinimumWidth(0, kPlanNameWidth);
+    grid->setColumnMinimumWidth(0, isNarrow ? 2 * kPlanNameWidth / 3 : kPlanNameWidth);
     grid->setColumnStretch(1, 1);
     for (const auto& party : parties.mid(0, kPlanRowsMax)) {
         const int row = nextPlanRow(grid, parent);
         auto* name = (new PlainLabel(party.name, parent))->shrinkable();
-        name->setMaximumWidth(theme::scaled(parent, 2 * kPlanNameWidth));
+        name->setMaximumWidth(theme::scaled(parent, (isNarrow ? 1 : 2) * kPlanNameWidth));
         grid->addLayout(besideIcon(party.icon, Ink::Secondary, name), row, 0);
         grid->addWidget(planSentence(party.effect, parent, party.isHarmed ? Ink::Warn : Ink::Secondary), row, 1);
     }
@@ -186,9 +194,9 @@ QWidget* foldedParts(const PlanText& plan, QWidget* parent) {
     for (const auto& text : plan.details)
         column->addWidget(planSentence(text, folded));
     if (plan.lines.size() > kLinesUnfoldedMax)
-        column->addLayout(linesTable(plan.lines.mid(kLinesUnfoldedMax), plan.destructive, folded));
+        column->addLayout(linesTable(plan.lines.mid(kLinesUnfoldedMax), plan, folded));
     if (const auto others = unfoldedAndFolded(plan.affected).second; !others.isEmpty())
-        column->addLayout(partiesTable(PlanBody::tr("Who else is affected"), others, folded));
+        column->addLayout(partiesTable(PlanBody::tr("Who else is affected"), others, plan.isNarrow, folded));
     if (!plan.assumptions.isEmpty()) {
         QStringList shown = plan.assumptions.mid(0, kAssumptionsMax);
         if (const auto more = static_cast<int>(plan.assumptions.size() - kAssumptionsMax); more > 0)
@@ -222,7 +230,7 @@ void PlanBody::setPlan(const PlanText& plan) {
     if (!plan.headline.isEmpty())
         column->addWidget(planSentence(plan.headline, m_content, Ink::Primary, Face::Title));
     if (!plan.lines.isEmpty())
-        column->addLayout(linesTable(plan.lines.mid(0, kLinesUnfoldedMax), plan.destructive, m_content));
+        column->addLayout(linesTable(plan.lines.mid(0, kLinesUnfoldedMax), plan, m_content));
     if (const auto more = static_cast<int>(plan.lines.size() - kLinesUnfoldedMax); more > 0)
         column->addWidget(planSentence(tr("The list continues under Details with %n more line(s).", nullptr, more),
                                        m_content, Ink::Secondary, Face::Small));
@@ -232,7 +240,8 @@ void PlanBody::setPlan(const PlanText& plan) {
     for (const auto& text : plan.warnings)
         column->addLayout(besideIcon(warning, Ink::Warn, planSentence(text, m_content, Ink::Warn)));
     if (!plan.affected.isEmpty())
-        column->addLayout(partiesTable(tr("Who is affected"), unfoldedAndFolded(plan.affected).first, m_content));
+        column->addLayout(partiesTable(plan.affectedTitle.isEmpty() ? tr("Who is affected") : plan.affectedTitle,
+                                       unfoldedAndFolded(plan.affected).first, plan.isNarrow, m_content));
     if (!plan.consequences.isEmpty()) {
         auto* together = new QVBoxLayout;
         together->setSpacing(4);

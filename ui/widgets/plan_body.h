@@ -36,6 +36,8 @@ struct PlanText {
     QList<PlanParty> affected = {};
     QString undo = {}; ///< How it is undone, or why it cannot be.
     bool destructive = false;
+    QString affectedTitle = {}; ///< In place of "Who is affected".
+    bool isNarrow = false;      ///< For a card beside a form: names get less room, and values wrap.
 
     QString copyTitle = {}; ///< "Keep a copy for 7 days": a check box, which is shown if `setKeepsCopy` is set.
     QString copyNote = {};

@@ -291,7 +291,7 @@ private slots:
             u"replay -c staging -t customers --to-cluster prod --to-topic orders --yes --unlock prod"_s;
         for (const auto& line : {u"import masked.jsonl -c prod -t orders --yes --unlock prod"_s, copy}) {
             const qsizetype before = messagesIn(u"prod"_s, u"orders"_s);
-            VERIFY_SAYS(line, 3, "add --allow-masked");
+            VERIFY_SAYS(line, 3, "(--allow-masked)");
             VERIFY_SAYS(line + u" --allow-masked"_s, 0, "substitutes");
             QCOMPARE(messagesIn(u"prod"_s, u"orders"_s), before + 1);
         }

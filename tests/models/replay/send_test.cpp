@@ -236,7 +236,7 @@ private slots:
         change.progress = std::make_shared<replay::ReplayContext>(m_rig->database);
         change.source = {.key = u"c-2"_s, .name = u"prod"_s, .commandOptions = {u"-c"_s, u"prod"_s}};
         const auto plan = m_rig->plan(change).value();
-        QCOMPARE(plan.title, u"Replay orders on prod to elsewhere on dev"_s);
+        QCOMPARE(plan.title, u"Send messages from orders on prod again, to elsewhere on dev"_s);
         QCOMPARE(
             plan.samsaCommand,
             u"samsa replay -t orders --to-topic elsewhere --rate 2000 --without-transactions -c prod --to-cluster dev"_s);

@@ -108,11 +108,11 @@ private slots:
         for (const auto& id : {u"deadletters.edit"_s, u"deadletters.open"_s, u"deadletters.copy"_s})
             QVERIFY(!context.registry.find(id)->isEnabled());
         auto* send = context.registry.find(u"deadletters.send"_s);
-        QCOMPARE(send->text(), u"Send 3 back"_s);
+        QCOMPARE(send->text(), u"Send 3 again…"_s);
         // Send back takes only what the filter leaves.
         auto* filter = page.findChild<QLineEdit*>();
         filter->setText(cell(letters, 1, 3));
-        QTRY_COMPARE(send->text(), u"Send 1 back"_s);
+        QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
         filter->setText(u"o-9"_s); // It failed in another way than the selected group.
         QTRY_COMPARE(cell(letters, 0, 3), u"o-9"_s);
         filter->clear();
@@ -126,7 +126,7 @@ private slots:
         QVERIFY(
             context.copied.startsWith(QLatin1String("java.lang.IllegalStateException\namount must not be negative\n")));
 
-        QTRY_COMPARE(send->text(), QStringLiteral("Send 1 back"));
+        QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
         send->trigger();
         QCOMPARE(context.wentInNewTab.kind, QStringLiteral("copy"));
         const auto selection = shelf.find(context.wentInNewTab.view.value(QStringLiteral("selection")));
@@ -152,7 +152,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(cell(groups, 0, 4), u"2"_s, kWaitMs);
         QVERIFY(cell(letters, 0, 5).isEmpty() && !cell(letters, 1, 5).isEmpty() && !cell(letters, 2, 5).isEmpty());
         letters->clearSelection();
-        QTRY_COMPARE(send->text(), u"Send 1 back"_s);
+        QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
         send->trigger();
         QCOMPARE(shelf.find(context.wentInNewTab.view.value(u"selection"_s))->ranges,
                  (QList<replay::Range>{{0, 0, 1}}));
@@ -162,7 +162,7 @@ private slots:
         for (int i = 0; i < 21; ++i)
             QVERIFY(failed.send("orders", "one-key", "{}", i == 0 ? Failed::connect("old", 0, 1) : Failed::Headers()));
         page.open({u"here"_s, u"deadletters"_s, u"orders"_s, {}});
-        QTRY_COMPARE_WITH_TIMEOUT(send->text(), u"Send 1 back"_s, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(send->text(), u"Send 1 again…"_s, kWaitMs);
         QCOMPARE(page.location().name, u"orders"_s);
         send->trigger();
         QCOMPARE(shelf.find(context.wentInNewTab.view.value(u"selection"_s))->topic, u"orders.DLT"_s);

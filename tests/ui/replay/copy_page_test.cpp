@@ -6,6 +6,7 @@
 #include "models/client/record_reader.h"
 #include "models/masking/saved_masks.h"
 #include "models/replay/replay_history.h"
+#include "models/replay/replay_position.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
 #include "models/topics/create_topic.h"
@@ -26,6 +27,7 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSpinBox>
@@ -122,8 +124,13 @@ struct Tab {
     bool ends() {
         return QTest::qWaitFor([&] { return !page->isRunning(); }, kWaitMs);
     }
+    /// The sentence beside a group's name.
+    [[nodiscard]] QString about(const QString& group) const {
+        const QStringList lines = said().split(u'\n');
+        return lines.contains(group) ? lines.value(lines.indexOf(group) + 1) : QString();
+    }
     bool makesProgress() {
-        return QTest::qWaitFor([&] { return page->isRunning() && named<QProgressBar>("Replay progress")->value() > 0; },
+        return QTest::qWaitFor([&] { return page->isRunning() && named<QProgressBar>("Progress")->value() > 0; },
                                kWaitMs);
     }
     void choose(const char* box, const QString& text) {
@@ -155,10 +162,11 @@ class CopyPageTest : public QObject {
         return m_sites.at(site)->session->config().client;
     }
 
-    void createTopic(const QString& name, int partitions = 2, const QString& site = u"here"_s) {
+    void createTopic(const QString& name, int partitions = 2, const QString& site = u"here"_s,
+                     const QHash<QString, QString>& settings = {}) {
         std::optional<Result<changes::Applied>> outcome;
         auto& at = *m_sites.at(site);
-        at.changes->plan(models::topics::CreateTopic{{name, partitions, 1, {}}}, this,
+        at.changes->plan(models::topics::CreateTopic{{name, partitions, 1, settings}}, this,
                          [&](const Result<models::operations::Plan>& plan) {
                              if (!plan)
                                  outcome = std::unexpected(plan.error());
@@ -196,6 +204,26 @@ class CopyPageTest : public QObject {
                 ended.insert(partition);
         }
         return all;
+    }
+
+    /// Commits as another client would.
+    bool commit(const char* group, const char* topic, int partition, qint64 offset) {
+        char reason[256];
+        auto* conf = rd_kafka_conf_new();
+        rd_kafka_conf_set(conf, "bootstrap.servers", qPrintable(config().bootstrapServers), reason, sizeof reason);
+        rd_kafka_conf_set(conf, "group.id", group, reason, sizeof reason);
+        auto* consumer = rd_kafka_new(RD_KAFKA_CONSUMER, conf, reason, sizeof reason);
+        auto* list = rd_kafka_topic_partition_list_new(1);
+        rd_kafka_topic_partition_list_add(list, topic, partition)->offset = offset;
+        const bool done = QTest::qWaitFor([&] { return rd_kafka_commit(consumer, list, 0) == 0; }, kWaitMs);
+        rd_kafka_topic_partition_list_destroy(list);
+        rd_kafka_destroy(consumer);
+        return done;
+    }
+
+    static void keepPicture(Tab& tab, const QString& name) {
+        if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty())
+            tab.window.grab().save(u"%1/%2.png"_s.arg(folder, name));
     }
 
     QString writeFile(const char* name, const QByteArray& text) {
@@ -313,6 +341,7 @@ private slots:
         at->named<QSpinBox>("Messages per second")->setValue(0);
         VERIFY_ON(at, at->start() && at->ends());
         VERIFY_ON(at, at->said().contains(format::count(3000) + u" message(s) arrived"_s));
+        VERIFY_ON(at, at->said().contains(u"cannot say who has read them")); // The first run's offsets are unknown.
         QVERIFY(at->context.tasks.last().progress().outcome.text.startsWith(u"Imported good.ndjson into imported"));
         const auto all = contentOf(QStringLiteral("imported"));
         QCOMPARE(all.size(), 3000);
@@ -336,10 +365,12 @@ private slots:
         QVERIFY(at->named<QLineEdit>("Search for") == nullptr);
         VERIFY_ON(at, at->said().contains(u"4 selected messages from partitions 0"));
         auto* topic = at->named<QLineEdit>("To topic");
+        QCOMPARE(topic->text(), u"imported"_s);
+        VERIFY_ON(at, at->comesToSay(u"These are the first 3."_s));
         topic->setText(u"chosen"_s);
         VERIFY_ON(at, at->getsPlan());
         QVERIFY(topic->height() > 15 && topic->width() > 100);
-        QCOMPARE(at->action("apply")->text(), u"Replay 4"_s);
+        QCOMPARE(at->action("apply")->text(), u"Send 4 to chosen"_s);
         QVERIFY(at->page->shownPlan()->samsaCommand.contains(u"--offsets 0:3-4,0:700,1:0"));
         VERIFY_ON(at, at->start() && at->ends() && at->said().contains(u"4 message(s) arrived"));
         QSet<QByteArray> sent, should;
@@ -352,9 +383,11 @@ private slots:
         QCOMPARE(should.size(), 4);
         QCOMPARE(sent, should);
 
-        // A second press asks before it sends duplicates.
+        // A second time takes a way back to the plan, and then asks before it sends duplicates.
+        QVERIFY(!at->action("apply")->isEnabled());
+        at->action("again")->trigger();
         VERIFY_ON(at, at->getsPlan());
-        QCOMPARE(at->action("apply")->text(), u"Replay 4 again…"_s);
+        QCOMPARE(at->action("apply")->text(), u"Send 4 to chosen once more…"_s);
         QVERIFY(!at->start());
     }
 
@@ -422,7 +455,11 @@ private slots:
         at->action("plain")->trigger();
         VERIFY_ON(at, at->comesToSay(u"Without transactions, as requested: after a crash up to"_s));
         VERIFY_ON(at, at->start() && at->ends());
-        VERIFY_ON(at, at->said().contains(u"none was sent twice") && at->said().contains(u"5 message(s) arrived"));
+        VERIFY_ON(at, at->context.tasks.last().progress().finished && at->said().contains(u"5 message(s) arrived"));
+        at->action("arrival")->trigger(); // librdkafka has reported where they are.
+        QCOMPARE(at->context.wentInNewTab.view.value(u"offset"_s), u"0"_s);
+        at->action("again")->trigger();
+        VERIFY_ON(at, at->said().contains(u"none was sent twice"));
         QVERIFY(!at->action("plain")->isVisible());
         QCOMPARE(at->context.tasks.last().progress().outcome.tone, ui::theme::Tone::Good);
 
@@ -471,11 +508,11 @@ private slots:
         VERIFY_ON(at, at->getsPlan() && at->said().contains(u"value.email is not masked"));
         at->named<QPushButton>("Mask it")->click();
         QVERIFY2(!at->action("apply")->isEnabled() && at->page->shownPlan() == nullptr, "the plan is outdated at once");
-        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"Mask 2 field(s)") && at->said().contains(u"4417"));
+        VERIFY_ON(at, at->getsPlan() && at->about(u"value.email"_s) == u"original" && at->comesToSay(u"Key p-15"_s));
+        VERIFY_ON(at, at->said().contains(u"4417"));
         VERIFY_ON(at, !at->said().contains(u"planted") && !at->said().contains(u"DE0012"));
         QCOMPARE(at->action("apply")->text(), u"Copy 25 to there"_s);
-        if (const QString picture = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !picture.isEmpty())
-            at->window.grab().save(picture + u"/copy.png"_s);
+        keepPicture(*at, u"copy"_s);
 
         // After a restart, the rules are back, and the missing condition does not widen the copy.
         const QByteArray saved =
@@ -504,11 +541,12 @@ private slots:
 
     void aRuleThatIsAddedLaterJoinsThePlan() {
         auto at = open({u"there"_s, u"copy"_s, u"people"_s, {{u"source"_s, u"here"_s}, {u"topic"_s, u"people"_s}}});
-        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"Mask 1 field(s)"));
+        VERIFY_ON(at, at->getsPlan() && at->about(u"value.iban"_s) == u"original" && at->comesToSay(u"planted"_s));
         auto& here = *m_sites[u"here"_s];
         here.rules->rules.append({u"people"_s, u"value.email"_s, masking::Method::Hide});
         here.masks->reload();
-        VERIFY_ON(at, at->comesToSay(u"Mask 2 field(s)"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(at->about(u"value.email"_s), u"original"_s, kWaitMs);
+        VERIFY_ON(at, !at->said().contains(u"planted"));
     }
 
     void aCopyThatCannotMaskAMessageSaysHowManyArrived() {
@@ -574,13 +612,13 @@ private slots:
         at->addChange(u"value.amount"_s, u"12.50"_s);
         VERIFY_ON(at, at->comesToSay(u"first 10 message"_s));
         VERIFY_ON(at, at->getsPlan() && at->said().contains(u"billing")); // The group that failed is still down.
-        QCOMPARE(at->action("apply")->text(), u"Send 11 back"_s);
+        QCOMPARE(at->action("apply")->text(), u"Send 11 to repaired"_s);
         QStringList reached; // Tab leads through the change, and from the form to the button.
         for (auto* each = at->page->nextInFocusChain(); each != at->page; each = each->nextInFocusChain())
             if (const auto* button = qobject_cast<QAbstractButton*>(each))
                 reached << button->text();
         QVERIFY(reached.indexOf(u"Discard"_s) < reached.indexOf(u"Add a change"_s));
-        QVERIFY2(reached.indexOf(u"Add a change"_s) < reached.indexOf(u"Send 11 back"_s),
+        QVERIFY2(reached.indexOf(u"Add a change"_s) < reached.indexOf(u"Send 11 to repaired"_s),
                  qPrintable(reached.join(u',')));
         VERIFY_ON(at, at->start() && at->ends());
         const auto all = contentOf(QStringLiteral("repaired"), 3);
@@ -596,7 +634,9 @@ private slots:
         const auto sent = replay::sentBackFrom(store, config(), QStringLiteral("repaired.DLT"));
         QVERIFY(sent && sent->size() == 1);
         QCOMPARE(sent->first().range, (replay::Range{0, 1, 12}));
-        VERIFY_ON(at, at->comesToSay(u"already been sent back"_s) && at->said().contains(u"11 message(s) arrived"));
+        VERIFY_ON(at, at->said().contains(u"11 message(s) arrived in repaired."));
+        at->action("again")->trigger();
+        VERIFY_ON(at, at->comesToSay(u"already been sent again"_s));
 
         // Another selection gets neither the repair, nor its preview, nor its result.
         at->page->open(placeOf({selection.topic, u"1 dead letter"_s, {{0, 0, 1}}, 1, true}));
@@ -604,6 +644,71 @@ private slots:
         VERIFY_ON(at, !at->said().contains(u"arrived,") && !at->said().contains(u"Preview of"));
         VERIFY_ON(at, at->getsPlan());
         QVERIFY(at->page->shownPlan()->change.as<replay::ReplayMessages>()->order.edits->list.isEmpty());
+    }
+
+    void aDeadLetterIsFollowedUntilItIsRead() {
+        createTopic(u"orders"_s, 3);
+        auto& here = *m_sites[u"here"_s];
+        tests::FailedMessages failed(QByteArray::fromStdString(here.cluster.bootstrap()));
+        QVERIFY(failed.topic("orders.DLT", 1));
+        QVERIFY(failed.send("orders.DLT", "o-7", R"({"id": 7, "amount": -1, "card": "4111111111111111"})",
+                            tests::FailedMessages::spring("orders", 2, 0, "java.lang.IllegalStateException")));
+        for (const char* group : {"billing", "warehouse", "invoices"})
+            QVERIFY(commit(group, "orders", 2, 0));
+        QVERIFY(commit("elsewhere", "orders.DLT", 0, 0));
+        here.rules->rules.append({u"orders"_s, u"value.card"_s, masking::Method::Hide}); // of the original topic
+        here.masks->reload();
+        QTRY_VERIFY(here.masks->current().appliesTo(u"orders"_s));
+
+        auto at = open(placeOf({u"orders.DLT"_s, u"1 dead letter"_s, {{0, 0, 1}}, 1, true}));
+        VERIFY_ON(at, at->getsPlan() && at->comesToSay(u"Failed in billing: amount must not be negative"_s));
+        const QString value = at->named<QPlainTextEdit>("Value of the message")->toPlainText();
+        QVERIFY2(value.contains(u"\"amount\": -1") && !value.contains(u"4111"), qPrintable(value));
+        VERIFY_ON(at, at->said().contains(u"1 message will be sent to orders again, and invoices and warehouse will "
+                                          u"get it a second time."));
+        QCOMPARE(at->about(u"billing"_s), u"Failed on it, and gets it again."_s);
+        QCOMPARE(at->about(u"warehouse"_s), u"Reads orders, and gets this message a second time."_s);
+        QCOMPARE(at->about(u"elsewhere"_s), QString());
+        keepPicture(*at, u"plan"_s);
+        const QString id = at->page->shownPlan()->change.as<replay::ReplayMessages>()->order.id;
+
+        VERIFY_ON(at, at->start() && at->ends());
+        VERIFY_ON(at, at->said().contains(u"The message arrived in orders, partition 2, at offset 0."));
+        VERIFY_ON(at, !at->said().contains(u"duplicated") && !at->action("apply")->isEnabled());
+        auto* focused = qobject_cast<QPushButton*>(at->window.focusWidget());
+        QVERIFY(focused != nullptr && focused->text() == u"Show the message");
+        focused->click();
+        QCOMPARE(at->context.wentInNewTab,
+                 (Location{u"here"_s,
+                           u"messages"_s,
+                           u"orders"_s,
+                           {{u"partition"_s, u"2"_s}, {u"offset"_s, u"0"_s}, {u"partitions"_s, u"all"_s}}}));
+        const auto arrived = contentOf(u"orders"_s, 3);
+        QVERIFY(arrived.size() == 1 && arrived[0].partition == 2 && arrived[0].value->contains("4111"));
+        QVERIFY(commit("billing", "orders", 2, 1));
+        QTRY_COMPARE_WITH_TIMEOUT(at->about(u"billing"_s), u"Has read it."_s, kWaitMs);
+        VERIFY_ON(at, at->about(u"warehouse"_s).startsWith(u"Has not read it yet."));
+        QCOMPARE(at->about(u"elsewhere"_s), QString());
+        keepPicture(*at, u"result"_s);
+        const auto entry = m_audit->newest(u"here"_s, 1).result().value().first();
+        QVERIFY(entry.kind == u"ReplayMessages" && entry.outcome == audit::Outcome::Done);
+        QTRY_VERIFY_WITH_TIMEOUT(here.session->groups()->find(replay::groupOf(id)) == nullptr, kWaitMs);
+    }
+
+    /// The headers make the one batch of a short transaction larger than the topic allows.
+    void librdkafkaTakesOverFromAShortTransactionThatFails() {
+        tests::FailedMessages filler(QByteArray::fromStdString(m_sites[u"here"_s]->cluster.bootstrap()));
+        QVERIFY(filler.topic("headed", 1));
+        QVERIFY(filler.send("headed", "k", "v", tests::FailedMessages::Headers(200, {"h", ""}), 2));
+        createTopic(u"narrow"_s, 1, u"here"_s, {{u"max.message.bytes"_s, u"1000"_s}});
+        auto at = open(placeOf({u"headed"_s, u"2 selected messages"_s, {{0, 0, 2}}, 2}));
+        at->named<QLineEdit>("To topic")->setText(u"narrow"_s);
+        VERIFY_ON(at, at->start() && at->ends() && at->said().contains(u"2 message(s) arrived in narrow."));
+        VERIFY_ON(at, at->said().contains(u"was interrupted"));
+        const auto all = contentOf(u"narrow"_s, 1);
+        QCOMPARE(all.size(), 2);
+        at->action("arrival")->trigger();
+        QCOMPARE(at->context.wentInNewTab.view.value(u"offset"_s), QString::number(all.first().offset));
     }
 };
 

@@ -1,0 +1,103 @@
+#include "models/replay/plan_readers.h"
+
+#include "models/base/format.h"
+#include "models/changes/cluster_reads.h"
+#include "models/client/replay_group.h"
+#include "models/replay/edit_preview.h"
+#include "models/replay/text.h"
+
+namespace models::replay {
+namespace {
+
+struct TargetReaders {
+    QStringList topics;
+    QStringList failed;                ///< The groups in which the messages failed.
+    QMap<QString, QStringList> others; ///< By group, the target topics that it reads.
+    bool isAgain = false;              ///< The messages go to the topics that they were in before.
+    Certainty completeness;
+};
+
+TargetReaders targetReaders(const QList<Prepared>& parts, const wire::AllGroups& groups) {
+    const Prepared& first = parts.first();
+    TargetReaders readers;
+    readers.isAgain = first.goesBack() || (first.withinCluster && first.order.sourceTopic == first.order.targetTopic);
+    readers.completeness = groups.completeness;
+    for (const auto& part : parts)
+        readers.topics += part.targetTopics();
+    if (first.goesBack())
+        readers.failed = first.editPreview->groups;
+    const auto note = [&readers](const QString& group, const QString& topic) {
+        if (readers.topics.contains(topic) && !readers.failed.contains(group) &&
+            !group.startsWith(client::kReplayGroupPrefix) && !readers.others[group].contains(topic))
+            readers.others[group].append(topic);
+    };
+    for (const auto& [group, offsets] : groups.committed.asKeyValueRange()) {
+        if (!offsets)
+            readers.completeness = weakest(readers.completeness,
+                                           Certainty::atLeast(Text::tr("the offsets of %1 cannot be read").arg(group)));
+        for (const auto& offset : offsets.value_or(QList<client::CommittedOffset>()))
+            if (offset.offset >= 0)
+                note(group, offset.partition.topic);
+    }
+    for (const auto& group : groups.descriptions)
+        for (const auto& member : group.members)
+            for (const auto& partition : member.assignment)
+                note(group.id, partition.topic);
+    return readers;
+}
+
+} // namespace
+
+QList<operations::Affected> readersOf(const QList<Prepared>& parts, const wire::AllGroups& groups) {
+    using Kind = operations::Affected::Kind;
+    if (std::ranges::all_of(parts, [](const Prepared& part) { return part.newTopic.has_value(); }))
+        return {};
+    const auto readers = targetReaders(parts, groups);
+    const bool isOne = countOf(parts).messages == 1;
+    QList<operations::Affected> affected;
+    for (const auto& group : readers.failed)
+        affected.append({Kind::Group, group,
+                         isOne                        ? Text::tr("Failed on it, and gets it again.")
+                         : readers.failed.size() == 1 ? Text::tr("Failed on them, and gets them again.")
+                                                      : Text::tr("Failed on some of them, and gets all that are in its "
+                                                                 "topics again."),
+                         !isOne && readers.failed.size() > 1});
+    for (const auto& [group, topics] : readers.others.asKeyValueRange()) {
+        const QString effect = !readers.isAgain ? (isOne ? Text::tr("Reads %1, and gets this message.")
+                                                         : Text::tr("Reads %1, and gets these messages."))
+                               : isOne          ? Text::tr("Reads %1, and gets this message a second time.")
+                                                : Text::tr("Reads %1, and gets these messages a second time.");
+        affected.append({Kind::Group, group, effect.arg(changes::someOf(topics)), readers.isAgain});
+    }
+    const auto& completeness = readers.completeness;
+    if (completeness.kind == Certainty::Kind::Unknown)
+        affected.append({Kind::Clients, Text::tr("Groups"),
+                         Text::tr("Samsa could not list them: %1.").arg(completeness.reason), true});
+    else if (!completeness.isExact())
+        affected.append({Kind::Clients, Text::tr("Other groups"),
+                         Text::tr("There may be more, because %1.").arg(completeness.reason), true});
+    else if (affected.isEmpty())
+        affected.append(
+            {Kind::Clients, Text::tr("Groups"), Text::tr("No group reads %1.").arg(changes::someOf(readers.topics))});
+    return affected;
+}
+
+QString headlineOf(const QList<Prepared>& parts, const QString& cluster, const wire::AllGroups& groups) {
+    const auto readers = targetReaders(parts, groups);
+    const PlannedCount count = countOf(parts);
+    const bool isOne = count.messages == 1;
+    const QString topics = changes::someOf(readers.topics);
+    const QString what = (count.isExact ? (isOne ? Text::tr("%1 message") : Text::tr("%1 messages"))
+                                        : (isOne ? Text::tr("At most %1 message") : Text::tr("At most %1 messages")))
+                             .arg(format::count(count.messages));
+    if (!readers.isAgain)
+        return Text::tr("%1 will be sent to %2 on %3.").arg(what, topics, cluster);
+    if (readers.others.isEmpty())
+        return Text::tr("%1 will be sent to %2 again.").arg(what, topics);
+    const auto named = readers.others.keys();
+    return (isOne ? Text::tr("%1 will be sent to %2 again, and %3 will get it a second time.")
+                  : Text::tr("%1 will be sent to %2 again, and %3 will get them a second time."))
+        .arg(what, topics, named.size() == 2 ? Text::tr("%1 and %2").arg(named[0], named[1]) : changes::someOf(named));
+}
+
+} // namespace models::replay
