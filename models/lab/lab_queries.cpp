@@ -191,7 +191,7 @@ Result<Answer> queryCheckup(const Arguments& arguments, const Context& context) 
             evidence.append(row);
         }
     }
-    auto answer = labAnswer(result, {labSection(u"findings"_s, LabText::tr("Findings"), result[u"findings"],
+    auto answer = labAnswer(result, {labSection(u"findings"_s, LabText::tr("Check-up"), result[u"findings"],
                                                 {{"level", LabText::tr("Level")},
                                                  {"rule", LabText::tr("Rule")},
                                                  {"title", LabText::tr("Finding")},

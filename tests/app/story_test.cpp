@@ -219,7 +219,7 @@ private slots:
         EXPECT(u"the duplicate is found"_s, sight.says(u"the check-up caught it"_s), 60'000);
         tabTo(u"See the duplicate"_s);
         m_desktop->key(u"Return"_s);
-        EXPECT(u"its evidence is shown"_s, sight.chosen(u"Findings"_s) == u"Error" && sight.count(u"Evidence"_s) == 1);
+        EXPECT(u"its evidence is shown"_s, sight.chosen(u"Check-up"_s) == u"Error" && sight.count(u"Evidence"_s) == 1);
         m_desktop->key(u"Return"_s);
         EXPECT(u"both copies are listed"_s,
                sight.place().contains(u"messages/orders"_s) &&

@@ -42,11 +42,11 @@ CheckupPage::CheckupPage(const QString& kind, shell::PageContext& context, LabTo
         card->body()->addLayout(words);
     };
 
-    m_list = makePanel(tr("Findings"), content());
+    m_list = makePanel(tr("Check-up"), content());
     m_gaps = new SpanLabel(m_list);
     addWords(m_list, {m_gaps}, 0);
     m_table = new widgets::TableView(m_list);
-    m_table->setAccessibleName(tr("Findings"));
+    m_table->setAccessibleName(tr("Check-up"));
     m_table->setSource(m_model);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setInitialWidths({{u"level"_s, 110}, {u"client"_s, 160}, {u"rule"_s, 170}}, u"title"_s);
@@ -177,7 +177,7 @@ void CheckupPage::allowLinks() {
 
 shell::PageHeader CheckupPage::header() const {
     if (m_allClients == nullptr)
-        return {tr("Experiments")};
+        return {tr("Lab")};
     auto header = clientHeader();
     header.actions = header.quiet = {m_allClients};
     return header;

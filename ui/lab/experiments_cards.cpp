@@ -224,7 +224,7 @@ void ExperimentsPage::showFindings() {
     if (problems > kFindingsShown)
         rows.append({.key = u" more"_s,
                      .title = aside(tr("%1 more").arg(problems - kFindingsShown)),
-                     .buttons = {{tr("Show all"), tr("Show all findings"),
+                     .buttons = {{tr("Show all"), tr("Show the whole check-up"),
                                   [this] { context().go(placeOf(u"checkup"_s)); }, true}}});
     if (rows.isEmpty())
         rows.append(placeholder(Part::Checkup,

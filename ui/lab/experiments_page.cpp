@@ -154,7 +154,7 @@ QList<shell::Pill> ExperimentsPage::statePills() const {
 }
 
 shell::PageHeader ExperimentsPage::header() const {
-    shell::PageHeader header{tr("Experiments")};
+    shell::PageHeader header{tr("Lab")};
     if (refusal().isEmpty())
         header.pills += statePills();
     header.actions = {m_chaos, m_healAll, m_add};

@@ -6,6 +6,7 @@
 #include "ui/lab/wording.h"
 #include "ui/shell/pieces.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/command_box.h"
 #include "ui/widgets/flow_layout.h"
 #include "ui/widgets/label.h"
@@ -88,8 +89,7 @@ std::pair<QString, QString> captionOf(const QString& id) {
         {u"--for"_s, {FaultDialog::tr("Ends after"), FaultDialog::tr("healing")}},
         {u"--one-way"_s, {FaultDialog::tr("One way only"), {}}},
         {u"--after"_s, {FaultDialog::tr("After the request took effect"), {}}},
-        {u"--unrealistic"_s, {FaultDialog::tr("Even if Kafka would not"), {}}},
-        {u"--like-kafka"_s, {FaultDialog::tr("Like Kafka"), {}}}};
+        {u"--unrealistic"_s, {FaultDialog::tr("Even if Kafka would not"), {}}}};
     return captions.value(id, {id, {}});
 }
 
@@ -152,7 +152,6 @@ FaultDialog::FaultDialog(LabTools tools, QList<int> brokers, FaultTarget target,
     , m_verb(new QComboBox(this))
     , m_help(new SpanLabel(this))
     , m_sentence(new SpanLabel(this)) {
-    setPanelSize({736, 624});
     body()->setSpacing(10);
     m_verb->setAccessibleName(tr("Fault"));
     m_verbs.removeIf([](const auto& each) { return each.name == u"crash"; }); // Only tests have services.
@@ -175,11 +174,19 @@ FaultDialog::FaultDialog(LabTools tools, QList<int> brokers, FaultTarget target,
             what.append(id);
     addSection({}, what);
     addSection(tr("Only for"), who);
-    addSection(tr("When"), when + QStringList{u"--like-kafka"_s});
+    addSection(tr("When"), when);
+    m_more = widgets::localAction(this, {}, [this] {
+        m_showsAll = !m_showsAll;
+        showFields();
+    });
+    m_moreButton = (new widgets::Button(m_more, theme::ButtonKind::Normal, this))->small();
+    body()->addWidget(m_moreButton, 0, Qt::AlignLeft);
+    addLikeKafka();
     body()->addStretch(1);
     body()->addWidget(widgets::hairline(this));
     body()->addWidget(m_sentence);
     m_command = new widgets::CommandBox({}, this);
+    m_command->setMinimumWidth(theme::scaled(this, 4 * (kFieldWidth + theme::kGap))); // Four fields fit in a row.
     body()->addWidget(m_command);
 
     const bool isClient = !m_target.client.isEmpty() || m_target.pid > 0;
@@ -206,6 +213,24 @@ void FaultDialog::addSection(const QString& title, const QStringList& ids) {
     }
     body()->addWidget(section);
     m_sections.append(section);
+}
+
+void FaultDialog::addLikeKafka() {
+    const QString explanation = tr("Samsa recovers faster than Apache Kafka, which can hide a client's mistake. With "
+                                   "this, it is as slow and as strict as Kafka while the fault lasts.");
+    auto* cell = new QWidget(this);
+    auto* flag = new QCheckBox(tr("Like Kafka"), cell);
+    flag->setAccessibleDescription(explanation);
+    auto* words = new widgets::PlainLabel(explanation, cell, theme::Face::Small, theme::Ink::Secondary);
+    words->setWordWrap(true);
+    auto* row = new QHBoxLayout(cell);
+    row->setContentsMargins({});
+    row->setSpacing(12);
+    row->addWidget(flag);
+    row->addWidget(words, 1);
+    body()->addWidget(cell);
+    connect(flag, &QCheckBox::toggled, this, &FaultDialog::check);
+    m_fields.append({u"--like-kafka"_s, cell, nullptr, flag});
 }
 
 FaultDialog::Field FaultDialog::makeField(const QString& id, QWidget* section) {
@@ -257,6 +282,14 @@ bool FaultDialog::offers(const QString& id) const {
     if (id == u"duration" && verb().name == u"disk")
         return valueOf(u"disk"_s) == u"slow";
     return id.startsWith(u"--") ? verb().options.contains(id.sliced(2)) : formOf(verb().name).arguments.contains(id);
+}
+
+/// A field with a value counts, so that nothing hidden becomes a part of the fault.
+bool FaultDialog::needs(const Field& field) const {
+    static const QStringList usual{u"--for"_s, u"--to"_s, u"--like-kafka"_s};
+    return !field.id.startsWith(u"--") || usual.contains(field.id) ||
+           (field.id == u"--client" && !offers(u"brokers"_s)) || field.cell->isAncestorOf(focusWidget()) ||
+           (field.flag != nullptr ? field.flag->isChecked() : !valueOf(field.id).isEmpty());
 }
 
 QString FaultDialog::suggestionFor(const QString& id) const {
@@ -345,8 +378,13 @@ void FaultDialog::chooseVerb() {
 }
 
 void FaultDialog::showFields() {
-    for (const auto& field : std::as_const(m_fields))
-        field.cell->setVisible(offers(field.id));
+    bool hasMore = false;
+    for (const auto& field : std::as_const(m_fields)) {
+        field.cell->setVisible(offers(field.id) && (m_showsAll || needs(field)));
+        hasMore = hasMore || (offers(field.id) && !needs(field));
+    }
+    m_more->setText(m_showsAll ? tr("Fewer options") : tr("More options"));
+    m_moreButton->setVisible(hasMore);
     for (auto* section : std::as_const(m_sections))
         section->setVisible(std::ranges::any_of(m_fields, [section](const Field& field) {
             return field.cell->parentWidget() == section && !field.cell->isHidden();

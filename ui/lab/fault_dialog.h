@@ -1,6 +1,6 @@
 #pragma once
-// The form for a new fault. It has the fields of the chosen verb, and shows what the lab makes of them while they are
-// typed.
+// The form for a new fault. It has the fields that the chosen verb needs, and shows what the lab makes of them while
+// they are typed. More options shows the others.
 
 #include "ui/lab/lab_form.h"
 #include "ui/lab/lab_page.h"
@@ -32,12 +32,14 @@ private:
         QCheckBox* flag;
     };
     void addSection(const QString& title, const QStringList& ids);
+    void addLikeKafka();
     Field makeField(const QString& id, QWidget* section);
     [[nodiscard]] const models::lab::Verb& verb() const;
     [[nodiscard]] QString valueOf(const QString& id) const;
     [[nodiscard]] QString suggestionFor(const QString& id) const;
     [[nodiscard]] QStringList completionsFor(const QString& id) const;
     [[nodiscard]] bool offers(const QString& id) const;
+    [[nodiscard]] bool needs(const Field& field) const;
     void chooseVerb();
     void showFields();
     void check();
@@ -51,6 +53,9 @@ private:
     SpanLabel* m_help;
     QList<Field> m_fields;
     QList<QWidget*> m_sections;
+    QAction* m_more = nullptr;
+    QWidget* m_moreButton = nullptr;
+    bool m_showsAll = false;
     QSet<QString> m_edited; ///< These fields keep their text when the verb changes.
     SpanLabel* m_sentence;
     widgets::CommandBox* m_command;

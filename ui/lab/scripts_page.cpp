@@ -321,7 +321,7 @@ void ScriptsPage::showContent() {
 }
 
 shell::PageHeader ScriptsPage::header() const {
-    shell::PageHeader header{tr("Experiments")};
+    shell::PageHeader header{tr("Lab")};
     header.actions = {m_chaos, m_stop, m_run};
     header.quiet = {m_chaos};
     header.primary = m_run;

@@ -75,7 +75,7 @@ QString Wording::gapsOf(const models::lab::Checkup& checkup) {
     if (checkup.dropped > 0)
         sentences << tr("%Ln observation(s) dropped.", nullptr, widgets::many(checkup.dropped));
     if (!sentences.isEmpty())
-        sentences << tr("Findings may be missing.");
+        sentences << tr("The check-up may have missed something.");
     return sentences.join(u' ');
 }
 

@@ -245,6 +245,21 @@ private slots:
         QCOMPARE(m_window->findChild<FaultDialog*>()->words().join(u' '),
                  u"lose-response Produce --client checkout --times 1"_s);
         QVERIFY(says(u"There is no such request"_s));
+
+        auto* dialog = m_window->findChild<FaultDialog*>();
+        const auto inputs = [dialog] {
+            QStringList names;
+            for (const auto* line : dialog->findChildren<QLineEdit*>())
+                if (line->isVisible() && !line->isReadOnly())
+                    names.append(line->accessibleName());
+            return names.join(u", ");
+        };
+        QCOMPARE(inputs(), u"Request, Client ID, Ends after, Number of hits"_s);
+        QVERIFY(says(u"as strict as Kafka"_s));
+        for (auto* button : dialog->findChildren<QAbstractButton*>())
+            if (button->text() == u"More options")
+                button->click();
+        QVERIFY2(inputs().contains(u"Process") && inputs().contains(u"Chance"), qPrintable(inputs()));
     }
 
     void theGuideTakesASnapshotBeforeItLosesAResponse() {
@@ -282,7 +297,7 @@ private slots:
         press(u"Show the client's traffic"_s);
         QCOMPARE(m_context->went.name, u"checkout"_s);
         m_page->open({u"local:dev"_s, u"checkup"_s, u"app1"_s, {}});
-        QCOMPARE(named<TableView>(u"Findings"_s)->shownCount(), 1);
+        QCOMPARE(named<TableView>(u"Check-up"_s)->shownCount(), 1);
     }
 
     void aScriptIsOpenedCheckedAndRun() {
