@@ -101,6 +101,17 @@ SettingTransition transitionOf(operations::Context& context, const AlterConfig& 
     return transition;
 }
 
+QString policySentence(const std::optional<QString>& policy) {
+    if (!policy)
+        return Text::tr("The brokers' default will decide which messages are kept.");
+    const bool deletes = policy->contains(u"delete");
+    if (policy->contains(u"compact"))
+        return deletes ? Text::tr("Kafka will keep the latest message of each key, until retention deletes it.")
+                       : Text::tr("Kafka will keep the latest message of each key, however old it is.");
+    return deletes ? Text::tr("Kafka will delete messages by age or size, and compaction will be off.")
+                   : Text::tr("Kafka will neither delete nor compact messages.");
+}
+
 /// Adds what follows from one setting. cleanup_effects.h counts the messages that are removed.
 void describeConsequence(const SettingTransition& setting, operations::Plan& plan) {
     bool hadNumber = false;
@@ -113,8 +124,7 @@ void describeConsequence(const SettingTransition& setting, operations::Plan& pla
         plan.safety = std::max(plan.safety, operations::Safety::Disruptive);
     };
     if (setting.name == u"cleanup.policy")
-        disrupts(Text::tr("This changes what is kept: compaction keeps only the newest message per key, and deletion "
-                          "removes messages by age and size."));
+        disrupts(policySentence(setting.after));
     else if (setting.name == u"min.insync.replicas" && hadNumber && hasNumber && after > before)
         disrupts(Text::tr("Producers with acks=all fail while fewer than %1 replicas are in sync.").arg(after));
     else if (setting.name == u"delete.retention.ms" && shorter)
@@ -135,24 +145,21 @@ QString nounOf(ResourceKind kind) {
     return kind == ResourceKind::Broker ? u"broker"_s : kind == ResourceKind::Group ? u"group"_s : u"topic"_s;
 }
 
-QString kafkaConfigsCommand(const AlterConfig& change, const operations::Context& context) {
-    QStringList set;
-    QStringList reset;
-    for (const auto& setting : change.changes) {
-        const QString value = setsSecret(change, setting) ? maskedValue() : setting.value;
-        if (setting.op == ConfigChange::Op::Reset)
-            reset.append(setting.name);
-        else // The tool takes a list in square brackets.
-            set.append((value.contains(u',') ? u"%1=[%2]"_s : u"%1=%2"_s).arg(setting.name, value));
-    }
-    QStringList words{u"--alter"_s, u"--entity-type"_s, nounOf(change.resource.kind) + u's'};
-    words += client::isAllBrokers(change.resource) ? QStringList{u"--entity-default"_s}
-                                                   : QStringList{u"--entity-name"_s, change.resource.name};
-    if (!set.isEmpty())
-        words << u"--add-config"_s << set.join(u',');
-    if (!reset.isEmpty())
-        words << u"--delete-config"_s << reset.join(u',');
-    return context.kafkaCommand("kafka-configs.sh", operations::shellLine(words));
+/// A loss comes first. Without one, the sentence about the new policy does, or else what is set.
+QString headlineOf(const operations::Plan& plan, const QList<SettingTransition>& settings) {
+    if (!plan.losses.isEmpty())
+        return plan.losses.first();
+    if (const auto policy = std::ranges::find(settings, u"cleanup.policy"_s, &SettingTransition::name);
+        policy != settings.end())
+        return policySentence(policy->after);
+    if (settings.size() != 1)
+        return Text::tr("%n setting(s) of %1 will change.", nullptr, static_cast<int>(settings.size()))
+            .arg(plan.target);
+    const auto& only = settings.first();
+    return only.isSecret || only.after.value_or(QString()).isEmpty()
+               ? Text::tr("The setting %1 of %2 will change.").arg(only.name, plan.target)
+               : Text::tr("The setting %1 of %2 will be %3.")
+                     .arg(only.name, plan.target, settingShown(only.name, *only.after));
 }
 
 Result<QList<client::ConfigResource>> resourcesIn(const operations::Arguments& arguments, ResourceKind kind) {
@@ -272,6 +279,26 @@ void declareSetAndUnset(operations::Registry& registry, const ConfigCommands& co
 
 } // namespace
 
+QString kafkaConfigsCommand(const AlterConfig& change, const operations::Context& context) {
+    QStringList set;
+    QStringList reset;
+    for (const auto& setting : change.changes) {
+        const QString value = setsSecret(change, setting) ? maskedValue() : setting.value;
+        if (setting.op == ConfigChange::Op::Reset)
+            reset.append(setting.name);
+        else // The tool takes a list in square brackets.
+            set.append((value.contains(u',') ? u"%1=[%2]"_s : u"%1=%2"_s).arg(setting.name, value));
+    }
+    QStringList words{u"--alter"_s, u"--entity-type"_s, nounOf(change.resource.kind) + u's'};
+    words += client::isAllBrokers(change.resource) ? QStringList{u"--entity-default"_s}
+                                                   : QStringList{u"--entity-name"_s, change.resource.name};
+    if (!set.isEmpty())
+        words << u"--add-config"_s << set.join(u',');
+    if (!reset.isEmpty())
+        words << u"--delete-config"_s << reset.join(u',');
+    return context.kafkaCommand("kafka-configs.sh", operations::shellLine(words));
+}
+
 operations::ChangeType AlterConfig::type() {
     return {{{u"AlterConfig"_s, Text::tr("Change settings")}}, {.kafka = true}};
 }
@@ -343,6 +370,7 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
         const auto topic = TRY(findTopic(context, resource.name, what));
         plan.assumptions.append(changes::assumeSameTopic(topic));
         plan.titleOfMany = [](int count) { return Text::tr("Change settings of %n topic(s)", nullptr, count); };
+        plan.result = {.page = u"topic-settings"_s, .name = resource.name, .text = Text::tr("Open settings")};
     }
     const auto entries = TRY(changes::settingsOf(context, resource));
     plan.title = Text::tr("Change settings of %1").arg(target);
@@ -369,6 +397,7 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
     }
     AlterConfig undo{resource, {}};
     bool undoable = true;
+    QList<SettingTransition> transitions;
     QStringList facts = [this] {
         const language::InEnglish english; // The fingerprint is stored, and compared when the change is undone.
         return QStringList{u"config"_s, resourceText(resource)};
@@ -384,6 +413,7 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
         if (setting.op != ConfigChange::Op::Set && setting.op != ConfigChange::Op::Reset)
             return fail(ErrorCode::Unsupported, what, Text::tr("give the whole value of %1").arg(setting.name));
         const auto transition = transitionOf(context, *this, setting, *entry);
+        transitions.append(transition);
         plan.lines.append(transition.line());
         describeConsequence(transition, plan);
         facts.append(setting.name + u'=' + entry->value.value_or(QString()) + (transition.wasSet ? QString() : u"*"_s));
@@ -410,6 +440,7 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
         describeTiers(before, after, plan);
         TRY(provider.describe(providers::Area::Topics, plan));
     }
+    plan.headline = headlineOf(plan, transitions);
     plan.expectation = operations::fingerprint(facts);
     plan.change = decided;
     return plan;

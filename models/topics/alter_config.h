@@ -14,4 +14,7 @@ struct AlterConfig {
     SAMSA_CHANGE(AlterConfig);
 };
 
+/// The same change as a call of kafka-configs.sh.
+QString kafkaConfigsCommand(const AlterConfig& change, const operations::Context& context);
+
 } // namespace models::topics

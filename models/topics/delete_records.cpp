@@ -2,9 +2,12 @@
 
 #include "models/base/format.h"
 #include "models/base/moment.h"
+#include "models/changes/affected.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
+#include "models/providers/provider_admin.h"
+#include "models/topics/purge_settings.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
@@ -136,9 +139,14 @@ Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const
     startLookingForReaders(context);
     if (state.internal)
         return fail(ErrorCode::Refused, what, Text::tr("Kafka keeps its own state in this topic"));
-    if (topicSetting(context, topic, u"cleanup.policy"_s) == u"compact"_s)
+    const PurgeSettings settings(context, topic);
+    // A provider's API may not let retention be unlimited, so more could be deleted than was asked for.
+    if (auto& provider = providers::providerOf(context);
+        settings.mustChange() && TRY(provider.manages(providers::Area::Topics)))
         return fail(ErrorCode::Refused, what,
-                    Text::tr("Kafka only purges topics whose cleanup.policy includes delete"));
+                    Text::tr("Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot change "
+                             "that safely for a moment on %1")
+                        .arg(provider.name()));
     const auto contents = contentsOf(context, state);
     auto decided = TRY(requestedCuts(*this, contents, what, context));
 
@@ -162,14 +170,23 @@ Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const
     plan.action = Text::tr("Delete messages");
     plan.doneText = Text::tr("Purged %1").arg(topic);
     plan.target = plan.subject = topic;
-    if (deleted == 0)
+    plan.result = changes::topicLink(topic);
+    if (deleted == 0) {
         plan.consequences.append(Text::tr("There are no messages to delete."));
-    else
+    } else {
         plan.losses.append(deletionSentence(deleted));
+        plan.lossesWithCopy.append(deleted == 1 ? Text::tr("1 message will be deleted.")
+                                                : Text::tr("Up to %1 will be deleted.").arg(messagesText(deleted)));
+    }
+    plan.headline = deleted == 0 ? plan.consequences.first() : plan.losses.first();
+    plan.headlineOfMany = [](int count) {
+        return Text::tr("Messages of %n topic(s) will be permanently deleted.", nullptr, count);
+    };
     if (beforeMs)
         plan.consequences.append(
             Text::tr("Keeps everything from the first message at or after %1.").arg(format::dateTime(*beforeMs)));
     plan.assumptions.append(changes::assumeSameTopic(state));
+    plan.assumptions.append(settings.assumption());
     warnOfReaders(context, topic, plan);
     warnOfRegistryTopic(topic, plan);
     plan.safety = operations::Safety::Destructive;
@@ -177,15 +194,25 @@ Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const
     // Retention may move the first offsets meanwhile, which only means that less is deleted.
     plan.expectation = operations::fingerprint({u"records"_s, topic, state.topicId});
     plan.command = deleteRecordsCommand(decided, context);
+    if (settings.mustChange() && deleted > 0)
+        settings.describe(context, plan);
     return plan;
 }
 
 Result<QString> DeleteRecords::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     auto* admin = TRY(context.backend<wire::AdminClient>());
-    const auto answers = TRY(admin->deleteRecords(approved, cuts));
-    for (const auto& answer : answers)
-        if (answer.error)
-            return std::unexpected(*answer.error);
+    const auto purge = [&]() -> Result<void> {
+        const auto answers = TRY(admin->deleteRecords(approved, cuts));
+        for (const auto& answer : answers)
+            if (answer.error)
+                return std::unexpected(*answer.error);
+        return {};
+    };
+    const PurgeSettings settings(context, topic);
+    if (!settings.mustChange())
+        TRY(purge());
+    else if (!TRY(verify({}, context)).seen) // Otherwise there is nothing to delete.
+        TRY(settings.around(approved, context, purge));
     return QString();
 }
 
@@ -213,7 +240,8 @@ void declareDeleteRecords(operations::Registry& registry) {
         {.id = u"topic purge"_s,
          .title = Text::tr("Delete the messages of topics"),
          .description = Text::tr("Without options, it deletes all messages. Settings, committed offsets and messages "
-                                 "that arrive after the plan was made are kept."),
+                                 "that arrive after the plan was made are kept. A topic that is only compacted gets "
+                                 "another policy during the purge, without retention limits."),
          .parameters = {topicParameter(Text::tr("The topics to purge."), true),
                         {.name = u"before"_s,
                          .help = Text::tr(
