@@ -1,4 +1,5 @@
 samsa_qt_library(models_compaction
   OPERATIONS describe_compaction.cpp
-  SOURCES survey_estimator.cpp compaction_settings.cpp compaction_analysis.cpp forecast.cpp forecast_table_model.cpp key_versions.cpp local_logs.cpp partition_survey.cpp topic_survey.cpp
+  SOURCES survey_estimator.cpp cleanup_preview.cpp compaction_settings.cpp compaction_analysis.cpp forecast.cpp key_history.cpp
+    key_versions.cpp local_logs.cpp partition_survey.cpp topic_survey.cpp
   LINKS models_base models_client models_topics models_wire Qt6::Core)

@@ -20,7 +20,7 @@ void CompactionAnalysis::clear() {
     ++m_measuring;
     ++m_asked;
     m_survey.reset();
-    m_forecast = m_asItIs = {};
+    m_preview = {};
     m_state = State::Idle;
     emit stateChanged();
     emit forecastChanged();
@@ -32,7 +32,7 @@ void CompactionAnalysis::measure(const client::ClientConfig& config, const QStri
     const quint64 number = ++m_measuring;
     m_state = State::Measuring;
     m_job = m_jobs->start<TopicSurvey>(
-        tr("Measure %1").arg(topic),
+        tr("Read the keys of %1").arg(topic),
         [config, topic, options](JobControl& control) { return surveyTopic(config, topic, options, control); }, this,
         [this, number](Result<TopicSurvey> outcome) {
             if (number != m_measuring)
@@ -79,25 +79,25 @@ void CompactionAnalysis::ask(const CompactionSettings& inForce, const Compaction
 }
 
 void CompactionAnalysis::updateEstimate() {
+    if (!m_survey) {
+        m_preview = previewCleanup(nullptr, m_inForce, m_wanted, 0);
+        emit forecastChanged();
+    }
     if (!m_survey || m_estimating)
         return;
     m_estimating = true;
     task::run(
         this,
         [survey = m_survey, inForce = m_inForce, wanted = m_wanted] {
-            const qint64 now = QDateTime::currentMSecsSinceEpoch();
-            const auto asWanted = models::compaction::forecast(survey->partitions, inForce, wanted, now);
-            return std::pair(asWanted, inForce == wanted
-                                           ? asWanted
-                                           : models::compaction::forecast(survey->partitions, inForce, inForce, now));
+            return previewCleanup(survey.get(), inForce, wanted, QDateTime::currentMSecsSinceEpoch());
         },
-        [this, number = m_asked](const std::pair<TopicForecast, TopicForecast>& forecasts) {
+        [this, number = m_asked](const CleanupPreview& preview) {
             m_estimating = false;
             if (number != m_asked) { // The question has changed meanwhile.
                 updateEstimate();
                 return;
             }
-            std::tie(m_forecast, m_asItIs) = forecasts;
+            m_preview = preview;
             emit forecastChanged();
         });
 }

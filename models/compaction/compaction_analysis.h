@@ -2,8 +2,7 @@
 // One topic under study: measured once, asked again and again under other settings. Interface thread; reading and
 // reckoning happen elsewhere.
 
-#include "models/compaction/forecast.h"
-#include "models/compaction/topic_survey.h"
+#include "models/compaction/cleanup_preview.h"
 
 #include <QObject>
 #include <QPointer>
@@ -35,8 +34,8 @@ public:
 
     /// Answers by forecastChanged(), soon. A later question replaces an earlier one.
     void ask(const CompactionSettings& inForce, const CompactionSettings& wanted);
-    [[nodiscard]] const TopicForecast& forecast() const { return m_forecast; } ///< as wanted
-    [[nodiscard]] const TopicForecast& asItIs() const { return m_asItIs; }     ///< as in force
+    /// Until there is a survey, it says only what the settings mean.
+    [[nodiscard]] const CleanupPreview& preview() const { return m_preview; }
 
 signals:
     void stateChanged();
@@ -54,7 +53,7 @@ private:
     Error m_error;
     std::shared_ptr<const TopicSurvey> m_survey;
     CompactionSettings m_inForce, m_wanted;
-    TopicForecast m_forecast, m_asItIs;
+    CleanupPreview m_preview;
 };
 
 } // namespace models::compaction

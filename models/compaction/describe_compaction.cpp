@@ -1,7 +1,6 @@
-// `topic compaction`: what the Compaction page shows.
+// `topic compaction`: what compaction and retention remove from each partition.
 
 #include "models/changes/cluster_reads.h"
-#include "models/compaction/forecast_table_model.h"
 #include "models/compaction/survey_estimator.h"
 #include "models/topics/setting_arguments.h"
 #include "models/topics/topic_plans.h"
@@ -18,31 +17,43 @@ struct QueryText {
     Q_DECLARE_TR_FUNCTIONS(Compaction)
 };
 
-operations::Section forecastSection(const TopicSurvey& survey, const TopicForecast& picture) {
-    PlainTable table{{{u"partition"_s, QueryText::tr("Partition"), true},
-                      {u"messages"_s, QueryText::tr("Messages"), true},
-                      {u"keys"_s, QueryText::tr("Keys"), true},
-                      {u"tombstones"_s, QueryText::tr("Tombstones"), true},
-                      {u"bytes"_s, QueryText::tr("Size"), true},
-                      {u"removableMessages"_s, QueryText::tr("Removable now"), true},
-                      {u"removableBytes"_s, QueryText::tr("Freed now"), true},
-                      {u"compactedMessages"_s, QueryText::tr("Compacted in the end"), true},
-                      {u"compactedBytes"_s, QueryText::tr("Freed in the end"), true},
-                      {u"nextCleanupMs"_s, QueryText::tr("Next cleanup"), true}}};
-    for (qsizetype i = 0; i < picture.partitions.size(); ++i) {
+/// The columns that are not shown mix compaction and retention. They are in the JSON because scripts may read them.
+operations::Section forecastSection(const TopicSurvey& survey, const CompactionSettings& inForce,
+                                    const CompactionSettings& wanted) {
+    const auto mixed = forecast(survey.partitions, inForce, wanted, survey.takenMs).partitions;
+    const auto compaction = compactionForecast(survey.partitions, inForce, wanted, survey.takenMs).partitions;
+    const auto retention = retentionForecast(survey.partitions, inForce, wanted, survey.takenMs).partitions;
+    const auto column = [](const QString& id, const QString& title, bool isShown = true) {
+        return Column{id, title, true, {}, isShown};
+    };
+    PlainTable table{{column(u"partition"_s, QueryText::tr("Partition")),
+                      column(u"messages"_s, QueryText::tr("Messages")), column(u"keys"_s, QueryText::tr("Keys")),
+                      column(u"tombstones"_s, QueryText::tr("Tombstones")), column(u"bytes"_s, QueryText::tr("Size")),
+                      column(u"compactableMessages"_s, QueryText::tr("Compactable now"), wanted.compacts),
+                      column(u"compactedMessages"_s, QueryText::tr("Compacted in the end"), wanted.compacts),
+                      column(u"compactedBytes"_s, QueryText::tr("Freed by compaction"), wanted.compacts),
+                      column(u"nextCompactionMs"_s, QueryText::tr("Next compaction"), wanted.compacts),
+                      column(u"beyondRetentionMessages"_s, QueryText::tr("Beyond retention"), wanted.deletes),
+                      column(u"beyondRetentionBytes"_s, QueryText::tr("Freed by retention"), wanted.deletes),
+                      column(u"nextDeletionMs"_s, QueryText::tr("Next deletion"), wanted.deletes),
+                      column(u"removableMessages"_s, QueryText::tr("Removable now"), false),
+                      column(u"removableBytes"_s, QueryText::tr("Freed now"), false),
+                      column(u"nextCleanupMs"_s, QueryText::tr("Next cleanup"), false)}};
+    const auto whenCell = [](const PartitionForecast& one) {
+        return PlainCell{whenText(one.when, one.inMs), static_cast<double>(one.inMs)};
+    };
+    for (qsizetype i = 0; i < survey.partitions.size(); ++i) {
         const auto& read = survey.partitions[i];
-        const auto& one = picture.partitions[i];
-        table.rows.append({QString::number(one.partition),
-                           {idCell(one.partition),
-                            countCell(read.records),
-                            countCell(std::llround(read.keys)),
-                            countCell(read.tombstones),
-                            bytesCell(std::llround(read.bytes)),
-                            countCell(std::llround(one.removableRecords)),
-                            bytesCell(std::llround(one.removableBytes)),
-                            countCell(std::llround(one.eventualRecords)),
-                            bytesCell(std::llround(one.eventualBytes)),
-                            {whenText(one.when, one.inMs), static_cast<double>(one.inMs)}}});
+        table.rows.append({QString::number(read.partition),
+                           {idCell(read.partition), countCell(read.records), countCell(std::llround(read.keys)),
+                            countCell(read.tombstones), bytesCell(std::llround(read.bytes)),
+                            countCell(std::llround(compaction[i].removableRecords)),
+                            countCell(std::llround(compaction[i].eventualRecords)),
+                            bytesCell(std::llround(compaction[i].eventualBytes)), whenCell(compaction[i]),
+                            countCell(std::llround(retention[i].removableRecords)),
+                            bytesCell(std::llround(retention[i].removableBytes)), whenCell(retention[i]),
+                            countCell(std::llround(mixed[i].removableRecords)),
+                            bytesCell(std::llround(mixed[i].removableBytes)), whenCell(mixed[i])}});
     }
     return {.id = u"partitions"_s,
             .title = QueryText::tr("What cleanup removes"),
@@ -74,11 +85,13 @@ Result<operations::Answer> describeCompaction(const operations::Arguments& argum
 
     auto* estimator = TRY(context.backend<SurveyEstimator>());
     const auto survey = TRY(estimator->survey(topic, 0));
-    const auto picture = forecast(survey.partitions, inForce, wanted, survey.takenMs);
-    operations::Answer answer{{forecastSection(survey, picture)}};
+    operations::Answer answer{{forecastSection(survey, inForce, wanted)}};
     if (!wanted.compacts)
-        answer.notes.append(QueryText::tr(
-            "The topic is not compacted. Add --set cleanup.policy=compact to see what that would remove."));
+        answer.notes.append(
+            QueryText::tr("Compaction is off. Add --set cleanup.policy=compact to see what it would remove."));
+    else if (wanted.deletes)
+        answer.notes.append(QueryText::tr("Compaction and retention are counted separately, so a message may be in "
+                                          "both figures."));
     if (wanted != inForce) {
         const auto sentences = compareCompaction(survey, inForce, wanted, survey.takenMs);
         answer.notes += sentences.losses + sentences.consequences + sentences.warnings;
@@ -86,7 +99,7 @@ Result<operations::Answer> describeCompaction(const operations::Arguments& argum
     }
     answer.notes.append(QueryText::tr("Kafka does not report segment boundaries or how far the cleaner got, so both "
                                       "are estimated. Times assume the current write rate."));
-    if (picture.sampled)
+    if (std::ranges::any_of(survey.partitions, [](const PartitionSurvey& each) { return each.weight > 1; }))
         answer.notes.append(
             QueryText::tr("There are too many keys to hold in memory, so their number is estimated from a sample."));
     return answer;

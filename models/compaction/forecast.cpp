@@ -1,5 +1,8 @@
 #include "models/compaction/forecast.h"
 
+#include "models/base/format.h"
+
+#include <QCoreApplication>
 #include <algorithm>
 #include <cmath>
 
@@ -9,6 +12,17 @@ namespace {
 
 constexpr qint64 kYearMs = 365LL * 86'400'000;
 constexpr int kRollsMax = 400;
+
+struct WhenText {
+    Q_DECLARE_TR_FUNCTIONS(Compaction)
+};
+
+/// A forecast is not exact to the second, so longer times are rounded to minutes, hours or days.
+qint64 roughly(qint64 ms) {
+    constexpr qint64 kSecond = 1000, kMinute = 60'000, kHour = 3'600'000, kDay = 86'400'000;
+    const qint64 step = ms >= 3 * kDay ? kDay : ms >= 6 * kHour ? kHour : ms >= 3 * kMinute ? kMinute : kSecond;
+    return std::max(kSecond, (std::min(ms, kNoLimit - step) + step / 2) / step * step);
+}
 
 /// Of a sum over slices, the part below `offset`; the slice that it lies in counts by its share of offsets.
 template <class Number>
@@ -346,6 +360,37 @@ TopicForecast forecast(const QList<PartitionSurvey>& surveys, const CompactionSe
         all.partitions.append(one);
     }
     return all;
+}
+
+TopicForecast compactionForecast(const QList<PartitionSurvey>& surveys, const CompactionSettings& inForce,
+                                 CompactionSettings wanted, qint64 nowMs) {
+    wanted.deletes = false;
+    return forecast(surveys, inForce, wanted, nowMs);
+}
+
+TopicForecast retentionForecast(const QList<PartitionSurvey>& surveys, const CompactionSettings& inForce,
+                                CompactionSettings wanted, qint64 nowMs) {
+    wanted.segmentMs = wanted.rollMs();
+    wanted.compacts = false;
+    return forecast(surveys, inForce, wanted, nowMs);
+}
+
+QString whenText(When when, qint64 inMs) {
+    switch (when) {
+    case When::Now:
+        return WhenText::tr("now");
+    case When::ByRatio:
+    case When::ByLag:
+    case When::ByAge:
+        return WhenText::tr("in %1").arg(format::duration(roughly(inMs)));
+    case When::NotSoon:
+        return WhenText::tr("not within a year");
+    case When::NoWrites:
+        return WhenText::tr("after a write");
+    case When::Never:
+        return WhenText::tr("never");
+    }
+    return {};
 }
 
 } // namespace models::compaction

@@ -84,4 +84,14 @@ QList<Segment> segmentsOf(const PartitionSurvey& survey, const CompactionSetting
 PartitionForecast forecast(const PartitionSurvey& survey, const CompactionSettings& inForce, const CompactionSettings& wanted, qint64 nowMs);
 TopicForecast forecast(const QList<PartitionSurvey>& surveys, const CompactionSettings& inForce, const CompactionSettings& wanted, qint64 nowMs);
 
+/// forecast() takes whichever of compaction and retention removes more. People are shown these two, which keep them
+/// apart.
+TopicForecast compactionForecast(const QList<PartitionSurvey>& surveys, const CompactionSettings& inForce,
+                                 CompactionSettings wanted, qint64 nowMs);
+TopicForecast retentionForecast(const QList<PartitionSurvey>& surveys, const CompactionSettings& inForce,
+                                CompactionSettings wanted, qint64 nowMs);
+
+/// "now", "in 4 min", "not within a year", "after a write", "never".
+QString whenText(When when, qint64 inMs);
+
 } // namespace models::compaction

@@ -1,8 +1,6 @@
 #include "models/compaction/survey_estimator.h"
 
 #include "models/base/format.h"
-#include "models/compaction/forecast.h"
-#include "models/compaction/forecast_table_model.h"
 #include "models/topics/topic_plans.h"
 
 #include <QCoreApplication>
@@ -19,30 +17,31 @@ struct EstimateText {
 constexpr qint64 kReusedSurveyMs = 30'000;
 constexpr qint64 kReusedSurveyBytesMin = 1'000'000; ///< A smaller topic is simply read again.
 
-TopicForecast compactionForecast(const TopicSurvey& survey, const CompactionSettings& inForce,
-                                 CompactionSettings settings, qint64 nowMs) {
-    settings.deletes = false;
-    return forecast(survey.partitions, inForce, settings, nowMs);
+bool comesEarlier(qint64 firstMs, qint64 secondMs) {
+    return firstMs >= 0 && (secondMs < 0 || firstMs < secondMs);
 }
 
-/// "about 900 of 1,000 messages (1.2 MB)"
+bool removesEarlier(const TopicForecast& first, const TopicForecast& second) {
+    return first.removableRecords > second.removableRecords || comesEarlier(first.eventualInMs, second.eventualInMs) ||
+           comesEarlier(first.inMs, second.inMs);
+}
+
+} // namespace
+
 QString removedAmount(const TopicSurvey& survey, const TopicForecast& picture) {
-    qint64 records = 0;
-    for (const auto& partition : survey.partitions)
-        records += partition.records;
     const QString count = format::count(std::llround(picture.eventualRecords));
     const QString bytes = format::bytes(std::llround(picture.eventualBytes));
     return (survey.complete() ? EstimateText::tr("about %1 of %2 (%3)")
                               : EstimateText::tr("at least %1 of the first %2 (%3)"))
-        .arg(count, topics::messagesText(records), bytes);
+        .arg(count, topics::messagesText(survey.records()), bytes);
 }
 
-QStringList removalTimes(const TopicForecast& picture) {
+QStringList removalTimes(const TopicForecast& picture, const CompactionSettings& wanted) {
     double atOnce = 0;
     for (const auto& partition : picture.partitions)
         atOnce += partition.when == When::Now ? partition.removableRecords : 0;
     if (atOnce >= picture.eventualRecords)
-        return {EstimateText::tr("The log cleaner compacts the topic in its next rounds.")};
+        return {EstimateText::tr("The log cleaner starts on this in its next round, usually within a minute.")};
     QStringList sentences;
     if (atOnce >= 1)
         sentences.append(EstimateText::tr("The log cleaner removes about %1 in its next rounds.")
@@ -57,24 +56,15 @@ QStringList removalTimes(const TopicForecast& picture) {
         sentences.append(EstimateText::tr("Compaction finishes %1 at the earliest, once the active segments "
                                           "have rolled. Segments roll only while messages arrive.")
                              .arg(whenText(When::ByRatio, picture.eventualInMs)));
+    if (wanted.lagMaxMs == kNoLimit)
+        sentences.append(EstimateText::tr("Set max.compaction.lag.ms to limit that wait."));
     return sentences;
 }
 
-bool comesEarlier(qint64 firstMs, qint64 secondMs) {
-    return firstMs >= 0 && (secondMs < 0 || firstMs < secondMs);
-}
-
-bool removesEarlier(const TopicForecast& first, const TopicForecast& second) {
-    return first.removableRecords > second.removableRecords || comesEarlier(first.eventualInMs, second.eventualInMs) ||
-           comesEarlier(first.inMs, second.inMs);
-}
-
-} // namespace
-
 topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const CompactionSettings& inForce,
                                            const CompactionSettings& wanted, qint64 nowMs) {
-    const auto before = compactionForecast(survey, inForce, inForce, nowMs);
-    const auto after = compactionForecast(survey, inForce, wanted, nowMs);
+    const auto before = compactionForecast(survey.partitions, inForce, inForce, nowMs);
+    const auto after = compactionForecast(survey.partitions, inForce, wanted, nowMs);
     const bool complete = survey.complete();
     topics::CleanupSentences sentences;
     if (!wanted.compacts) {
@@ -107,16 +97,15 @@ topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const Comp
                 .arg(removedAmount(survey, after)));
     }
     if (!complete)
-        sentences.warnings.append(EstimateText::tr("The estimate covers only a part of the topic (%1). The Compaction "
-                                                   "page and samsa topic compaction read all of it.")
+        sentences.warnings.append(EstimateText::tr("The estimate covers only a part of the topic (%1). The topic's "
+                                                   "Settings page and samsa topic compaction can read all of it.")
                                       .arg(survey.problems.value(0)));
     else if (after.eventualRecords >= 1)
-        sentences.consequences += removalTimes(after);
-    qint64 keyless = 0;
-    for (const auto& partition : survey.partitions)
-        keyless += partition.keyless;
+        sentences.consequences += removalTimes(after, wanted);
+    const qint64 keyless = survey.keyless();
+    sentences.allHaveKeys = complete && keyless == 0;
     if (keyless > 0 && !inForce.compacts)
-        sentences.warnings.append(EstimateText::tr("The topic holds %1 without a key. A compacted topic rejects such "
+        sentences.warnings.append(EstimateText::tr("The topic holds %1 without a key. A compacted topic refuses such "
                                                    "messages, and the cleaner removes existing ones.")
                                       .arg(topics::messagesText(keyless)));
     return sentences;

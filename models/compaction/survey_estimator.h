@@ -1,7 +1,7 @@
 #pragma once
-// Says in sentences what new settings change about compaction, for plans and for the Compaction page.
+// Says in sentences what new settings change about compaction, for plans and for the preview.
 
-#include "models/compaction/compaction_settings.h"
+#include "models/compaction/forecast.h"
 #include "models/compaction/topic_survey.h"
 #include "models/topics/cleanup_effects.h"
 
@@ -9,6 +9,11 @@ namespace models::compaction {
 
 /// A plan reads no more of a topic than this. For a larger topic it gives a lower bound.
 inline constexpr qint64 kPlanBytesMax = 32'000'000;
+
+/// "about 900 of 1,000 messages (1.2 MB)"
+QString removedAmount(const TopicSurvey& survey, const TopicForecast& picture);
+/// Sentences about when compaction removes them, and what it waits for.
+QStringList removalTimes(const TopicForecast& picture, const CompactionSettings& wanted);
 
 /// Compares what the two settings remove by compaction once the segments have rolled. Retention is not included.
 topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const CompactionSettings& inForce,

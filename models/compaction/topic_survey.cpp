@@ -18,17 +18,23 @@ namespace {
 
 using namespace std::chrono_literals;
 constexpr int kProblemsMax = 20;
+constexpr std::size_t kExampleKeysMax = 128;
+constexpr qsizetype kExamplePartitionsMax = 8;
 
 class Gather : public wire::ScanSink {
 public:
     std::map<int, PartitionGatherer> partitions; ///< made before the scan; one thread at a time at each
+    std::map<int, KeyHistoryGatherer> examples;  ///< Likewise.
     std::atomic<qint64> records{0};
+    std::atomic<bool> sawMarker{false};
 
     Result<void> take(int, const wire::ScanBatch& batch) override {
         const auto found = partitions.find(batch.partition);
         if (found == partitions.end())
             return {};
         records.fetch_add(batch.recordCount, std::memory_order_relaxed);
+        if (const auto keys = examples.find(batch.partition); keys != examples.end())
+            keys->second.take(batch);
         if (!found->second.take(batch)) {
             found->second.incomplete();
             return fail(ErrorCode::Corrupt, Attempt::tr("partition %1").arg(batch.partition),
@@ -37,6 +43,7 @@ public:
         return {};
     }
     void marker(int, int partition, qint64 first, qint64 last) override {
+        sawMarker = true;
         if (const auto found = partitions.find(partition); found != partitions.end())
             found->second.skip(first, last + 1);
     }
@@ -102,6 +109,20 @@ bool TopicSurvey::complete() const {
     return std::all_of(partitions.begin(), partitions.end(), [](const auto& partition) { return partition.complete; });
 }
 
+qint64 TopicSurvey::records() const {
+    qint64 sum = 0;
+    for (const auto& partition : partitions)
+        sum += partition.records;
+    return sum;
+}
+
+qint64 TopicSurvey::keyless() const {
+    qint64 sum = 0;
+    for (const auto& partition : partitions)
+        sum += partition.keyless;
+    return sum;
+}
+
 Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QString& topic, const SurveyOptions& options, JobControl& control) {
     auto survey = surveyTopic(config, topic, options, [&control](qint64 done, qint64 total, qint64 bytes) {
         control.setProgress(done, total, format::bytes(bytes));
@@ -141,6 +162,9 @@ Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QStrin
         begins.insert(it.key(), it->begin);
         total += it->end - it->begin;
     }
+    const auto ofExamples = ranges.mid(0, options.keepsExamples ? kExamplePartitionsMax : 0);
+    for (const auto& range : ofExamples)
+        gather.examples.try_emplace(range.partition, kExampleKeysMax / static_cast<std::size_t>(ofExamples.size()));
     if (!ranges.isEmpty()) {
         wire::ScanOptions how;
         how.bytesPerSecond = options.bytesPerSecond;
@@ -160,6 +184,10 @@ Result<TopicSurvey> surveyTopic(const client::ClientConfig& config, const QStrin
     gather.markIncomplete();
     survey.problems = gather.problems();
     survey.bytesRead = scan->bytesRead();
+    survey.hasTransactions = gather.sawMarker;
+    for (const auto& [partition, keys] : gather.examples)
+        survey.examples += keys.finish();
+    std::ranges::stable_sort(survey.examples, std::greater(), &KeyHistory::count);
     for (auto& [partition, gatherer] : gather.partitions) {
         auto one = gatherer.finish();
         one.segmentBases = logs.value(partition).segmentBases;

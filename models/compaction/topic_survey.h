@@ -3,6 +3,7 @@
 
 #include "models/base/job.h"
 #include "models/client/client_config.h"
+#include "models/compaction/key_history.h"
 #include "models/compaction/local_logs.h"
 #include "models/compaction/partition_survey.h"
 
@@ -16,6 +17,7 @@ struct SurveyOptions {
     qint64 bytesMax = 0;                ///< Reading stops after about so many bytes; 0 means no limit.
     std::chrono::seconds timeout{30};   ///< A partition that sends nothing for so long is given up.
     LogDirectories local;               ///< empty: not a cluster of this machine
+    bool keepsExamples = false;
 };
 
 struct TopicSurvey {
@@ -25,7 +27,11 @@ struct TopicSurvey {
     QList<PartitionSurvey> partitions; ///< by number
     QStringList problems;          ///< what could not be read, in the words of who said so
     bool fromFiles = false;        ///< segments and clean offsets come from the log's files
+    bool hasTransactions = false;  ///< Their messages were counted, whether they were committed or aborted.
+    QList<KeyHistory> examples;    ///< Some keys with several messages, if the options ask for them.
     [[nodiscard]] bool complete() const;
+    [[nodiscard]] qint64 records() const;
+    [[nodiscard]] qint64 keyless() const;
 };
 
 /// Called some ten times a second, on another thread, with offsets and bytes. It returns false to cancel the survey.

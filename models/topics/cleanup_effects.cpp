@@ -1,6 +1,7 @@
 #include "models/topics/cleanup_effects.h"
 
 #include "models/base/format.h"
+#include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/client/config_scope.h"
 #include "models/topics/setting_guide.h"
@@ -152,7 +153,12 @@ void describeRetention(operations::Context& context, const QList<StricterRetenti
         sentences.losses.append(
             excess.messages == 1
                 ? Text::tr("%1 will be permanently deleted.").arg(amount)
-                : Text::tr("Up to %1 are beyond the new limit and will be permanently deleted.").arg(amount));
+                : Text::tr("Up to %1 are beyond the new retention limit and will be permanently deleted.").arg(amount));
+        sentences.withCopy.insert(
+            sentences.losses.last(),
+            excess.messages == 1
+                ? Text::tr("%1 will be deleted.").arg(amount)
+                : Text::tr("Up to %1 are beyond the new retention limit and will be deleted.").arg(amount));
     }
     if (!excess.whyIncomplete.isEmpty())
         sentences.losses.append((excess.messages > 0
@@ -160,6 +166,11 @@ void describeRetention(operations::Context& context, const QList<StricterRetenti
                                      : Text::tr("Messages beyond the new limit will be permanently deleted. They could "
                                                 "not be counted, because %1."))
                                     .arg(excess.whyIncomplete));
+    if (excess.messages == 0 && !excess.whyIncomplete.isEmpty())
+        sentences.withCopy.insert(
+            sentences.losses.last(),
+            Text::tr("Messages beyond the new limit will be deleted. They could not be counted, because %1.")
+                .arg(excess.whyIncomplete));
     if (excess.messages > 0 || !excess.whyIncomplete.isEmpty()) {
         sentences.consequences.append(whenRetentionDeletes(context));
         sentences.consequences.append(Text::tr("Kafka deletes whole segments, so a message stays until the rest of its "
@@ -191,6 +202,7 @@ void describeCompaction(operations::Context& context, const client::TopicState& 
         sentences.losses += estimate->losses;
         sentences.consequences += estimate->consequences;
         sentences.warnings += estimate->warnings;
+        sentences.allHaveKeys = estimate->allHaveKeys;
     } else if (policyIncludes(after, u"compact") && !policyIncludes(before, u"compact")) {
         sentences.losses.append(Text::tr("Compaction will permanently remove all but the newest message of each key. "
                                          "The amount could not be estimated: %1")
@@ -235,9 +247,30 @@ bool describeTopicCleanup(operations::Context& context, const client::TopicState
              (changed.contains(u"retention.ms"_s) || changed.contains(u"retention.bytes"_s)))
         sentences.consequences.append(
             Text::tr("Retention has no effect, because cleanup.policy does not include delete."));
+    const qsizetype lossesToRetention = sentences.losses.size();
     if (changesCompaction(before, after))
         describeCompaction(context, topic, before, after, sentences);
+    if (lossesToRetention > 0 && sentences.losses.size() > lossesToRetention)
+        sentences.consequences.append(
+            Text::tr("Retention and compaction are counted separately, so a message may be in both figures."));
     return limits.any();
+}
+
+void describeAffectedClients(operations::Context& context, const QString& topic, const SettingValues& before,
+                             const ChangedSettings& after, const CleanupSentences& sentences, operations::Plan& plan) {
+    if (!policyIncludes(before, u"compact") &&
+        after.value(u"cleanup.policy"_s).value_or(QString()).contains(u"compact"))
+        plan.affected.append({operations::Affected::Kind::Producers, Text::tr("Producers"),
+                              sentences.allHaveKeys
+                                  ? Text::tr("Kafka will refuse messages without a key. The topic holds none.")
+                                  : Text::tr("Kafka will refuse messages without a key."),
+                              !sentences.allHaveKeys});
+    if (sentences.losses.isEmpty())
+        return;
+    for (auto reader : changes::readersOf(context, topic)) {
+        reader.effect += u' ' + Text::tr("It misses the removed messages that it has not read yet.");
+        plan.affected.append(reader);
+    }
 }
 
 TopicList topicsOn(const client::ConfigResource& broker, const client::ClusterMetadata& metadata) {
@@ -350,7 +383,11 @@ void describeCleanup(operations::Context& context, const client::ConfigResource&
             sentences.losses.append(Text::tr("Whether messages will be deleted is unknown: %1").arg(topic.error().why));
         else if (describeTopicCleanup(context, *topic, before, after, sentences))
             plan.safety = std::max(plan.safety, operations::Safety::Disruptive);
+        describeAffectedClients(context, resource.name, before, after, sentences, plan);
     }
+    if (!sentences.withCopy.isEmpty())
+        for (const auto& loss : std::as_const(sentences.losses))
+            plan.lossesWithCopy.append(sentences.withCopy.value(loss, loss));
     plan.losses += sentences.losses;
     plan.consequences += sentences.consequences;
     plan.warnings += sentences.warnings;

@@ -16,6 +16,8 @@ struct CleanupSentences {
     QStringList losses = {}; ///< About messages that will be removed.
     QStringList consequences = {};
     QStringList warnings = {};
+    QHash<QString, QString> withCopy = {}; ///< By loss, what is said instead if a copy of the messages is kept.
+    bool allHaveKeys = false;              ///< The whole topic was read, and no message lacks a key.
 };
 
 /// A back end that reads a topic's keys to tell what compaction will remove. models/compaction provides it.

@@ -177,7 +177,7 @@ QVariant SettingTableModel::cell(const SettingRow& row, int column, int role) co
     if (role != Qt::DisplayRole && role != SortRole)
         return {};
     if (role == SortRole && column == NameColumn)
-        return QChar(row.setHere ? u'a' : row.featured ? u'b' : u'c') + entry.name;
+        return QChar(row.featured && row.changes ? u'a' : row.setHere ? u'b' : row.featured ? u'c' : u'd') + entry.name;
     switch (column) {
     case NameColumn: return entry.name;
     case NowColumn: return entry.sensitive ? kHidden : entry.value ? settingShown(entry.name, *entry.value) : QString();

@@ -1,6 +1,6 @@
 // A cluster elsewhere, by keyboard alone, in the real program under a window manager: it is connected by pasted client
 // settings and tested step by step; then topics, settings, messages, an import, a search and what it found sent again,
-// the compaction picture, offsets, rules and users, each with plan and apply.
+// cleanup, offsets, rules and users, each with plan and apply.
 //
 // By itself it brings a secure cluster of three brokers. SAMSA_STORY_CLUSTER names another one: the file that `samsa
 // cluster up --json` wrote; so the same story is told on Apache Kafka, with and without SASL_SSL and ACLs
@@ -192,11 +192,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
     void compaction() {
         goTo(u"topic letters"_s, u"messages/letters"_s);
         showSettings();
-        m_desktop->key(u"ctrl+shift+o"_s);
-        EXPECT(u"its compaction is shown"_s, sight.place().contains(u"compaction=1"_s));
-        EXPECT(u"it is measured"_s,
-               sight.says(u"keys and sizes are exact"_s) && sight.count(u"What compaction removes, by partition"_s) > 0,
-               60'000);
+        EXPECT(u"its cleanup is shown"_s, sight.says(u"^Compaction is off\\.$"_s), 30'000);
         giveSetting(u"min.cleanable.dirty.ratio"_s, u"0.01"_s);
         applySettings(u"letters"_s);
         EXPECT(u"it is set"_s,

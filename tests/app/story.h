@@ -126,7 +126,7 @@ protected:
         m_desktop->type(name);
         EXPECT(u"the name is typed"_s, sight.all[u"focus"_s][u"value"_s].toString() == name);
         m_desktop->key(u"Return"_s);
-        EXPECT(u"the form is gone"_s, sight.over() != u"Create topic"_s);
+        EXPECT(u"the form is gone"_s, sight.over() != u"Create topic"_s, 30'000); // It stays until the topic exists.
         if (!m_desktop->look().over().isEmpty())
             approve(u"Create"_s);
         EXPECT(u"the topic is there, and chosen"_s, sight.chosen(u"Topics"_s) == name, 30'000);

@@ -1,23 +1,18 @@
 #include "ui/changes/settings_editor.h"
 
 #include "models/changes/change_service.h"
-#include "models/changes/operator_check.h"
 #include "models/topics/alter_config.h"
 #include "ui/changes/change_flow.h"
-#include "ui/changes/operator_notice.h"
 #include "ui/changes/setting_dialog.h"
 #include "ui/shell/error_text.h"
-#include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
-#include "ui/widgets/command_box.h"
 #include "ui/widgets/fields.h"
-#include "ui/widgets/label.h"
-#include "ui/widgets/pill.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
+#include <QHeaderView>
 #include <QMenu>
-#include <QScrollArea>
+#include <QScrollBar>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -26,20 +21,18 @@ namespace ui::changes {
 using models::topics::SettingTableModel;
 
 namespace {
-constexpr int kPlanDelayMs = 120;
-constexpr int kLinesShown = 24;
-constexpr int kSettingsShare = 5, kPlanShare = 3;
-constexpr int kNameAtLeast = 230, kNameAtMost = 380, kMeaningAtLeast = 300, kWide = 1000;
+constexpr int kNameAtLeast = 230, kNameAtMost = 380, kMeaningAtLeast = 280, kWide = 1000;
 } // namespace
 
-SettingsEditor::SettingsEditor(shell::PageContext& context, models::changes::ChangeService* service, ChangeFlow* flow, QWidget* parent)
-    : QWidget(parent), m_context(context), m_service(service), m_flow(flow), m_model(new SettingTableModel(this)), m_planTimer(new QTimer(this)) {
-    auto* row = widgets::cardRow();
-    row->setContentsMargins({});
-    m_card = new widgets::Card(tr("Settings"), {}, this);
-    m_search = new widgets::SearchField(tr("Filter settings"), m_card);
-    m_card->head()->addWidget(m_search);
-    m_table = new widgets::TableView(m_card);
+SettingsEditor::SettingsEditor(models::changes::ChangeService* service, ChangeFlow* flow, QWidget* parent)
+    : QWidget(parent)
+    , m_service(service)
+    , m_flow(flow)
+    , m_model(new SettingTableModel(this)) {
+    auto* card = new widgets::Card(tr("All settings"), tr("Double-click a setting to edit it."), this);
+    m_search = new widgets::SearchField(tr("Filter settings"), card);
+    card->head()->addWidget(m_search);
+    m_table = new widgets::TableView(card);
     m_table->setSource(m_model);
     m_table->setAccessibleName(tr("Settings"));
     m_table->setCellStyle([](const QModelIndex& index) {
@@ -53,6 +46,7 @@ SettingsEditor::SettingsEditor(shell::PageContext& context, models::changes::Cha
             look.ink = theme::Ink::Accent;
         if (state == u"off" || index.column() >= SettingTableModel::SourceColumn)
             look.ink = theme::Ink::Secondary;
+        look.wraps = index.column() == SettingTableModel::MeaningColumn;
         return look;
     });
     m_table->setEmptyText(tr("No setting matches the filter."));
@@ -65,51 +59,35 @@ SettingsEditor::SettingsEditor(shell::PageContext& context, models::changes::Cha
             ->setEnabled(setting != nullptr && setting->changes);
     });
     connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& name) { edit(name); });
-    m_stack = new widgets::StateStack(m_table, m_card);
-    m_card->body()->addWidget(m_stack, 1);
-    row->addWidget(m_card, kSettingsShare);
+    m_stack = new widgets::StateStack(m_table, card);
+    card->fill(m_stack);
+    auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins({});
+    whole->addWidget(card);
 
-    m_planCard = new widgets::Card(tr("Plan"), {}, this);
-    m_planPill = new widgets::PillLabel({}, theme::Tone::Neutral, m_planCard);
-    m_planCard->head()->insertWidget(1, m_planPill);
-    auto* scroll = new QScrollArea(m_planCard);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->viewport()->setAutoFillBackground(false);
-    m_planBody = new QWidget(scroll);
-    m_planBody->setAutoFillBackground(false);
-    m_planLines = new QVBoxLayout(m_planBody);
-    m_planLines->setContentsMargins({});
-    m_planLines->setSpacing(6);
-    scroll->setWidget(m_planBody);
-    m_planBody->setAutoFillBackground(false); // the scroll area turned it on
-    m_planCard->body()->addWidget(scroll, 1);
-    row->addWidget(m_planCard, kPlanShare);
-    setLayout(row);
+    // Each row is as high as its explanation, which depends on the column's width.
+    auto* fitRows = new QTimer(this);
+    fitRows->setSingleShot(true);
+    connect(fitRows, &QTimer::timeout, m_table, &QTableView::resizeRowsToContents);
+    const auto fitSoon = [fitRows] { fitRows->start(0); };
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionResized, this, fitSoon);
+    connect(m_table->horizontalHeader(), &QHeaderView::geometriesChanged, this, fitSoon);
+    connect(m_table->model(), &QAbstractItemModel::modelReset, this, fitSoon);
+    connect(m_table->model(), &QAbstractItemModel::layoutChanged, this, fitSoon);
+    connect(m_table->model(), &QAbstractItemModel::rowsInserted, this, fitSoon);
+    connect(m_table->model(), &QAbstractItemModel::rowsMoved, this, fitSoon);
+    connect(m_table->model(), &QAbstractItemModel::dataChanged, this, fitSoon);
+    connect(m_table->horizontalScrollBar(), &QScrollBar::valueChanged, this, fitSoon);
 
     connect(service, &models::changes::ChangeService::applied, this, [this](const models::operations::Plan& plan) {
         if (plan.change.as<models::topics::AlterConfig>() != nullptr)
             emit applied();
     });
-    m_planTimer->setSingleShot(true);
-    m_planTimer->setInterval(kPlanDelayMs);
-    connect(m_planTimer, &QTimer::timeout, this, [this] { requestPlan(); });
-    connect(m_model, &SettingTableModel::pendingEditsChanged, this, [this] {
-        ++m_planNumber;
-        m_plan.reset();
-        m_planProblem.clear();
-        showPlan();
-        if (pendingEditCount() > 0)
-            m_planTimer->start();
-        emit changed();
-    });
-    showPlan();
+    connect(m_model, &SettingTableModel::pendingEditsChanged, this, &SettingsEditor::changed);
 }
 
 void SettingsEditor::fit() {
-    const int room = m_planCard->isHidden() ? width() : width() * kSettingsShare / (kSettingsShare + kPlanShare);
+    const int room = width();
     // Names in full where there is room for them: the beginnings of many are the same.
     int name = kNameAtLeast;
     const QFontMetrics mono(theme::of(this).font(theme::Face::Mono));
@@ -120,7 +98,7 @@ void SettingsEditor::fit() {
         return; // widths that somebody gave stay
     m_fitted = name;
     m_table->setNarrow({{QStringLiteral("name"), name}, {QStringLiteral("meaning"), kMeaningAtLeast}},
-                       {QStringLiteral("meaning"), QStringLiteral("source")});
+                       {QStringLiteral("source"), QStringLiteral("meaning")});
     m_table->setInitialWidths({{QStringLiteral("name"), name},
                                {QStringLiteral("now"), room >= theme::scaled(this, kWide) ? 150 : 110},
                                {QStringLiteral("new"), 110},
@@ -154,19 +132,10 @@ void SettingsEditor::setEntries(const QList<models::client::ConfigEntry>* entrie
     }
 }
 
-void SettingsEditor::setConsequences(const QStringList& sentences) {
-    if (sentences == m_consequences)
-        return;
-    m_consequences = sentences;
-    showPlan();
-}
-
 QString SettingsEditor::refusal() const {
     if (const auto refused = m_service->refusal())
         return shell::whatFailed(*refused);
-    if (pendingEditCount() == 0)
-        return tr("No settings were edited");
-    return m_planProblem;
+    return pendingEditCount() == 0 ? tr("No settings were edited") : QString();
 }
 
 void SettingsEditor::edit(const QString& name) {
@@ -194,80 +163,6 @@ void SettingsEditor::apply() {
     if (!pendingEdits.isEmpty())
         m_flow->start(models::topics::AlterConfig{m_model->resource(), pendingEdits}, true,
                       [this, resource = m_model->resource()] { m_model->dropAllOf(resource); });
-}
-
-void SettingsEditor::requestPlan() {
-    const auto pendingEdits = m_model->pendingEdits();
-    if (pendingEdits.isEmpty())
-        return;
-    const quint64 number = ++m_planNumber;
-    m_service->plan(models::topics::AlterConfig{m_model->resource(), pendingEdits}, this,
-                    [this, number](const models::Result<models::operations::Plan>& plan) {
-                        if (number != m_planNumber)
-                            return;
-                        if (plan)
-                            m_plan = *plan;
-                        else
-                            m_planProblem = shell::failureSentence(plan.error());
-                        showPlan();
-                        emit changed();
-                    });
-}
-
-void SettingsEditor::showPlan() {
-    while (auto* item = m_planLines->takeAt(0)) {
-        delete item->widget();
-        delete item;
-    }
-    const auto say = [this](const QString& text, theme::Face face, theme::Ink ink) {
-        auto* label = new widgets::PlainLabel(text, m_planBody, face, ink);
-        label->setWordWrap(true);
-        m_planLines->addWidget(label);
-    };
-    const int count = pendingEditCount();
-    m_planPill->set(tr("%n change(s)", nullptr, count), count > 0 ? theme::Tone::Warn : theme::Tone::Neutral);
-    m_planCard->setVisible(count > 0); // until then the settings have the room
-    fit();
-    m_card->setNote(count > 0 ? QString() : tr("Double-click a setting to edit it. Nothing changes until you apply."));
-    if (count == 0)
-        return;
-    if (!m_planProblem.isEmpty()) {
-        say(m_planProblem, theme::Face::Text, theme::Ink::Bad);
-    } else if (!m_plan) {
-        say(tr("Preparing the plan…"), theme::Face::Text, theme::Ink::Secondary);
-    } else {
-        const qsizetype operatorWarnings = models::changes::operatorWarnings(*m_plan).size();
-        if (operatorWarnings > 0)
-            m_planLines->addWidget(new OperatorNotice(*m_plan, m_planBody));
-        for (const auto& line : m_plan->lines.mid(0, kLinesShown)) {
-            say(QStringLiteral("\u2212 %1 = %2").arg(line.what, line.before), theme::Face::Mono, theme::Ink::Bad);
-            say(QStringLiteral("+ %1 = %2").arg(line.what, line.after), theme::Face::Mono,
-                m_plan->losses.isEmpty() ? theme::Ink::Good : theme::Ink::Primary);
-            if (!line.note.isEmpty())
-                say(line.note, theme::Face::Small, theme::Ink::Secondary);
-        }
-        for (const auto& text : m_plan->losses)
-            say(text, theme::Face::Text, theme::Ink::Bad);
-        for (const auto& text : m_plan->consequences + m_consequences)
-            say(text, theme::Face::Text, theme::Ink::Primary);
-        for (const auto& text : m_plan->warnings.mid(operatorWarnings))
-            say(text, theme::Face::Text, theme::Ink::Warn);
-        say(m_plan->undoText, theme::Face::Text, theme::Ink::Secondary);
-        for (const auto& command : {m_plan->samsaCommand, m_plan->command})
-            if (!command.isEmpty() && !models::changes::isKubectlCommand(command))
-                m_planLines->addWidget(new widgets::CommandBox(command, m_planBody));
-        say(tr("Will be recorded in the audit log with the previous values."), theme::Face::Small,
-            theme::Ink::Secondary);
-        auto* row = new QWidget(m_planBody);
-        auto* across = new QHBoxLayout(row);
-        across->setContentsMargins({});
-        auto* log = widgets::localAction(
-            row, tr("Audit log"), [this] { m_context.go({m_service->clusterKey(), QStringLiteral("audit"), {}, {}}); });
-        across->addWidget((new widgets::Button(log, theme::ButtonKind::Normal, row))->small());
-        across->addStretch(1);
-        m_planLines->addWidget(row);
-    }
-    m_planLines->addStretch(1);
 }
 
 } // namespace ui::changes

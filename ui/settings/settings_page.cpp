@@ -36,7 +36,7 @@ SettingsPage::SettingsPage(shell::PageContext& context, ClusterSession* session,
     m_note = (new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
     row->addWidget(m_note, 1);
     page->addLayout(row);
-    m_editor = new changes::SettingsEditor(context, service, m_flow, this);
+    m_editor = new changes::SettingsEditor(service, m_flow, this);
     page->addWidget(m_editor, 1);
     m_listState.attach(this, m_editor->table(), m_editor->search());
 

@@ -52,11 +52,11 @@ CreateTopicDialog::CreateTopicDialog(const Facts& facts, QWidget* near)
     m_replicas->setAccessibleName(tr("Replicas"));
     form->addRow(tr("Replicas"), m_replicas);
     m_cleanup = new QComboBox(this);
-    m_cleanup->setAccessibleName(tr("Cleanup policy"));
-    m_cleanup->addItem(tr("delete"), QStringLiteral("delete"));
-    m_cleanup->addItem(tr("compact"), QStringLiteral("compact"));
-    m_cleanup->addItem(tr("compact, delete"), QStringLiteral("compact,delete"));
-    form->addRow(tr("Cleanup policy"), m_cleanup);
+    m_cleanup->setAccessibleName(tr("Cleanup"));
+    m_cleanup->addItem(tr("Delete old messages"), QStringLiteral("delete"));
+    m_cleanup->addItem(tr("Keep the latest for each key"), QStringLiteral("compact"));
+    m_cleanup->addItem(tr("Both: the latest for each key, until it is too old"), QStringLiteral("compact,delete"));
+    form->addRow(tr("Cleanup"), m_cleanup);
     m_retention = new QComboBox(this);
     m_retention->setAccessibleName(tr("Retention"));
     m_retention->addItem(tr("cluster default"), QString());
@@ -80,11 +80,18 @@ CreateTopicDialog::CreateTopicDialog(const Facts& facts, QWidget* near)
             topic.configs[QStringLiteral("cleanup.policy")] = m_cleanup->currentData().toString();
         if (!m_retention->currentData().toString().isEmpty())
             topic.configs[QStringLiteral("retention.ms")] = m_retention->currentData().toString();
+        m_do->setEnabled(false);
+        setProblem({});
         emit requested(topic);
-        dismiss();
     });
+    connect(this, &Dialog::resumed, this, [this] { check(); });
     connect(m_name, &QLineEdit::textChanged, this, [this] { check(); });
     m_do->setEnabled(false);
+}
+
+void CreateTopicDialog::showRefusal(const QString& reason) {
+    setProblem(reason);
+    check();
 }
 
 void CreateTopicDialog::check() {
@@ -111,9 +118,7 @@ void promptForPartitions(const QString& topic, int present, changes::ChangeFlow*
     dialog->body()->addLayout(form);
     dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     dialog->addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [dialog, flow, count, topic] {
-        const models::topics::AddPartitions change{topic, count->value()};
-        dialog->dismiss();
-        flow->start(change);
+        flow->startFrom(dialog, models::topics::AddPartitions{topic, count->value()});
     });
     dialog->open();
 }

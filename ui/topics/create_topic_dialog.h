@@ -28,8 +28,11 @@ public:
         QSet<QString> taken; ///< names that exist
     };
     CreateTopicDialog(const Facts& facts, QWidget* near);
+    /// Shows why the topic was not created, and allows another try.
+    void showRefusal(const QString& reason);
 
 signals:
+    /// The dialog stays open until the receiver dismisses it.
     void requested(const models::client::NewTopic& topic);
 
 private:

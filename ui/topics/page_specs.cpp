@@ -70,7 +70,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                 return directories;
             };
             auto* changes = services.changes(session->key());
-            CompactionTools tools{&services.jobs, logDirectories};
+            CleanupTools tools{&services.jobs, logDirectories, services.masks(session->key())};
             if (const auto local = services.local.cluster(models::workbench::Services::localName(session->key()));
                 local && local->engine == u"samsa") {
                 tools.labChanges = changes;

@@ -1,12 +1,17 @@
 #include "ui/topics/topic_settings_page.h"
 
+#include "models/providers/provider_admin.h"
 #include "models/topics/tiered_storage.h"
 #include "ui/changes/settings_editor.h"
+#include "ui/topics/cleanup_choices.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/card.h"
+#include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
+#include <QFrame>
 #include <QScrollArea>
-#include <QSplitter>
 
 namespace ui::topics {
 
@@ -14,22 +19,21 @@ using namespace Qt::StringLiterals;
 using models::compaction::CompactionSettings;
 
 TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::session::ClusterSession* session,
-                                     models::changes::ChangeService* changes, CompactionTools tools, QWidget* parent)
+                                     models::changes::ChangeService* changes, CleanupTools tools, QWidget* parent)
     : TopicPage(u"topic-settings"_s, context, session, changes, parent)
-    , m_editor(new changes::SettingsEditor(context, changes, flow(), this))
-    , m_compaction(new CompactionCard(context, session, std::move(tools), m_editor, this)) {
-    auto* scroll = widgets::pageScroll(this); // With large text, both cards may not fit.
-    auto* content = scroll->widget();
-    auto* split = new QSplitter(Qt::Vertical, content);
-    widgets::pageLayout(content)->addWidget(split, 1);
-    split->setChildrenCollapsible(false);
-    split->setHandleWidth(theme::kCardGap);
-    split->addWidget(m_compaction);
-    split->addWidget(m_editor);
-    split->setStretchFactor(0, 1);
-    split->setStretchFactor(1, 1);
-    split->setSizes({380, 360}); // Six partitions and ten settings fit a window of the usual height.
-    m_compaction->hide();
+    , m_editor(new changes::SettingsEditor(changes, flow(), this))
+    // A provider's API may not know max.compaction.lag.ms.
+    , m_choices(
+          new CleanupChoices(m_editor->model(), !models::providers::hasProviderAdmin(session->config().client), this))
+    , m_effect(new CleanupEffect(context, session, std::move(tools), m_editor->model(), this)) {
+    constexpr int kTableAtLeast = 220;
+    makeActions();
+    auto* scroll = widgets::pageScroll(this); // In a small window, both cards do not fit.
+    auto* column = widgets::pageLayout(scroll->widget());
+    column->addWidget(m_cleanup = makeCleanupCard());
+    column->addWidget(m_editor, 1);
+    m_editor->setMinimumHeight(theme::scaled(this, kTableAtLeast));
+    m_editor->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     m_stack = new widgets::StateStack(scroll, this);
     m_stack->state()->asCard();
     auto* whole = new QVBoxLayout(this);
@@ -37,14 +41,13 @@ TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::sessio
     whole->addWidget(m_stack);
     m_editor->setRefreshAction(refreshAction());
     listState().attach(this, m_editor->table(), m_editor->search());
-    makeActions();
 
     const auto reload = [this] { cluster()->refreshConfigs(m_editor->model()->resource()); };
     connect(refreshAction(), &QAction::triggered, this, reload);
     connect(m_editor, &changes::SettingsEditor::applied, this, reload);
     connect(m_editor, &changes::SettingsEditor::changed, this, &TopicSettingsPage::showEdits);
-    connect(m_compaction, &CompactionCard::statusChanged, this, &TopicSettingsPage::headerChanged);
-    connect(m_compaction, &CompactionCard::analysisStarted, this, [this] { chooseCompaction(true); });
+    connect(m_choices, &CleanupChoices::typed, this, &TopicSettingsPage::showFooter);
+    connect(m_effect, &CleanupEffect::statusChanged, this, &TopicSettingsPage::headerChanged);
     connect(session, &models::session::ClusterSession::configChanged, this,
             [this](const models::client::ConfigResource& resource) {
                 if (resource == m_editor->model()->resource())
@@ -57,34 +60,64 @@ void TopicSettingsPage::makeActions() {
         spec.context = u"topic-settings"_s;
         return context().actions().add(std::move(spec), this);
     };
-    m_showCompaction = add({.id = u"compaction.show"_s,
-                            .text = tr("Compaction"),
-                            .key = QKeySequence(tr("Ctrl+Shift+O")),
-                            .explanation = tr("Show or hide what the log cleaner removes"),
-                            .run = [this] { chooseCompaction(m_showCompaction->isChecked()); }});
-    m_showCompaction->setCheckable(true);
     m_discard = add({.id = u"compaction.discard"_s,
                      .text = tr("Discard"),
                      .explanation = tr("Undo all edits on this page"),
-                     .run = [this] { m_editor->discard(); }});
+                     .run = [this] {
+                         m_editor->discard();
+                         m_choices->reset();
+                     }});
     m_apply = add({.id = u"compaction.apply"_s,
-                   .text = tr("Apply…"),
+                   .text = tr("Review changes…"),
                    .key = QKeySequence(tr("Ctrl+S")),
                    .safety = shell::Safety::Changes,
                    .explanation = tr("Review the plan and apply the new values"),
                    .run = [this] { m_editor->apply(); }});
 }
 
-void TopicSettingsPage::chooseCompaction(bool shown) {
-    setView(u"compaction"_s, shown ? u"1"_s : u"0"_s);
-    showEdits();
+QWidget* TopicSettingsPage::makeCleanupCard() {
+    auto* card = new widgets::Card(this);
+    card->setAccessibleName(tr("Cleanup"));
+    auto* title = new QHBoxLayout;
+    title->setContentsMargins(14, 9, 14, 9);
+    title->setSpacing(theme::kGap);
+    title->addWidget(new widgets::PlainLabel(tr("Cleanup"), card, theme::Face::Strong));
+    title->addWidget(
+        new widgets::PlainLabel(tr("what Kafka keeps of this topic"), card, theme::Face::Small, theme::Ink::Secondary));
+    title->addStretch(1);
+    auto* left = new QVBoxLayout;
+    left->addLayout(title);
+    left->addWidget(m_choices, 1);
+    auto* line = new QFrame(card);
+    line->setFrameShape(QFrame::VLine);
+    line->setFixedWidth(1);
+    auto* halves = new QHBoxLayout;
+    halves->addLayout(left, 13);
+    halves->addWidget(line);
+    halves->addWidget(m_effect, 11);
+
+    m_footer = new widgets::PlainLabel({}, card);
+    m_footer->setWordWrap(true);
+    auto* foot = new QHBoxLayout;
+    foot->setContentsMargins(14, theme::kGap, theme::kGap, theme::kGap);
+    foot->setSpacing(theme::kGap);
+    foot->addWidget(m_footer, 1);
+    foot->addWidget(new widgets::Button(m_discard, theme::ButtonKind::Quiet, card));
+    foot->addWidget(new widgets::Button(m_apply, theme::ButtonKind::Primary, card));
+    card->body()->setContentsMargins(1, 1, 1, 1);
+    card->body()->setSpacing(0);
+    card->body()->addLayout(halves);
+    card->body()->addWidget(widgets::hairline(card));
+    card->body()->addLayout(foot);
+    return card;
 }
 
 void TopicSettingsPage::switchTopic() {
-    m_compaction->setTopic(place());
+    m_effect->setTopic(place());
     m_editor->setResource({models::client::ResourceKind::Topic, place().name}, tr("Topic %1.").arg(place().name),
                           CompactionSettings::names());
     m_editor->setEntries(nullptr);
+    m_choices->reset();
     m_generation = 0;
 }
 
@@ -109,37 +142,42 @@ void TopicSettingsPage::showTopic() {
 }
 
 void TopicSettingsPage::showEdits() {
-    const auto* settings = m_editor->model();
-    const QString choice = place().view.value(u"compaction"_s);
-    const bool shown = choice.isEmpty() ? CompactionSettings::of(settings->values(false)).compacts ||
-                                              CompactionSettings::of(settings->values(true)).compacts
-                                        : choice == u"1";
-    m_showCompaction->setChecked(shown);
-    m_compaction->setVisible(shown);
-    m_compaction->follow(choice == u"1");
-    m_apply->setRefusal(topic() == nullptr ? tr("The topic is not available") : m_editor->refusal());
-    m_discard->setRefusal(m_editor->pendingEditCount() > 0 ? QString() : tr("No settings were edited"));
+    m_cleanup->setVisible(m_editor->model()->values(false).contains(u"cleanup.policy"_s));
+    m_choices->refresh();
+    m_effect->follow(place().view.value(u"compaction"_s) == u"1");
+    showFooter();
     emit headerChanged();
+}
+
+void TopicSettingsPage::showFooter() {
+    const int edits = m_editor->pendingEditCount();
+    const bool isOn = CompactionSettings::of(m_editor->model()->values(false)).compacts;
+    const bool willBeOn = CompactionSettings::of(m_editor->model()->values(true)).compacts;
+    const QString problem = m_choices->problem();
+    m_footer->setText(!problem.isEmpty()  ? problem
+                      : willBeOn && !isOn ? tr("Compaction is off until you apply this.")
+                      : edits > 0         ? tr("Nothing changes until you apply this.")
+                      : isOn              ? tr("Compaction is on.")
+                                          : tr("Compaction is off."));
+    m_footer->setInk(problem.isEmpty() ? theme::Ink::Primary : theme::Ink::Bad);
+    m_apply->setText(edits > 0 ? tr("Review %n change(s)…", nullptr, edits) : tr("Review changes…"));
+    m_apply->setRefusal(topic() == nullptr  ? tr("The topic is not available")
+                        : problem.isEmpty() ? m_editor->refusal()
+                                            : problem);
+    m_discard->setRefusal(edits > 0 || !problem.isEmpty() ? QString() : tr("No settings were edited"));
 }
 
 shell::PageHeader TopicSettingsPage::header() const {
     shell::PageHeader header{location().name};
     if (topic() == nullptr)
         return header;
-    const int edits = m_editor->pendingEditCount();
-    if (edits > 0)
+    if (const int edits = m_editor->pendingEditCount(); edits > 0)
         header.pills.append({tr("%n unapplied change(s)", nullptr, edits), theme::Tone::Warn});
-    if (m_editor->model()->rowCount() > 0) {
-        const auto settings = CompactionSettings::of(m_editor->model()->values(false));
-        header.pills.append(settings.compacts && settings.deletes
-                                ? shell::Pill{tr("compact, delete"), theme::Tone::Accent}
-                            : settings.compacts ? shell::Pill{tr("compacted"), theme::Tone::Accent}
-                                                : shell::Pill{tr("deleted by age or size")});
+    header.actions = header.quiet = {topicActions()->remove, topicActions()->clone};
+    if (m_cleanup->isHidden() && m_editor->model()->rowCount() > 0) { // The card has these buttons otherwise.
+        header.actions += {m_discard, m_apply};
+        header.primary = m_apply;
     }
-    header.quiet = edits > 0 ? QList{m_showCompaction, m_discard}
-                             : QList{topicActions()->remove, topicActions()->clone, m_showCompaction};
-    header.actions = header.quiet + QList{m_apply};
-    header.primary = m_apply;
     return header;
 }
 

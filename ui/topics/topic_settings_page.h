@@ -1,36 +1,47 @@
 #pragma once
-// A topic's settings with the plan for their edits, and above them what compaction removes.
+// A topic's cleanup, above the table of all its settings. Both edit the same values, which one plan applies.
 //
-// The compaction card is shown while the topic is compacted or an edit would make it so. The view's key "compaction"
-// ("1" or "0") overrides that.
+// With the view's key "compaction" set to "1", a sample of the topic is read at once, however large the topic is.
 
-#include "ui/topics/compaction_card.h"
+#include "ui/topics/cleanup_effect.h"
 #include "ui/topics/topic_page.h"
 
+namespace ui::changes {
+class SettingsEditor;
+}
+namespace ui::widgets {
+class StateStack;
+}
+
 namespace ui::topics {
+
+class CleanupChoices;
 
 class TopicSettingsPage : public TopicPage {
     Q_OBJECT
 public:
     TopicSettingsPage(shell::PageContext& context, models::session::ClusterSession* session,
-                      models::changes::ChangeService* changes, CompactionTools tools, QWidget* parent = nullptr);
+                      models::changes::ChangeService* changes, CleanupTools tools, QWidget* parent = nullptr);
 
     [[nodiscard]] shell::PageHeader header() const override;
-    [[nodiscard]] QStringList status() const override { return m_compaction->status(); }
+    [[nodiscard]] QStringList status() const override { return m_effect->status(); }
     [[nodiscard]] QWidget* firstFocus() override;
-    [[nodiscard]] models::compaction::CompactionAnalysis* analysis() const { return m_compaction->analysis(); }
+    [[nodiscard]] models::compaction::CompactionAnalysis* analysis() const { return m_effect->analysis(); }
 
 private:
     void makeActions();
+    QWidget* makeCleanupCard();
     void switchTopic() override;
     void showTopic() override;
     void showEdits();
-    void chooseCompaction(bool shown);
+    void showFooter();
 
     changes::SettingsEditor* m_editor;
-    CompactionCard* m_compaction;
+    CleanupChoices* m_choices;
+    CleanupEffect* m_effect;
+    QWidget* m_cleanup = nullptr;
+    widgets::PlainLabel* m_footer = nullptr;
     widgets::StateStack* m_stack;
-    shell::Action* m_showCompaction = nullptr;
     shell::Action* m_discard = nullptr;
     shell::Action* m_apply = nullptr;
     quint64 m_generation = 0; ///< Of the settings that the editor shows.

@@ -36,8 +36,8 @@ void TopicsPage::makeActions() {
             openAs(u"partitions"_s)),
         add(u"consumers"_s, tr("Consumers"), {}, tr("Show the groups that read this topic"), openAs(u"consumers"_s)),
         add(u"settings"_s, tr("Settings"), {}, tr("Show and edit this topic's settings"), openAs(u"topic-settings"_s)),
-        add(u"compaction"_s, tr("Compaction"), tr("Ctrl+Shift+O"),
-            tr("See what the log cleaner removes, and try other settings"),
+        add(u"compaction"_s, tr("Cleanup"), tr("Ctrl+Shift+O"),
+            tr("Choose between retention and compaction, and see what each removes"),
             openAs(u"topic-settings"_s, {{u"compaction"_s, u"1"_s}})),
         add(u"newTab"_s, tr("Open in a new tab"), {}, tr("Read this topic's messages in a new tab"),
             [this] { context().goInNewTab({m_place.cluster, u"messages"_s, targets().value(0), {}}); })};
@@ -115,11 +115,14 @@ void TopicsPage::createTopic() {
         for (const auto& topic : topics->topics)
             facts.taken.insert(topic.name);
     auto* dialog = new CreateTopicDialog(facts, this);
-    connect(dialog, &CreateTopicDialog::requested, this, [this](const models::client::NewTopic& topic) {
+    connect(dialog, &CreateTopicDialog::requested, this, [this, dialog](const models::client::NewTopic& topic) {
+        const auto refused = [dialog](const models::Error& error) { dialog->showRefusal(shell::whatFailed(error)); };
+        const auto select = [this, name = topic.name] { m_table->selectKey(name); };
         // A provider may add to what the form says, so its plan is always shown.
-        m_flow->start(models::topics::CreateTopic{topic},
-                      models::providers::hasProviderAdmin(m_session->config().client),
-                      [this, name = topic.name] { m_table->selectKey(name); });
+        if (models::providers::hasProviderAdmin(m_session->config().client))
+            m_flow->startFrom(dialog, models::topics::CreateTopic{topic}, refused, select);
+        else
+            m_flow->saveFrom(dialog, models::topics::CreateTopic{topic}, refused, select);
     });
     dialog->open();
 }

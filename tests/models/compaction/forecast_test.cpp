@@ -1,9 +1,8 @@
 // What would go and when, by Kafka's rules, on surveys made by hand.
+#include "models/compaction/cleanup_preview.h"
 #include "models/compaction/forecast.h"
-#include "models/compaction/forecast_table_model.h"
 #include "tests/support/test_registry.h"
 
-#include <QAbstractItemModelTester>
 #include <QTest>
 
 using namespace models::compaction;
@@ -269,14 +268,47 @@ private slots:
         QCOMPARE(all.removableBytes, 900.0); // of b everything is held to be active
         QCOMPARE(all.when, When::Now);
         QVERIFY(all.estimated);
-        ForecastTableModel model;
-        QAbstractItemModelTester tester(&model);
-        model.show(all, kNow);
-        QCOMPARE(model.rowCount(), 2);
-        QCOMPARE(model.index(0, ForecastTableModel::RemovableColumn).data().toString(), QStringLiteral("900 B now"));
-        QCOMPARE(model.index(0, ForecastTableModel::WhenColumn).data().toString(), QStringLiteral("now"));
-        QVERIFY(model.index(0, ForecastTableModel::PartsColumn).data().toString().contains(QStringLiteral("to drop")));
-        QCOMPARE(model.index(0, ForecastTableModel::PartsColumn).data(ForecastTableModel::ShareRole + 2).toDouble(), 0.3);
+    }
+
+    void thePreviewKeepsRetentionAndCompactionApart() {
+        // Compaction removes 9 messages, and retention the 20 that are older than two hours.
+        TopicSurvey topic;
+        topic.partitions = {survey({slice(0, 5 * kHour), slice(1, 3 * kHour, 900), slice(2, kMinute)})};
+        topic.partitions[0].segmentBases = {0, 10, 20};
+        CompactionSettings deleting;
+        deleting.retentionMs = 2 * kHour;
+        const auto says = [](const CleanupPreview& preview, const char* text) {
+            return preview.sentences.join(u' ').contains(QLatin1String(text));
+        };
+        auto preview = previewCleanup(&topic, deleting, deleting, kNow);
+        QCOMPARE(preview.headline, QStringLiteral("Messages are deleted after 2 h"));
+        QVERIFY(says(preview, "Retention deletes about 20 messages") && says(preview, "Compaction is off") &&
+                says(preview, "Turning it on would remove about 9 of 30 messages"));
+        QCOMPARE(preview.freedBytes, 2000);
+
+        auto both = deleting;
+        both.compacts = true;
+        preview = previewCleanup(&topic, deleting, both, kNow);
+        QCOMPARE(preview.headline, QStringLiteral("30 messages become 21"));
+        QCOMPARE(preview.freedBytes, 900);
+        QVERIFY(says(preview, "Compaction removes 9 messages") && says(preview, "Retention deletes about 20 messages"));
+        QVERIFY(!says(previewCleanup(&topic, deleting, compacting(), kNow), "Retention"));
+    }
+
+    void thePreviewClaimsNoMoreThanWasRead() {
+        TopicSurvey topic;
+        topic.partitions = {survey({slice(0, kHour), slice(1, kMinute, 900)})};
+        const auto preview = [&topic] { return previewCleanup(&topic, {}, compacting(), kNow); };
+        QVERIFY(preview().keys.startsWith(u"Every message has a key") && !preview().hasKeyless);
+        QVERIFY(preview().sentences.join(u' ').contains(u"once the active segments have rolled"));
+        QVERIFY(preview().sentences.last().contains(u"max.compaction.lag.ms"));
+        topic.partitions[0].weight = 2;
+        QCOMPARE(preview().headline, QStringLiteral("20 messages become about 11"));
+        topic.partitions[0].complete = false;
+        QCOMPARE(preview().headline, QStringLiteral("A sample of 20 messages becomes about 11"));
+        QVERIFY(!preview().keys.contains(u"Every") && preview().caveats.first().startsWith(u"Not all"));
+        topic.partitions[0].keyless = 3;
+        QVERIFY(preview().hasKeyless && preview().keys.contains(u"3 messages without a key"));
     }
 };
 

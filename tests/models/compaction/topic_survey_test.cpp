@@ -61,8 +61,25 @@ private slots:
         told.clear();
         study.ask({}, compact);
         QVERIFY(tests::heard(told, kWaitMs));
-        QCOMPARE(study.forecast().partitions.size(), 2);
-        QVERIFY(study.forecast().estimated);
+        QCOMPARE(study.preview().headline, QStringLiteral("220 messages become 70"));
+        QVERIFY(survey->examples.isEmpty());
+    }
+
+    void keepsTheOldestAndNewestMessagesOfSomeKeys() {
+        WireBroker broker;
+        for (int i = 0; i < 20; ++i)
+            broker.logs[0].push_back(batchOf(i * 100, 100, 200));
+        broker.start();
+        SurveyOptions options;
+        options.keepsExamples = true;
+        const auto survey =
+            surveyTopic(configOf(broker), QStringLiteral("orders"), options, [](auto...) { return true; }).value();
+        QCOMPARE(survey.examples.size(), 128);
+        QCOMPARE(survey.examples.first().count, 10);
+        QList<qint64> offsets;
+        for (const auto& record : survey.examples.first().records)
+            offsets.append(record.offset);
+        QCOMPARE(offsets, (QList<qint64>{0, 200, 1400, 1600, 1800}));
     }
 
     void canBeStopped() {

@@ -37,6 +37,35 @@ public:
     }
 };
 
+/// Refuses one of the requests of a purge, and notes the settings at the time of the deletion.
+class FailingPurgeAdmin : public wire::AdminClient {
+public:
+    using AdminClient::AdminClient;
+    int firstRefusedAlter = 0; ///< Counted from 1.
+    bool refusesDeletion = false;
+    QHash<QString, QString> duringDeletion;
+
+    Result<void> alterConfigs(const client::ApprovedPlan& plan, const client::ConfigResource& resource,
+                              const QList<client::ConfigChange>& changes) override {
+        if (firstRefusedAlter > 0 && ++m_alters >= firstRefusedAlter)
+            return fail(ErrorCode::NotAuthorized, {}, u"denied"_s);
+        return AdminClient::alterConfigs(plan, resource, changes);
+    }
+    Result<QList<client::OffsetResult>> deleteRecords(const client::ApprovedPlan& plan,
+                                                      const QList<client::DeleteBefore>& cuts) override {
+        if (refusesDeletion)
+            return fail(ErrorCode::NotAuthorized, {}, u"denied"_s);
+        auto answers = AdminClient::deleteRecords(plan, cuts);
+        const auto entries = TRY(configs({client::ResourceKind::Topic, cuts.first().partition.topic}));
+        for (const auto& entry : entries)
+            duringDeletion.insert(entry.name, entry.value.value_or(QString()));
+        return answers;
+    }
+
+private:
+    int m_alters = 0;
+};
+
 } // namespace
 
 class SettingOperationsTest : public QObject {
@@ -52,6 +81,24 @@ class SettingOperationsTest : public QObject {
         return m_rig->plan(u"topic unset", {{"topic", m_topic}, {"setting", name}}).value();
     }
     [[nodiscard]] QJsonValue described() const { return m_rig->json(u"topic describe", {{"topic", m_topic}}); }
+
+    [[nodiscard]] std::shared_ptr<FailingPurgeAdmin> compactedWithOldMessages() const {
+        if (!m_rig->apply(set("cleanup.policy=compact")) || !m_rig->apply(set("retention.ms=1h")) ||
+            !m_rig->write(m_topic, 10, kThreeHoursMs))
+            return nullptr;
+        auto admin = std::make_shared<FailingPurgeAdmin>(m_rig->cluster.config);
+        m_rig->provide<wire::AdminClient>(admin);
+        return admin;
+    }
+    [[nodiscard]] QString ownSettings() const {
+        QStringList own;
+        const auto entries = wire::AdminClient(m_rig->cluster.config).configs({client::ResourceKind::Topic, m_topic});
+        for (const auto& entry : entries.value_or(QList<client::ConfigEntry>()))
+            if (entry.source == client::ConfigSource::Topic)
+                own.append(entry.name + u'=' + entry.value.value_or(QString()));
+        own.sort();
+        return own.join(u' ');
+    }
 
 private slots:
     void initTestCase() {
@@ -169,6 +216,8 @@ private slots:
         QVERIFY(plan.safety == Safety::Destructive);
         VERIFY_SAYS(plan.losses, u"about 90 of 100 messages");
         VERIFY_SAYS(plan.consequences, u"active segments");
+        QCOMPARE(plan.headline, plan.losses.first());
+        QCOMPARE(plan.affected.value(0).effect, u"Kafka will refuse messages without a key. The topic holds none."_s);
         const QJsonValue forecast =
             m_rig->json(u"topic compaction", {{"topic", m_topic}, {"set", "cleanup.policy=compact"}})
                 .value(u"partitions")[0];
@@ -182,6 +231,75 @@ private slots:
         };
         QTRY_COMPARE_WITH_TIMEOUT(left(), 11, 60'000);
         QCOMPARE(described()[u"topic"][u"messages"][u"certainty"].toString(), u"at-most"_s);
+    }
+
+    void theCommandCountsRetentionAndCompactionApart() {
+        QVERIFY(m_rig->write(m_topic, 30, kThreeHoursMs));
+        const QJsonValue row =
+            m_rig
+                ->json(u"topic compaction",
+                       {{"topic", m_topic}, {"set", "cleanup.policy=compact,delete"}, {"set", "retention.ms=1h"}})
+                .value(u"partitions")[0];
+        QCOMPARE(row[u"compactableMessages"].toInt(-1), 0);
+        QCOMPARE(row[u"compactedMessages"].toInt(), 20);
+        QCOMPARE(row[u"beyondRetentionMessages"].toInt(), 30);
+        QCOMPARE(row[u"removableMessages"].toInt(), 30);
+    }
+
+    void aCompactedTopicIsPurgedAndGetsItsSettingsBack() {
+        // Retention would delete all of these messages, if it applied for a moment.
+        const auto admin = compactedWithOldMessages();
+        QVERIFY(admin);
+        const auto plan = m_rig->plan(u"topic purge", {{"topic", m_topic}, {"offset", "0:4"}}).value();
+        QCOMPARE(plan.headline, u"Up to 4 messages will be permanently deleted."_s);
+        VERIFY_SAYS(plan.consequences, u"then restores it");
+        QVERIFY(m_rig->apply(plan).value().seen);
+        QCOMPARE(admin->duringDeletion.value(u"retention.ms"_s), u"-1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(ownSettings(), u"cleanup.policy=compact retention.ms=3600000"_s, 30'000);
+        QCOMPARE(described()[u"topic"][u"messages"][u"value"].toInt(), 6);
+
+        QVERIFY(m_rig->run(u"topic purge", {{"topic", m_topic}}).value().seen);
+        QCOMPARE(described()[u"topic"][u"messages"][u"value"].toInt(-1), 0);
+        admin->firstRefusedAlter = 1; // An empty topic needs no other policy.
+        QVERIFY(m_rig->run(u"topic purge", {{"topic", m_topic}}));
+    }
+
+    void aPurgeThatFailsHalfwaySaysWhatIsLeft_data() {
+        QTest::addColumn<int>("firstRefusedAlter");
+        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("settings");
+        QTest::addColumn<int>("messages");
+        const QString restored = u"cleanup.policy=compact retention.ms=3600000"_s;
+        QTest::newRow("the switch") << 1 << u"no message was deleted"_s << restored << 10;
+        QTest::newRow("the deletion") << 0 << u"the topic has its settings back"_s << restored << 10;
+        QTest::newRow("the policy") << 2 << u"in this order: cleanup.policy=compact, retention.ms=3600000"_s
+                                    << u"cleanup.policy=compact,delete retention.ms=-1"_s << 0;
+        QTest::newRow("the limits") << 3 << u"may still have retention.ms=-1"_s
+                                    << u"cleanup.policy=compact retention.ms=-1"_s << 0;
+    }
+    void aPurgeThatFailsHalfwaySaysWhatIsLeft() {
+        QFETCH(int, firstRefusedAlter);
+        QFETCH(QString, says);
+        QFETCH(QString, settings);
+        QFETCH(int, messages);
+        const auto admin = compactedWithOldMessages();
+        QVERIFY(admin);
+        admin->firstRefusedAlter = firstRefusedAlter;
+        admin->refusesDeletion = firstRefusedAlter == 0;
+        const auto outcome = m_rig->run(u"topic purge", {{"topic", m_topic}});
+        QVERIFY(!outcome);
+        VERIFY_SAYS(outcome.error().why, says);
+        QCOMPARE(outcome.error().changedNothing, firstRefusedAlter == 1);
+        QTRY_COMPARE_WITH_TIMEOUT(ownSettings(), settings, 30'000);
+        QCOMPARE(described()[u"topic"][u"messages"][u"value"].toInt(-1), messages);
+    }
+
+    void aPurgeChangesNoSettingsThatItsPlanDidNotShow() {
+        QVERIFY(m_rig->write(m_topic, 10));
+        const auto plan = m_rig->plan(u"topic purge", {{"topic", m_topic}}).value();
+        QVERIFY(m_rig->apply(set("cleanup.policy=compact")));
+        const auto outcome = m_rig->apply(plan);
+        QVERIFY(!outcome && outcome.error().code == ErrorCode::ChangedMeanwhile);
     }
 
     void secretsStayOutOfArgumentsAndRecords() {

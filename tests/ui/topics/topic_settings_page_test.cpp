@@ -1,7 +1,6 @@
-// The page of what cleaning would do: it reads no large topic unasked, and a setting that is only wished changes the
-// picture and nothing else.
+// A topic's settings: the cleanup choices edit the table, and the preview follows them without reading a large topic.
 #include "models/changes/change_service.h"
-#include "models/compaction/forecast_table_model.h"
+#include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/setting_table_model.h"
 #include "models/workbench/session_target.h"
@@ -15,12 +14,15 @@
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
+#include <QComboBox>
 #include <QDateTime>
+#include <QLineEdit>
+#include <QRadioButton>
 #include <QSignalSpy>
 #include <QTest>
 
 using namespace models;
-using compaction::ForecastTableModel;
+using namespace Qt::StringLiterals;
 using session::SessionFiller;
 using ui::topics::TopicSettingsPage;
 
@@ -54,6 +56,7 @@ compaction::TopicSurvey survey() {
             slice.bytes = 1'000'000;
             slice.oldestMs = slice.newestMs = made.takenMs - (5 - i) * 60'000;
             slice.supersededBytes = i == 0 ? 0 : 500'000;
+            slice.supersededRecords = i == 0 ? 0 : 5;
             one.slices.append(slice);
             one.segmentBases.append(slice.first);
             one.records += 10;
@@ -63,6 +66,16 @@ compaction::TopicSurvey survey() {
         one.cleanAtMost = 10;
         made.partitions.append(one);
     }
+    compaction::KeyHistory history{9, {}};
+    for (int i = 0; i < 5; ++i) {
+        client::Record record;
+        record.offset = i * 10;
+        record.key = "C-00042";
+        record.value = R"({"id":42,"email":"person)" + QByteArray::number(i) + R"(@example.org","points":)" +
+                       QByteArray::number(i * 100) + '}';
+        history.records.append(record);
+    }
+    made.examples = {history};
     return made;
 }
 
@@ -74,7 +87,9 @@ class TopicSettingsPageTest : public QObject {
     JobRunner m_jobs;
     std::unique_ptr<session::ClusterSession> m_session;
     std::unique_ptr<changes::ChangeService> m_changes;
+    std::unique_ptr<masking::ClusterMasks> m_masks;
     std::unique_ptr<TopicSettingsPage> m_page;
+    bool m_isProduction = false;
 
     void showSize(qint64 bytes, int generation) {
         session::TopicsSnapshot topics;
@@ -86,11 +101,11 @@ class TopicSettingsPageTest : public QObject {
         topics.rowOfName = {{kTopic, 0}};
         SessionFiller::show(*m_session, {}, topics, {}, generation);
     }
-    void show(qint64 bytes, bool settings = true,
-              const QMap<QString, QString>& view = {{QStringLiteral("compaction"), QStringLiteral("1")}},
+    void show(qint64 bytes, bool settings = true, const QMap<QString, QString>& view = {},
               const char* policy = "compact") {
         session::SessionConfig config;
         config.key = config.name = QStringLiteral("here");
+        config.production = m_isProduction;
         config.client.bootstrapServers = QStringLiteral("127.0.0.1:1");
         m_session = std::make_unique<session::ClusterSession>(config);
         SessionFiller::setState(*m_session, session::SessionState::Connected);
@@ -107,12 +122,14 @@ class TopicSettingsPageTest : public QObject {
                       entry("min.compaction.lag.ms", "86400000", client::ConfigSource::Topic),
                       entry("min.cleanable.dirty.ratio", "0.5", client::ConfigSource::Default),
                       entry("segment.bytes", "1073741824", client::ConfigSource::Default),
+                      entry("max.compaction.lag.ms", "9223372036854775807", client::ConfigSource::Default),
+                      entry("retention.ms", "604800000", client::ConfigSource::Default),
                       entry("other", "1", client::ConfigSource::Default)}),
             1);
         showSize(bytes, 1);
         m_changes = std::make_unique<changes::ChangeService>(models::workbench::targetOf(m_session.get()), nullptr);
         m_page = std::make_unique<TopicSettingsPage>(m_context, m_session.get(), m_changes.get(),
-                                                     ui::topics::CompactionTools{&m_jobs, {}});
+                                                     ui::topics::CleanupTools{&m_jobs, {}, m_masks.get()});
         m_page->resize(1200, 800);
         m_page->open({QStringLiteral("here"), QStringLiteral("topic-settings"), kTopic, view});
         m_page->show();
@@ -130,59 +147,130 @@ class TopicSettingsPageTest : public QObject {
         QVERIFY(tests::heard(told, kWaitMs));
     }
 
+    template <class Widget>
+    [[nodiscard]] Widget* enabled(const QString& name) const {
+        for (auto* each : m_page->findChildren<Widget*>())
+            if (each->isEnabled() && (each->accessibleName() == name || each->property("text") == name))
+                return each;
+        qFatal("there is no %s", qPrintable(name));
+    }
+    [[nodiscard]] ui::changes::SettingsEditor* editor() const {
+        return m_page->findChild<ui::changes::SettingsEditor*>();
+    }
+    [[nodiscard]] QString edits() const {
+        QStringList texts;
+        for (const auto& edit : editor()->model()->pendingEdits())
+            texts.append(edit.name + u'=' + edit.value);
+        return texts.join(u' ');
+    }
+    [[nodiscard]] bool hasRead() const {
+        return m_page->analysis()->state() != compaction::CompactionAnalysis::State::Idle;
+    }
+    [[nodiscard]] QString example() const {
+        const auto* table = enabled<ui::widgets::TableView>(u"Values of one key"_s);
+        return table->isVisible() ? table->textOf(ui::widgets::TableView::Format::Csv, false).remove(u'\r') : QString();
+    }
+
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
     void cleanup() {
         m_page.reset();
+        m_masks.reset();
+        m_isProduction = false;
         m_changes.reset();
         m_session.reset();
     }
 
     void aLargeTopicIsReadWhenAskedTo() {
         show(300'000'000'000);
-        QCOMPARE(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Idle);
-        QVERIFY2(said().contains(QStringLiteral("Not analyzed yet")), qPrintable(said()));
-        QVERIFY2(said().contains(QStringLiteral("300 GB")), qPrintable(said()));
-        QVERIFY(m_context.registry.find(QStringLiteral("compaction.measure"))->isEnabled());
-        m_context.registry.find(QStringLiteral("compaction.measure"))->trigger();
+        QVERIFY(!hasRead());
+        QVERIFY2(said().contains(u"can read up to 32 MB"), qPrintable(said()));
+        m_context.registry.find(u"compaction.measure"_s)->trigger();
         QCOMPARE(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Measuring);
-        // Nobody is there to be read: a reason, and the button to try again.
         QTRY_COMPARE_WITH_TIMEOUT(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Failed, kWaitMs);
-        QVERIFY2(said().contains(QStringLiteral("Could not analyze")), qPrintable(said()));
+        QVERIFY2(said().contains(u"Could not"), qPrintable(said()));
     }
 
-    void assumedSettingsAreNotCalledCurrent() {
-        show(300'000'000'000, false);
-        take();
-        QVERIFY2(said().contains(QStringLiteral("with Kafka's defaults")) &&
-                     !said().contains(QStringLiteral("with the current settings")),
-                 qPrintable(said()));
+    void aLinkToCompactionReadsASample() {
+        show(300'000'000'000, true, {{u"compaction"_s, u"1"_s}}, "delete");
+        QVERIFY(hasRead());
     }
 
-    void aSmallTopicIsMeasuredAtOnce() {
-        show(1'000'000);
-        QVERIFY(m_page->analysis()->state() != compaction::CompactionAnalysis::State::Idle);
+    void settingsThatAreUnknownOfferNoChoice() {
+        show(1'000'000, false);
+        QVERIFY2(!said().contains(u"Cleanup") && !said().contains(u"Compaction is"), qPrintable(said()));
+        QVERIFY(!hasRead());
     }
 
     void settingsThatWereSetComeFirst() {
         show(300'000'000'000);
-        const auto* rows = m_page->findChild<ui::changes::SettingsEditor*>()->table()->model();
+        const auto* rows = editor()->table()->model();
         QStringList names;
         for (int row = 0; row < rows->rowCount(); ++row)
             names.append(rows->index(row, 0).data().toString());
-        QCOMPARE(names.join(u' '),
-                 QStringLiteral("cleanup.policy min.compaction.lag.ms min.cleanable.dirty.ratio segment.bytes other"));
+        QCOMPARE(names.join(u' '), u"cleanup.policy min.compaction.lag.ms max.compaction.lag.ms "
+                                   "min.cleanable.dirty.ratio retention.ms segment.bytes other"_s);
     }
 
-    void aTopicThatIsNotCompactedIsNotRead() {
+    void aLongExplanationTakesMoreLines() {
+        show(300'000'000'000);
+        const auto* table = editor()->table();
+        QTRY_VERIFY(table->rowHeight(0) > table->rowHeight(table->model()->rowCount() - 1));
+    }
+
+    void productionIsNotReadUntilCompactionIsChosen() {
+        m_isProduction = true;
         show(1'000'000, true, {}, "delete");
-        const auto* card = m_page->findChild<ui::topics::CompactionCard*>();
-        QVERIFY(!card->isVisible());
-        QCOMPARE(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Idle);
-        auto* settings = m_page->findChild<ui::changes::SettingsEditor*>()->model();
-        QVERIFY(settings->stageEdit(QStringLiteral("cleanup.policy"), QStringLiteral("compact")));
-        QVERIFY(card->isVisible());
-        QVERIFY(m_page->analysis()->state() != compaction::CompactionAnalysis::State::Idle);
+        QVERIFY(!hasRead());
+        QVERIFY2(said().contains(u"Messages are deleted after 7 days") && said().contains(u"Compaction is off"),
+                 qPrintable(said()));
+        enabled<QRadioButton>(u"Keep the latest for each key"_s)->click();
+        QVERIFY(hasRead());
+    }
+
+    void theChoicesWriteTheSettings() {
+        show(300'000'000'000, true, {}, "delete");
+        const auto* review = m_context.registry.find(u"compaction.apply"_s);
+        enabled<QComboBox>(u"Delete after"_s)->setEditText(u"3"_s);
+        QVERIFY2(said().contains(u"Delete after: Add a unit") && edits().isEmpty(), qPrintable(said()));
+        QVERIFY(!review->isEnabled());
+        QTest::keyClicks(enabled<QComboBox>(u"Delete after"_s)->lineEdit(), u" d"_s);
+        QCOMPARE(edits(), u"retention.ms=259200000"_s);
+        QCOMPARE(enabled<QComboBox>(u"Delete after"_s)->currentText(), u"3 d"_s);
+        enabled<QRadioButton>(u"Keep the latest for each key"_s)->click();
+        QCOMPARE(edits(), u"cleanup.policy=compact max.compaction.lag.ms=86400000"_s);
+        QCOMPARE(review->text(), u"Review 2 change(s)…"_s);
+        QCOMPARE(enabled<QComboBox>(u"Compact within"_s)->currentText(), u"1 day"_s);
+        enabled<QRadioButton>(u"Delete old messages"_s)->click();
+        QCOMPARE(edits(), QString());
+
+        editor()->model()->stageEdit(u"cleanup.policy"_s, u"delete,compact"_s);
+        QVERIFY(enabled<QRadioButton>(u"Both"_s)->isChecked());
+        m_context.registry.find(u"compaction.discard"_s)->trigger();
+        QVERIFY(enabled<QRadioButton>(u"Delete old messages"_s)->isChecked());
+    }
+
+    void thePreviewFollowsTheChoiceWithOneKey() {
+        show(300'000'000'000, true, {}, "delete");
+        take();
+        QVERIFY2(said().contains(u"Turning it on would remove about 60 of 150 messages"), qPrintable(said()));
+        QCOMPARE(example(), QString());
+        enabled<QRadioButton>(u"Keep the latest for each key"_s)->click();
+        QTRY_VERIFY2_WITH_TIMEOUT(said().contains(u"150 messages become 90") && said().contains(u"C-00042"),
+                                  qPrintable(said()), kWaitMs);
+        QCOMPARE(example().trimmed(), u"Offset,Time,email,points,Result\n0,,person0@example.org,0,removed\n"
+                                      "10,,person1@example.org,100,removed\n,4 more,,,removed\n"
+                                      "20,,person2@example.org,200,removed\n30,,person3@example.org,300,removed\n"
+                                      "40,,person4@example.org,400,stays"_s);
+    }
+
+    void theExampleIsMasked() {
+        const masking::Masks rules{{{u"*"_s, u"value.email"_s}, {u"*"_s, u"key"_s}}, QByteArray(32, 'k')};
+        m_masks = std::make_unique<masking::ClusterMasks>(u"here"_s, u"here"_s, [rules] { return rules; }, nullptr);
+        show(300'000'000'000);
+        take();
+        QTRY_VERIFY2_WITH_TIMEOUT(example().contains(u"@example.com,400,stays"), qPrintable(example()), kWaitMs);
+        QVERIFY2(!example().contains(u"person") && !said().contains(u"C-00042"), qPrintable(example() + said()));
     }
 
     void aHiddenPageReadsNothingUntilItIsShown() {
@@ -192,39 +280,6 @@ private slots:
         QCOMPARE(m_page->analysis()->state(), compaction::CompactionAnalysis::State::Idle);
         m_page->show();
         QVERIFY(m_page->analysis()->state() != compaction::CompactionAnalysis::State::Idle);
-    }
-
-    void aWishChangesThePictureAndNothingElse() {
-        show(300'000'000'000);
-        take();
-        ui::widgets::TableView* table = nullptr;
-        for (auto* one : m_page->findChildren<ui::widgets::TableView*>())
-            if (qobject_cast<ForecastTableModel*>(one->source()))
-                table = one;
-        QVERIFY(table);
-        const auto goes = [&] {
-            return table->model()->index(0, ForecastTableModel::RemovableColumn).data().toString();
-        };
-        QCOMPARE(table->shownCount(), 3);
-        QCOMPARE(goes(), QStringLiteral("nothing")); // too young
-        QCOMPARE(m_page->header().pills.size(), 1);
-        auto* editor = m_page->findChild<ui::changes::SettingsEditor*>();
-        QCOMPARE(editor->model()->rowCount(), 5);
-        QSignalSpy told(m_page->analysis(), &compaction::CompactionAnalysis::forecastChanged);
-        QVERIFY(editor->model()->stageEdit(QStringLiteral("min.compaction.lag.ms"), QStringLiteral("0")));
-        QVERIFY(tests::heard(told, kWaitMs));
-        QCOMPARE(goes(), QStringLiteral("1.5 MB now"));
-        QCOMPARE(table->model()->index(0, ForecastTableModel::WhenColumn).data().toString(), QStringLiteral("now"));
-        QVERIFY2(said().contains(QStringLiteral("nothing has been changed")), qPrintable(said()));
-        QVERIFY2(said().contains(QStringLiteral("4.5 MB")), qPrintable(said()));
-        QCOMPARE(m_page->header().pills.size(), 2);
-        // The made-up cluster cannot be asked for a plan: that is said, and nothing can be applied.
-        QTRY_VERIFY_WITH_TIMEOUT(!m_context.registry.find(QStringLiteral("compaction.apply"))->isEnabled(), kWaitMs);
-        told.clear();
-        m_context.registry.find(QStringLiteral("compaction.discard"))->trigger();
-        QVERIFY(tests::heard(told, kWaitMs));
-        QCOMPARE(goes(), QStringLiteral("nothing"));
-        QCOMPARE(m_page->header().pills.size(), 1);
     }
 
     void anAnalysisIsOutOfDateOnceTheTopicShrinks() {

@@ -379,6 +379,15 @@ void Stage::fillCompaction() {
         survey.partitions.append(one);
     }
     survey.fromFiles = true;
+    survey.examples = {{1200, {}}, {2, {}}};
+    for (auto& example : survey.examples)
+        for (int i = 0; i < std::min<qint64>(example.count, 5); ++i)
+            example.records.append({.offset = i * 900'000LL,
+                                    .timestampMs = survey.takenMs - (5 - i) * 3'600'000LL,
+                                    .key = "C-00042",
+                                    .value = R"({"points":)" + QByteArray::number(i * 120) + '}',
+                                    .headers = {}});
+    page->analysis()->stop(); // No broker would answer.
     QSignalSpy reckoned(page->analysis(), &compaction::CompactionAnalysis::forecastChanged);
     page->analysis()->take(survey);
     if (!QTest::qWaitFor([&reckoned] { return !reckoned.isEmpty(); }, 30'000))
