@@ -73,6 +73,7 @@ Result<operations::Plan> AlterRules::plan(operations::Context& context) const {
         return fail(ErrorCode::NothingToDo, plan.title, Text::tr("the rules are already set like this"));
     plan.action = Text::tr("Change rules");
     plan.doneText = Text::tr("Changed the alert rules of %1").arg(cluster);
+    plan.headline = Text::tr("%n alert rule(s) will change.", nullptr, static_cast<int>(plan.lines.size()));
     plan.target = plan.lines.size() == 1 ? plan.lines.first().what
                                          : Text::tr("%n rule(s)", nullptr, static_cast<int>(plan.lines.size()));
     plan.consequences = {Text::tr("Samsa checks these rules while its window is open. The cluster is not changed.")};

@@ -60,6 +60,8 @@ Result<operations::Plan> SetWebhook::plan(operations::Context& context) const {
     plan.action = webhook ? Text::tr("Set webhook") : Text::tr("Remove webhook");
     plan.doneText =
         (webhook ? Text::tr("Set the webhook of %1", "done") : Text::tr("Removed the webhook of %1")).arg(cluster);
+    plan.headline = webhook ? Text::tr("Alerts of %1 will be posted to the webhook.").arg(cluster)
+                            : Text::tr("Alerts of %1 will no longer be posted to a webhook.").arg(cluster);
     plan.target = Text::tr("webhook");
     plan.lines = {{plan.target, before ? webhookText(before->format, before->heartbeatMs) : QString(),
                    webhook ? webhookText(webhook->format, webhook->heartbeatMs) : QString()}};

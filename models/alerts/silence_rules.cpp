@@ -82,6 +82,10 @@ Result<operations::Plan> SilenceRules::plan(operations::Context& context) const 
     plan.action = ends ? Text::tr("End silence") : Text::tr("Silence");
     plan.doneText =
         (ends ? Text::tr("Ended the silence of alerts on %1") : Text::tr("Silenced alerts on %1")).arg(cluster);
+    plan.headline =
+        ends ? Text::tr("%n alert rule(s) will notify you again.", nullptr, static_cast<int>(plan.lines.size()))
+             : Text::tr("%n alert rule(s) will not notify you until the silence ends.", nullptr,
+                        static_cast<int>(plan.lines.size()));
     plan.target = plan.lines.size() == 1 ? plan.lines.first().what
                                          : Text::tr("%n rule(s)", nullptr, static_cast<int>(plan.lines.size()));
     plan.consequences = {Text::tr("During a silence, events only go into the history. When it ends, you are notified "

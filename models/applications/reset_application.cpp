@@ -184,6 +184,9 @@ Result<Plan> ResetApplication::plan(operations::Context& context) const {
     plan.title = Text::tr("Reset application %1").arg(id);
     plan.action = Text::tr("Reset application");
     plan.doneText = Text::tr("Reset the application %1").arg(id);
+    plan.headline = doomed.isEmpty() ? Text::tr("%1 will read its input from the beginning.").arg(id)
+                                     : Text::tr("%1 will permanently lose its state, and start over.").arg(id);
+    plan.result = {.page = u"applications"_s, .name = id, .text = Text::tr("Open application")};
     plan.target = plan.subject = id;
     plan.hasSteps = doomed.size() + (rewindPlan ? 1 : 0) > 1;
     plan.command.clear(); // Kafka's own tool would also delete the topics of other applications.

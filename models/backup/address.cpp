@@ -18,11 +18,14 @@ QList<Parameter> addressParameters(const QList<Parameter>& more) {
                              .help = Text::tr("A folder, or s3://BUCKET/PREFIX. For another service than Amazon's, add "
                                               "?endpoint=URL."),
                              .positional = true,
-                             .required = true}} +
+                             .required = true,
+                             .label = Text::tr("Folder or bucket"),
+                             .chooser = operations::Parameter::Chooser::Folder}} +
            more +
            QList<Parameter>{{.name = client::kPassphraseParameter,
                              .type = Parameter::Type::Secret,
-                             .help = Text::tr("The passphrase with which the backups in this place are encrypted.")}};
+                             .help = Text::tr("The passphrase with which the backups in this place are encrypted."),
+                             .label = Text::tr("Passphrase")}};
 }
 
 Result<Address> addressIn(const operations::Arguments& arguments) {

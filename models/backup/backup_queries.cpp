@@ -41,7 +41,7 @@ PlainCell stateOf(const BackupNote& note, qint64 nowMs) {
         return codedCell(Text::tr("missing"), "missing", CellState::Error);
     if (note.hasFailed)
         return codedCell(Text::tr("failed"), "failed", CellState::Error);
-    return note.problem.isEmpty() ? codedCell(Text::tr("complete"), "complete", CellState::Normal)
+    return note.problem.isEmpty() ? codedCell(Text::tr("succeeded"), "complete", CellState::Normal)
                                   : codedCell(Text::tr("has gaps"), "gaps", CellState::Warning);
 }
 
@@ -58,8 +58,8 @@ PlainCell verdictOf(const BackupNote& note) {
         return codedCell(Text::tr("%n damaged file(s)", nullptr, static_cast<int>(note.damagedFiles.size())), "damaged",
                          CellState::Error);
     return note.verifiedMs < note.savedMs
-               ? codedCell(Text::tr("whole; the newest point is not verified"), "older", CellState::Quiet)
-               : codedCell(Text::tr("whole"), "whole", CellState::Normal);
+               ? codedCell(Text::tr("intact; the newest point is not verified"), "older", CellState::Quiet)
+               : codedCell(Text::tr("intact"), "whole", CellState::Normal);
 }
 
 QString remarksOn(const BackupNote& note) {
@@ -142,7 +142,7 @@ QString contentOfCopy(const QString& place) {
 PlainTable emptyPlaceTable() {
     return {{{u"place"_s, Text::tr("Place")},
              {u"topics"_s, Text::tr("Topics")},
-             {u"state"_s, Text::tr("State")},
+             {u"state"_s, Text::tr("Last run")},
              {u"saved"_s, Text::tr("Last backup")},
              {u"verified"_s, Text::tr("Last verified")},
              {u"verdict"_s, Text::tr("Verification")},

@@ -60,8 +60,8 @@ Result<operations::Plan> planBackup(const CreateBackup& change, operations::Cont
     if (const QStringList revealed = revealedTopics(survey); !revealed.isEmpty()) {
         if (!change.request.mayReveal)
             return fail(ErrorCode::Refused, {},
-                        Text::tr("masking rules apply to %1; choose --masked for a masked backup, or --show-originals "
-                                 "for one with the original data")
+                        Text::tr("masking rules apply to %1; choose a masked backup (--masked), or one with the "
+                                 "original data (--show-originals)")
                             .arg(changes::someOf(revealed)));
         plan.warnings.append(Text::tr("The backup holds the originals of %1, which the audit log records.")
                                  .arg(changes::someOf(revealed)));
@@ -69,6 +69,9 @@ Result<operations::Plan> planBackup(const CreateBackup& change, operations::Cont
     plan.title = Text::tr("Back up %n topic(s)", nullptr, static_cast<int>(survey.topics.size()));
     plan.action = Text::tr("Back up");
     plan.doneText = Text::tr("Backed up to %1").arg(archive.name());
+    plan.headline = Text::tr("%n topic(s) will be saved to %1.", nullptr, static_cast<int>(survey.topics.size()))
+                        .arg(archive.name());
+    plan.result = {.page = u"backups"_s, .text = Text::tr("Open backups")};
     plan.target = archive.name();
     plan.warnings += survey.warnings + survey.notes;
     qint64 bytes = 0;
@@ -156,16 +159,20 @@ void declareCreateBackup(operations::Registry& registry) {
                                  .help = Text::tr("The topics to save, such as orders, pay*."),
                                  .required = true,
                                  .repeated = true,
-                                 .completion = Parameter::Names::Topics},
+                                 .completion = Parameter::Names::Topics,
+                                 .label = Text::tr("Topics")},
                                 {.name = u"masked"_s,
                                  .type = Parameter::Type::Flag,
-                                 .help = Text::tr("Apply the connection's masking rules to the saved messages.")},
+                                 .help = Text::tr("Apply the connection's masking rules to the saved messages."),
+                                 .label = Text::tr("Mask the saved messages")},
                                 {.name = masking::kShowOriginals,
                                  .type = Parameter::Type::Flag,
-                                 .help = Text::tr("Save the originals of masked topics. The audit log records that.")},
+                                 .help = Text::tr("Save the originals of masked topics. The audit log records that."),
+                                 .label = Text::tr("Save the originals")},
                                 {.name = u"full"_s,
                                  .type = Parameter::Type::Flag,
-                                 .help = Text::tr("Save everything again, and not only what is new.")}}),
+                                 .help = Text::tr("Save everything again, and not only what is new."),
+                                 .label = Text::tr("Make a full backup")}}),
          .examples = {{u"nightly"_s, u"-t"_s, u"orders"_s}, {u"s3://backups/shop"_s, u"-t"_s, u"*"_s}},
          .change = makeCreateBackup,
          .forAssistants = false});

@@ -318,6 +318,7 @@ Result<operations::Plan> OpenBackup::plan(operations::Context& context) const {
     plan.title = Text::tr("Open the backup as the local cluster %1").arg(name);
     plan.action = Text::tr("Open");
     plan.doneText = Text::tr("Opened the backup as %1").arg(name);
+    plan.headline = Text::tr("The new local cluster %1 will start with the content of the backup.").arg(name);
     plan.target = plan.subject = name;
     plan.undoText = Text::tr("The backup stays as it is. Delete the cluster when you no longer need it.");
     plan.expectation = operations::fingerprint(facts);
@@ -361,14 +362,20 @@ void declareOpenBackup(operations::Registry& registry) {
          .title = Text::tr("Open a backup as a local cluster"),
          .description = Text::tr("Starts a new cluster with the saved offsets, groups and schemas."),
          .parameters = addressParameters(
-             QList<Parameter>{{.name = u"name"_s, .help = Text::tr("The name of the new cluster."), .required = true}} +
+             QList<Parameter>{{.name = u"name"_s,
+                               .help = Text::tr("The name of the new cluster."),
+                               .required = true,
+                               .label = Text::tr("Cluster name")}} +
              choiceParameters() +
-             QList<Parameter>{
-                 {.name = u"brokers"_s,
-                  .type = Parameter::Type::Integer,
-                  .help = Text::tr("The number of brokers. Up to three get a replica of each partition."),
-                  .defaultValue = u"1"_s},
-                 {.name = u"port"_s, .type = Parameter::Type::Integer, .help = Text::tr("The first broker's port.")}}),
+             QList<Parameter>{{.name = u"brokers"_s,
+                               .type = Parameter::Type::Integer,
+                               .help = Text::tr("The number of brokers. Up to three get a replica of each partition."),
+                               .defaultValue = u"1"_s,
+                               .label = Text::tr("Brokers")},
+                              {.name = u"port"_s,
+                               .type = Parameter::Type::Integer,
+                               .help = Text::tr("The first broker's port."),
+                               .label = Text::tr("Port")}}),
          .needs = {},
          .examples = {{u"nightly"_s, u"--name"_s, u"last-night"_s}},
          .change = makeOpenBackup,

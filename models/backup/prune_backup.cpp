@@ -167,6 +167,8 @@ Result<Plan> PruneBackup::plan(Context&) const {
     plan.consequences.prepend(Text::tr("The place is %1.").arg(address.place));
     plan.action = Text::tr("Remove points");
     plan.doneText = Text::tr("Pruned %1").arg(address.place);
+    plan.headline = Text::tr("%n point(s) will be permanently removed from the backup.", nullptr,
+                             static_cast<int>(pruning.points.size()));
     plan.target = address.place;
     plan.subject = address.place.section(u'?', 0, 0).section(u'/', -1);
     plan.safety = operations::Safety::Destructive;
@@ -197,7 +199,7 @@ Result<operations::Change> makePrune(const operations::Arguments& arguments, Con
     PruneBackup change{TRY(addressIn(arguments)), arguments.integer(u"keep"_s, 1)};
     if (change.keep < 1 || (!arguments.has(u"keep"_s) && !arguments.has(u"before"_s)))
         return fail(ErrorCode::Invalid, u"--keep"_s,
-                    Text::tr("give the number of points to keep, at least 1, or a time with --before"));
+                    Text::tr("give the number of points to keep, at least 1, or a time (--before)"));
     if (arguments.has(u"before"_s))
         change.beforeMs = TRY(parseMoment(arguments.text(u"before"_s)));
     return change;
@@ -238,6 +240,7 @@ Result<Plan> DeleteCopy::plan(Context&) const {
     plan.losses.append(Text::tr("Undo can no longer bring these messages back."));
     plan.title = plan.action = Text::tr("Delete a kept copy");
     plan.doneText = Text::tr("Deleted the copy");
+    plan.headline = Text::tr("The copy will be permanently deleted.");
     plan.target = copy.place;
     plan.subject = copy.place.section(u'-', -1);
     plan.safety = operations::Safety::Destructive;
@@ -283,6 +286,7 @@ Result<Plan> ForgetBackup::plan(Context& context) const {
     Plan plan;
     plan.title = plan.action = Text::tr("Forget a backup");
     plan.doneText = Text::tr("Forgot %1").arg(place);
+    plan.headline = Text::tr("Samsa will stop watching this backup, and keep its files.");
     plan.target = place;
     plan.consequences.append(Text::tr("The list and the alert leave out %1. Its files stay.").arg(place));
     plan.undoText = Text::tr("The next backup to this place lists it again.");
@@ -329,9 +333,12 @@ void declarePruneBackup(operations::Registry& registry) {
          .parameters =
              addressParameters({{.name = u"keep"_s,
                                  .type = Parameter::Type::Integer,
-                                 .help = Text::tr("Keep at least so many of the newest points.")},
+                                 .help = Text::tr("Keep at least so many of the newest points."),
+                                 .label = Text::tr("Points to keep")},
                                 {.name = u"before"_s,
-                                 .help = Text::tr("Remove only points from before this time, such as '30 d ago'.")}}),
+                                 .help = Text::tr("Remove only points from before this time, such as '30 d ago'."),
+                                 .label = Text::tr("Older than"),
+                                 .chooser = operations::Parameter::Chooser::Time}}),
          .needs = {},
          .examples = {{u"nightly"_s, u"--keep"_s, u"1"_s},
                       {u"nightly"_s, u"--keep"_s, u"7"_s, u"--before"_s, u"30 d ago"_s}},

@@ -5,6 +5,7 @@
 #include "models/backup/restore.h"
 #include "models/backup/text.h"
 #include "models/base/format.h"
+#include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/client/registry_settings.h"
 #include "models/masking/saved_masks.h"
@@ -78,7 +79,7 @@ void warnOfRetention(const TopicRestore& topic, const QMap<QString, QString>& se
                                  .arg(topic.target, setting, limit) +
                              u' ' +
                              (topic.journal.createsTopic
-                                  ? Text::tr("To keep them, restore with --set %1=-1.").arg(setting)
+                                  ? Text::tr("To keep them, give the new topic the setting %1=-1 (--set).").arg(setting)
                                   : Text::tr("To keep them, raise that setting first.")));
     };
     if (isTooOld)
@@ -165,8 +166,8 @@ Result<bool> reveals(Context& context, const TopicRestore& topic, const QString&
 Result<void> describeSchemas(Context& context, const TopicRestore& topic, Plan& plan) {
     if (!TRY(context.backend<registry::SubjectClient>())->isNamed())
         return fail(ErrorCode::Refused, topic.target,
-                    Text::tr("its backup has schemas, but this cluster has no schema registry; add one, or keep the "
-                             "messages' schema IDs with --skip schemas"));
+                    Text::tr("its backup has schemas, but this cluster has no schema registry; add one, or leave out "
+                             "the schemas to keep the messages' schema IDs (--skip schemas)"));
     const auto schemas = TRY(SchemaTranslation::open(context, topic, nullptr));
     QMap<QString, int> added;
     for (const auto& step : schemas->plan().steps)
@@ -247,10 +248,10 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
     if (!TRY(reveals(context, topic, TRY(changes::metadataOf(context)).clusterId)))
         return true;
     if (!request.mayReveal)
-        return fail(
-            ErrorCode::Refused, {},
-            Text::tr("%1 has masking rules that do not cover %2 here; add such rules, or choose --show-originals")
-                .arg(saved.name, topic.target));
+        return fail(ErrorCode::Refused, {},
+                    Text::tr("%1 has masking rules that do not cover %2 here; add such rules, or restore the originals "
+                             "(--show-originals)")
+                        .arg(saved.name, topic.target));
     plan.warnings.append(
         Text::tr("%1 gets the originals of masked fields, which the audit log records.").arg(topic.target));
     return true;
@@ -330,11 +331,12 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
                         Text::tr("it applies only to new topics, and %1 exists").arg(topic.target));
     }
     if (targets.isEmpty()) {
-        QStringList why = QStringList{Text::tr("the topics have the messages of this point, or got them from an "
-                                               "earlier restore. To restore them again, use --rename.")} +
-                          plan.warnings;
+        QStringList why =
+            QStringList{Text::tr("the topics have the messages of this point, or got them from an "
+                                 "earlier restore. To restore them again, choose another name (--rename).")} +
+            plan.warnings;
         if (restore.selection.hasEarlierPoints && !isUndo)
-            why.append(Text::tr("Earlier points may have others; choose one with --point or --until."));
+            why.append(Text::tr("Earlier points may have others; choose a point (--point) or a time (--until)."));
         return fail(ErrorCode::NothingToDo, {}, why.join(u' ').chopped(1));
     }
     describeGroups(context, groups, mixed, plan);
@@ -347,6 +349,11 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
     plan.action = Text::tr("Restore");
     plan.target = changes::someOf(targets);
     plan.doneText = Text::tr("Restored %1").arg(plan.target);
+    plan.headline = (isUndo ? Text::tr("The messages of %1 will be restored from your copy.")
+                            : Text::tr("The messages of %1 will be restored from the backup."))
+                        .arg(plan.target);
+    plan.result = targets.size() == 1 ? changes::topicLink(targets.first())
+                                      : operations::ResultLink{.page = u"topics"_s, .text = Text::tr("Open topics")};
     plan.subject = targets.size() == 1 ? targets.first() : QString();
     plan.hasSteps = true;
     plan.undoText = Text::tr("Cannot be undone. If it is interrupted, the same command continues it.");
@@ -391,36 +398,43 @@ Result<operations::Verified> RestoreBackup::verify(const Plan&, Context&) const 
 
 void declareRestoreBackup(operations::Registry& registry) {
     registry.addChange<RestoreBackup>();
-    registry.add({.id = u"backup restore"_s,
-                  .title = Text::tr("Restore topics from a backup"),
-                  .description =
-                      Text::tr("Messages keep their partitions, order and timestamps, and groups continue at the same "
-                               "message. If it is interrupted, run it again: no message is stored twice."),
-                  .parameters = addressParameters(
-                      choiceParameters() +
-                      QList<Parameter>{
-                          {.name = u"rename"_s,
-                           .help = Text::tr("FROM=TO. Restore a topic under another name."),
-                           .repeated = true},
-                          {.name = u"set"_s,
-                           .help = Text::tr("NAME=VALUE. Give new topics this setting instead of the saved one."),
-                           .repeated = true},
-                          {.name = u"skip"_s,
-                           .help = Text::tr(
-                               "Leave out groups, acls or schemas. Without schemas, messages keep their schema IDs."),
-                           .repeated = true,
-                           .choices = {u"groups"_s, u"acls"_s, u"schemas"_s}},
-                          {.name = masking::kShowOriginals,
-                           .type = Parameter::Type::Flag,
-                           .help = Text::tr("Restore the originals of masked fields although no rule covers them here. "
-                                            "The audit log records that.")},
-                          {.name = u"append"_s,
-                           .type = Parameter::Type::Flag,
-                           .help = Text::tr("Add to the end of a topic that already has messages.")}}),
-                  .examples = {{u"nightly"_s, u"--rename"_s, u"orders=orders-restored"_s},
-                               {u"s3://backups/shop"_s, u"-t"_s, u"orders"_s, u"--until"_s, u"yesterday 14:00"_s}},
-                  .change = makeRestore,
-                  .forAssistants = false});
+    registry.add(
+        {.id = u"backup restore"_s,
+         .title = Text::tr("Restore topics from a backup"),
+         .description =
+             Text::tr("Messages keep their partitions, order and timestamps, and groups continue at the same "
+                      "message. If it is interrupted, run it again: no message is stored twice."),
+         .parameters = addressParameters(
+             choiceParameters() +
+             QList<Parameter>{
+                 {.name = u"rename"_s,
+                  .help = Text::tr("Restore a topic under another name, as in orders=orders-restored."),
+                  .repeated = true,
+                  .label = Text::tr("New names")},
+                 {.name = u"set"_s,
+                  .help = Text::tr("Give new topics a setting instead of the saved one, as in retention.ms=-1."),
+                  .repeated = true,
+                  .label = Text::tr("Settings")},
+                 {.name = u"skip"_s,
+                  .help =
+                      Text::tr("Leave out groups, ACLs or schemas. Without schemas, messages keep their schema IDs."),
+                  .repeated = true,
+                  .choices = {u"groups"_s, u"acls"_s, u"schemas"_s},
+                  .label = Text::tr("Leave out"),
+                  .choiceLabels = {Text::tr("Groups"), Text::tr("ACLs"), Text::tr("Schemas")}},
+                 {.name = masking::kShowOriginals,
+                  .type = Parameter::Type::Flag,
+                  .help = Text::tr("Restore the originals of masked fields although no rule covers them here. "
+                                   "The audit log records that."),
+                  .label = Text::tr("Restore the originals")},
+                 {.name = u"append"_s,
+                  .type = Parameter::Type::Flag,
+                  .help = Text::tr("Add to the end of a topic that already has messages."),
+                  .label = Text::tr("Add to existing messages")}}),
+         .examples = {{u"nightly"_s, u"--rename"_s, u"orders=orders-restored"_s},
+                      {u"s3://backups/shop"_s, u"-t"_s, u"orders"_s, u"--until"_s, u"yesterday 14:00"_s}},
+         .change = makeRestore,
+         .forAssistants = false});
 }
 
 } // namespace models::backup

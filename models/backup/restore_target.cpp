@@ -99,10 +99,12 @@ Result<void> compareWithTarget(operations::Context& context, const RestoreBackup
     const SavedTopic& saved = topic.chosen.topic;
     const client::TopicState& existing = *topic.existing;
     if (existing.partitions.size() < saved.partitions.size())
-        return fail(ErrorCode::Refused, topic.target,
-                    Text::tr("it has %1, but the backup has %2; add partitions, or restore %3 with --rename")
-                        .arg(changes::partitionCount(existing.partitions.size()),
-                             changes::partitionCount(saved.partitions.size()), request.address.place));
+        return fail(
+            ErrorCode::Refused, topic.target,
+            Text::tr(
+                "it has %1, but the backup has %2; add partitions, or restore it from %3 under another name (--rename)")
+                .arg(changes::partitionCount(existing.partitions.size()),
+                     changes::partitionCount(saved.partitions.size()), request.address.place));
     const auto extents = TRY(extentsOf(context, existing));
     auto journal = TRY(journalOf(topic.journalFile, &existing));
     // Without topic IDs, only its offsets show that a topic was created again.
@@ -144,9 +146,10 @@ Result<void> compareWithTarget(operations::Context& context, const RestoreBackup
                 topic.bounds[i].held.append(delivery.stretch);
     }
     if (topic.heldOffsets > 0 && !request.appends)
-        return fail(ErrorCode::Refused, topic.target,
-                    Text::tr("it already has messages; restore it under another name with --rename, or add to its end "
-                             "with --append"));
+        return fail(
+            ErrorCode::Refused, topic.target,
+            Text::tr(
+                "it already has messages; restore it under another name (--rename), or add to its end (--append)"));
 
     return {};
 }

@@ -243,7 +243,7 @@ private:
             }
         if (!m_request.appends && !std::ranges::all_of(partitions, &PartitionProgress::wasEmpty))
             return fail(ErrorCode::Refused, m_topic.target,
-                        Text::tr("another producer has begun to write to it; stop that, or restore with --append"));
+                        Text::tr("another producer has begun to write to it; stop that, or add to its end (--append)"));
         m_journal.partitions = partitions;
         return keep();
     }

@@ -19,7 +19,7 @@ namespace {
 Result<Point> readChosen(const Archive& archive, const Manifest& manifest) {
     auto point = archive.read(manifest);
     if (!point && isDamage(point.error()))
-        point.error().why = Text::tr("%1; choose another point with --point").arg(point.error().why);
+        point.error().why = Text::tr("%1; choose another point (--point)").arg(point.error().why);
     return point;
 }
 
@@ -65,7 +65,7 @@ bool extend(ChosenTopic& chosen, const SavedTopic& later, const QString& id, QSt
                             .arg(topic.name, format::dateTime(chosen.reachesMs)));
     if (mayRepeat)
         warnings.append(Text::tr("%1 got old messages after %2, as from an undo or a restore, so some may come twice. "
-                                 "To avoid that, choose one point with --point.")
+                                 "To avoid that, choose one point (--point).")
                             .arg(topic.name, format::dateTime(chosen.reachesMs)));
     chosen.reachesMs = later.readMs;
     return true;
@@ -116,9 +116,15 @@ QList<operations::Parameter> choiceParameters() {
     return {{.name = u"topic"_s,
              .help = Text::tr("Take only these topics, such as orders, pay*."),
              .repeated = true,
-             .completion = operations::Parameter::Names::Topics},
-            {.name = u"point"_s, .help = Text::tr("The ID of a point. The default is the newest one.")},
-            {.name = u"until"_s, .help = Text::tr("Leave out messages whose timestamp is after this time.")}};
+             .completion = operations::Parameter::Names::Topics,
+             .label = Text::tr("Topics")},
+            {.name = u"point"_s,
+             .help = Text::tr("The ID of a point. The default is the newest one."),
+             .label = Text::tr("Backup point")},
+            {.name = u"until"_s,
+             .help = Text::tr("Leave out messages whose timestamp is after this time."),
+             .label = Text::tr("Messages up to"),
+             .chooser = operations::Parameter::Chooser::Time}};
 }
 
 Result<Choice> choiceIn(const operations::Arguments& arguments) {
@@ -160,7 +166,7 @@ Result<Selection> select(const Archive& archive, const Choice& choice) {
                 return false;
             selection.warnings.append(
                 Text::tr("%1 was created again or lost messages later on, and this takes the earlier "
-                         "topic. For the later one, add --point %2.")
+                         "topic. For the later one, choose the point %2 (--point).")
                     .arg(name, points[i].id));
             return true;
         });

@@ -49,8 +49,8 @@ Result<ConnectClient*> ConnectClusters::client(const QString& name) {
     const auto& all = clusters();
     if (all.isEmpty())
         return fail(ErrorCode::NotFound, {},
-                    Text::tr("This connection has no Connect cluster. Add one to the connection, or give its address "
-                             "with --connect URL."));
+                    Text::tr("This connection has no Connect cluster. Add one to the connection (or give its address "
+                             "with --connect URL)."));
     // An address may contain a login, which no error must repeat.
     QStringList wanted;
     for (const auto& part : name.split(u',', Qt::SkipEmptyParts))
@@ -65,7 +65,7 @@ Result<ConnectClient*> ConnectClusters::client(const QString& name) {
             names.append(cluster.name);
         if (name.isEmpty())
             return fail(ErrorCode::Invalid, {},
-                        Text::tr("This connection has several Connect clusters. Choose one with --connect: %1")
+                        Text::tr("This connection has several Connect clusters. Choose one (--connect): %1")
                             .arg(names.join(u", ")));
         return fail(ErrorCode::NotFound, {},
                     Text::tr("This connection has no Connect cluster %1. It has: %2")

@@ -238,6 +238,9 @@ Result<Plan> AlterOffsets::plan(operations::Context& context) const {
     plan.action = resetAll ? Text::tr("Reset offsets") : Text::tr("Change offsets");
     plan.doneText =
         (resetAll ? Text::tr("Reset the offsets of %1", "done") : Text::tr("Changed the offsets of %1")).arg(name);
+    plan.headline = (resetAll ? Text::tr("%1 will forget its offsets, and start over.")
+                              : Text::tr("%1 will continue from the new offsets."))
+                        .arg(name);
     if (const auto more = static_cast<int>(undo.offsets.size() - plan.lines.size()); more > 0)
         plan.consequences.append(Text::tr("%n more partition(s) change as well.", nullptr, more));
     if (resetAll)

@@ -52,6 +52,7 @@ Result<operations::Plan> startPlan(operations::Context& context, ConnectClient& 
     plan.servers = {{cluster.urls, worker.kafkaClusterId}};
     plan.target = plan.subject = subject;
     plan.linesOmitTarget = true;
+    plan.result = {u"connectors"_s, subject, {{u"connect"_s, cluster.name}}, Text::tr("Open connector")};
     if (clusters->clusters().size() > 1 || (isAddress(cluster.name) && cluster.name != context.cluster().name))
         plan.consequences.append(Text::tr("This changes the Connect cluster %1.").arg(cluster.name));
     if (const QString warning = foreignClusterWarning(context, cluster, worker); !warning.isEmpty())

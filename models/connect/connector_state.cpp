@@ -26,6 +26,8 @@ void describeStateChange(Plan& plan, const Connector& connector, State target) {
         plan.title = Text::tr("Pause connector %1").arg(connector.name);
         plan.action = Text::tr("Pause");
         plan.doneText = Text::tr("Paused connector %1").arg(connector.name);
+        plan.headline = Text::tr("%1 will be paused.").arg(connector.name);
+        plan.headlineOfMany = [](int count) { return Text::tr("%n connector(s) will be paused.", nullptr, count); };
         plan.titleOfMany = [](int count) { return Text::tr("Pause %n connector(s)", nullptr, count); };
         plan.consequences.append(
             Text::tr("The connector moves no data until it is resumed. Its tasks keep their connections."));
@@ -33,6 +35,10 @@ void describeStateChange(Plan& plan, const Connector& connector, State target) {
         plan.title = Text::tr("Stop connector %1").arg(connector.name);
         plan.action = Text::tr("Stop");
         plan.doneText = Text::tr("Stopped connector %1").arg(connector.name);
+        plan.headline = Text::tr("%1 will stop, and move no data until it is resumed.").arg(connector.name);
+        plan.headlineOfMany = [](int count) {
+            return Text::tr("%n connector(s) will stop, and move no data until resumed.", nullptr, count);
+        };
         plan.titleOfMany = [](int count) { return Text::tr("Stop %n connector(s)", nullptr, count); };
         plan.consequences.append(
             Text::tr("Its tasks are shut down, and their traces are forgotten. Its settings and offsets are kept."));
@@ -40,6 +46,8 @@ void describeStateChange(Plan& plan, const Connector& connector, State target) {
         plan.title = Text::tr("Resume connector %1").arg(connector.name);
         plan.action = Text::tr("Resume");
         plan.doneText = Text::tr("Resumed connector %1").arg(connector.name);
+        plan.headline = Text::tr("%1 will be resumed.").arg(connector.name);
+        plan.headlineOfMany = [](int count) { return Text::tr("%n connector(s) will be resumed.", nullptr, count); };
         plan.titleOfMany = [](int count) { return Text::tr("Resume %n connector(s)", nullptr, count); };
         plan.consequences.append(Text::tr("The connector continues from its offsets."));
         if (connector.countTasks(State::Failed) > 0)
@@ -199,6 +207,10 @@ Result<Plan> RestartConnector::plan(operations::Context& context) const {
     plan.doneText = task >= 0     ? Text::tr("Restarted task %2 of %1").arg(name, QString::number(task))
                     : restartsAll ? Text::tr("Restarted %1 and all its tasks").arg(name)
                                   : Text::tr("Restarted the failed tasks of %1").arg(name);
+    plan.headline = task >= 0     ? Text::tr("Task %2 of %1 will restart.").arg(name, QString::number(task))
+                    : restartsAll ? Text::tr("%1 and all its tasks will restart.").arg(name)
+                                  : Text::tr("The failed tasks of %1 will restart.").arg(name);
+    plan.headlineOfMany = [](int count) { return Text::tr("Tasks of %n connector(s) will restart.", nullptr, count); };
     plan.titleOfMany = [](int count) { return Text::tr("Restart %n connector(s)", nullptr, count); };
     plan.consequences.append(
         Text::tr("A task continues from its last committed offsets, so some messages may be handled twice."));

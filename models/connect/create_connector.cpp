@@ -79,6 +79,7 @@ Result<Plan> CreateConnector::plan(operations::Context& context) const {
     plan.title = Text::tr("Create connector %1").arg(name);
     plan.action = Text::tr("Create connector");
     plan.doneText = Text::tr("Created connector %1").arg(name);
+    plan.headline = Text::tr("The connector %1 will be created.").arg(name);
     for (auto setting = masked.begin(); setting != masked.end(); ++setting)
         plan.lines.append({setting.key(), {}, *setting});
     plan.consequences.append(initialState == State::Running
@@ -137,6 +138,9 @@ Result<Plan> DeleteConnector::plan(operations::Context& context) const {
     plan.title = Text::tr("Delete connector %1").arg(name);
     plan.action = Text::tr("Delete connector");
     plan.doneText = Text::tr("Deleted connector %1").arg(name);
+    plan.headline = Text::tr("The connector %1 will be deleted.").arg(name);
+    plan.headlineOfMany = [](int count) { return Text::tr("%n connector(s) will be deleted.", nullptr, count); };
+    plan.result = {};
     plan.titleOfMany = [](int count) { return Text::tr("Delete %n connector(s)", nullptr, count); };
     const Config clear = TRY(client->clearConfig(name));
     QStringList secrets;

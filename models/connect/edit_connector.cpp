@@ -153,6 +153,7 @@ Result<Plan> EditConnector::plan(operations::Context& context) const {
     plan.title = Text::tr("Edit connector %1").arg(name);
     plan.action = Text::tr("Save settings");
     plan.doneText = Text::tr("Saved the settings of %1").arg(name);
+    plan.headline = Text::tr("%n setting(s) of %1 will change.", nullptr, static_cast<int>(changed.size())).arg(name);
     const bool isIdle = connector.ownState == State::Paused || connector.ownState == State::Stopped;
     plan.consequences.append(isIdle ? Text::tr("The settings take effect when the connector is resumed.")
                                     : Text::tr("The connector and its tasks restart with the new settings."));

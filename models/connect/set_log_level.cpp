@@ -70,6 +70,8 @@ Result<Plan> SetLogLevel::plan(operations::Context& context) const {
     plan.title = Text::tr("Set the log level of %1").arg(logger);
     plan.action = Text::tr("Set log level");
     plan.doneText = Text::tr("Set the log level of %1 to %2").arg(logger, level);
+    plan.headline = Text::tr("%1 will log at the level %2.").arg(logger, level);
+    plan.result = {};
     plan.lines.append({logger, before, level});
     plan.linesOmitTarget = false;
     const auto worker = TRY(workerOf(context, *client));

@@ -76,10 +76,11 @@ Result<operations::Change> skipFromArguments(const operations::Arguments& argume
                (skip.partition >= 0 && each.partition != skip.partition);
     });
     if (diagnosis.suspects.isEmpty())
-        return fail(ErrorCode::Refused, {},
-                    (QStringList{diagnosis.summary} + diagnosis.notes
-                     << Text::tr("To skip a message anyway, name it with --topic, --partition and --offset."))
-                        .join(u' '));
+        return fail(
+            ErrorCode::Refused, {},
+            (QStringList{diagnosis.summary} + diagnosis.notes << Text::tr(
+                 "To skip a message anyway, name its topic, partition and offset (--topic, --partition and --offset)."))
+                .join(u' '));
     return skipOf(diagnosis.connector, diagnosis.suspects.first(), skip.withEarlier);
 }
 
@@ -140,13 +141,16 @@ Result<Plan> SkipMessage::plan(operations::Context& context) const {
         return fail(ErrorCode::Refused, {},
                     others + u' ' +
                         Text::tr("To have them delivered first, set consumer.override.max.poll.records=1 and skip when "
-                                 "the sink has failed again. To skip them as well, add --with-earlier."));
+                                 "the sink has failed again. You can also skip them (--with-earlier)."));
     TRY(addOffsetSteps(plan, context, found, {after}));
 
     plan.change = SkipMessage{sink.cluster, name, topic, partition, offset, withEarlier && earlier.count > 0, doubt};
     plan.title = Text::tr("Make %1 skip %2").arg(name, place);
     plan.action = earlier.count > 0 ? Text::tr("Skip messages") : Text::tr("Skip message");
     plan.doneText = Text::tr("%1 skipped %2").arg(name, place);
+    plan.headline = (earlier.count > 0 ? Text::tr("%1 will skip %2, and the uncommitted messages before it.")
+                                       : Text::tr("%1 will skip %2, and continue after it."))
+                        .arg(name, place);
     plan.lines.append({after.partitionText(), before.offsetText(), after.offsetText(),
                        (earlier.isExact ? Text::tr("%1 skipped") : Text::tr("up to %1 skipped"))
                            .arg(format::count(earlier.count + 1))});

@@ -187,6 +187,7 @@ Result<operations::Plan> AddConnection::plan(operations::Context& context) const
     plan.title = Text::tr("Add the connection %1").arg(profile.name);
     plan.action = Text::tr("Add connection");
     plan.doneText = Text::tr("Added the connection %1").arg(profile.name);
+    plan.headline = Text::tr("The connection %1 will be saved on this computer.").arg(profile.name);
     plan.target = plan.subject = profile.name;
     plan.lines = planLinesOf(decided.profile, false);
     plan.warnings = warnings;

@@ -220,6 +220,7 @@ Result<operations::Plan> EditConnection::plan(operations::Context& context) cons
     plan.title = Text::tr("Edit the connection %1").arg(profile.name);
     plan.action = Text::tr("Save connection");
     plan.doneText = Text::tr("Saved the connection %1").arg(profile.name);
+    plan.headline = Text::tr("The connection %1 will use the new settings.").arg(profile.name);
     plan.target = plan.subject = profile.name;
     plan.expectation = operations::fingerprint(
         QStringList{u"connection settings"_s, id} + undo.settings.keys() + undo.settings.values() +

@@ -112,6 +112,7 @@ Result<operations::Plan> SetLocalServices::plan(operations::Context& context) co
     plan.title = Text::tr("Set the service addresses of %1").arg(cluster);
     plan.action = Text::tr("Save addresses");
     plan.doneText = Text::tr("Saved the service addresses of %1").arg(cluster);
+    plan.headline = Text::tr("Samsa will use these addresses for the services of %1.").arg(cluster);
     plan.target = plan.subject = cluster;
     auto both = before;
     both.insert(urls);

@@ -76,6 +76,7 @@ Result<operations::Plan> RemoveConnection::plan(operations::Context& context) co
     plan.title = Text::tr("Remove the connection %1").arg(profile.name);
     plan.action = Text::tr("Remove");
     plan.doneText = Text::tr("Removed the connection %1").arg(profile.name);
+    plan.headline = Text::tr("The connection %1 will be removed from this computer.").arg(profile.name);
     plan.target = plan.subject = profile.name;
     plan.lines = planLinesOf(profile, true);
     plan.consequences = {

@@ -61,6 +61,7 @@ Result<operations::Plan> SetConnectionAccess::plan(operations::Context& context)
     plan.title = Text::tr("Mark the connection %1 as %2").arg(profile.name, accessText(access));
     plan.action = Text::tr("Change access");
     plan.doneText = Text::tr("Marked the connection %1 as %2").arg(profile.name, accessText(access));
+    plan.headline = Text::tr("The connection %1 will be marked as %2.").arg(profile.name, accessText(access));
     plan.target = plan.subject = profile.name;
     plan.lines.append({Text::tr("access"), accessText(profile.access()), accessText(access)});
     plan.expectation = operations::fingerprint({u"connection access"_s, id, accessName(profile.access())});

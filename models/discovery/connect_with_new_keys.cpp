@@ -111,6 +111,9 @@ Result<operations::Plan> ConnectWithNewKeys::plan(operations::Context& context) 
         Text::tr("Create %n API key(s) and add the connection %1", nullptr, static_cast<int>(found.keys.size()))
             .arg(found.profile.name);
     plan.action = Text::tr("Create and add");
+    plan.headline = Text::tr("%n API key(s) will be created in Confluent Cloud, and saved with the connection %1.",
+                             nullptr, static_cast<int>(found.keys.size()))
+                        .arg(found.profile.name);
     for (auto key = found.keys.crbegin(); key != found.keys.crend(); ++key)
         plan.lines.prepend(
             {Text::tr("API key for %1").arg(key->resource), {}, Text::tr("owned by %1").arg(key->owner)});

@@ -72,6 +72,7 @@ Result<operations::Plan> RenewSignIn::plan(operations::Context& context) const {
     plan.title = Text::tr("Renew the sign-in of %1").arg(profile.name);
     plan.action = Text::tr("Renew sign-in");
     plan.doneText = Text::tr("Renewed the sign-in of %1").arg(profile.name);
+    plan.headline = Text::tr("The new login will replace the old one of %1.").arg(profile.name);
     plan.target = plan.subject = profile.name;
     plan.lines.append({Text::tr("login to %1").arg(providers::providerName(rest->provider())), Text::tr("the old one"),
                        Text::tr("the new one, %1").arg(connections::placeText(place))});

@@ -1,6 +1,7 @@
 #include "models/groups/create_group.h"
 
 #include "models/base/format.h"
+#include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/delete_group.h"
 #include "models/groups/offset_plans.h"
@@ -103,12 +104,14 @@ Result<operations::Plan> CreateGroup::plan(operations::Context& context) const {
     if (decided.offsets.isEmpty() && !TRY(provider.manages(providers::Area::Groups)))
         return fail(ErrorCode::Invalid, what,
                     Text::tr("this cluster creates a group when its first consumer joins; to create it earlier, name "
-                             "its topics with --topic"));
+                             "its topics (--topic)"));
 
     operations::Plan plan;
     plan.title = Text::tr("Create group %1").arg(decided.group);
     plan.action = Text::tr("Create group");
     plan.doneText = Text::tr("Created group %1").arg(decided.group);
+    plan.headline = Text::tr("The group %1 will be created.").arg(decided.group);
+    plan.result = changes::groupLink(decided.group);
     plan.target = plan.subject = decided.group;
     plan.lines.append({Text::tr("group"), {}, decided.group});
     for (const auto& each : std::as_const(decided.offsets))
@@ -154,12 +157,16 @@ void declareCreateGroup(operations::Registry& registry) {
         .title = Text::tr("Create a consumer group"),
         .description = Text::tr("On Heroku's shared plans, a group has to be created before consumers can join it. "
                                 "Elsewhere, create one so that it gets every message that arrives from now on."),
-        .parameters =
-            {{.name = u"group"_s, .help = Text::tr("The name of the new group."), .positional = true, .required = true},
-             {.name = u"topic"_s,
-              .help = Text::tr("The group starts at the present end of this topic."),
-              .repeated = true,
-              .completion = operations::Parameter::Names::Topics}},
+        .parameters = {{.name = u"group"_s,
+                        .help = Text::tr("The name of the new group."),
+                        .positional = true,
+                        .required = true,
+                        .label = Text::tr("Name")},
+                       {.name = u"topic"_s,
+                        .help = Text::tr("The group starts at the present end of this topic."),
+                        .repeated = true,
+                        .completion = operations::Parameter::Names::Topics,
+                        .label = Text::tr("Topics")}},
         .examples = {{u"invoicing"_s, u"--topic"_s, u"orders"_s}},
         .change = [](const operations::Arguments& arguments, operations::Context&) -> Result<operations::Change> {
             auto topics = arguments.texts(u"topic"_s);

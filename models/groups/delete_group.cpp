@@ -58,6 +58,10 @@ Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
     plan.title = Text::tr("Delete group %1").arg(group);
     plan.action = Text::tr("Delete group");
     plan.doneText = Text::tr("Deleted group %1").arg(group);
+    plan.headline = Text::tr("The group %1 will be deleted, and lose its position in every topic.").arg(group);
+    plan.headlineOfMany = [](int count) {
+        return Text::tr("%n group(s) will be deleted, and lose their positions.", nullptr, count);
+    };
     plan.titleOfMany = [](int count) { return Text::tr("Delete %n group(s)", nullptr, count); };
     plan.linesOmitTarget = true;
     plan.target = plan.subject = group;

@@ -1,5 +1,6 @@
 #include "models/groups/remove_member.h"
 
+#include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/text.h"
 #include "models/operations/operation.h"
@@ -67,6 +68,8 @@ Result<operations::Plan> RemoveMember::plan(operations::Context& context) const 
     plan.title = Text::tr("Remove a member from %1").arg(group);
     plan.action = Text::tr("Remove member");
     plan.doneText = Text::tr("Removed a member from %1").arg(group);
+    plan.headline = Text::tr("The member will leave %1, and its partitions will be assigned again.").arg(group);
+    plan.result = changes::groupLink(group);
     const auto described = TRY(describeForRemoval(context, group));
     if (!described.type.isEmpty())
         return fail(ErrorCode::Refused, plan.title,
@@ -75,6 +78,8 @@ Result<operations::Plan> RemoveMember::plan(operations::Context& context) const 
     if (present == described.members.end())
         return fail(ErrorCode::NotFound, plan.title, Text::tr("it has already left the group"));
     plan.lines.append({member.memberId, changes::partitionCount(present->assignment.size()), {}});
+    plan.affected.append({operations::Affected::Kind::Group, group,
+                          Text::tr("Its members may pause while the group rebalances."), described.members.size() > 1});
     plan.consequences.append(
         Text::tr("The group rebalances. Messages that the member has read but not committed will be read again."));
     plan.safety = operations::Safety::Disruptive;

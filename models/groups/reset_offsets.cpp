@@ -1,6 +1,7 @@
 #include "models/groups/reset_offsets.h"
 
 #include "models/base/format.h"
+#include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/offset_plans.h"
@@ -227,6 +228,8 @@ void weigh(const Moves& moves, Plan& plan) {
                                       ? Text::tr("Up to %1 message will be skipped: this group will never read it.")
                                       : Text::tr("Up to %1 messages will be skipped: this group will never read them."))
                                      .arg(format::count(skipped)));
+    if (again > 0 || skipped > 0)
+        plan.headline = plan.consequences.mid(plan.consequences.size() - (again > 0 && skipped > 0 ? 2 : 1)).join(u' ');
     if (fresh > 0)
         plan.consequences.append(Text::tr("Commits an offset for %n partition(s) that had none.", nullptr, fresh));
     if (forgotten > 0)
@@ -372,6 +375,8 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
     plan.title = Text::tr("Reset offsets of %1").arg(group);
     plan.action = Text::tr("Reset offsets");
     plan.doneText = Text::tr("Reset the offsets of %1", "done").arg(group);
+    plan.result = changes::groupLink(group);
+    plan.headline = Text::tr("%1 will continue from the new offsets.").arg(group);
     plan.target = plan.subject = group;
     // The fingerprint covers the commits. The ends may move on, because the targets are decided here.
     QStringList facts{u"reset"_s, group};

@@ -26,8 +26,8 @@ Result<void> checkMasks(const operations::Context& context, const Statement& sel
                     Text::tr("the cluster has masking rules, and ksqlDB's rows cannot be masked"));
     if (!showOriginals)
         return fail(ErrorCode::Refused, u"SELECT"_s,
-                    Text::tr("the cluster has masking rules, and ksqlDB's rows cannot be masked. Add --show-originals "
-                             "to see them; the audit log records that"));
+                    Text::tr("the cluster has masking rules, and ksqlDB's rows cannot be masked. Show the originals to "
+                             "see them (--show-originals); the audit log records that"));
     return source->recordReveal(u"ksqlDB"_s, Text::tr("the rows of a query on %1").arg(sourcesOf(select)));
 }
 

@@ -137,6 +137,7 @@ Result<Plan> RunStatements::plan(operations::Context& context) const {
     plan.title = Text::tr("Run %n ksqlDB statement(s)", nullptr, count);
     plan.action = Text::tr("Run");
     plan.doneText = Text::tr("Ran %n ksqlDB statement(s)", nullptr, count);
+    plan.headline = Text::tr("ksqlDB will run %n statement(s).", nullptr, count);
     plan.servers = {client->server()};
     plan.target = client->url();
     plan.hasSteps = count > 1;

@@ -148,7 +148,7 @@ QString problemOf(const Statement& statement, const Script& script) {
     if (statement.has("PRINT"))
         return Text::tr("PRINT is not supported. Open the topic in Messages, or use samsa search");
     if (statement.has("RUN SCRIPT"))
-        return Text::tr("RUN SCRIPT works only in ksqlDB's own shell. Paste the script, or use --file");
+        return Text::tr("RUN SCRIPT works only in ksqlDB's own shell. Paste the script (or use --file)");
     if (statement.tokens.contains(kHidden) ||
         (statement.session.properties.values() + statement.session.variables.values()).contains(unquoted(kHidden)))
         return Text::tr("%1 stands for a value that Samsa does not store. Write the value again").arg(kHidden);

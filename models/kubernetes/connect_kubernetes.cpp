@@ -62,13 +62,14 @@ Result<void> requireLogin(const FoundCluster& cluster, const MadeConnection& mad
     for (const auto& user : usersFor(cluster, made.listener).mid(0, 20))
         names.append(user.name);
     const QString security = securityText(made.listener);
-    return fail(ErrorCode::Invalid, u"--user"_s,
-                names.isEmpty() ? Text::tr("The listener %1 needs a login (%2). Name a user with --user, or give the "
-                                           "login with --file.")
-                                      .arg(made.listener.name, security)
-                                : Text::tr("The listener %1 needs a login (%2). Give it with --file, or choose one of "
-                                           "these users with --user: %3.")
-                                      .arg(made.listener.name, security, names.join(u", "_s)));
+    return fail(
+        ErrorCode::Invalid, u"--user"_s,
+        names.isEmpty()
+            ? Text::tr("The listener %1 needs a login (%2). Name a user (--user), or give the login (--file).")
+                  .arg(made.listener.name, security)
+            : Text::tr(
+                  "The listener %1 needs a login (%2). Give it (--file), or choose one of these users (--user): %3.")
+                  .arg(made.listener.name, security, names.join(u", "_s)));
 }
 
 /// The command names the context and namespace, so that it means the same cluster later.

@@ -31,6 +31,7 @@ Result<Plan> planFault(const LabAction& action, const LabCall& call) {
     plan.title = translated(Phrase::Fault, fault[u"title"].toString());
     plan.action = LabText::tr("Add fault");
     plan.doneText = fault[u"lasting"].toBool() ? LabText::tr("Added a fault") : LabText::tr("Caused a fault");
+    plan.headline = LabText::tr("The cluster will get this fault: %1.").arg(plan.title);
     plan.target = action.words.join(u' ');
     plan.lines.append(
         {LabText::tr("fault"), {}, plan.title, translated(Phrase::Conditions, fault[u"detail"].toString())});
@@ -64,6 +65,8 @@ Result<Plan> planHeal(const LabAction& action, const LabCall& call) {
         return fail(ErrorCode::NothingToDo, action.cluster, LabText::tr("the cluster has no faults"));
     plan.title = id.isUndefined() ? LabText::tr("Heal all faults") : LabText::tr("Heal fault %1").arg(id.toInteger());
     plan.action = LabText::tr("Heal");
+    plan.headline =
+        id.isUndefined() ? LabText::tr("All faults will end.") : LabText::tr("Fault %1 will end.").arg(id.toInteger());
     plan.doneText =
         id.isUndefined() ? LabText::tr("Healed all faults") : LabText::tr("Healed fault %1").arg(id.toInteger());
     plan.undoText = LabText::tr("Add the fault again to bring it back.");
@@ -80,6 +83,8 @@ Result<Plan> planLikeKafka(const LabAction& action, const LabCall& call) {
     const QString quick = LabText::tr("quick");
     Plan plan;
     plan.title = plan.action = on ? LabText::tr("Fail like Apache Kafka") : LabText::tr("Recover quickly");
+    plan.headline = on ? LabText::tr("The cluster will take as long as Apache Kafka to recover from a failure.")
+                       : LabText::tr("The cluster will recover quickly from a failure.");
     plan.doneText =
         on ? LabText::tr("The cluster now fails like Apache Kafka") : LabText::tr("The cluster now recovers quickly");
     plan.lines.append({LabText::tr("recovery"), on ? quick : slow, on ? slow : quick});
@@ -94,6 +99,8 @@ Result<Plan> planChaos(const LabAction& action, const LabCall& call) {
     Plan plan;
     plan.title = plan.action = isScript ? LabText::tr("Run a fault script") : LabText::tr("Run chaos");
     plan.doneText = isScript ? LabText::tr("Started the script") : LabText::tr("Started chaos");
+    plan.headline = isScript ? LabText::tr("The script will cause faults in the cluster.")
+                             : LabText::tr("Random faults will disturb the cluster.");
     for (const QJsonValue step : checked[u"lines"].toArray())
         plan.lines.append(
             {LabText::tr("step %1").arg(plan.lines.size() + 1), {}, translated(Phrase::Step, step.toString())});
@@ -139,6 +146,7 @@ Result<Plan> planSnapshot(const LabAction& action) {
         plan.title = LabText::tr("Take the snapshot %1").arg(tag);
         plan.action = LabText::tr("Take snapshot");
         plan.doneText = LabText::tr("Took the snapshot %1").arg(tag);
+        plan.headline = LabText::tr("The cluster will be saved as the snapshot %1.").arg(tag);
         plan.lines.append({what, {}, LabText::tr("the cluster as it is now")});
         plan.consequences.append(LabText::tr("The brokers pause while their files are copied."));
         plan.undo = LabAction{LabAction::Kind::DeleteSnapshot, action.cluster, {tag}};
@@ -152,6 +160,7 @@ Result<Plan> planSnapshot(const LabAction& action) {
     plan.title = LabText::tr("Delete the snapshot %1").arg(tag);
     plan.action = LabText::tr("Delete snapshot");
     plan.doneText = LabText::tr("Deleted the snapshot %1").arg(tag);
+    plan.headline = LabText::tr("The snapshot %1 will be permanently deleted.").arg(tag);
     plan.lines.append({what, snapshotText(existing), {}});
     plan.assumptions.append(sameSnapshot(existing));
     plan.losses.append(LabText::tr("The cluster can no longer be rewound to it. Forks of it are not affected."));
@@ -170,6 +179,7 @@ Result<Plan> planRewindOrFork(const LabAction& action, LabCall call) {
         plan.title = LabText::tr("Fork %1@%2 as %3").arg(action.cluster, tag, plan.target);
         plan.action = LabText::tr("Fork");
         plan.doneText = LabText::tr("Started the fork %1").arg(plan.target);
+        plan.headline = LabText::tr("The new cluster %1 will start from the snapshot %2.").arg(plan.target, tag);
         plan.lines.append({LabText::tr("cluster %1").arg(plan.target), {}, LabText::tr("a copy of %1").arg(tag)});
         plan.consequences.append(LabText::tr("The fork gets ports of its own, and runs until it is stopped."));
         plan.undoText = LabText::tr("Delete the new cluster to remove it.");
@@ -178,6 +188,7 @@ Result<Plan> planRewindOrFork(const LabAction& action, LabCall call) {
     plan.title = LabText::tr("Rewind %1 to %2").arg(action.cluster, tag);
     plan.action = LabText::tr("Rewind");
     plan.doneText = LabText::tr("Rewound %1 to %2").arg(action.cluster, tag);
+    plan.headline = LabText::tr("%1 will go back to the snapshot %2.").arg(action.cluster, tag);
     plan.lines.append({LabText::tr("data"), LabText::tr("as it is now"), snapshotText(found[u"snapshot"])});
     plan.assumptions.append(sameSnapshot(found[u"snapshot"]));
     plan.losses.append(LabText::tr("Messages, offsets, topics, schemas and ACLs from after the snapshot are removed."));
@@ -206,6 +217,7 @@ Result<Plan> planSweep(const LabAction& action, const LabCall& call) {
         plan.title = LabText::tr("Compact %1 now").arg(plan.target);
         plan.action = LabText::tr("Compact now");
         plan.doneText = LabText::tr("Compacted %1").arg(plan.target);
+        plan.headline = LabText::tr("%1 will be compacted now.").arg(plan.target);
         plan.losses.append(LabText::tr("Messages are removed if a later one has the same key."));
         plan.consequences = {LabText::tr("The active segments are closed, and the dirty ratio is ignored."),
                              LabText::tr("min.compaction.lag.ms and delete.retention.ms still apply.")};
@@ -215,6 +227,7 @@ Result<Plan> planSweep(const LabAction& action, const LabCall& call) {
     plan.title = LabText::tr("Age the data by %1").arg(format::duration(ms));
     plan.action = LabText::tr("Advance the clock");
     plan.doneText = LabText::tr("Aged the data by %1").arg(format::duration(ms));
+    plan.headline = LabText::tr("The cluster will treat its data as %1 older.").arg(format::duration(ms));
     plan.lines.append(
         {LabText::tr("aged by"), aheadMs > 0 ? format::duration(aheadMs) : QString(), format::duration(aheadMs + ms)});
     plan.losses.append(

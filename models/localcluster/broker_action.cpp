@@ -128,20 +128,25 @@ operations::Plan planBrokerAction(const BrokerAction& action, const QString& sta
         plan.consequences.append(
             Text::tr("Ends the process immediately, like kill -9. Other brokers take over its partitions."));
         undoBy(Kind::Start, Text::tr("Start it again."));
+        plan.headline = Text::tr("Broker %1 will stop at once.").arg(action.broker);
         break;
     case Kind::Pause:
         plan.consequences.append(Text::tr("Freezes the process until it is resumed."));
         undoBy(Kind::Resume, Text::tr("Resume it."));
+        plan.headline = Text::tr("Broker %1 will stop answering.").arg(action.broker);
         break;
     case Kind::Resume:
         undoBy(Kind::Pause, Text::tr("Pause it again."));
+        plan.headline = Text::tr("Broker %1 will answer again.").arg(action.broker);
         break;
     case Kind::Restart:
         plan.consequences.append(Text::tr("Moves leadership to other brokers, then restarts the broker."));
         plan.undoText = Text::tr("A restart leaves nothing to undo.");
+        plan.headline = Text::tr("Broker %1 will restart.").arg(action.broker);
         break;
     case Kind::Start:
         undoBy(Kind::Kill, Text::tr("Kill it again."));
+        plan.headline = Text::tr("Broker %1 will start.").arg(action.broker);
         break;
     }
     return plan;

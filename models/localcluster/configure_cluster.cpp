@@ -114,6 +114,9 @@ Result<operations::Plan> ConfigureCluster::plan(operations::Context& context) co
     plan.title = Text::tr("Change the settings of %1").arg(cluster);
     plan.action = Text::tr("Change settings");
     plan.doneText = Text::tr("Updated the settings of %1").arg(cluster);
+    plan.headline = (status.up ? Text::tr("%1 will restart with the new settings.")
+                               : Text::tr("%1 will use the new settings when it starts."))
+                        .arg(cluster);
     plan.target = plan.subject = cluster;
     plan.expectation = operations::fingerprint(facts << listening);
     plan.undoText = Text::tr("Change it back in the cluster's settings.");
@@ -121,6 +124,8 @@ Result<operations::Plan> ConfigureCluster::plan(operations::Context& context) co
         plan.safety = operations::Safety::Disruptive;
         plan.hasSteps = true;
         plan.consequences.append(Text::tr("The cluster is stopped and started again."));
+        plan.affected.append({operations::Affected::Kind::Clients, Text::tr("Clients"),
+                              Text::tr("They are disconnected until the cluster is back."), true});
     }
     return plan;
 }

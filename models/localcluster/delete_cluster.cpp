@@ -79,6 +79,9 @@ Result<operations::Plan> DeleteCluster::plan(operations::Context& context) const
     operations::Plan plan;
     plan.title = (dataOnly ? Text::tr("Delete the data of %1") : Text::tr("Delete the cluster %1")).arg(cluster);
     plan.doneText = (dataOnly ? Text::tr("Deleted the data of %1") : Text::tr("Deleted the cluster %1")).arg(cluster);
+    plan.headline = (dataOnly ? Text::tr("All data of %1 will be permanently deleted.")
+                              : Text::tr("The cluster %1 and all its data will be permanently deleted."))
+                        .arg(cluster);
     plan.action = Text::tr("Delete");
     plan.target = plan.subject = cluster;
     plan.safety = operations::Safety::Destructive;

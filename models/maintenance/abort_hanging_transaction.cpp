@@ -50,6 +50,7 @@ Result<Plan> AbortHangingTransaction::plan(Context& context) const {
     Plan plan = abortPlan(client::partitionName(partition), transactionKey(producer));
     plan.title = Text::tr("Abort the hanging transaction on %1").arg(plan.target);
     plan.doneText = Text::tr("Aborted the hanging transaction on %1").arg(plan.target);
+    plan.headline = Text::tr("The transaction that hangs on %1 will be aborted.").arg(plan.target);
     auto* cluster = TRY(maintenanceOf(context));
     const auto metadata = TRY(changes::metadataOf(context));
     const auto report = reportTransactions(*cluster, metadata, {partition});

@@ -52,7 +52,7 @@ Result<Change> hangingFromArguments(const Arguments& arguments, Context& context
     if (report.strays.isEmpty())
         return fail(ErrorCode::NotFound, what, Text::tr("no such transaction is hanging"));
     if (report.strays.size() > 1)
-        return fail(ErrorCode::Invalid, what, Text::tr("there are several; choose one with --start-offset"));
+        return fail(ErrorCode::Invalid, what, Text::tr("there are several; choose one (--start-offset)"));
     return AbortHangingTransaction{report.strays.first().producer};
 }
 
@@ -77,6 +77,7 @@ Plan abortPlan(const QString& target, const QString& key) {
     Plan plan;
     plan.target = target;
     plan.action = Text::tr("Abort transaction");
+    plan.headline = Text::tr("The open transaction of %1 will be aborted.").arg(target);
     plan.losses.append(
         Text::tr("Consumers with read_committed never get its messages, and can read what follows them."));
     plan.safety = Safety::Destructive;
@@ -128,6 +129,8 @@ Result<Plan> AbortTransaction::plan(Context& context) const {
         plan.lines.append({client::partitionName(partition), Text::tr("open"), Text::tr("aborted")});
     plan.warnings.append(Text::tr(
         "This fences its producer. If the application is still running, it fails until it creates a new producer."));
+    plan.affected.append(
+        {operations::Affected::Kind::Producers, open->id, plan.warnings.last(), true, plan.warnings.last()});
     plan.command = context.kafkaCommand("kafka-transactions.sh",
                                         u"forceTerminateTransaction --transactionalId "_s + shellQuoted(open->id));
     plan.change = AbortTransaction{*open};

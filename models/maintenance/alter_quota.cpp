@@ -175,6 +175,9 @@ Result<Plan> AlterQuota::plan(Context& context) const {
     plan.title = Text::tr("Change the quota of %1").arg(plan.target);
     plan.action = Text::tr("Change quota");
     plan.doneText = Text::tr("Changed the quota of %1").arg(plan.target);
+    plan.headline = Text::tr("The limits of %1 will change.").arg(plan.target);
+    plan.headlineOfMany = [](int count) { return Text::tr("%n quota(s) will change.", nullptr, count); };
+    plan.result = {.page = u"quotas"_s, .text = Text::tr("Open quotas")};
     AlterQuota decided{entity, {}}, back = decided;
     QStringList facts{u"quota"_s, entityKey(entity)};
     bool sets = false, removes = false;
@@ -203,6 +206,9 @@ Result<Plan> AlterQuota::plan(Context& context) const {
         plan.warnings.append(
             Text::tr("This is a default: it applies to everyone without a more specific quota, including Samsa."));
     plan.command = context.kafkaCommand("kafka-configs.sh", kafkaQuotaOptions(decided));
+    if (sets)
+        plan.affected.append({operations::Affected::Kind::Clients, plan.target,
+                              Text::tr("Brokers slow these clients down when they exceed a limit.")});
     plan.safety = Safety::Disruptive;
     plan.undo = back;
     plan.undoText = Text::tr("Undo restores the previous values.");

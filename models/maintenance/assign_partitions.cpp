@@ -40,7 +40,8 @@ void declareAssignPartitions(Registry& registry) {
                                                 .help = Text::tr("A partition and its brokers, as in orders-0=2,3."),
                                                 .positional = true,
                                                 .required = true,
-                                                .repeated = true}}),
+                                                .repeated = true,
+                                                .label = Text::tr("Partitions")}}),
          .examples = {{u"orders-0=2,3"_s}, {u"orders-0=3,1"_s, u"orders-1=1,2"_s, u"--throttle"_s, u"10MB/s"_s}},
          .change = assignmentFromArguments});
 }

@@ -210,11 +210,13 @@ void declareBalancePartitions(Registry& registry) {
              withThrottleParameters({{.name = u"topic"_s,
                                       .help = Text::tr("Move only replicas of this topic. The default is all topics."),
                                       .repeated = true,
-                                      .completion = Parameter::Names::Topics},
+                                      .completion = Parameter::Names::Topics,
+                                      .label = Text::tr("Topics")},
                                      {.name = u"tolerance"_s,
                                       .type = Parameter::Type::Integer,
                                       .help = Text::tr("How far a broker may be from the mean size, in percent."),
-                                      .defaultValue = u"10"_s}}),
+                                      .defaultValue = u"10"_s,
+                                      .label = Text::tr("Tolerance")}}),
          .examples = {QStringList(), {u"--topic"_s, u"orders"_s, u"--tolerance"_s, u"5"_s}},
          .change = [](const Arguments& arguments, Context&) -> Result<Change> {
              const int tolerance = arguments.integer(u"tolerance"_s);

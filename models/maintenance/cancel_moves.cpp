@@ -72,6 +72,7 @@ Result<Plan> CancelMoves::plan(Context& context) const {
     plan.title = Text::tr("Stop moving %1").arg(plan.target);
     plan.action = Text::tr("Stop moving");
     plan.doneText = Text::tr("Cancelled %Ln move(s)", nullptr, static_cast<int>(targets.size()));
+    plan.headline = Text::tr("%Ln partition(s) will stop moving.", nullptr, static_cast<int>(targets.size()));
     plan.consequences.append(Text::tr(
         "They stay on their old brokers, and what was copied so far is deleted. Their preferred leaders may change."));
     assumeTopicsOf(targets.keys(), metadata, plan);

@@ -95,6 +95,9 @@ Result<Plan> ElectLeaders::plan(Context& context) const {
                             : Text::tr("every preferred replica that is in sync is already the leader"));
     plan.target = changes::partitionCount(list.size());
     plan.doneText = unclean ? Text::tr("Elected unclean leaders") : Text::tr("Elected preferred leaders");
+    plan.headline = (unclean ? Text::tr("Replicas that are out of sync will lead %1, and messages may be lost.")
+                             : Text::tr("The preferred replicas will lead %1."))
+                        .arg(plan.target);
     if (unclean)
         plan.losses.append(Text::tr("The new leaders are out of sync. Messages they lack will be permanently lost, "
                                     "even acknowledged ones. If you can, start the brokers that are down instead."));

@@ -42,11 +42,13 @@ QList<Parameter> brokerMoveParameters() {
 QList<Parameter> withThrottleParameters(QList<Parameter> parameters) {
     parameters.append({.name = u"throttle"_s,
                        .help = Text::tr("The most that each broker copies per second, or \"none\"."),
-                       .defaultValue = u"%1MB/s"_s.arg(kUsualThrottle / 1'000'000)});
+                       .defaultValue = u"%1MB/s"_s.arg(kUsualThrottle / 1'000'000),
+                       .label = Text::tr("Throttle")});
     parameters.append(
         {.name = u"replace-throttle"_s,
          .type = Parameter::Type::Flag,
-         .help = Text::tr("Replace a lower throttle that is already set. This speeds up other moves, too.")});
+         .help = Text::tr("Replace a lower throttle that is already set. This speeds up other moves, too."),
+         .label = Text::tr("Replace a lower throttle")});
     return parameters;
 }
 

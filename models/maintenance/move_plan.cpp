@@ -348,6 +348,9 @@ Result<Plan> MovePartitions::plan(Context& context) const {
     for (const auto& partition : decided.targets.keys())
         back.targets.insert(partition, placement.original(partition).replicas);
     plan.doneText = Text::tr("Started %Ln move(s)", nullptr, static_cast<int>(decided.targets.size()));
+    plan.headline =
+        Text::tr("The replicas of %Ln partition(s) will move.", nullptr, static_cast<int>(decided.targets.size()));
+    plan.result = {.page = u"brokers"_s, .text = Text::tr("Open brokers")};
     plan.command = context.kafkaCommand("kafka-reassign-partitions.sh", u"--execute --additional "_s + throttleOption +
                                                                             reassignmentOption(decided.targets));
     plan.safety = Safety::Disruptive;

@@ -150,6 +150,10 @@ Result<Plan> MoveToDirectory::plan(Context& context) const {
     }
     assumeTopicsOf(back.targets.keys(), metadata, plan);
     plan.doneText = Text::tr("Started %Ln move(s)", nullptr, static_cast<int>(list.size()));
+    plan.headline = Text::tr("%Ln replica(s) will move to another log directory of broker %1.", nullptr,
+                             static_cast<int>(list.size()))
+                        .arg(broker);
+    plan.result = {.page = u"brokers"_s, .text = Text::tr("Open brokers")};
     plan.command = context.kafkaCommand("kafka-reassign-partitions.sh",
                                         u"--execute --additional --reassignment-json-file "_s + partitionsFile(list));
     plan.safety = Safety::Disruptive;

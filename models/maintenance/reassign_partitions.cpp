@@ -159,6 +159,8 @@ Result<Plan> PlaceReplicas::plan(Context& context) const {
     if (plan.action.isEmpty())
         plan.action = Text::tr("Move replicas");
     plan.doneText = Text::tr("Started %Ln move(s)", nullptr, static_cast<int>(affected.size()));
+    plan.headline = Text::tr("The replicas of %Ln partition(s) will move.", nullptr, static_cast<int>(affected.size()));
+    plan.result = {.page = u"brokers"_s, .text = Text::tr("Open brokers")};
     // The command of the move has the right throttle, but its file lacks the directories.
     const QString option = u"--reassignment-json-file "_s;
     if (plan.command.isEmpty())
@@ -252,7 +254,8 @@ Result<Change> reassignmentFromFile(const Arguments& arguments, Context& context
     const QJsonObject file = QJsonDocument::fromJson(text, &problem).object();
     if (text.contains("Proposed partition reassignment"))
         return fail(ErrorCode::Invalid, what,
-                    Text::tr("it is the whole output of --generate; keep only the JSON that was proposed"));
+                    Text::tr("it is the whole output of kafka-reassign-partitions.sh (--generate); keep only the JSON "
+                             "that was proposed"));
     if (problem.error != QJsonParseError::NoError)
         return fail(ErrorCode::Invalid, what,
                     Text::tr("line %1 is not valid JSON (%2)")
@@ -291,7 +294,8 @@ void declareReassignPartitions(Registry& registry) {
                                                 .type = Parameter::Type::File,
                                                 .help = Text::tr("The reassignment, as JSON."),
                                                 .positional = true,
-                                                .required = true}}),
+                                                .required = true,
+                                                .label = Text::tr("File")}}),
          .examples = {{u"moves.json"_s}},
          .change = reassignmentFromFile});
 }

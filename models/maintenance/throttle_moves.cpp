@@ -63,7 +63,7 @@ Result<void> requireNoMoves(Context& context, const QString& what) {
     const auto moves = TRY(cluster->moves());
     if (!moves.isEmpty())
         return fail(ErrorCode::Refused, what,
-                    Text::tr("%1 still moving; wait with \"samsa partition moves --wait\"")
+                    Text::tr("%1 still moving; wait for the end (samsa partition moves --wait)")
                         .arg(changes::partitionCount(moves.size())));
     return {};
 }
@@ -73,6 +73,7 @@ Result<Plan> planRemovalOfOwn(const ThrottleMoves& change, Context& context) {
     plan.title = Text::tr("Remove Samsa's throttle");
     plan.action = Text::tr("Remove throttle");
     plan.doneText = Text::tr("Removed Samsa's throttle");
+    plan.headline = Text::tr("The throttle that Samsa set will be removed.");
     TRY(requireNoMoves(context, plan.title));
     const auto leftover = TRY(leftoverOf(context, change.own));
     if (leftover.present.isEmpty())
@@ -104,6 +105,7 @@ Result<void> describeRemovalOfAll(const Throttles& brokers, const Throttles& top
     plan.title = Text::tr("Remove all throttles");
     plan.action = Text::tr("Remove throttle");
     plan.doneText = Text::tr("Removed the throttle");
+    plan.headline = Text::tr("Every throttle on replication will be removed.");
     QStringList commands;
     for (const bool ofBrokers : {true, false})
         for (const auto& [name, settings] : (ofBrokers ? brokers : topics).asKeyValueRange()) {
@@ -126,6 +128,7 @@ Result<void> describeNewRate(qint64 rate, const client::OngoingMoves& moves, con
     const QString after = format::byteRate(static_cast<double>(rate));
     plan.title = plan.action = Text::tr("Set throttle");
     plan.doneText = Text::tr("Set the throttle to %1").arg(after);
+    plan.headline = Text::tr("Each broker will copy moving partitions at up to %1.").arg(after);
     if (moves.isEmpty())
         return fail(ErrorCode::NotFound, plan.title, Text::tr("no partition is moving between brokers"));
     auto* cluster = TRY(maintenanceOf(context));

@@ -173,7 +173,7 @@ QString cleanupSentence(const operations::Context& context) {
                              : Text::tr("Samsa's window removes the throttle when the moves end. If the window is "
                                         "closed or the cluster is locked by then, the throttle stays until the window "
                                         "can change the cluster again.");
-    return when + u' ' + Text::tr("\"samsa partition throttle --remove\" also removes it.");
+    return when + u' ' + Text::tr("You can also remove it yourself (samsa partition throttle --remove).");
 }
 
 Result<Leftover> leftoverOf(operations::Context& context, const QList<ThrottleSetting>& own) {

@@ -32,6 +32,7 @@ Result<Plan> UnregisterBroker::plan(Context& context) const {
     plan.target = Text::tr("broker %1").arg(broker);
     plan.title = plan.action = Text::tr("Unregister %1").arg(plan.target);
     plan.doneText = Text::tr("Unregistered %1").arg(plan.target);
+    plan.headline = Text::tr("The cluster will forget broker %1.").arg(broker);
     const auto metadata = TRY(changes::metadataOf(context));
     if (isListed(metadata, broker))
         return fail(ErrorCode::Refused, plan.title,

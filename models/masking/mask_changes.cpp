@@ -114,11 +114,13 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
         plan.title = Text::tr("Stop masking %1").arg(placesOf(removed));
         plan.action = Text::tr("Stop masking");
         plan.doneText = Text::tr("Stopped masking %1").arg(placesOf(removed));
+        plan.headline = Text::tr("Samsa will stop masking %1.").arg(placesOf(removed));
     } else {
         plan.change = AddMasks{added, removed};
         plan.title = Text::tr("Mask %1").arg(placesOf(added));
         plan.action = Text::tr("Mask");
         plan.doneText = Text::tr("Masked %1").arg(placesOf(added));
+        plan.headline = Text::tr("Samsa will apply the new masking rules to %1.").arg(placesOf(added));
         plan.consequences = {
             Text::tr("Lists, exports, copies to other clusters, commands and assistants get masked values."),
             Text::tr("Messages in which the field cannot be found for certain are withheld."),

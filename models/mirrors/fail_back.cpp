@@ -309,6 +309,8 @@ Result<Plan> FailBackGroup::plan(Context& context) const {
     plan.title = Text::tr("Fail back %1 to %2").arg(group, context.cluster().name);
     plan.action = Text::tr("Fail back");
     plan.doneText = Text::tr("Failed back %1 to %2").arg(group, context.cluster().name);
+    plan.headline =
+        Text::tr("%1 will continue on %2, after what it has read on the standby.").arg(group, context.cluster().name);
     plan.change = decided;
     for (auto& line : plan.lines) // The reset would count what the group has read on the standby as skipped.
         line.note.clear();
@@ -333,10 +335,12 @@ void declareFailBack(operations::Registry& registry) {
                       .help = Text::tr("The saved connection or local cluster to which you failed over."),
                       .positional = true,
                       .required = true,
-                      .completion = Parameter::Names::Connections};
+                      .completion = Parameter::Names::Connections,
+                      .label = Text::tr("Standby")};
     const Parameter alias{.name = u"alias"_s,
                           .help =
-                              Text::tr("MirrorMaker's alias of this cluster, if several flows lead to the standby.")};
+                              Text::tr("MirrorMaker's alias of this cluster, if several flows lead to the standby."),
+                          .label = Text::tr("Alias")};
     registry.add({.id = u"mirror way-back"_s,
                   .title = Text::tr("Show the way home after a failover"),
                   .description = Text::tr(
@@ -357,7 +361,8 @@ void declareFailBack(operations::Registry& registry) {
                                   .help = Text::tr("The group. It must have no members on either cluster."),
                                   .positional = true,
                                   .required = true,
-                                  .completion = Parameter::Names::Groups},
+                                  .completion = Parameter::Names::Groups,
+                                  .label = Text::tr("Group")},
                                  standby,
                                  alias},
                   .examples = {{u"shipping"_s, u"--standby"_s, u"east"_s}},

@@ -134,6 +134,7 @@ Result<Plan> planTargets(const FailOverGroup& change, operations::Context& conte
     plan.title = Text::tr("Fail over %1 to %2").arg(group, context.cluster().name);
     plan.action = Text::tr("Fail over");
     plan.doneText = Text::tr("Failed over %1 to %2").arg(group, context.cluster().name);
+    plan.headline = Text::tr("%1 will be able to continue on %2.").arg(group, context.cluster().name);
     plan.change = change;
     return plan;
 }

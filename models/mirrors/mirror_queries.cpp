@@ -86,7 +86,7 @@ Result<Answer> describeMirror(const Arguments& arguments, operations::Context& c
         topics = TRY(checkTopics(context, flow, arguments.text(u"other"_s)));
     else
         answer.notes.append(Text::tr("To see which topics are missing on the target, name %1's saved connection or "
-                                     "local cluster with --other.")
+                                     "local cluster (--other).")
                                 .arg(flow.remote()));
     answer.sections.append({u"topics"_s, Text::tr("Topics"), topics.table, topics.certainty});
     if (!flow.isInbound())

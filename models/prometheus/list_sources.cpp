@@ -42,7 +42,8 @@ Result<QList<FoundSource>> findSources(PrometheusClient& client) {
 }
 
 QString nothingFoundAdvice() {
-    return Text::tr("Check the selector, and that Prometheus scrapes the brokers or samsa watch --metrics.");
+    return Text::tr(
+        "Check the selector, and that Prometheus scrapes the brokers or Samsa's own metrics (samsa watch --metrics).");
 }
 
 Result<operations::Answer> listSources(const operations::Arguments&, const operations::Context& context) {

@@ -144,10 +144,9 @@ Result<Matrix> PrometheusClient::query(const QString& expression, const metrics:
 
 Result<PrometheusClient*> clientOf(const operations::Context& context) {
     if (!isConfigured(context.cluster().config))
-        return fail(
-            ErrorCode::Unsupported, context.cluster().name,
-            Text::tr("no Prometheus server is set; give --prometheus-url to 'samsa connection edit', or for a local "
-                     "cluster to 'samsa connection set-services'"));
+        return fail(ErrorCode::Unsupported, context.cluster().name,
+                    Text::tr("no Prometheus server is set; add one to the connection (give --prometheus-url to 'samsa "
+                             "connection edit', or for a local cluster to 'samsa connection set-services')"));
     return context.backend<PrometheusClient>();
 }
 

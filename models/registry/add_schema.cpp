@@ -134,6 +134,8 @@ Result<Plan> AddSchema::plan(operations::Context& context) const {
     plan.title = Text::tr("Register schema for %1").arg(subject);
     plan.action = Text::tr("Register schema");
     plan.doneText = Text::tr("Registered %1, version %2").arg(subject, QString::number(next));
+    plan.headline = Text::tr("The schema will become version %2 of %1.").arg(subject, QString::number(next));
+    plan.result = {.page = u"schemas"_s, .name = subject, .text = Text::tr("Open schema")};
     plan.target = plan.subject = subject;
     plan.lines.append({Text::tr("latest version"), alive.isEmpty() ? QString() : QString::number(alive.last()),
                        QString::number(next)});

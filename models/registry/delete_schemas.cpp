@@ -91,6 +91,11 @@ Result<Plan> DeleteSchemas::plan(operations::Context& context) const {
     plan.target = plan.subject = subject;
     plan.doneText = (permanent ? Text::tr("Permanently deleted %1, version %2") : Text::tr("Deleted %1, version %2"))
                         .arg(subject, versionsText(change.versions));
+    plan.headline = (permanent ? Text::tr("%n version(s) of %1 will be permanently deleted.", nullptr,
+                                          static_cast<int>(change.versions.size()))
+                               : Text::tr("%n version(s) of %1 will be deleted.", nullptr,
+                                          static_cast<int>(change.versions.size())))
+                        .arg(subject);
     plan.hasSteps = permanent || change.versions.size() > 1;
     for (const int version : change.versions)
         plan.lines.append({versionText(version), alive.contains(version) ? Text::tr("in use") : Text::tr("deleted"),

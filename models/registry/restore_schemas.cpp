@@ -75,6 +75,10 @@ Result<Plan> RestoreSchemas::plan(operations::Context& context) const {
         plan.lines.append({Text::tr("compatibility"), client->level(subject).value_or(QString()), level});
     plan.consequences.append(Text::tr("The same schemas are registered again with their previous IDs."));
     plan.doneText = Text::tr("Restored %1 as version %2").arg(subject, versionsText(restored));
+    plan.headline =
+        Text::tr("%n deleted version(s) of %1 will be restored.", nullptr, static_cast<int>(versions.size()))
+            .arg(subject);
+    plan.result = {.page = u"schemas"_s, .name = subject, .text = Text::tr("Open schema")};
     plan.hasSteps = versions.size() > 1 || !level.isEmpty();
     plan.undo = DeleteSchemas{subject, restored, false};
     plan.undoText = Text::tr("Undo deletes them again.");

@@ -49,6 +49,9 @@ Result<Plan> SetCompatibility::plan(operations::Context& context) const {
     plan.target = of;
     plan.subject = subject;
     plan.doneText = Text::tr("Set the compatibility of %1 to %2").arg(of, shown(level));
+    plan.headline = Text::tr("The compatibility of %1 will be %2.").arg(of, shown(level));
+    if (!subject.isEmpty())
+        plan.result = {.page = u"schemas"_s, .name = subject, .text = Text::tr("Open schema")};
     plan.lines.append({Text::tr("compatibility"), shown(before), shown(level)});
     plan.consequences.append(
         level == u"NONE"

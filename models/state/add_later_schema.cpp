@@ -38,6 +38,8 @@ Result<operations::Plan> AddLaterSchema::plan(operations::Context& context) cons
     plan.title = Text::tr("Register schema for %1").arg(subject);
     plan.action = Text::tr("Register schema");
     plan.doneText = Text::tr("Registered %1, version %2").arg(subject, QString::number(version));
+    plan.headline = Text::tr("The schema will become version %2 of %1.").arg(subject, QString::number(version));
+    plan.result = {.page = u"schemas"_s, .name = subject, .text = Text::tr("Open schema")};
     plan.target = plan.subject = subject;
     plan.lines.append({registry::versionText(version), {}, schema.schema.type});
     plan.linesOmitTarget = true;

@@ -131,6 +131,11 @@ Result<operations::Plan> planSteps(const ApplyState& change, operations::Context
         TRY(changes::makeBulkBatch(drift.changes, stateRunner(), change.commands().first())->plan(context));
     plan.title = plan.action = Text::tr("Apply state");
     plan.doneText = Text::tr("Applied the state: %1").arg(summaryOfDrift(drift));
+    plan.headline =
+        (plan.losses.isEmpty() ? Text::tr("The cluster will get what the file declares: %1.")
+                               : Text::tr("The cluster will get what the file declares, and data will be lost: %1."))
+            .arg(summaryOfDrift(drift));
+    plan.result = {};
     plan.subject.clear(); // The user confirms a loss with the cluster's name.
     plan.lines.clear();
     for (const auto& each : drift.differences)

@@ -1,6 +1,7 @@
 #include "models/topics/create_topic.h"
 
 #include "models/base/format.h"
+#include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin.h"
@@ -149,6 +150,8 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
     plan.title = Text::tr("Create topic %1").arg(name);
     plan.action = Text::tr("Create topic");
     plan.doneText = Text::tr("Created topic %1").arg(name);
+    plan.headline = Text::tr("The empty topic %1 will be created.").arg(name);
+    plan.result = changes::topicLink(name);
     plan.target = plan.subject = name;
     const auto countText = [](int count) {
         return count > 0 ? format::count(count) : Text::tr("the broker's default");

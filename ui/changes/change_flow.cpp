@@ -191,7 +191,8 @@ void ChangeFlow::beginFrom(widgets::Dialog* form, Request request, const Refused
             return;
         if (!plan)
             return refused ? refused(plan.error()) : request.form->setProblem(shell::whatFailed(plan.error()));
-        if (request.failed && plan->safety == models::operations::Safety::Safe && !isLocked(*plan))
+        if (request.failed && plan->safety == models::operations::Safety::Safe && !isLocked(*plan) &&
+            models::changes::operatorWarnings(*plan).isEmpty())
             return apply(*plan, request, nullptr);
         show(*plan, request);
     });

@@ -73,7 +73,7 @@ CompareView::CompareView(models::changes::ChangeService* changes, QAction* open,
     auto* row = new QHBoxLayout;
     m_file->shrinkable()->setElide(Qt::ElideMiddle);
     row->addWidget(m_file, 1);
-    m_prune->setToolTip(tr("Like --prune, it affects only the kinds and prefixes that the file and the scope cover."));
+    m_prune->setToolTip(tr("It affects only the kinds and prefixes that the file and the scope cover."));
     row->addWidget(m_prune);
     column->addLayout(row);
     m_notes->setWordWrap(true);
