@@ -34,10 +34,7 @@ WebhookDialog::WebhookDialog(AlertTools tools, changes::ChangeFlow& flow, QWidge
     connect(&flow, &QObject::destroyed, this, &Dialog::dismiss);
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     if (m_tools.webhook->entry())
-        addChoice(tr("Remove"), theme::ButtonKind::Normal, [this] {
-            dismiss();
-            m_flow.start(SetWebhook());
-        });
+        addChoice(tr("Remove"), theme::ButtonKind::Normal, [this] { m_flow.startFrom(this, SetWebhook()); });
     m_test = addChoice(tr("Send test"), theme::ButtonKind::Normal, [this] { sendTest(); });
     m_save = addChoice(tr("Save"), theme::ButtonKind::Primary, [this] { save(); });
     connect(m_url, &QLineEdit::textChanged, this, [this](const QString& url) {

@@ -1,14 +1,17 @@
 #include "ui/changes/operation_form.h"
 
+#include "models/base/flag_hints.h"
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
 #include "ui/changes/change_form.h"
-#include "ui/widgets/button.h"
+#include "ui/changes/choosers.h"
+#include "ui/shell/error_text.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/flow_layout.h"
 #include "ui/widgets/label.h"
 
 #include <QCheckBox>
-#include <QFileDialog>
+#include <QFileInfo>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
 #include <QVBoxLayout>
@@ -22,27 +25,12 @@ using models::operations::Parameter;
 
 constexpr qint64 kFormFileBytesMax = 64'000'000;
 
-/// The labels of the forms that pages open. They are listed here so that lupdate finds them.
-[[maybe_unused]] constexpr const char* kParameterLabels[] = {
-    QT_TRANSLATE_NOOP("OperationForm", "Assignment"),     QT_TRANSLATE_NOOP("OperationForm", "File"),
-    QT_TRANSLATE_NOOP("OperationForm", "Group"),          QT_TRANSLATE_NOOP("OperationForm", "Replace throttle"),
-    QT_TRANSLATE_NOOP("OperationForm", "Throttle"),       QT_TRANSLATE_NOOP("OperationForm", "Tolerance"),
-    QT_TRANSLATE_NOOP("OperationForm", "Topic"),          QT_TRANSLATE_NOOP("OperationForm", "Place"),
-    QT_TRANSLATE_NOOP("OperationForm", "Passphrase"),     QT_TRANSLATE_NOOP("OperationForm", "Masked"),
-    QT_TRANSLATE_NOOP("OperationForm", "Show originals"), QT_TRANSLATE_NOOP("OperationForm", "Full"),
-    QT_TRANSLATE_NOOP("OperationForm", "Point"),          QT_TRANSLATE_NOOP("OperationForm", "Until"),
-    QT_TRANSLATE_NOOP("OperationForm", "Rename"),         QT_TRANSLATE_NOOP("OperationForm", "Set"),
-    QT_TRANSLATE_NOOP("OperationForm", "Skip"),           QT_TRANSLATE_NOOP("OperationForm", "Append"),
-    QT_TRANSLATE_NOOP("OperationForm", "Name"),           QT_TRANSLATE_NOOP("OperationForm", "Brokers"),
-    QT_TRANSLATE_NOOP("OperationForm", "Port"),           QT_TRANSLATE_NOOP("OperationForm", "Keep"),
-    QT_TRANSLATE_NOOP("OperationForm", "Before"),         QT_TRANSLATE_NOOP("OperationForm", "Standby"),
-    QT_TRANSLATE_NOOP("OperationForm", "Alias")};
-
-/// "Max moves" for "max-moves", translated.
 QString fieldLabel(const Parameter& parameter) {
-    QString label = parameter.name;
-    label.replace(u'-', u' ');
-    return QCoreApplication::translate("OperationForm", qUtf8Printable(label.left(1).toUpper() + label.mid(1)));
+    return parameter.label.isEmpty() ? parameter.name : parameter.label;
+}
+
+QString choiceLabel(const Parameter& parameter, const QString& choice) {
+    return parameter.choiceLabels.value(parameter.choices.indexOf(choice), choice);
 }
 
 /// Replaces the paths of File parameters with the content of those files. It blocks.
@@ -67,7 +55,7 @@ models::Result<Arguments> withFileContents(Arguments arguments, const QList<std:
 class OperationForm : public ChangeForm {
 public:
     OperationForm(const Operation& operation, const Arguments& initial, ChangeFlow* flow, QWidget* parent)
-        : ChangeForm(operation.title, operation.description, flow, parent)
+        : ChangeForm(operation.title, models::withoutFlagHints(operation.description), flow, parent)
         , m_operation(operation)
         , m_initial(initial) {
         for (const auto& parameter : operation.parameters)
@@ -92,29 +80,44 @@ private:
         const Field field = makeField(parameter, cell);
         field.editor->setObjectName(parameter.name);
         field.editor->setAccessibleName(fieldLabel(parameter));
-        field.editor->setAccessibleDescription(parameter.help);
+        const QString explanation = models::withoutFlagHints(parameter.help);
+        field.editor->setAccessibleDescription(explanation);
         row->addWidget(field.editor, 1);
-        if (parameter.type == Parameter::Type::File) {
-            auto* choose = widgets::localAction(this, ChangeForm::tr("Choose\u2026"), [this, field] {
-                const QString path = QFileDialog::getOpenFileName(this, m_operation.title);
-                if (!path.isEmpty())
-                    qobject_cast<QLineEdit*>(field.editor)->setText(path);
-            });
-            row->addWidget(new widgets::Button(choose, theme::ButtonKind::Normal, cell));
-        }
-        if (auto* line = qobject_cast<QLineEdit*>(field.editor);
-            line != nullptr && parameter.type == Parameter::Type::Secret) {
+        auto* line = qobject_cast<QLineEdit*>(field.editor);
+        const auto failed = [this](const models::Error& error) { setProblem(shell::whatFailed(error)); };
+        if (auto* chooser = line != nullptr ? makeChooser(parameter, line, flow()->service(), failed) : nullptr)
+            row->addWidget(chooser);
+        if (line != nullptr && parameter.type == Parameter::Type::Secret) {
             auto* reveal = new QCheckBox(ChangeForm::tr("Show"), cell);
             connect(reveal, &QCheckBox::toggled, line,
                     [line](bool shows) { line->setEchoMode(shows ? QLineEdit::Normal : QLineEdit::Password); });
             row->addSpacing(theme::kGap);
             row->addWidget(reveal);
         }
-        auto* help = new widgets::PlainLabel(parameter.help, cell, theme::Face::Small, theme::Ink::Secondary);
+        auto* help = new widgets::PlainLabel(explanation, cell, theme::Face::Small, theme::Ink::Secondary);
         help->setWordWrap(true);
         column->addWidget(help);
         addField(parameter.type == Parameter::Type::Flag ? QString() : fieldLabel(parameter), cell);
         m_fields.append(field);
+    }
+
+    static Field checkBoxes(const Parameter& parameter, const QStringList& given, QWidget* parent) {
+        auto* group = new QWidget(parent);
+        auto* row = new widgets::FlowLayout(theme::kPad);
+        group->setLayout(row);
+        for (const auto& choice : parameter.choices) {
+            auto* box = new QCheckBox(choiceLabel(parameter, choice), group);
+            box->setObjectName(choice);
+            box->setChecked(given.contains(choice));
+            row->addWidget(box);
+        }
+        return {parameter, group, [group] {
+                    QStringList chosen;
+                    for (const auto* box : group->findChildren<QCheckBox*>())
+                        if (box->isChecked())
+                            chosen.append(box->objectName());
+                    return chosen;
+                }};
     }
 
     [[nodiscard]] Field makeField(const Parameter& parameter, QWidget* parent) const {
@@ -126,13 +129,15 @@ private:
             return {parameter, box,
                     [box] { return box->isChecked() ? QStringList{QStringLiteral("true")} : QStringList(); }};
         }
-        if (!parameter.choices.isEmpty() && !parameter.repeated) {
+        if (!parameter.choices.isEmpty() && parameter.repeated)
+            return checkBoxes(parameter, given, parent);
+        if (!parameter.choices.isEmpty()) {
             auto* box = new QComboBox(parent);
             if (!parameter.required && parameter.defaultValue.isEmpty())
                 box->addItem(ChangeForm::tr("not set"));
             for (const auto& choice : parameter.choices)
-                box->addItem(choice, QStringList{choice});
-            box->setCurrentText(given.value(0, parameter.defaultValue));
+                box->addItem(choiceLabel(parameter, choice), QStringList{choice});
+            box->setCurrentText(choiceLabel(parameter, given.value(0, parameter.defaultValue)));
             return {parameter, box, [box] { return box->currentData().toStringList(); }};
         }
         // Numbers and the names of topics contain no commas or spaces, so several of them fit into one line.
@@ -142,7 +147,7 @@ private:
             auto* edit = new QPlainTextEdit(given.join(u'\n'), parent);
             edit->setPlaceholderText(ChangeForm::tr("One on each line"));
             edit->setTabChangesFocus(true);
-            edit->setFixedHeight(5 * edit->fontMetrics().lineSpacing());
+            edit->setFixedHeight(4 * edit->fontMetrics().lineSpacing());
             return {parameter, edit, [edit] {
                         static const QRegularExpression lineBreak(QStringLiteral("\\s*\n\\s*"));
                         return edit->toPlainText().trimmed().split(lineBreak, Qt::SkipEmptyParts);

@@ -417,9 +417,8 @@ void StatusView::skipMessage() {
     dialog->body()->addWidget(advice);
     const auto choose = [this, dialog](const models::operations::Change& change) {
         return [flow = QPointer(m_flow), dialog, change] {
-            dialog->dismiss();
             if (flow)
-                flow->start(change);
+                flow->startFrom(dialog, change);
         };
     };
     dialog->addChoice(tr("Cancel"), ButtonKind::Quiet, [dialog] { dialog->dismiss(); });

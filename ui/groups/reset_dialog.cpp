@@ -71,11 +71,8 @@ ResetDialog::ResetDialog(models::session::ClusterSession* session, const QString
     setFooterText(tr("You see the plan before anything is changed."));
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     m_plan = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this, flow] {
-        const auto change = wanted();
-        if (!change)
-            return;
-        dismiss();
-        flow->start(*change);
+        if (const auto change = wanted())
+            flow->startFrom(this, *change);
     });
     fillScopes(session->groups() ? session->groups()->find(group) : nullptr);
     connect(m_to, &QComboBox::currentIndexChanged, this, [this] {

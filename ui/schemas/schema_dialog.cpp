@@ -123,6 +123,10 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
         setEditable(false); // The plan is of what the form shows now.
         emit requested(wanted());
     });
+    connect(this, &Dialog::resumed, this, [this] {
+        setEditable(true);
+        m_do->setEnabled(true);
+    });
     m_timer = new QTimer(this);
     m_timer->setSingleShot(true);
     m_timer->setInterval(kDebounceMs);

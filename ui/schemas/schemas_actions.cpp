@@ -252,9 +252,7 @@ void SchemasPage::setLevel(bool ofAll) {
     dialog->body()->addWidget(meaning);
     dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     auto* go = dialog->addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this, dialog, box, name] {
-        const models::registry::SetCompatibility change{name, box->currentData().toString()};
-        dialog->dismiss();
-        m_flow->start(change);
+        m_flow->startFrom(dialog, models::registry::SetCompatibility{name, box->currentData().toString()});
     });
     const auto explain = [this, box, meaning, go, now] {
         const QString level = box->currentData().toString();

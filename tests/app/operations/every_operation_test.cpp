@@ -1,5 +1,6 @@
 // Takes every registered operation through JSON, plan, lock, audit and undo. README.md describes the cluster.
 #include "app/commands/inputs.h"
+#include "models/base/flag_hints.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/all_operations.h"
 #include "tests/app/operations/doors.h"
@@ -32,6 +33,30 @@ namespace {
 
 constexpr int kPatienceMs = 60'000;
 
+/// The operations for which pages call openOperationForm().
+const QStringList kWithGeneratedForm{u"backup create"_s,      u"backup restore"_s,    u"backup open"_s,
+                                     u"backup prune"_s,       u"group create"_s,      u"mirror fail-back"_s,
+                                     u"partition reassign"_s, u"partition balance"_s, u"partition assign"_s};
+
+/// Returns the texts that would still name an option in the window.
+QStringList namingOptions(QStringList texts) {
+    static const QRegularExpression option(u"(?<![\\w.-])--[a-z]"_s);
+    texts.removeIf([](const QString& text) { return !withoutFlagHints(text).contains(option); });
+    return texts;
+}
+
+/// All that the window shows of a plan outside its details.
+QStringList unfoldedTexts(const operations::Plan& plan) {
+    QStringList texts = plan.losses + plan.lossesWithCopy + plan.warnings + plan.consequences;
+    texts << plan.title << plan.headline << plan.action << plan.doneText << plan.undoText << plan.copyNote
+          << plan.result.text;
+    for (const auto& line : plan.lines)
+        texts << line.what << line.before << line.after << line.note;
+    for (const auto& each : plan.affected)
+        texts << each.name << each.effect;
+    return texts;
+}
+
 QStringList missingParts(const Operation& operation) {
     QStringList missing;
     if (operation.title.isEmpty())
@@ -63,8 +88,8 @@ QStringList missingParts(const operations::Change& change, const operations::Reg
 QStringList missingParts(const operations::Plan& plan) {
     QStringList missing;
     for (const auto& [text, name] :
-         {std::pair(plan.title, "title"), std::pair(plan.action, "action"), std::pair(plan.doneText, "doneText"),
-          std::pair(plan.target, "target"), std::pair(plan.undoText, "undoText"),
+         {std::pair(plan.title, "title"), std::pair(plan.headline, "headline"), std::pair(plan.action, "action"),
+          std::pair(plan.doneText, "doneText"), std::pair(plan.target, "target"), std::pair(plan.undoText, "undoText"),
           std::pair(plan.expectation, "expectation"), std::pair(plan.samsaCommand, "a samsa command")})
         if (text.isEmpty())
             missing.append(QLatin1String(name));
@@ -309,6 +334,30 @@ class EveryOperationTest : public QObject {
                 QTest::newRow(qPrintable(operation.id)) << operation.id;
     }
 
+    /// What the window would say to these arguments: their plan, or why there is none.
+    static QStringList answerTo(const Operation& operation, const operations::Arguments& arguments,
+                                workbench::Cluster& cluster) {
+        const auto plan = [&]() -> Result<operations::Plan> {
+            auto context = cluster.context();
+            return TRY(cluster.pipeline()).plan(TRY(operation.change(TRY(check(operation, arguments)), context)));
+        }();
+        return plan ? unfoldedTexts(*plan) : QStringList{plan.error().why};
+    }
+
+    /// Fills in the form as the example does, but leaves out one field at a time, and then gets it wrong.
+    static void checkRefusalsOfForm(const Operation& operation, workbench::Cluster& cluster) {
+        const auto example = argumentsOfWords(operation, operation.examples.first(), true).value();
+        for (const auto& parameter : operation.parameters) {
+            operations::Arguments arguments;
+            for (const auto& name : example.names())
+                for (const auto& value : name == parameter.name ? QStringList() : example.texts(name))
+                    arguments.add(name, value);
+            QCOMPARE(namingOptions(answerTo(operation, arguments, cluster)), QStringList());
+            arguments.add(parameter.name, parameter.type == operations::Parameter::Type::Flag ? u"true"_s : u"0"_s);
+            QCOMPARE(namingOptions(answerTo(operation, arguments, cluster)), QStringList());
+        }
+    }
+
     /// The plan and its undo survive JSON, and the command that the plan shows makes the same plan.
     static void checkPlan(const Operation& operation) {
         workbench::Workbench bench({u"test"_s});
@@ -321,6 +370,10 @@ class EveryOperationTest : public QObject {
         const auto plan = planOf(operation, exampleWords(operation, operation.examples.first()));
         VERIFY_RESULT(plan);
         QCOMPARE(missingParts(*plan), QStringList());
+        QCOMPARE(namingOptions(unfoldedTexts(*plan)), QStringList());
+        QCOMPARE(plan->result.text.isEmpty(), plan->result.page.isEmpty());
+        if (kWithGeneratedForm.contains(operation.id))
+            checkRefusalsOfForm(operation, *cluster);
         const auto pipeline = cluster->pipeline().value();
         QCOMPARE(tests::comparedPartsInAnotherLanguage(pipeline, plan->change),
                  tests::comparedPartsOf(pipeline, plan->change));
@@ -369,7 +422,9 @@ private slots:
 
     void anOperationThatLacksAPartIsNoticed() {
         QCOMPARE(missingParts(Operation{.id = u"topic forget"_s, .title = {}, .parameters = {{u"topic"_s}}}).size(), 4);
-        QCOMPARE(missingParts(operations::Plan()).size(), 7);
+        QCOMPARE(missingParts(operations::Plan()).size(), 8);
+        QCOMPARE(namingOptions({u"Use --append."_s, u"Add to its end (--append)."_s, u"a--b"_s}),
+                 QStringList{u"Use --append."_s});
         operations::Registry registry;
         QCOMPARE(missingParts(Forgetful{u"orders"_s}, registry).size(), 2);
         registry.addChange<Forgetful>();
@@ -386,6 +441,19 @@ private slots:
                 const auto arguments = argumentsOfWords(operation, exampleWords(operation, example), false);
                 VERIFY_RESULT(arguments);
             }
+        }
+    }
+
+    void aGeneratedFormHasLabelsAndNamesNoOption() {
+        for (const auto& id : kWithGeneratedForm) {
+            const auto& operation = *allOperations().find(id);
+            QStringList texts{operation.title, operation.description};
+            for (const auto& parameter : operation.parameters) {
+                QVERIFY2(!parameter.label.isEmpty(), qPrintable(id + u' ' + parameter.name));
+                QCOMPARE(parameter.choiceLabels.size(), parameter.choices.size());
+                texts << parameter.label << parameter.help;
+            }
+            QCOMPARE(namingOptions(texts), QStringList());
         }
     }
 
@@ -540,6 +608,10 @@ private slots:
             must(u"partition moves --wait"_s);
         const auto undone = run(undo, false);
         VERIFY_EXIT(undone, 0);
+        const QJsonValue undoPlan = undone.json().value(u"plan");
+        QVERIFY(!undoPlan[u"headline"].toString().isEmpty());
+        for (const auto* key : {"headline", "losses", "warnings", "consequences", "undoText"})
+            QCOMPARE(namingOptions(undoPlan[QLatin1String(key)].toVariant().toStringList()), QStringList());
         const auto twice = run(undo, false);
         VERIFY_EXIT(twice, 3);
         if (moves)

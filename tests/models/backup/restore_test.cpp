@@ -78,7 +78,7 @@ private slots:
             "dev topic purge z.undone --keep-copy; dev undo; dev backup create z -t 'z.*'\n"
             "says 'some may come twice' dev backup restore z --until $time --rename z.undone=z1 --rename z.redo=z2 "
             "--plan\n"
-            "later=$(sed -n 's/.*add --point \\(.*\\)\\.$/\\1/p' out)\n"
+            "later=$(sed -n 's/.*choose the point \\(.*\\) (--point)\\.$/\\1/p' out)\n"
             "dev backup restore z -t z.redo --point $later --until $time --rename z.redo=z2; same $(get z2) 2\n");
     }
 

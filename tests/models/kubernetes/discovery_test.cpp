@@ -237,7 +237,7 @@ private slots:
         const QJsonObject described = toJson(rig.query("kubernetes describe", {{"kafka", "main"}}).value());
         QCOMPARE(described["users"][1]["authentication"].toString(), "scram-sha-512");
         VERIFY_FAILS(rig.query("kubernetes describe", {{"kafka", "typo"}}), NotFound, "main");
-        VERIFY_FAILS(rig.change("kubernetes connect", {{"kafka", "main"}}), Invalid, "with --user: app");
+        VERIFY_FAILS(rig.change("kubernetes connect", {{"kafka", "main"}}), Invalid, "(--user): app");
 
         const auto plan = rig.plan("kubernetes connect", {{"kafka", "main"},
                                                           {"user", "support"},

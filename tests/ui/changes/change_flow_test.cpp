@@ -1,4 +1,5 @@
 // From a request to its outcome: the sign of work, the plan's dialog, Undo, and the generated form.
+#include "models/changes/batch_change.h"
 #include "tests/support/counter_change.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/test_registry.h"
@@ -31,6 +32,19 @@ public:
     void open(const ui::shell::Location&) override {}
     [[nodiscard]] ui::shell::PageHeader header() const override { return {}; }
     [[nodiscard]] ui::shell::Location location() const override { return {u"c-1"_s, u"counters"_s, {}, {}}; }
+};
+
+/// Its plan has every part.
+struct SetBusyCounter : SetCounter {
+    models::Result<models::operations::Plan> plan(models::operations::Context& context) const {
+        auto plan = TRY(SetCounter::plan(context));
+        plan.losses = {u"The old value will be lost."_s, u"So will its history."_s};
+        plan.warnings = {u"1 group reads it"_s, u"Choose another name (--rename)."_s};
+        plan.affected = {{{}, u"billing"_s, u"It is running."_s, true, plan.warnings.first()}};
+        plan.details = {u"Few need --this."_s};
+        plan.result = {.page = u"counters"_s, .name = name, .text = u"Open counter"_s};
+        return plan;
+    }
 };
 
 struct FlowStage : tests::CounterRig, tests::FakePageContext {
@@ -83,6 +97,7 @@ private slots:
                             &stage.window);
         stage.flow->start(SetCounter{u"a"_s, 1}, false);
         QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        stage.button(u"Details"_s)->click();
         const QString text = stage.text();
         QVERIFY2(text.contains(u"This is a preview") && text.contains(u"The counters are the same."), qPrintable(text));
         QVERIFY(text.contains(u"With the samsa command"));
@@ -94,6 +109,69 @@ private slots:
         stage.button(u"Set counter"_s)->click();
         QTRY_COMPARE_WITH_TIMEOUT(stage.notice.text, u"Changed a: value=1"_s, kWaitMs);
         QCOMPARE(stage.lastEntry().via, u"window"_s);
+    }
+
+    void aPlanSaysEachThingOnceAndFoldsOnlyItsDetails() {
+        FlowStage stage;
+        stage.flow->start(SetBusyCounter{{u"a"_s, 1}});
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        const QString text = stage.text();
+        qsizetype position = 0;
+        for (const auto& part : {u"The old value will be lost."_s, u"Before"_s, u"So will its history."_s,
+                                 u"Choose another name."_s, u"billing|It is running."_s, u"Undo restores"_s}) {
+            position = text.indexOf(part, position);
+            QVERIFY2(position >= 0 && text.count(part) == 1, qPrintable(part + u" in "_s + text));
+        }
+        QVERIFY2(!text.contains(u"--") && !text.contains(u"1 group reads") && !text.contains(u"kafka-counters"),
+                 qPrintable(text));
+        QVERIFY(!stage.button(u"Back"_s));
+        stage.button(u"Details"_s)->click();
+        QVERIFY(stage.text().contains(u"Few need --this."));
+
+        stage.button(u"Set counter"_s)->click();
+        QTRY_COMPARE_WITH_TIMEOUT(stage.notice.linkText, u"Open counter"_s, kWaitMs);
+        QCOMPARE(stage.notice.link, (ui::shell::Location{stage.service.clusterKey(), u"counters"_s, u"a"_s, {}}));
+        QCOMPARE(stage.notice.actionText, u"Undo"_s);
+        QVERIFY(!stage.shown<ui::widgets::Dialog>());
+    }
+
+    void aBatchKeepsThePartsOfItsPlans() {
+        FlowStage stage;
+        stage.flow->start(models::changes::makeBatch({SetBusyCounter{{u"a"_s, 1}}, SetBusyCounter{{u"b"_s, 1}}}));
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        stage.button(u"Details"_s)->click();
+        for (const auto& part : {u"will be applied, and data will be lost."_s, u"The old value will be lost."_s,
+                                 u"a: It is running."_s, u"b: It is running."_s, u"Few need --this."_s})
+            QVERIFY2(stage.text().contains(part), qPrintable(stage.text()));
+    }
+
+    void backReturnsToTheFilledForm() {
+        FlowStage stage;
+        const QPointer form = new ui::changes::ChangeForm(u"Set"_s, {}, stage.flow, stage.page);
+        auto* value = form->addLine(u"Value"_s, {}, u"5"_s);
+        form->ask([value] { return SetCounter{u"a"_s, value->text().toInt()}; });
+        const auto showPlan = [&] {
+            stage.button(u"Show the plan"_s)->click();
+            QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+            QVERIFY(form->isHidden());
+        };
+        showPlan();
+        stage.button(u"Back"_s)->click();
+        QTRY_VERIFY(!stage.window.findChild<PlanDialog*>());
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        QVERIFY(form && form->isVisible() && value->text() == u"5");
+
+        showPlan();
+        stage.counters->values[u"a"_s] = 7; // The plan that replaces this one leads back, too.
+        stage.button(u"Set counter"_s)->click();
+        QTRY_VERIFY_WITH_TIMEOUT(stage.text().contains(u"This is the new plan."), kWaitMs);
+        QTest::keyClick(stage.shown<PlanDialog>(), Qt::Key_Escape);
+        QVERIFY(form && form->isVisible() && !stage.shown<PlanDialog>());
+
+        showPlan();
+        stage.button(u"Cancel"_s)->click();
+        QTRY_VERIFY(!form);
+        QCOMPARE(stage.counters->writes, 0);
     }
 
     void theOutcomeOutlivesItsTab() {
@@ -190,12 +268,20 @@ private slots:
         stage.CounterRig::registry.add(
             {.id = u"counter set"_s,
              .title = u"Set a counter"_s,
-             .parameters = {{.name = u"counter"_s, .help = u"Its name."_s, .positional = true, .required = true},
-                            {.name = u"new-value"_s, .type = Parameter::Type::Integer, .defaultValue = u"3"_s},
-                            {.name = u"brokers"_s, .type = Parameter::Type::Integer, .repeated = true},
-                            {.name = u"mode"_s, .choices = {u"fast"_s, u"slow"_s}},
-                            {.name = u"force"_s, .type = Parameter::Type::Flag},
-                            {.name = u"file"_s, .type = Parameter::Type::File}},
+             .parameters =
+                 {{.name = u"counter"_s, .help = u"Its name (or --id)."_s, .positional = true, .required = true},
+                  {.name = u"new-value"_s,
+                   .type = Parameter::Type::Integer,
+                   .defaultValue = u"3"_s,
+                   .label = u"New value"_s},
+                  {.name = u"brokers"_s, .type = Parameter::Type::Integer, .repeated = true},
+                  {.name = u"mode"_s, .choices = {u"fast"_s, u"slow"_s}},
+                  {.name = u"force"_s, .type = Parameter::Type::Flag},
+                  {.name = u"file"_s, .type = Parameter::Type::File, .label = u"File"_s},
+                  {.name = u"skip"_s,
+                   .repeated = true,
+                   .choices = {u"acls"_s, u"groups"_s},
+                   .choiceLabels = {u"ACLs"_s, u"Groups"_s}}},
              .change = [&received](const models::operations::Arguments& arguments,
                                    auto&) -> models::Result<models::operations::Change> {
                  received = arguments;
@@ -219,7 +305,8 @@ private slots:
         QVERIFY(!received.has(u"mode"_s) && !received.has(u"force"_s));
         form->findChild<QLineEdit*>(u"brokers"_s)->setText(u"1, 3"_s);
         form->findChild<QComboBox*>()->setCurrentText(u"slow"_s);
-        form->findChild<QCheckBox*>()->setChecked(true);
+        for (auto* box : form->findChildren<QCheckBox*>())
+            box->setChecked(box->text() != u"ACLs");
         submitWith(u"counter"_s, u"a"_s);
         QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
         QVERIFY(!stage.shown<ui::changes::ChangeForm>());
@@ -228,6 +315,7 @@ private slots:
         QCOMPARE(received.text(u"mode"_s), u"slow"_s);
         QCOMPARE(received.bytes(u"file"_s), QByteArray("{}"));
         QVERIFY(received.flag(u"force"_s));
+        QCOMPARE(received.texts(u"skip"_s), QStringList{u"groups"_s});
     }
 
     void stockAdviceIsOnlyAddedWhereItFits() {
@@ -237,6 +325,8 @@ private slots:
                  u"Cancel moves: the moves have already finished."_s);
         QCOMPARE(failureSentence({ErrorCode::Invalid, u"orders"_s, u"nothing would change"_s}),
                  u"orders: nothing would change."_s);
+        QCOMPARE(failureSentence({ErrorCode::Invalid, u"--set"_s, u"a--b (2) exists; rename it (--rename)"_s}),
+                 u"a--b (2) exists; rename it."_s);
         QVERIFY(failureSentence({ErrorCode::NotFound, u"read orders"_s, u"unknown topic"_s, 3})
                     .endsWith(u"Refresh the list."));
         QVERIFY(failureSentence({ErrorCode::TimedOut, u"localhost:37202"_s, u"no answer"_s})

@@ -13,6 +13,7 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QScrollArea>
 #include <QSpinBox>
 #include <QTemporaryDir>
 #include <QTest>
@@ -109,14 +110,18 @@ public:
             texts.append(label->text());
         return texts.join(u'|');
     }
-    /// Presses the dialog's rightmost button.
+    /// Presses the last button of the dialog's foot line.
     void submit() const {
         QCoreApplication::processEvents();
-        const auto corner = [this](const QWidget* button) {
-            const QPoint point = button->mapTo(window.get(), QPoint());
-            return std::pair(button->parentWidget()->findChildren<ui::widgets::Button*>().size(), point.x());
+        const auto buttons = dialog()->findChildren<ui::widgets::Button*>();
+        const auto isChoice = [this](const auto* each) {
+            const auto* scrolled = dialog()->findChild<QScrollArea*>();
+            return each->isVisible() && !scrolled->isAncestorOf(each);
         };
-        std::ranges::max(dialog()->findChildren<ui::widgets::Button*>(), {}, corner)->click();
+        const auto position = [&](const ui::widgets::Button* button) {
+            return std::pair(isChoice(button), button->mapTo(window.get(), QPoint()).x());
+        };
+        std::ranges::max(buttons, {}, position)->click();
     }
     /// Submits the form, if one is open, and waits for the plan.
     bool showPlan() const {

@@ -148,7 +148,7 @@ private slots:
         EVENTUALLY(replicasOf(u"heavy"_s) != QList{1});
 
         QVERIFY(m_window->trigger("assign"));
-        m_window->named<QPlainTextEdit>("Assignment")->setPlainText(u"heavy-0=1,2,3"_s);
+        m_window->named<QPlainTextEdit>("Partitions")->setPlainText(u"heavy-0=1,2,3"_s);
         QVERIFY(m_window->confirm() && settle());
         EVENTUALLY(replicasOf(u"heavy"_s) == QList({1, 2, 3}));
 
