@@ -380,11 +380,6 @@ Change withCopy(const Change& change) {
     return KeepCopy{change};
 }
 
-Change withoutCopy(const Change& change) {
-    const auto* keeping = change.as<KeepCopy>();
-    return keeping != nullptr ? keeping->change : change;
-}
-
 void provideCopyOffer(operations::Backends& backends) {
     const auto addOffer = [](Plan& plan, Context& context) {
         if (!canKeepCopy(plan))

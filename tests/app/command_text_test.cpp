@@ -50,14 +50,31 @@ private slots:
         record.certainty = models::Certainty::unknown(hostile);
         models::operations::Plan plan;
         plan.title = plan.undoText = hostile;
+        plan.headline = hostile + u'.';
+        plan.affected = {{{}, hostile, hostile}};
         plan.lines = {{hostile, hostile, u"new"_s, hostile}};
-        plan.warnings = plan.losses = plan.consequences = {hostile};
+        plan.warnings = plan.losses = plan.consequences = plan.details = {hostile};
         const QJsonObject json{{hostile, hostile}};
         for (const auto& text : {app::commands::answerText({{groups({hostile}), record}, {hostile}}),
                                  app::commands::planText(plan, {u"key"_s, hostile}), app::commands::jsonText(json)})
             for (const QChar character : text)
                 QVERIFY2(character == u'\n' || character.isPrint(), qPrintable(text));
         QCOMPARE(QJsonDocument::fromJson(app::commands::jsonText(json).toUtf8()).object(), json);
+    }
+
+    void aPlanPrintsEachSentenceOnce() {
+        models::operations::Plan plan;
+        plan.headline = u"The topic will go."_s;
+        plan.affected = {{{}, u"billing"_s, u"It is running."_s, true}};
+        plan.details = {u"Keep a copy (--keep-copy)."_s};
+        for (const QStringList& losses : {QStringList(), QStringList{plan.headline}}) {
+            plan.losses = losses;
+            for (const auto& text : {app::commands::planText(plan, {}), app::commands::jsonText(toJson(plan))})
+                QVERIFY2(text.contains(plan.headline) && text.contains(u"It is running.") &&
+                             text.contains(plan.details.first()),
+                         qPrintable(text));
+            QCOMPARE(app::commands::planText(plan, {}).count(plan.headline), 1);
+        }
     }
 
     void valuesArriveAsTheyWereTyped() {

@@ -64,6 +64,7 @@ struct ChangeFlow::Request {
     bool isUndo = false;
     Review review = {};
     QPointer<widgets::Dialog> form = {};
+    decltype(plan) planWithoutCopy = {}; ///< Set once the user has chosen to keep a copy.
     Refused failed = {}; ///< Set while the form waits for the outcome.
 };
 
@@ -215,7 +216,7 @@ widgets::PlanDialog* ChangeFlow::show(const Plan& plan, const Request& request, 
                 form->resume();
         };
     }
-    if (!plan.copyNote.isEmpty() && !request.review.approved)
+    if (!plan.copyNote.isEmpty() && !request.review.approved && (!plan.keepsCopy || request.planWithoutCopy))
         text.setKeepsCopy = [self = QPointer(this), plan, request, shown](bool keeps) {
             if (self)
                 self->setKeepsCopy(keeps, plan, request, *shown);
@@ -235,8 +236,8 @@ widgets::PlanDialog* ChangeFlow::show(const Plan& plan, const Request& request, 
 
 void ChangeFlow::setKeepsCopy(bool keeps, const Plan& plan, const Request& request, widgets::PlanDialog* dialog) {
     Request other = request;
-    other.plan =
-        requestFor(keeps ? models::backup::withCopy(plan.change) : models::backup::withoutCopy(plan.change), {}).plan;
+    other.plan = keeps ? requestFor(models::backup::withCopy(plan.change), {}).plan : request.planWithoutCopy;
+    other.planWithoutCopy = keeps ? request.plan : nullptr;
     dialog->setBusy(tr("Planning again\u2026"));
     other.plan(this, [this, plan, request, other, old = QPointer(dialog)](const models::Result<Plan>& planned) {
         if (!old || old->isHidden())

@@ -1,5 +1,6 @@
 #include "ui/sql/rows_card.h"
 
+#include "models/base/flag_hints.h"
 #include "models/serdes/decode.h"
 #include "ui/sql/result_chart.h"
 #include "ui/widgets/button.h"
@@ -106,7 +107,7 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
     m_namesMessages = result.namesMessages;
     m_isComplete = report.gaps.isEmpty();
     m_onlyTopic = report.messages.size() == 1 ? report.messages.firstKey() : QString();
-    m_gaps->setText(tr("The result is incomplete: %1.").arg(report.gaps.join(u"; ")));
+    m_gaps->setText(tr("The result is incomplete: %1.").arg(models::withoutFlagHints(report.gaps.join(u"; "))));
     m_gaps->setVisible(!report.gaps.isEmpty());
     m_notes->setText(report.notes.join(u' '));
     m_notes->setVisible(!report.notes.isEmpty());

@@ -1,5 +1,6 @@
 #include "ui/sql/sql_page.h"
 
+#include "models/base/flag_hints.h"
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
 #include "models/masking/cluster_masks.h"
@@ -299,8 +300,9 @@ void SqlPage::run() {
 
 void SqlPage::showResult(const TableResult& result, int firstCharacter, bool isAsWritten) {
     if (!result.error) {
-        m_certainty =
-            result.report.gaps.isEmpty() ? models::Certainty() : models::Certainty::atLeast(result.report.gaps.first());
+        m_certainty = result.report.gaps.isEmpty()
+                          ? models::Certainty()
+                          : models::Certainty::atLeast(models::withoutFlagHints(result.report.gaps.first()));
         return m_rows->showRows(result);
     }
     m_took.clear();
