@@ -12,8 +12,10 @@
 #include <QComboBox>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QPlainTextEdit>
+#include <QPointer>
 #include <QRadioButton>
 #include <QScrollBar>
 #include <QSlider>
@@ -63,6 +65,40 @@ QRegion roundedRegion(const QRect& rect, int radius) {
     return region;
 }
 
+/// A list of completions closes on a click elsewhere, and Qt then drops the click. This passes it on.
+class CompletionClicks : public QObject {
+public:
+    using QObject::QObject;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        if (event->type() != QEvent::MouseButtonPress)
+            return false;
+        auto* list = static_cast<QWidget*>(watched);
+        const auto* press = static_cast<QMouseEvent*>(event);
+        if (list->rect().contains(press->position().toPoint()) || list->focusProxy() == nullptr)
+            return false;
+        const QWidget* window = list->focusProxy()->window(); // The proxy is the field that is being completed.
+        const QPointF place = press->globalPosition();
+        const QPointer target = window->childAt(window->mapFromGlobal(place.toPoint()));
+        list->hide();
+        if (!target || !target->isEnabled() || press->button() != Qt::LeftButton)
+            return true;
+        for (QWidget* widget = target; widget != nullptr; widget = widget->parentWidget())
+            if ((widget->focusPolicy() & Qt::ClickFocus) != 0) {
+                widget->setFocus(Qt::MouseFocusReason);
+                break;
+            }
+        for (const auto type : {QEvent::MouseButtonPress, QEvent::MouseButtonRelease})
+            if (target) {
+                QMouseEvent copy(type, target->mapFromGlobal(place), place, Qt::LeftButton,
+                                 type == QEvent::MouseButtonPress ? Qt::LeftButton : Qt::NoButton, press->modifiers());
+                QCoreApplication::sendEvent(target, &copy);
+            }
+        return true;
+    }
+};
+
 } // namespace
 
 bool Style::inPopup(const QWidget* widget) { return widget && widget->parentWidget() && widget->parentWidget()->inherits("QComboBoxPrivateContainer"); }
@@ -82,8 +118,10 @@ void Style::polish(QWidget* widget) {
         widget->setAttribute(Qt::WA_TranslucentBackground, true);
         widget->installEventFilter(this); // its shape, below
     }
-    if (auto* list = qobject_cast<QAbstractItemView*>(widget); list && list->windowType() == Qt::Popup)
+    if (auto* list = qobject_cast<QAbstractItemView*>(widget); list && list->windowType() == Qt::Popup) {
         list->setFrameShape(QFrame::Box); // A list of completions needs an edge, above all in the dark theme.
+        list->installEventFilter(new CompletionClicks(list));
+    }
     // The frame paints the field, corners and all: a viewport that fills itself would cover them.
     if (auto* lines = qobject_cast<QPlainTextEdit*>(widget); lines && lines->frameWidth() > 0) {
         lines->viewport()->setAutoFillBackground(false);
