@@ -28,6 +28,11 @@ QString loginUser(const operations::Context& context) {
     return context.cluster().config.properties.value(QStringLiteral("sasl.username"));
 }
 
+bool mayBeScramUser(const QString& principal) {
+    return principal.startsWith(u"User:") && principal != kAnyUser && principal != u"User:ANONYMOUS" &&
+           !principal.contains(u'=');
+}
+
 PlainCell nameCell(const QString& name) {
     return {.text = shown(name), .json = name};
 }

@@ -20,6 +20,8 @@ Result<QList<client::AclRule>> readAcls(operations::Context& context, const QLis
 Result<QList<client::ScramUser>> readUsers(operations::Context& context);
 /// The SASL user of the connection. Empty if it logs in with a certificate, or not at all.
 QString loginUser(const operations::Context& context);
+/// False for everyone, for the anonymous user, for the name in a certificate, and for principals that are not users.
+bool mayBeScramUser(const QString& principal);
 /// Shows a name with its invisible characters written out, and gives programs the name itself.
 PlainCell nameCell(const QString& name);
 

@@ -1,9 +1,10 @@
 // `acl list` and `acl check`.
 #include "models/access/access_reads.h"
+#include "models/access/acl_doubts.h"
 #include "models/access/acl_options.h"
+#include "models/access/broker_security.h"
 #include "models/access/sentences.h"
 #include "models/access/text.h"
-#include "models/changes/cluster_reads.h"
 #include "models/providers/provider_admin.h"
 #include "models/wire/access_client.h"
 
@@ -88,15 +89,6 @@ Result<operations::Answer> listAcls(const operations::Arguments& arguments, oper
     return answer;
 }
 
-std::optional<QStringList> superUsersOf(operations::Context& context) {
-    const auto metadata = changes::metadataOf(context);
-    if (!metadata || metadata->brokers.isEmpty())
-        return std::nullopt;
-    const auto settings =
-        changes::settingsOf(context, {client::ResourceKind::Broker, QString::number(metadata->brokers.first().id)});
-    return settings ? superUsersIn(*settings) : std::nullopt;
-}
-
 PlainRow decisionRow(const Evaluator& evaluator, const QString& principal, const Decision& decision, bool superUser) {
     PlainCell verdict{.text = Text::tr("no ACL allows it"), .state = CellState::Quiet, .json = u"no-acl"_s};
     if (superUser)
@@ -144,7 +136,7 @@ Result<operations::Answer> checkAccess(const operations::Arguments& arguments, o
         return std::unexpected(rules.error());
     section.emptyText = Text::tr("No ACL allows it.");
     const Evaluator evaluator(*rules);
-    const auto superUsers = superUsersOf(context);
+    const auto superUsers = readBrokerSecurity(context).superUsers;
     const bool everyone = question.principal.isEmpty();
     QStringList principals{question.principal};
     if (everyone)
@@ -165,6 +157,9 @@ Result<operations::Answer> checkAccess(const operations::Arguments& arguments, o
                 answer.ok = answer.ok && decision.verdict == Verdict::Allowed;
             }
         }
+    if (!everyone && asked.contains(AclOperation::Read) && !(superUsers && superUsers->contains(question.principal)))
+        if (const GroupNote note = groupNote(evaluator, question); !note.text.isEmpty())
+            answer.notes.append(note.text);
     const bool unwritten = evaluator.nothingWritten(question.resource, question.name);
     if (!yesOrNo && unwritten)
         answer.notes.append(Text::tr("No ACL exists for it, so everyone is allowed if the brokers run with "

@@ -1,10 +1,13 @@
 #include "models/access/alter_acls.h"
 
 #include "models/access/access_reads.h"
+#include "models/access/acl_doubts.h"
+#include "models/access/broker_security.h"
 #include "models/access/effects.h"
 #include "models/access/text.h"
 #include "models/base/format.h"
 #include "models/base/language.h"
+#include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin_acls.h"
@@ -161,18 +164,87 @@ QString titleOf(const AlterAcls& change) {
     return Text::tr("Edit ACL of %1").arg(whom);
 }
 
-void noteFirstRules(const AlterAcls& change, const QList<AclRule>& before, Plan& plan) {
+/// Where the brokers allow everyone if no ACL is found, the first ACL for a resource shuts out all others.
+void noteFirstRules(const AlterAcls& change, const QList<AclRule>& before, const KnownNames& known,
+                    operations::Context& context, Plan& plan) {
     const Evaluator old(before);
     QStringList first;
-    for (const auto& rule : change.add)
-        if (rule.pattern == AclPattern::Literal && rule.name != kWildcard &&
-            old.nothingWritten(rule.resource, rule.name))
+    for (const auto& rule : change.add) {
+        const bool isPattern = rule.pattern != AclPattern::Literal || isWildcard(rule);
+        const QStringList names = !isPattern                            ? QStringList{rule.name}
+                                  : rule.resource == AclResource::Topic ? known.topics
+                                  : rule.resource == AclResource::Group ? known.groups
+                                                                        : QStringList();
+        if (topicNameDoubt(rule).isEmpty() && std::ranges::any_of(names, [&](const QString& name) {
+                return covers(rule, rule.resource, name) && old.nothingWritten(rule.resource, name);
+            }))
             first.append(resourceText(rule));
+    }
     first.removeDuplicates();
-    if (!first.isEmpty())
+    if (first.isEmpty())
+        return;
+    const auto allowsEveryone = readBrokerSecurity(context).allowsEveryone;
+    const QString resources = changes::someOf(first);
+    if (!allowsEveryone) {
         plan.warnings.append(Text::tr("This is the first ACL for %1. If the brokers run with "
                                       "allow.everyone.if.no.acl.found=true, everyone else loses access.")
-                                 .arg(first.mid(0, 3).join(u", "_s)));
+                                 .arg(resources));
+    } else if (*allowsEveryone) {
+        plan.warnings.append(Text::tr("This is the first ACL for %1. The brokers allow everyone only where no ACL "
+                                      "exists, so everyone else loses access, except super users.")
+                                 .arg(resources));
+        plan.affected.append({operations::Affected::Kind::Clients, Text::tr("All other clients"),
+                              Text::tr("They lose access to %1.").arg(resources), true});
+    }
+}
+
+/// Warns of new ACLs whose principal cannot use them, because it lacks a login or a group.
+void noteUnusableRules(const AlterAcls& change, const providers::AclDecision& decision, operations::Context& context,
+                       Plan& plan) {
+    QStringList strangers;
+    QStringList readers;
+    const QStringList named = Evaluator(decision.before).principals();
+    for (const auto& rule : change.add) {
+        if (rule.permission != AclPermission::Allow)
+            continue;
+        if (mayBeScramUser(rule.principal) && !hasWildcards(rule.principal) && !named.contains(rule.principal))
+            strangers.append(rule.principal.sliced(5));
+        if (rule.resource == AclResource::Topic && includes(rule, AclOperation::Read) && rule.principal != kAnyUser)
+            readers.append(rule.principal);
+    }
+    readers.removeDuplicates();
+    const Evaluator after(decision.after);
+    readers.removeIf([&after](const QString& principal) { return !groupsOpenTo(after, principal).isEmpty(); });
+    if (!readers.isEmpty())
+        plan.warnings.append(missingGroupText(shown(changes::someOf(readers))));
+
+    strangers.removeDuplicates();
+    strangers.removeAll(loginUser(context));
+    if (strangers.isEmpty())
+        return;
+    const auto users = readUsers(context);
+    if (!users)
+        return;
+    for (const auto& user : *users)
+        strangers.removeAll(user.name);
+    const auto acceptsScram = [&context] {
+        const LoginListener login = readBrokerSecurity(context).login;
+        return login.isKnown && !login.mechanisms.isEmpty();
+    };
+    if (!strangers.isEmpty() && (!users->isEmpty() || acceptsScram()))
+        plan.warnings.append(
+            Text::tr("The cluster has no SCRAM login for %1. Add one, unless the user logs in another way.")
+                .arg(shown(changes::someOf(strangers))));
+}
+
+void noteAffectedPrincipals(const QList<Effect>& effects, Plan& plan) {
+    QMap<QString, bool> loses;
+    for (const auto& effect : effects)
+        if (!effect.principal.isEmpty())
+            loses[effect.principal] |= !effect.gained;
+    for (const auto& [principal, isHarmed] : loses.asKeyValueRange())
+        plan.affected.append({operations::Affected::Kind::User, shown(principal),
+                              isHarmed ? Text::tr("Loses access.") : Text::tr("Gains access."), isHarmed});
 }
 
 QString doneTextOf(const AlterAcls& change) {
@@ -193,9 +265,10 @@ QString doneTextOf(const AlterAcls& change) {
 }
 
 void describeEffects(const AlterAcls& change, const QList<AclRule>& before, const QList<AclRule>& after,
-                     operations::Context& context, wire::AdminClient& admin, Plan& plan) {
-    const auto known = knownNames(context, admin);
-    plan.consequences = sentencesOf(effectsOf(before, after, known), kSentencesMax);
+                     const KnownNames& known, operations::Context& context, Plan& plan) {
+    const auto effects = effectsOf(before, after, known);
+    plan.consequences = sentencesOf(effects, kSentencesMax);
+    noteAffectedPrincipals(effects, plan);
     QStringList unmatched;
     for (const auto& rule : change.add) {
         const auto& names = rule.resource == AclResource::Topic ? known.topics : known.groups;
@@ -209,6 +282,10 @@ void describeEffects(const AlterAcls& change, const QList<AclRule>& before, cons
         plan.consequences.append(Text::tr("No existing resource matches %1.").arg(unmatched.join(u", "_s)));
     if (plan.consequences.isEmpty())
         plan.consequences.append(Text::tr("Nobody's access changes."));
+    plan.headline =
+        effects.size() <= 1
+            ? plan.consequences.first()
+            : Text::tr("This will change what %1 may do.").arg(shown(changes::someOf(principalsOf(change))));
     // An ACL for an exact name is judged by that name. Only patterns depend on what the login can list.
     const auto hasPattern = [all = change.add + change.remove](AclResource resource) {
         return std::ranges::any_of(all, [resource](const AclRule& rule) {
@@ -286,7 +363,12 @@ QList<QList<AclRule>> groupedByTarget(const QList<AclRule>& rules) {
 }
 
 Result<Plan> AlterAcls::plan(operations::Context& context) const {
-    const AlterAcls asked = counted(*this);
+    return planAcls(*this, context, true);
+}
+
+Result<Plan> planAcls(const AlterAcls& change, operations::Context& context, bool warnsOfClients) {
+    const auto& [add, remove, addSimple, removeSimple] = change;
+    const AlterAcls asked = counted(change);
     const QString title = titleOf(asked);
     if (asked.add.isEmpty() && asked.remove.isEmpty())
         return fail(ErrorCode::Invalid, title, Text::tr("no ACL was specified"));
@@ -343,12 +425,21 @@ Result<Plan> AlterAcls::plan(operations::Context& context) const {
     if (std::ranges::any_of(real.add, hasStarPrefix))
         plan.warnings.append(Text::tr(
             "The prefix * matches only names that start with a star. To match all names, use the exact name *."));
+    for (const auto& rule : real.add) // Providers read * and ? as wildcards.
+        if (const QString doubt = topicNameDoubt(rule); !doubt.isEmpty() && !plan.warnings.contains(doubt) &&
+                                                        (provider.name().isEmpty() || !hasWildcards(rule.name)))
+            plan.warnings.append(doubt);
+    if (warnsOfClients)
+        noteUnusableRules(effect, decision, context, plan);
     plan.hasSteps = real.add.size() + real.remove.size() > 1;
     plan.undo = AlterAcls{decided.remove, decided.add, decided.removeSimple, decided.addSimple};
     plan.undoText = Text::tr("Can be undone.");
-    describeEffects(effect, before, after, context, *admin, plan);
+    if (principals.size() == 1 && !real.add.isEmpty())
+        plan.result = {u"access"_s, principals.first(), {{u"about"_s, u"1"_s}}, Text::tr("Show ACLs")};
+    const auto known = knownNames(context, *admin);
+    describeEffects(effect, before, after, known, context, plan);
     if (provider.name().isEmpty()) { // A provider denies by default, and its token keeps the right to change ACLs.
-        noteFirstRules(real, before, plan);
+        noteFirstRules(real, before, known, context, plan);
         noteLockOut(loginUser(context), before, after, plan);
     }
     plan.expectation = aclFingerprint(effect, decision);

@@ -14,6 +14,9 @@ struct AlterAcls {
     SAMSA_CHANGE(AlterAcls);
 };
 
+/// AlterAcls::plan(). If `warnsOfClients` is false, the caller itself checks the logins and groups of the principals.
+Result<operations::Plan> planAcls(const AlterAcls& change, operations::Context& context, bool warnsOfClients);
+
 /// Splits ACLs into sets that differ only in their operation, which one command can name together.
 QList<QList<client::AclRule>> groupedByTarget(const QList<client::AclRule>& rules);
 

@@ -50,8 +50,8 @@ void planRemoval(const client::ScramUpsert& wanted, const QList<client::ScramCre
         mechanisms.append(nameOf(credential.mechanism));
         plan.lines.append({mechanisms.last(), iterationsText(credential.iterations), {}});
     }
-    plan.consequences.append(
-        Text::tr("%1 can no longer log in with %2. Open connections stay open.").arg(user, mechanisms.join(u", "_s)));
+    plan.consequences.append(Text::tr("Open connections stay open."));
+    plan.headline = Text::tr("%1 will no longer be able to log in with %2.").arg(user, mechanisms.join(u", "_s));
     plan.safety = operations::Safety::Destructive;
     plan.losses.append(Text::tr("The password is deleted."));
     plan.hasSteps = now.size() > 1;
@@ -66,7 +66,9 @@ void planUpsert(const client::ScramUpsert& wanted, const QList<client::ScramCred
         plan.action = Text::tr("Add user");
         plan.doneText = Text::tr("Added user %1").arg(user);
         plan.lines.append({mechanism, {}, iterationsText(wanted.iterations)});
-        plan.consequences.append(Text::tr("%1 can log in with %2. Grant access with ACLs.").arg(user, mechanism));
+        plan.headline = Text::tr("%1 will be able to log in with %2.").arg(user, mechanism);
+        plan.consequences.append(Text::tr("ACLs decide what the user may do."));
+        plan.result = {u"users"_s, {}, {{u"selected"_s, wanted.user}}, Text::tr("Show user")};
         auto undo = wanted;
         undo.password = nullptr;
         plan.undo = AlterScramUser{undo};
@@ -78,8 +80,8 @@ void planUpsert(const client::ScramUpsert& wanted, const QList<client::ScramCred
     plan.doneText = Text::tr("Changed the password of %1").arg(user);
     plan.lines.append({mechanism, iterationsText(now.first().iterations),
                        Text::tr("%1, a new password").arg(iterationsText(wanted.iterations))});
-    plan.consequences.append(
-        Text::tr("New logins as %1 with %2 need the new password. Open connections stay open.").arg(user, mechanism));
+    plan.headline = Text::tr("New logins as %1 with %2 will need the new password.").arg(user, mechanism);
+    plan.consequences.append(Text::tr("Open connections stay open."));
     plan.safety = operations::Safety::Disruptive;
     plan.undoText = Text::tr("Cannot be undone: Kafka does not reveal the old password.");
 }
@@ -117,6 +119,7 @@ Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, o
         plan.action = Text::tr("Delete user");
         plan.doneText = Text::tr("Deleted user %1").arg(user);
         plan.titleOfMany = [](int count) { return Text::tr("Delete %n user(s)", nullptr, count); };
+        plan.headline = Text::tr("%1 will no longer be able to log in.").arg(user);
         plan.losses.append(Text::tr("The password and the certificate are deleted."));
         plan.safety = operations::Safety::Destructive;
         plan.undoText = Text::tr("Cannot be undone: a new user gets other credentials.");
@@ -124,6 +127,7 @@ Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, o
         plan.title = Text::tr("Change password of %1").arg(user);
         plan.action = Text::tr("Change password");
         plan.doneText = Text::tr("Changed the password of %1").arg(user);
+        plan.headline = Text::tr("New logins as %1 will need the new credentials.").arg(user);
         plan.consequences.append(Text::tr("%1 resets all of the user's credentials, so clients that log in with its "
                                           "certificate need the new certificate.")
                                      .arg(provider.name()));
@@ -133,7 +137,8 @@ Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, o
         plan.title = Text::tr("Add user %1").arg(user);
         plan.action = Text::tr("Add user");
         plan.doneText = Text::tr("Added user %1").arg(user);
-        plan.consequences.append(Text::tr("%1 can log in. Grant access with ACLs.").arg(user));
+        plan.headline = Text::tr("%1 will be able to log in.").arg(user);
+        plan.consequences.append(Text::tr("ACLs decide what the user may do."));
         plan.undo = AlterScramUser{{name, ScramMechanism::Unknown, 0, nullptr}};
         plan.undoText = Text::tr("Can be undone.");
     }

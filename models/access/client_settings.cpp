@@ -32,19 +32,18 @@ QString javaPropertyValue(const QString& value) {
     return escaped;
 }
 
-QString jaasLogin(QString user) {
-    user.replace(u'\\', u"\\\\"_s).replace(u'"', u"\\\""_s);
+QString jaasLogin(const QString& user, const QString& password) {
+    const auto quotable = [](QString text) {
+        return oneLineValue(text.replace(u'\\', u"\\\\"_s).replace(u'"', u"\\\""_s));
+    };
     return u"org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%1\" password=\"%2\";"_s.arg(
-        oneLineValue(user), kPasswordPlaceholder);
+        quotable(user), quotable(password));
 }
 
 } // namespace
 
-bool usesSasl(const client::ClientConfig& connection) {
-    return securityProtocol(connection).startsWith(u"SASL");
-}
-
-QString clientSettings(const client::ClientConfig& connection, const client::ScramUser& user, ClientLibrary library) {
+QString clientSettings(const client::ClientConfig& connection, const client::ScramUser& user, ClientLibrary library,
+                       const ClientJob& job) {
     using client::ScramMechanism;
     const bool java = library == ClientLibrary::Java;
     const bool tls = securityProtocol(connection).endsWith(u"SSL");
@@ -55,13 +54,18 @@ QString clientSettings(const client::ClientConfig& connection, const client::Scr
         text += name + u'=' + (java ? javaPropertyValue(value) : oneLineValue(value)) + u'\n';
     };
     add(u"bootstrap.servers"_s, connection.bootstrapServers);
-    add(u"security.protocol"_s, tls ? u"SASL_SSL"_s : u"SASL_PLAINTEXT"_s);
-    add(u"sasl.mechanism"_s, nameOf(hasSha512 ? ScramMechanism::Sha512 : ScramMechanism::Sha256));
-    if (java) {
-        add(u"sasl.jaas.config"_s, jaasLogin(user.name));
-    } else {
-        add(u"sasl.username"_s, user.name);
-        add(u"sasl.password"_s, kPasswordPlaceholder);
+    if (!user.credentials.isEmpty()) {
+        const QString password = job.password.isEmpty() ? kPasswordPlaceholder : job.password;
+        add(u"security.protocol"_s, tls ? u"SASL_SSL"_s : u"SASL_PLAINTEXT"_s);
+        add(u"sasl.mechanism"_s, nameOf(hasSha512 ? ScramMechanism::Sha512 : ScramMechanism::Sha256));
+        if (java) {
+            add(u"sasl.jaas.config"_s, jaasLogin(user.name, password));
+        } else {
+            add(u"sasl.username"_s, user.name);
+            add(u"sasl.password"_s, password);
+        }
+    } else if (const QString protocol = securityProtocol(connection); !protocol.isEmpty()) {
+        add(u"security.protocol"_s, protocol);
     }
     // A connection may hold its CA certificate itself. Clients then need a file with it.
     const QString authority = connection.properties.value(
@@ -71,6 +75,14 @@ QString clientSettings(const client::ClientConfig& connection, const client::Scr
             add(u"ssl.truststore.type"_s, u"PEM"_s);
         add(java ? u"ssl.truststore.location"_s : u"ssl.ca.location"_s, authority);
     }
+    if (!job.group.isEmpty()) {
+        add(u"group.id"_s, job.group);
+        add(u"auto.offset.reset"_s, u"earliest"_s); // Otherwise a new group seems to read nothing.
+    }
+    if (job.writes)
+        add(u"enable.idempotence"_s, u"true"_s);
+    if (!job.transactionalId.isEmpty())
+        add(u"transactional.id"_s, job.transactionalId);
     return text;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The settings with which a SCRAM user's clients log in. They never contain a password, because Samsa keeps none.
+// The settings with which a user's clients log in and do their job.
 
 #include "models/client/access_types.h"
 #include "models/client/client_config.h"
@@ -11,9 +11,16 @@ enum class ClientLibrary { Java, Librdkafka };
 /// It takes the place of the password in the settings.
 inline constexpr QLatin1String kPasswordPlaceholder("YOUR_PASSWORD");
 
-/// Returns the text of a properties file. Only the servers, the protocol and the CA file come from `connection`.
-QString clientSettings(const client::ClientConfig& connection, const client::ScramUser& user, ClientLibrary library);
-/// Whether `connection` leads to a SASL listener. If it does not, the user's clients need another address.
-bool usesSasl(const client::ClientConfig& connection);
+struct ClientJob {
+    QString password = {}; ///< Samsa keeps no passwords, so it knows only one that it has just generated.
+    QString group = {};
+    bool writes = false;
+    QString transactionalId = {};
+};
+
+/// Returns the text of a properties file. Only the servers, the protocol and the CA file come from `connection`. If the
+/// user has no credentials, the login is left out.
+QString clientSettings(const client::ClientConfig& connection, const client::ScramUser& user, ClientLibrary library,
+                       const ClientJob& job = {});
 
 } // namespace models::access

@@ -1,6 +1,7 @@
 // What the User Operator does to ACLs, quotas and SCRAM users, and the Cluster Operator to the default quota.
 #include "models/access/alter_acls.h"
 #include "models/access/alter_scram_user.h"
+#include "models/access/grant_access.h"
 #include "models/kubernetes/operator_guard_review.h"
 #include "models/maintenance/alter_quota.h"
 
@@ -166,10 +167,11 @@ void reviewQuota(const maintenance::AlterQuota& change, Review& review) {
                   review);
 }
 
-void reviewPassword(const client::ScramUpsert& credential, Review& review) {
+void reviewPassword(const access::AlterScramUser& change, Review& review) {
+    const client::ScramUpsert& credential = change.credential;
     if (credential.mechanism == client::ScramMechanism::Sha256) // The operator knows only SCRAM-SHA-512.
         return;
-    const bool isSet = credential.password != nullptr;
+    const bool isSet = !change.deletes();
     const ManagedUser user = managedUser(credential.user, isSet, review);
     if (user.draft == nullptr || strimzi::usesCertificate(user.draft->wanted))
         return;
@@ -209,7 +211,10 @@ void reviewUsers(const operations::Change& step, Review& review) {
     if (const auto* quota = step.as<maintenance::AlterQuota>())
         reviewQuota(*quota, review);
     if (const auto* user = step.as<access::AlterScramUser>())
-        reviewPassword(user->credential, review);
+        reviewPassword(*user, review);
+    if (const auto* grant = step.as<access::GrantAccess>())
+        for (const auto& part : grant->parts)
+            reviewUsers(part, review);
 }
 
 } // namespace models::kubernetes::guard

@@ -112,7 +112,8 @@ public:
         QWidget* field = nullptr;
         for (const auto& [name, text] : values) {
             field = named<QWidget>(name);
-            if (auto* box = qobject_cast<QComboBox*>(field))
+            if (auto* box = qobject_cast<QComboBox*>(field);
+                box != nullptr && (!box->isEditable() || box->findText(text, Qt::MatchStartsWith) >= 0))
                 take(box, text);
             else
                 type(field, text);

@@ -157,19 +157,20 @@ private slots:
     void aclsForANewService() {
         task([&](User& user) {
             user.open(u"Access"_s);
-            user.press(u"Add ACL"_s);
-            user.fill({{"Purpose", u"Consumer"_s},
-                       {"Principal", u"User:mailer"_s},
-                       {"Name of the resource", u"big"_s},
-                       {"Group", u"mail"_s}});
-            user.confirm();
+            user.press(u"Give access…"_s);
+            user.fill({{"User", u"mailer"_s}, {"Topic", u"big"_s}, {"Group", u"mail"_s}});
+            // Apache Kafka hides whether a first ACL locks others out, so the plan asks there.
+            if (qobject_cast<ui::widgets::PlanDialog*>(m_desk->dialog()) != nullptr)
+                user.confirm();
+            UNTIL(m_desk->dialog() && m_desk->dialog()->accessibleName() == u"Client settings for mailer");
             done();
+            startOver();
             m_desk->main().go({m_key, u"access"_s, u"User:mailer"_s, {}});
             user.row("ACLs", uR"(User:mailer\|Group\|mail\|.*Read)"_s);
             user.row("ACLs", uR"(User:mailer\|Topic\|big\|.*Read)"_s);
             agrees(u"acls @ --list --principal User:mailer"_s,
                    uR"((?s)\A(?=.*name=mail,.*READ)(?=.*name=big,.*READ))"_s);
-            undo(u"Change ACLs"_s, u"User:mailer"_s);
+            undo(u"Give access"_s, u"ops"_s);
             user.open(u"Access"_s);
             UNTIL(!user.text().contains(u"Loading") && !m_desk->main().page()->header().pills.isEmpty());
             m_desk->action("access.refresh")->trigger();

@@ -1,8 +1,10 @@
 // What can be done on the page, and what it says where nothing can be shown.
 #include "models/access/alter_acls.h"
+#include "models/base/names.h"
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "ui/access/access_page.h"
+#include "ui/access/grant_dialog.h"
 #include "ui/access/part_states.h"
 #include "ui/access/provider_dialogs.h"
 #include "ui/access/question_panel.h"
@@ -10,10 +12,13 @@
 #include "ui/changes/change_flow.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
+
+#include <QTimer>
 
 namespace ui::access {
 
@@ -32,12 +37,23 @@ void AccessPage::makeActions() {
                             .explanation = tr("Save the listed rows to a file"),
                             .run = [this] { m_table->exportRows(); }},
                            this);
+    m_grant = actions.add({.id = QStringLiteral("access.grant"),
+                           .text = tr("Give access…"),
+                           .key = QKeySequence(tr("Ctrl+G")),
+                           .context = here,
+                           .safety = shell::Safety::Changes,
+                           .explanation = tr("Let a user read or write a topic, and create its login if needed"),
+                           .run = [this] { giveAccess({}); }},
+                          this);
+    m_copyAuthorizerSettings = widgets::localAction(this, tr("Copy the broker settings"), [this] {
+        context().copy(authorizerSettings(), tr("the broker settings"));
+    });
     m_add = actions.add({.id = QStringLiteral("access.add"),
                          .text = tr("Add ACL"),
                          .key = QKeySequence(tr("Ctrl+N")),
                          .context = here,
                          .safety = shell::Safety::Changes,
-                         .explanation = tr("Allow or deny an operation, or add what a producer or consumer needs"),
+                         .explanation = tr("Allow or deny single operations"),
                          .run = [this] { editRule(true); }},
                         this);
     m_edit = actions.add({.id = QStringLiteral("access.edit"),
@@ -109,17 +125,41 @@ void AccessPage::makeActions() {
                                   this);
 }
 
+/// Without a topic, the sentence begins with what "Check access" asks about.
+void AccessPage::giveAccess(const QString& topic) {
+    using models::client::AclOperation;
+    models::access::GrantRequest start{{}, topic};
+    if (const auto question = m_question->question(); topic.isEmpty() && question.resource == AclResource::Topic) {
+        const bool writes = m_question->operation() == AclOperation::Write;
+        start = {question.principal, question.name, !writes, writes};
+    }
+    auto known = knownNames();
+    known.principals += m_ruleIndex.evaluator.principals();
+    known.principals.removeAll(models::access::kAnyUser);
+    known.principals.removeDuplicates();
+    known.principals.sort();
+    known.topics.removeIf(models::isInternalTopic);
+    auto* dialog = new GrantDialog(start, known, m_flow, context(), this);
+    connect(dialog, &GrantDialog::singleAclsRequested, this, [this](const models::access::GrantRequest& request) {
+        openRuleDialog({}, {.name = request.topic,
+                            .principal = models::access::principalOf(request.user),
+                            .operation = request.reads ? AclOperation::Read : AclOperation::Write});
+    });
+    dialog->open();
+}
+
+void AccessPage::openLinkedGrant() {
+    if (!m_linkedGrant || !isVisible() || m_access->rulesState() == PartState::Unknown)
+        return;
+    const QString topic = *std::exchange(m_linkedGrant, std::nullopt);
+    if (m_grant->isEnabled() && window()->findChild<GrantDialog*>() == nullptr) // Otherwise the page says why not.
+        giveAccess(topic);
+}
+
 void AccessPage::editRule(bool fresh) {
     const auto* chosen = chosenRule();
     if (!fresh && !chosen)
         return;
-    RuleDialog::Facts facts;
-    facts.cluster = m_session->name();
-    facts.rules = m_ruleIndex.evaluator.rules();
-    facts.known = m_known;
-    facts.principals = m_ruleIndex.evaluator.principals() + m_known.principals;
-    facts.principals.removeDuplicates();
-    facts.principals.sort();
     AclRule start;
     if (m_question->isAsked()) { // who asks and finds nothing goes on from there
         const auto question = m_question->question();
@@ -130,9 +170,20 @@ void AccessPage::editRule(bool fresh) {
         if (!question.host.isEmpty())
             start.host = question.host;
     }
-    auto* dialog = new RuleDialog(facts, fresh ? std::nullopt : std::optional<AclRule>(*chosen), start, this);
+    openRuleDialog(fresh ? std::nullopt : std::optional(*chosen), start);
+}
+
+void AccessPage::openRuleDialog(const std::optional<AclRule>& edited, const AclRule& start) {
+    RuleDialog::Facts facts;
+    facts.cluster = m_session->name();
+    facts.rules = m_ruleIndex.evaluator.rules();
+    facts.known = m_known;
+    facts.principals = m_ruleIndex.evaluator.principals() + m_known.principals;
+    facts.principals.removeDuplicates();
+    facts.principals.sort();
+    auto* dialog = new RuleDialog(facts, edited, start, this);
     connect(dialog, &RuleDialog::requested, this,
-            [this](const models::access::AlterAcls& change) { m_flow->start(change); });
+            [this, dialog](const models::access::AlterAcls& change) { m_flow->startFrom(dialog, change); });
     dialog->open();
 }
 
@@ -198,6 +249,7 @@ void AccessPage::refresh() {
     const bool strange = rule && models::access::operationsOf(rule->resource).isEmpty();
     // What is selected is what is meant: only deleting is about several.
     const QString notOne = m_table->selectedKeys().size() > 1 ? tr("Select a single ACL") : QString();
+    m_grant->setRefusal(rules);
     m_add->setRefusal(rules);
     if (m_providerAcls != nullptr)
         m_providerAcls->setRefusal(provider.isEmpty() ? tr("The connection has no provider") : rules);
@@ -214,6 +266,8 @@ void AccessPage::refresh() {
     m_aboutOnly->setRefusal(m_question->isBegun() ? QString() : tr("Enter a principal and a resource first"));
     m_export->setRefusal(m_rules->rowCount() > 0 ? QString() : tr("There is nothing to export"));
     refreshStates();
+    if (m_linkedGrant) // The window moves the focus after it has opened a page.
+        QTimer::singleShot(0, this, &AccessPage::openLinkedGrant);
     emit headerChanged();
 }
 
@@ -230,13 +284,18 @@ void AccessPage::refreshStates() {
     m_whole->showContent();
     const bool rulesKnown = m_access->rulesState() == PartState::Known || (snapshot && !snapshot->rules.isEmpty());
     m_question->setVisible(rulesKnown);
-    if (showPartState(m_ruleStack->state(), *m_access, Part::Rules, name, m_refreshAction)) {
+    if (m_access->rulesState() == PartState::Off) {
+        QAction* turnOn =
+            m_session->config().local ? context().actions().find(QStringLiteral("local.enableAcls")) : nullptr;
+        showNoAuthorizer(m_ruleStack->state(), name, turnOn, m_copyAuthorizerSettings);
+        m_ruleStack->showState();
+    } else if (showPartState(m_ruleStack->state(), *m_access, Part::Rules, name, m_refreshAction)) {
         m_ruleStack->showState();
     } else if (m_rules->rowCount() == 0) {
         m_ruleStack->state()->showEmpty(
             tr("No ACLs yet"),
-            tr("Only super users have access, unless the brokers run with allow.everyone.if.no.acl.found=true."), m_add,
-            QStringLiteral("lock"));
+            tr("Only super users have access, unless the brokers run with allow.everyone.if.no.acl.found=true."),
+            m_grant, QStringLiteral("lock"));
         m_ruleStack->showState();
     } else {
         m_ruleStack->showContent();

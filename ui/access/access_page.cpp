@@ -23,6 +23,7 @@
 #include <QPointer>
 #include <QScrollArea>
 #include <QSignalBlocker>
+#include <QTimer>
 
 namespace ui::access {
 
@@ -199,11 +200,13 @@ void AccessPage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
     m_access->setWatched(true);
     takeNames();
+    QTimer::singleShot(0, this, &AccessPage::openLinkedGrant);
 }
 
 void AccessPage::hideEvent(QHideEvent* event) {
     Page::hideEvent(event);
     m_access->setWatched(false);
+    m_linkedGrant.reset();
 }
 
 void AccessPage::open(const shell::Location& place) {
@@ -226,6 +229,10 @@ void AccessPage::open(const shell::Location& place) {
     m_onlyIdle = value("only") == QStringLiteral("idle");
     m_aboutOnly->setChecked(value("about") == QStringLiteral("1"));
     setShow(value("show") == QStringLiteral("resource") ? ByResource : ByPrincipal);
+    if (place.view.contains(QStringLiteral("grant"))) {
+        m_linkedGrant = value("grant");
+        QTimer::singleShot(0, this, &Page::locationChanged); // The tab's history forgets the key.
+    }
     takeSnapshot();
 }
 
@@ -388,16 +395,16 @@ shell::PageHeader AccessPage::header() const {
     }
     if (m_access->rulesState() == PartState::Off)
         header.pills.append({tr("no authorizer"), theme::Tone::Warn});
-    header.actions = {m_export, m_delete, m_edit, m_add};
-    header.quiet = {m_export, m_delete};
+    header.actions = {m_export, m_delete, m_edit, m_add, m_grant};
+    header.quiet = {m_export, m_delete, m_edit};
     if (m_providerAcls != nullptr && m_access->rulesState() == PartState::Known &&
         !m_access->providerName().isEmpty()) {
-        header.actions.insert(2, m_providerAcls);
+        header.actions.insert(3, m_providerAcls);
         header.pills.append({tr("from %1").arg(m_access->providerName()), theme::Tone::Accent,
                              tr("The list includes what the provider's own ACLs grant")});
     }
     if (m_ruleStack->showsContent()) // An empty list has the button in its middle.
-        header.primary = m_add;
+        header.primary = m_grant;
     return header;
 }
 

@@ -2,7 +2,8 @@
 // Who may do what on one cluster: a question and its answer, and the ACLs by principal or by resource.
 //
 // The Location's name is the principal that is asked about. The view's keys: host, resource ("Topic"), of (the
-// resource's name), operation, show ("resource"), about ("1" lists only related ACLs), filter and selected.
+// resource's name), operation, show ("resource"), about ("1" lists only related ACLs), filter and selected. A place
+// with the key grant opens "Give access" for that topic; location() never has this key, so it opens only once.
 
 #include "models/access/access_service.h"
 #include "models/access/rule_rows.h"
@@ -56,7 +57,10 @@ private:
     void setShow(Show show);
     void refilter();
     void previewRemoval(); ///< what would happen if the chosen rule went
+    void giveAccess(const QString& topic);
+    void openLinkedGrant();
     void editRule(bool fresh);
+    void openRuleDialog(const std::optional<models::client::AclRule>& edited, const models::client::AclRule& start);
     void deleteRules();
     void askAboutRule();
     void openResource();
@@ -82,6 +86,9 @@ private:
     widgets::TableView* m_table = nullptr;
     widgets::PlainLabel* m_consequence = nullptr;
     widgets::PlainLabel* m_stale = nullptr;
+    std::optional<QString> m_linkedGrant; ///< The topic of a link, until the ACLs have been loaded.
+    QAction* m_copyAuthorizerSettings = nullptr;
+    shell::Action* m_grant = nullptr;
     shell::Action* m_add = nullptr;
     shell::Action* m_edit = nullptr;
     shell::Action* m_delete = nullptr;

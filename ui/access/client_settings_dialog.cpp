@@ -1,6 +1,5 @@
 #include "ui/access/client_settings_dialog.h"
 
-#include "models/access/client_settings.h"
 #include "models/access/names.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
@@ -20,14 +19,19 @@ struct ClientSettingsText {
 
 } // namespace
 
-void openClientSettings(const models::client::ClientConfig& connection, const models::client::ScramUser& user,
-                        shell::PageContext& context, QWidget* near) {
+void openClientSettings(const models::access::LoginListener& listener, const models::client::ScramUser& user,
+                        shell::PageContext& context, QWidget* near, const models::access::ClientJob& job) {
     using models::access::ClientLibrary;
-    auto* dialog =
-        new widgets::Dialog(ClientSettingsText::tr("Client settings for %1").arg(models::access::shown(user.name)),
-                            ClientSettingsText::tr("Samsa does not store the user's password. Put it in place of %1.")
-                                .arg(models::access::kPasswordPlaceholder),
-                            near);
+    const bool hasPassword = !job.password.isEmpty();
+    const QString advice =
+        hasPassword ? ClientSettingsText::tr(
+                          "They contain the new password. Copy them now: Samsa does not store it or show it again.")
+        : user.credentials.isEmpty()
+            ? ClientSettingsText::tr("Add the settings with which this user logs in. Samsa does not know them.")
+            : ClientSettingsText::tr("Samsa does not store the user's password. Put it in place of %1.")
+                  .arg(models::access::kPasswordPlaceholder);
+    auto* dialog = new widgets::Dialog(
+        ClientSettingsText::tr("Client settings for %1").arg(models::access::shown(user.name)), advice, near);
     auto* library = new widgets::SegmentedChoice(
         {ClientSettingsText::tr("Java"), ClientSettingsText::tr("librdkafka, kcat")}, dialog);
     library->setAccessibleName(ClientSettingsText::tr("Client library"));
@@ -38,25 +42,30 @@ void openClientSettings(const models::client::ClientConfig& connection, const mo
     text->setAccessibleName(ClientSettingsText::tr("Client settings"));
     widgets::setMono(text);
     dialog->body()->addWidget(text, 1);
-    const auto choose = [text, connection, user](int index) {
+    const auto choose = [text, connection = listener.connection, user, job](int index) {
         text->setPlainText(models::access::clientSettings(
-            connection, user, index == 0 ? ClientLibrary::Java : ClientLibrary::Librdkafka));
+            connection, user, index == 0 ? ClientLibrary::Java : ClientLibrary::Librdkafka, job));
     };
     QObject::connect(library, &widgets::SegmentedChoice::chosen, text, choose);
     choose(0);
-    if (!models::access::usesSasl(connection)) {
+    if (!user.credentials.isEmpty() && (!listener.isKnown || listener.mechanisms.isEmpty())) {
         auto* warning = new widgets::PlainLabel(
-            ClientSettingsText::tr(
-                "This connection does not use SASL. Replace the servers with those of a SASL listener."),
+            listener.isKnown
+                ? ClientSettingsText::tr(
+                      "No listener of this cluster accepts SCRAM logins, so these settings cannot work yet.")
+                : ClientSettingsText::tr("These are the servers of Samsa's own connection. If they do not accept SCRAM "
+                                         "logins, replace them with those of a listener that does."),
             dialog, theme::Face::Small, theme::Ink::Warn);
         warning->setWordWrap(true);
         dialog->body()->addWidget(warning);
     }
     dialog->addChoice(ClientSettingsText::tr("Close"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
-    dialog->addChoice(ClientSettingsText::tr("Copy"), theme::ButtonKind::Primary, [dialog, text, &context] {
-        context.copy(text->toPlainText(), ClientSettingsText::tr("the client settings"));
-        dialog->dismiss();
-    });
+    dialog->addChoice(ClientSettingsText::tr("Copy"), theme::ButtonKind::Primary,
+                      [dialog, text, hasPassword, &context] {
+                          context.copy(text->toPlainText(), ClientSettingsText::tr("the client settings"));
+                          if (!hasPassword) // The password must not be gone before it has been pasted.
+                              dialog->dismiss();
+                      });
     dialog->setPanelSize({680, 420});
     dialog->open();
 }

@@ -15,24 +15,27 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         }
         return place;
     };
-    return {{.kind = u"access"_s,
-             .title = AccessPage::tr("Access"),
-             .make = shell::clusterPage<AccessPage>(services),
-             .commands = {{u"access.add"_s, AccessPage::tr("Add ACL")},
-                          {u"access.question"_s, AccessPage::tr("Check access")}},
-             .section = shell::Section::Services,
-             .icon = u"access"_s,
-             .subTab = {u"access"_s, AccessPage::tr("ACLs"), 0},
-             .redirect = redirect,
-             .keywords = u"acl acls grant permission permissions authorize allow deny principal"_s,
-             .topicLink = {AccessPage::tr("Give access…"), true, u"grant"_s}},
-            {.kind = u"users"_s,
-             .title = {},
-             .make = shell::clusterPage<UsersPage>(services),
-             .commands = {{u"access.addUser"_s, UsersPage::tr("Add user")}},
-             .icon = u"access"_s,
-             .subTab = {u"access"_s, UsersPage::tr("Users"), 1},
-             .keywords = u"scram sasl login password credentials"_s}};
+    return {
+        {.kind = u"access"_s,
+         .title = AccessPage::tr("Access"),
+         .make = shell::clusterPage<AccessPage>(services),
+         .commands =
+             {{u"access.grant"_s, AccessPage::tr("Give access…"), {}, u"grant allow permission consumer producer"_s},
+              {u"access.add"_s, AccessPage::tr("Add ACL")},
+              {u"access.question"_s, AccessPage::tr("Check access")}},
+         .section = shell::Section::Services,
+         .icon = u"access"_s,
+         .subTab = {u"access"_s, AccessPage::tr("ACLs"), 0},
+         .redirect = redirect,
+         .keywords = u"acl acls grant permission permissions authorize allow deny principal"_s,
+         .topicLink = {AccessPage::tr("Give access…"), true, u"grant"_s}},
+        {.kind = u"users"_s,
+         .title = {},
+         .make = shell::clusterPage<UsersPage>(services),
+         .commands = {{u"access.addUser"_s, UsersPage::tr("Add user")}},
+         .icon = u"access"_s,
+         .subTab = {u"access"_s, UsersPage::tr("Users"), 1},
+         .keywords = u"scram sasl login password credentials"_s}};
 }
 
 } // namespace ui::access

@@ -42,10 +42,7 @@ bool showPartState(widgets::StateView* view, const models::access::AccessService
                                 : PartText::tr("Loading the ACLs of %1").arg(cluster));
         return true;
     case PartState::Off:
-        view->showEmpty(PartText::tr("%1 has no authorizer").arg(cluster),
-                        PartText::tr("Anyone who can connect has full access. To use ACLs, set authorizer.class.name "
-                                     "on the brokers, or start a local cluster with “Secure”."),
-                        nullptr, QStringLiteral("lock"));
+        showNoAuthorizer(view, cluster, nullptr, nullptr);
         return true;
     case PartState::NotAllowed:
         if (const QString provider = service.providerName(); !provider.isEmpty()) {
@@ -70,6 +67,26 @@ bool showPartState(widgets::StateView* view, const models::access::AccessService
         return true;
     }
     return false;
+}
+
+void showNoAuthorizer(widgets::StateView* view, const QString& cluster, QAction* turnOn, QAction* copySettings) {
+    view->showEmpty(PartText::tr("%1 has no authorizer").arg(cluster),
+                    turnOn != nullptr
+                        ? PartText::tr("Anyone who can connect has full access. Turn on ACLs to give users their own "
+                                       "logins and permissions.")
+                        : PartText::tr("Anyone who can connect has full access. To use ACLs, add three settings to "
+                                       "every broker and controller, and restart them one at a time. Clients keep "
+                                       "their access to a topic until it gets its first ACL."),
+                    turnOn != nullptr ? turnOn : copySettings, QStringLiteral("lock"));
+}
+
+QString authorizerSettings() {
+    return QStringLiteral("# %1\nauthorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\n"
+                          "# %2\nsuper.users=User:YOUR_BROKERS;User:YOUR_ADMIN\n"
+                          "# %3\nallow.everyone.if.no.acl.found=true\n")
+        .arg(PartText::tr("With ZooKeeper, use kafka.security.authorizer.AclAuthorizer."),
+             PartText::tr("Name the principals of the brokers, the controllers and the administrators."),
+             PartText::tr("Remove this once every client has its ACLs."));
 }
 
 QString staleNote(const models::access::AccessService& service, Part part,

@@ -23,7 +23,7 @@ QStringListModel* offerChoices(QLineEdit* field) {
     completer->setFilterMode(Qt::MatchContains);
     completer->setMaxVisibleItems(10);
     field->setCompleter(completer);
-    // An open list would swallow the next click, and has nothing left to offer.
+    // An open list has nothing left to offer.
     QObject::connect(
         field, &QLineEdit::textEdited, completer,
         [completer](const QString& text) {

@@ -1,5 +1,6 @@
 #include "ui/access/question_panel.h"
 
+#include "models/access/acl_doubts.h"
 #include "models/access/sentences.h"
 #include "ui/access/prefix_field.h"
 #include "ui/access/verdict_strip.h"
@@ -55,6 +56,9 @@ QuestionPanel::QuestionPanel(QWidget* parent)
     m_sentence = new widgets::PlainLabel({}, this);
     m_sentence->setWordWrap(true);
     body()->addWidget(m_sentence);
+    m_groupNote = new widgets::PlainLabel({}, this);
+    m_groupNote->setWordWrap(true);
+    body()->addWidget(m_groupNote);
     m_reservation = new widgets::PlainLabel(models::access::reservation(m_superUsers), this, theme::Face::Small,
                                             theme::Ink::Secondary);
     m_reservation->setWordWrap(true);
@@ -152,12 +156,17 @@ void QuestionPanel::reevaluate() {
 void QuestionPanel::tell() {
     const auto* decision = m_strip->current();
     const auto asked = question();
+    const bool isSuperUser = m_superUsers && m_superUsers->contains(asked.principal);
+    const auto note = isAsked() && !isSuperUser ? groupNote(m_evaluator, asked) : models::access::GroupNote();
+    m_groupNote->setText(note.text);
+    m_groupNote->setInk(note.isWarning ? theme::Ink::Warn : theme::Ink::Secondary);
+    m_groupNote->setVisible(!note.text.isEmpty());
     m_sentence->setInk(asked.name.isEmpty() ? theme::Ink::Secondary : theme::Ink::Primary);
     if (asked.name.isEmpty())
         m_sentence->setText(tr("Enter a resource to see who may use it. Add a principal to see which ACL decides."));
     else if (!isAsked() || decision == nullptr)
         m_sentence->setText(whoMay(m_evaluator, asked));
-    else if (m_superUsers && m_superUsers->contains(asked.principal))
+    else if (isSuperUser)
         m_sentence->setText(
             tr("%1 is a super user and may do everything. The verdicts above are those of the ACLs alone.")
                 .arg(models::access::shown(asked.principal)));

@@ -55,6 +55,7 @@ private:
     PrefixField* m_name;
     VerdictStrip* m_strip;
     widgets::PlainLabel* m_sentence;
+    widgets::PlainLabel* m_groupNote;
     widgets::PlainLabel* m_reservation;
 };
 

@@ -1,5 +1,6 @@
 #include "ui/access/rule_dialog.h"
 
+#include "models/access/acl_doubts.h"
 #include "models/access/alter_acls.h"
 #include "ui/access/pattern_field.h"
 #include "ui/access/prefix_field.h"
@@ -15,14 +16,12 @@
 
 namespace ui::access {
 
-using models::access::Preset;
 using models::client::AclOperation;
 using models::client::AclPermission;
 using models::client::AclResource;
 using models::client::AclRule;
 
 namespace {
-constexpr int kCustom = -1; ///< data of the kind that is no preset
 constexpr int kSummaryMax = 4;
 } // namespace
 
@@ -39,7 +38,7 @@ RuleDialog::RuleDialog(const Facts& facts, const std::optional<AclRule>& edited,
     m_problem->setWordWrap(true);
     body()->addWidget(m_problem);
     body()->addStretch(1);
-    setPanelSize({620, 600});
+    setPanelSize({620, 560});
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     m_do = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this] {
         const auto rules = wanted();
@@ -49,22 +48,13 @@ RuleDialog::RuleDialog(const Facts& facts, const std::optional<AclRule>& edited,
         if (m_edited && !rules.contains(*m_edited))
             change.remove.append(*m_edited);
         emit requested(change);
-        dismiss();
     });
     fill(edited.value_or(start));
-    kindChanged();
+    resourceChanged();
 }
 
 void RuleDialog::makeForm() {
     m_form = widgets::formLayout();
-    m_kind = new QComboBox(this);
-    m_kind->setAccessibleName(tr("Purpose"));
-    m_kind->addItem(tr("Single ACLs"), kCustom);
-    m_kind->addItem(tr("Producer: write to a topic"), static_cast<int>(Preset::Producer));
-    m_kind->addItem(tr("Transactional producer"), static_cast<int>(Preset::TransactionalProducer));
-    m_kind->addItem(tr("Consumer: read a topic in a group"), static_cast<int>(Preset::Consumer));
-    m_kind->addItem(tr("Administrator: everything"), static_cast<int>(Preset::Admin));
-    m_form->addRow(tr("Purpose"), m_kind);
     m_principal = new QLineEdit(this);
     m_principal->setAccessibleName(tr("Principal"));
     m_principal->setPlaceholderText(tr("User:name, or User:* for everyone"));
@@ -84,28 +74,19 @@ void RuleDialog::makeForm() {
     m_operations = new QWidget(this);
     m_operations->setLayout(new widgets::FlowLayout(12));
     m_form->addRow(tr("Operations"), m_operations);
-    m_group = new PatternField(tr("Group"), tr("billing"), this);
-    m_group->setChoices(m_facts.known.groups);
-    m_form->addRow(tr("Group"), m_group);
-    m_transactionalId = new PatternField(tr("Transactional id"), tr("orders-writer"), this);
-    m_form->addRow(tr("Transactional id"), m_transactionalId);
     m_host = new QLineEdit(this);
     m_host->setAccessibleName(tr("Host"));
     m_host->setPlaceholderText(tr("any, or an address like 10.1.2.3"));
     widgets::setMono(m_host);
     m_form->addRow(tr("From host"), m_host);
     body()->addLayout(m_form);
-    if (m_edited)
-        m_form->setRowVisible(m_kind, false);
-    connect(m_kind, &QComboBox::currentIndexChanged, this, [this] { kindChanged(); });
     connect(m_resource, &QComboBox::currentIndexChanged, this, [this] {
         makeOperations();
-        kindChanged();
+        resourceChanged();
     });
     for (auto* field : {m_principal, m_host})
         connect(field, &QLineEdit::textChanged, this, [this] { check(); });
-    for (auto* field : {m_name, m_group, m_transactionalId})
-        connect(field, &PatternField::changed, this, [this] { check(); });
+    connect(m_name, &PatternField::changed, this, [this] { check(); });
     connect(m_permission, &widgets::SegmentedChoice::chosen, this, [this] { check(); });
     makeOperations();
 }
@@ -137,21 +118,12 @@ void RuleDialog::fill(const AclRule& rule) {
         box->setChecked(operation == rule.operation);
 }
 
-void RuleDialog::kindChanged() {
-    const int kind = m_kind->currentData().toInt();
-    const bool byHand = kind == kCustom;
-    const auto preset = static_cast<Preset>(kind);
+void RuleDialog::resourceChanged() {
     const auto resource = static_cast<AclResource>(m_resource->currentData().toInt());
-    m_form->setRowVisible(m_permission, byHand);
-    m_form->setRowVisible(m_resource, byHand);
-    m_form->setRowVisible(m_operations, byHand);
-    m_form->setRowVisible(m_name, byHand ? resource != AclResource::Cluster : preset != Preset::Admin);
-    m_form->setRowVisible(m_group, !byHand && preset == Preset::Consumer);
-    m_form->setRowVisible(m_transactionalId, !byHand && preset == Preset::TransactionalProducer);
-    if (auto* label = qobject_cast<QLabel*>(m_form->labelForField(m_name)))
-        label->setText(byHand ? tr("Name") : tr("Topic"));
-    const bool topics = !byHand || resource == AclResource::Topic;
-    m_name->setChoices(topics ? m_facts.known.topics : resource == AclResource::Group ? m_facts.known.groups : QStringList());
+    m_form->setRowVisible(m_name, resource != AclResource::Cluster);
+    m_name->setChoices(resource == AclResource::Topic   ? m_facts.known.topics
+                       : resource == AclResource::Group ? m_facts.known.groups
+                                                        : QStringList());
     check();
 }
 
@@ -159,16 +131,6 @@ QString RuleDialog::host() const { return m_host->text().trimmed().isEmpty() ? m
 
 QList<AclRule> RuleDialog::wanted() const {
     const QString principal = models::access::principalOf(m_principal->text());
-    if (const int kind = m_kind->currentData().toInt(); kind != kCustom) {
-        models::access::PresetRequest wish;
-        wish.preset = static_cast<Preset>(kind);
-        wish.principal = principal;
-        wish.host = host();
-        wish.topic = m_name->pattern();
-        wish.group = m_group->pattern();
-        wish.transactionalId = m_transactionalId->pattern();
-        return models::access::rulesOf(wish);
-    }
     const auto resource = static_cast<AclResource>(m_resource->currentData().toInt());
     const auto pattern = resource == AclResource::Cluster ? models::access::Pattern{models::access::kClusterName, models::client::AclPattern::Literal} : m_name->pattern();
     QList<AclRule> rules;
@@ -211,8 +173,8 @@ void RuleDialog::check() {
     m_summary->setText(wrong.isEmpty() ? sentences.join(u'\n') : QString());
     // Before anything was written it is a hint of what comes first, not a complaint.
     const bool atRest = m_principal->text().isEmpty() && !m_principal->isModified();
-    m_problem->setInk(atRest ? theme::Ink::Secondary : theme::Ink::Bad);
-    m_problem->setText(wrong);
+    m_problem->setInk(wrong.isEmpty() ? theme::Ink::Warn : atRest ? theme::Ink::Secondary : theme::Ink::Bad);
+    m_problem->setText(wrong.isEmpty() ? models::access::topicNameDoubt(rules.first()) : wrong);
     m_do->setEnabled(wrong.isEmpty());
 }
 

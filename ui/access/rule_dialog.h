@@ -1,5 +1,5 @@
 #pragma once
-// The form of rules: by hand, or what a producer, a consumer or an administrator needs. Says in words what it would add; asks for a plan, changes nothing.
+// The form for single ACLs. It says in words what it would add, and asks for a plan.
 
 #include "models/access/alter_acls.h"
 #include "models/access/effects.h"
@@ -39,7 +39,7 @@ private:
     void makeForm();
     void makeOperations();
     void fill(const models::client::AclRule& rule);
-    void kindChanged();
+    void resourceChanged();
     void check();
     [[nodiscard]] QString host() const;
     [[nodiscard]] QList<models::client::AclRule> wanted() const;
@@ -48,15 +48,12 @@ private:
     Facts m_facts;
     std::optional<models::client::AclRule> m_edited;
     QFormLayout* m_form;
-    QComboBox* m_kind; ///< one rule, or a preset
     QLineEdit* m_principal;
     widgets::SegmentedChoice* m_permission;
     QComboBox* m_resource;
     PatternField* m_name;
     QWidget* m_operations;
     QList<std::pair<models::client::AclOperation, QCheckBox*>> m_checks;
-    PatternField* m_group;
-    PatternField* m_transactionalId;
     QLineEdit* m_host;
     widgets::PlainLabel* m_summary;
     widgets::PlainLabel* m_problem;

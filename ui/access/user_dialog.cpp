@@ -66,11 +66,10 @@ UserDialog::UserDialog(const QString& cluster, const models::client::ScramUser& 
         credential.mechanism = static_cast<ScramMechanism>(m_mechanism->currentData().toInt());
         credential.iterations = m_iterations->value();
         credential.password = std::make_shared<const models::client::Secret>(m_password->text().toUtf8());
-        m_password->clear();
-        m_confirmPassword->clear();
         emit requested(credential);
-        dismiss();
     });
+    for (auto* field : {m_password, m_confirmPassword})
+        connect(this, &Dialog::closed, field, &QLineEdit::clear);
     for (auto* field : {m_name, m_password, m_confirmPassword})
         connect(field, &QLineEdit::textChanged, this, [this] { check(); });
     connect(m_mechanism, &QComboBox::currentIndexChanged, this, [this] { check(); });

@@ -1,5 +1,5 @@
 #pragma once
-// The form of a SCRAM user: a new one, or a new password. The password goes into a Secret and out of the fields; it is never shown, stored or logged.
+// The form of a SCRAM user: a new one, or a new password. The password is never shown, stored or logged.
 
 #include "models/client/access_types.h"
 #include "ui/widgets/dialog.h"

@@ -1,6 +1,7 @@
 #include "ui/access/users_page.h"
 
 #include "models/access/alter_scram_user.h"
+#include "models/base/task.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/change_service.h"
 #include "ui/access/client_settings_dialog.h"
@@ -93,7 +94,7 @@ void UsersPage::makeActions() {
                    tr("Remove the selected user's SCRAM credentials"), Safety::Destructive, [this] { deleteUsers(); });
     m_clientSettings = add(u"users.clientSettings"_s, tr("Client settings…"), {},
                            tr("Show the settings with which this user's clients log in"), Safety::Harmless,
-                           [this] { openClientSettings(m_session->config().client, chosenUser(), context(), this); });
+                           [this] { showClientSettings(); });
     m_showAcls = add(u"users.acls"_s, tr("Check this user's access"), tr("Ctrl+Return"),
                      tr("Show this user's ACLs, and check what it may do"), Safety::Harmless,
                      [this] { context().go({m_place.cluster, u"access"_s, u"User:"_s + chosenUser().name, {}}); });
@@ -147,11 +148,26 @@ void UsersPage::editUser(const ScramUser& user) {
     }
     const auto& snapshot = m_access->snapshot();
     auto* dialog = new UserDialog(m_session->name(), user, snapshot ? snapshot->users : QList<ScramUser>(), this);
-    connect(dialog, &UserDialog::requested, this, [this](const models::client::ScramUpsert& credential) {
-        m_flow->start(models::access::AlterScramUser{credential}, true,
-                      [this, name = credential.user] { m_table->selectKey(name); });
+    connect(dialog, &UserDialog::requested, this, [this, dialog](const models::client::ScramUpsert& credential) {
+        m_flow->startFrom(dialog, models::access::AlterScramUser{credential}, {},
+                          [this, name = credential.user] { m_table->selectKey(name); });
     });
     dialog->open();
+}
+
+void UsersPage::showClientSettings() {
+    m_clientSettings->setRefusal(tr("Asking the brokers for their listeners"));
+    models::task::run(
+        this,
+        [query = m_flow->service()->queryContext()]() mutable {
+            return models::access::readBrokerSecurity(query).login;
+        },
+        [this, user = chosenUser()](const models::access::LoginListener& listener) {
+            refresh();
+            if (isVisible())
+                openClientSettings(listener, user, context(), this);
+        },
+        models::task::Lane::Blocking);
 }
 
 void UsersPage::deleteUsers() {

@@ -34,6 +34,7 @@ private:
     void takeSnapshot();
     void refresh();
     void editUser(const models::client::ScramUser& user);
+    void showClientSettings();
     void deleteUsers();
     /// The user's name is empty if no row is chosen.
     [[nodiscard]] models::client::ScramUser chosenUser() const;

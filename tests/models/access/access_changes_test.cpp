@@ -114,7 +114,7 @@ private slots:
                     ->warnings.join(u' ')
                     .contains(u"first ACL"_s));
         m_cluster->rules = {rule(u"User:b"_s, AclOperation::Read, u"o"_s, AclPattern::Prefixed)};
-        QVERIFY(planned(AlterAcls{{rule(u"User:a"_s, AclOperation::Read, u"orders"_s)}, {}})->warnings.isEmpty());
+        QVERIFY(planned(AlterAcls{{rule(u"User:a"_s, AclOperation::Write, u"orders"_s)}, {}})->warnings.isEmpty());
     }
 
     void refusesWhatCannotBe() {

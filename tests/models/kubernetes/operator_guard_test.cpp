@@ -1,5 +1,6 @@
 #include "models/access/alter_acls.h"
 #include "models/access/alter_scram_user.h"
+#include "models/access/grant_access.h"
 #include "models/changes/batch_change.h"
 #include "models/connect/connect_changes.h"
 #include "models/kubernetes/operator_guard.h"
@@ -134,6 +135,11 @@ private slots:
             VERIFY_HAS(text, part);
         QCOMPARE(text.count("kind: KafkaUser"), 1);
         QVERIFY(!text.contains("hunter2"));
+        const access::AlterScramUser generated{{.user = "shop", .password = nullptr}, true};
+        const QString grant =
+            strimzi.advise(access::GrantAccess{{}, {}, {access::AlterAcls{{readOf("User:shop")}, {}}, generated}});
+        VERIFY_HAS(grant, "operations: [Read]");
+        VERIFY_HAS(grant, "name: shop-password");
         VERIFY_HAS(strimzi.advise(access::AlterAcls{{readOf("User:CN=web")}, {}}), "tls-external");
         VERIFY_HAS(strimzi.advise(access::AlterAcls{{readOf("User:*")}, {}}), "no KafkaUser can have such a name");
         QCOMPARE(strimzi.advice.command, "");

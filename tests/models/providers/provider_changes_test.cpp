@@ -1,4 +1,5 @@
 // The operations on a real cluster that refuses the login's admin requests, through the providers' stand-ins.
+#include "models/access/grant_access.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/outcome_text.h"
 #include "tests/models/providers/managed_cluster.h"
@@ -335,6 +336,13 @@ private slots:
 
         VERIFY_REFUSED("grant more",
                        rig.plan("acl add", {{"principal", "dave"}, {"topic", "o1"}, {"operation", "Read"}}));
+        const models::access::GrantAccess grant{{u"erin"_s, u"o1"_s, true, false, u"g"_s},
+                                                std::make_shared<QByteArray>()};
+        QVERIFY(rig.plan(grant).value().warnings.join(u' ').contains(u"also covers every consumer group"));
+        VERIFY_SEEN(rig.run(grant));
+        QVERIFY(logsIn(u"erin"_s, QString::fromUtf8(*grant.password)));
+        QCOMPARE(ovh.objects(u"topicAcl"_s).size(), 1);
+        VERIFY_SEEN(rig.undo());
         VERIFY_SEEN(rig.run("acl add", {{"principal", "dave"}, {"topic", "o1"}, {"grant", "read"}}));
         VERIFY_SEEN(rig.run("acl add", {{"principal", "dave"}, {"topic", "o2"}, {"operation", "Read"}}));
         QCOMPARE(ovh.objects(u"topicAcl"_s).size(), 2);

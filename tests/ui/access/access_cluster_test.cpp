@@ -3,6 +3,7 @@
 #include "models/audit/audit_log.h"
 #include "models/topics/create_topic.h"
 #include "models/wire/access_client.h"
+#include "models/wire/admin_client.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
@@ -11,6 +12,7 @@
 #include "ui/theme/style.h"
 #include "ui/widgets/table_view.h"
 
+#include <QComboBox>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -72,6 +74,31 @@ struct Seat {
         return press(*dialogOver(window), button) &&
                QTest::qWaitFor([&] { return context.posted.size() > before && !dialogOver(window); }, 20'000);
     }
+    /// Says the sentence about the topic letters, and returns a file with the settings that kcat's user is given.
+    QString giveAccess(const QString& user, const QString& verb, const QString& directory,
+                       const QString& transactionalId = {}) {
+        const auto waitFor = [this](const QString& title) {
+            return QTest::qWaitFor([&] { return dialogOver(window) && dialogOver(window)->accessibleName() == title; },
+                                   30'000);
+        };
+        page->open({u"secure"_s, u"access"_s, {}, {{u"grant"_s, u"letters"_s}}});
+        if (!waitFor(u"Give access"_s))
+            return {};
+        fieldNamed<QComboBox>(*dialogOver(window), u"Access"_s)->setCurrentText(verb);
+        fieldNamed<QLineEdit>(*dialogOver(window), u"Transactional ID"_s)->setText(transactionalId);
+        QTest::keyClicks(fieldNamed<QComboBox>(*dialogOver(window), u"User"_s), user);
+        QTest::keyClick(fieldNamed<QComboBox>(*dialogOver(window), u"User"_s), Qt::Key_Return);
+        if (!waitFor(u"Client settings for "_s + user))
+            return {};
+        QTest::keyClick(fieldNamed<QWidget>(*dialogOver(window), u"Client library"_s), Qt::Key_Right);
+        QFile file(directory + u'/' + user + u".conf"_s);
+        if (!press(*dialogOver(window), u"Copy"_s) || !press(*dialogOver(window), u"Close"_s) ||
+            !file.open(QIODevice::WriteOnly))
+            return {};
+        file.write(context.copied.toUtf8());
+        return QTest::qWaitFor([this] { return window.findChild<ui::widgets::Dialog*>() == nullptr; }) ? file.fileName()
+                                                                                                       : QString();
+    }
 };
 
 } // namespace
@@ -103,6 +130,47 @@ class AccessClusterTest : public QObject {
             if (topic.name == u"orders"_s)
                 return true;
         return false;
+    }
+
+    /// kcat gets nothing but the settings that the window gave.
+    void clientsWorkWithTheirSettings(const client::ClientConfig& config) {
+        Seat admin(config, m_audit.get());
+        QTRY_VERIFY_WITH_TIMEOUT(admin.access()->rulesState() == models::access::PartState::Known, 30'000);
+        std::optional<bool> made;
+        admin.service->plan(
+            models::topics::CreateTopic{{u"letters"_s, 1, 1, {}}}, this, [&](Result<models::operations::Plan> plan) {
+                admin.service->apply(plan.value(), this,
+                                     [&](const Result<changes::Applied>& applied) { made = applied.has_value(); });
+            });
+        QTRY_VERIFY_WITH_TIMEOUT(made.value_or(false), 20'000);
+        const QString writer = admin.giveAccess(u"writer"_s, u"write to"_s, m_home->path());
+        const QString clerk = admin.giveAccess(u"clerk"_s, u"write to"_s, m_home->path(), u"books"_s);
+        const QString reader = admin.giveAccess(u"reader"_s, u"read"_s, m_home->path());
+        QVERIFY(!writer.isEmpty() && !clerk.isEmpty() && !reader.isEmpty());
+        QVERIFY2(admin.context.copied.contains(u"group.id=reader\n"), qPrintable(admin.context.copied));
+
+        const auto write = [](const QString& settings, const QByteArray& line) {
+            return tests::run(u"kcat"_s, {u"-F"_s, settings, u"-P"_s, u"-t"_s, u"letters"_s}, line);
+        };
+        const auto read = [&reader](const QString& group) {
+            return tests::run(u"kcat"_s, {u"-F"_s, reader, u"-G"_s, group, u"-c"_s, u"2"_s, u"letters"_s});
+        };
+        for (const auto& outcome : {write(writer, "plain\n"), write(clerk, "in a transaction\n")})
+            QVERIFY2(outcome.code == 0, outcome.err);
+        const auto consumed = read(u"reader"_s);
+        QVERIFY2(consumed.out == "plain\nin a transaction\n", consumed.err);
+        const auto offsets = wire::AdminClient(config).committed(u"reader"_s);
+        QVERIFY(offsets && offsets->size() == 1 && offsets->first().offset >= 2);
+        QVERIFY(write(reader, "not allowed\n").code != 0);
+        const auto refused = read(u"another"_s);
+        QVERIFY2(refused.out.isEmpty() && refused.err.contains("error: Group authorization failed."), refused.err);
+
+        admin.context.posted.last().action();
+        QTRY_VERIFY_WITH_TIMEOUT(dialogOver(admin.window) != nullptr, 20'000);
+        QVERIFY(admin.approve(dialogOver(admin.window)->accessibleName(), u"Apply 2 changes"_s, u"secure"_s));
+        wire::AccessClient cluster(config);
+        QTRY_COMPARE(std::ranges::count(cluster.acls(5s).value(), u"User:reader"_s, &AclRule::principal), 0);
+        QTRY_COMPARE(std::ranges::count(cluster.scramUsers(5s).value(), u"reader"_s, &client::ScramUser::name), 0);
     }
 
 private slots:
@@ -163,6 +231,26 @@ private slots:
         for (const auto& row : rows)
             closed += row.kind == u"AlterAcls"_s && row.outcome == audit::Outcome::Done ? 1 : 0;
         QCOMPARE(closed, 3);
+    }
+
+    void theSentenceGivesClientsThatWorkOnASecureCluster() {
+        clientsWorkWithTheirSettings(as(u"admin"_s, m_passwords[u"admin"_s]));
+    }
+
+    void theSentenceGivesClientsThatWorkOnASecondListener() {
+        QStringList words{u"cluster"_s,   u"up"_s,
+                          u"logins"_s,    u"--json"_s,
+                          u"--brokers"_s, u"1"_s,
+                          u"--port"_s,    QString::number(ClusterHome::freePorts()),
+                          u"--listen"_s,  u"LOGIN://localhost"_s};
+        for (const auto& setting :
+             {u"authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer"_s,
+              u"super.users=User:ANONYMOUS"_s, u"listener.security.protocol.map=LOGIN:SASL_PLAINTEXT"_s,
+              u"sasl.enabled.mechanisms=SCRAM-SHA-256,SCRAM-SHA-512"_s})
+            words << u"--set"_s << setting;
+        const auto up = samsa(words);
+        QVERIFY2(up.code == 0, up.err);
+        clientsWorkWithTheirSettings({up.json()[u"bootstrapServers"].toString(), {}, {}});
     }
 
     void whoMayNotSeeThemIsToldSo() {

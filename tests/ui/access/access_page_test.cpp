@@ -17,6 +17,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QCompleter>
 #include <QLineEdit>
 #include <QSignalSpy>
 
@@ -41,6 +42,12 @@ const QString kHostile = u"User:<img src=file:///etc/passwd><b>x</b> \u202E%1"_s
 
 AclRule topicRule(const QString& principal, AclOperation operation, const QString& name, AclPattern pattern = AclPattern::Literal, AclPermission permission = AclPermission::Allow) {
     return {AclResource::Topic, name, pattern, principal, u"*"_s, operation, permission};
+}
+
+bool showsText(const QWidget& in, const QString& text) {
+    return std::ranges::any_of(in.findChildren<QLabel*>(), [&text](const QLabel* label) {
+        return label->isVisible() && label->text().contains(text);
+    });
 }
 
 /// A connected session without a cluster, the rules of a made-up one, and the page.
@@ -242,22 +249,66 @@ private slots:
         QTRY_COMPARE(rig.cluster->acls()->size(), 1);
     }
 
-    void presetsFillTheForm() {
+    void aLinkOpensTheSentenceOnce() {
+        Rig rig;
+        QSignalSpy moved(rig.page, &ui::shell::Page::locationChanged);
+        rig.page->open({u"7"_s, u"access"_s, {}, {{u"grant"_s, u"orders"_s}}}); // The ACLs are not loaded yet.
+        QVERIFY(rig.show());
+        QTRY_VERIFY(dialogOver(rig.window) != nullptr);
+        QCOMPARE(fieldNamed<QLineEdit>(*dialogOver(rig.window), u"Topic"_s)->text(), u"orders"_s);
+        QVERIFY(!moved.isEmpty() && !rig.page->location().view.contains(u"grant"_s));
+        QCOMPARE(rig.page->header().actions.last()->text(), u"Give access…"_s);
+        dialogOver(rig.window)->dismiss();
+        QTRY_VERIFY(rig.window.findChild<ui::widgets::Dialog*>() == nullptr);
+        rig.page->hide();
+        rig.page->open(rig.page->location());
+        rig.page->show();
+        QCoreApplication::processEvents();
+        QVERIFY(dialogOver(rig.window) == nullptr);
+    }
+
+    void aDoubtfulSentenceGoesThroughItsPlan() {
         Rig rig;
         QVERIFY(rig.show());
-        QVERIFY(trigger(rig.context, "access.add"));
-        auto* form = dialogOver(rig.window);
-        auto* kind = fieldNamed<QComboBox>(*form, u"Purpose"_s);
-        kind->setCurrentIndex(3); // a consumer
-        fieldNamed<QLineEdit>(*form, u"Principal"_s)->setText(u"User:billing"_s);
-        fieldNamed<QLineEdit>(*form, u"Name of the resource"_s)->setText(u"orders"_s);
-        QVERIFY(!press(*form, u"Show the plan"_s)); // its group is missing
-        fieldNamed<QLineEdit>(*form, u"Group"_s)->setText(u"billing"_s);
+        QVERIFY(trigger(rig.context, "access.grant"));
+        const QPointer form = dialogOver(rig.window);
+        QVERIFY(!press(*form, u"Give access"_s));
+        fieldNamed<QLineEdit>(*form, u"User"_s)->setText(u"alice"_s);
+        fieldNamed<QLineEdit>(*form, u"Topic"_s)->setText(u"orders*"_s);
+        QTRY_VERIFY(showsText(*form, u"No topic can be named “orders*”"_s));
         QVERIFY(press(*form, u"Show the plan"_s));
-        QTRY_VERIFY(dialogOver(rig.window) &&
-                    dialogOver(rig.window)->accessibleName() == u"Add ACLs for User:billing"_s);
-        QVERIFY(press(*dialogOver(rig.window), u"Add ACLs"_s));
-        QTRY_COMPARE(rig.cluster->acls()->size(), 3);
+        QTRY_VERIFY(dialogOver(rig.window) != form);
+        QVERIFY(rig.cluster->acls()->isEmpty());
+        QVERIFY(press(*dialogOver(rig.window), u"Back"_s));
+        QCOMPARE(dialogOver(rig.window), form.data());
+        QVERIFY(press(*form, u"Write single ACLs…"_s));
+        QCOMPARE(fieldNamed<QLineEdit>(*dialogOver(rig.window), u"Principal"_s)->text(), u"User:alice"_s);
+        QVERIFY(showsText(*dialogOver(rig.window), u"No topic can be named “orders*”"_s));
+    }
+
+    void checkAccessSaysThatAConsumerNeedsItsGroup() {
+        Rig rig;
+        rig.cluster->rules = {topicRule(u"User:alice"_s, AclOperation::Read, u"orders"_s)};
+        QVERIFY(rig.show());
+        rig.page->open({u"7"_s, u"access"_s, u"User:alice"_s, {{u"of"_s, u"orders"_s}}});
+        QVERIFY(showsText(*rig.page, u"it also needs Read on its group"_s));
+    }
+
+    void aClickBesideTheCompletionsReachesTheNextField() {
+        Rig rig;
+        rig.cluster->rules = {topicRule(u"User:alice"_s, AclOperation::Read, u"orders"_s)};
+        QVERIFY(rig.show());
+        auto* principal = fieldNamed<QLineEdit>(*rig.page, u"Principal"_s);
+        auto* next = fieldNamed<QLineEdit>(*rig.page, u"Name of the resource"_s);
+        principal->setFocus();
+        QTest::keyClicks(principal, u"al"_s);
+        QWidget* list = principal->completer()->popup();
+        QTRY_VERIFY(list->isVisible());
+        // While the list is open, it gets every click.
+        QTest::mousePress(list, Qt::LeftButton, {}, list->mapFromGlobal(next->mapToGlobal(next->rect().center())));
+        QVERIFY(!list->isVisible());
+        QCOMPARE(rig.window.focusWidget(), next);
+        QCOMPARE(principal->text(), u"al"_s);
     }
 
     void aUserIsAddedAndThePasswordForgotten() {
@@ -274,7 +325,6 @@ private slots:
         QVERIFY(!press(*form, u"Show the plan"_s));
         fieldNamed<QLineEdit>(*form, u"Password again"_s)->setText(u"canary"_s);
         QVERIFY(press(*form, u"Show the plan"_s));
-        QVERIFY(!password || password->text().isEmpty());
         QTRY_VERIFY(dialogOver(rig.window) && dialogOver(rig.window)->accessibleName() == u"Add user bob"_s);
         for (auto* label : rig.window.findChildren<ui::widgets::PlainLabel*>())
             QVERIFY(!label->text().contains(u"canary"_s));
@@ -283,7 +333,10 @@ private slots:
         QCOMPARE(rig.cluster->password, QByteArray("canary"));
         QTRY_COMPARE(rig.page->location().view.value(u"selected"_s), u"bob"_s);
         QTRY_VERIFY(!dialogOver(rig.window));
-        QTRY_VERIFY(trigger(rig.context, "users.clientSettings"));
+        QVERIFY(!password || password->text().isEmpty());
+        QTRY_VERIFY(rig.context.registry.find(u"users.clientSettings"_s)->isEnabled());
+        QVERIFY(trigger(rig.context, "users.clientSettings"));
+        QTRY_VERIFY(dialogOver(rig.window) != nullptr);
         QVERIFY(press(*dialogOver(rig.window), u"Copy"_s));
         QVERIFY2(rig.context.copied.contains(u"username=\"bob\" password=\"YOUR_PASSWORD\""),
                  qPrintable(rig.context.copied));
@@ -357,6 +410,21 @@ private slots:
         QVERIFY(rig.context.registry.find(u"access.export"_s)->isEnabled());
     }
 
+    void aLockedConnectionGivesNoAccess() {
+        Rig rig;
+        rig.readOnly = true;
+        rig.cluster->rules = {topicRule(u"User:a"_s, AclOperation::Read, u"orders"_s)};
+        QVERIFY(rig.show());
+        rig.page->open({u"7"_s, u"access"_s, {}, {{u"grant"_s, u"orders"_s}}});
+        QTRY_VERIFY(dialogOver(rig.window) != nullptr);
+        fieldNamed<QComboBox>(*dialogOver(rig.window), u"Access"_s)->setCurrentText(u"write to"_s);
+        fieldNamed<QLineEdit>(*dialogOver(rig.window), u"User"_s)->setText(u"bob"_s);
+        QVERIFY(press(*dialogOver(rig.window), u"Give access"_s));
+        QTRY_COMPARE(dialogOver(rig.window)->accessibleName(), u"Give bob access to orders"_s);
+        QVERIFY(!press(*dialogOver(rig.window), u"Create login and give access"_s));
+        QVERIFY(rig.cluster->scramUsers()->isEmpty());
+    }
+
     void statesAreToldAsTheyAre() {
         Rig rig;
         QVERIFY(rig.show());
@@ -364,6 +432,8 @@ private slots:
         rig.access()->take({fail(ErrorCode::Unsupported, u"ACLs"_s, u"No Authorizer is configured."_s, 54), QList<client::ScramUser>()});
         QCOMPARE(rig.stateTitle(), u"payments has no authorizer"_s);
         QVERIFY(!trigger(rig.context, "access.add"));
+        QVERIFY(press(*rig.page, u"Copy the broker settings"_s));
+        QVERIFY(rig.context.copied.contains(u"\nauthorizer.class.name=org.apache.kafka."));
         Rig users(u"users"_s);
         QVERIFY(users.show());
         users.access()->take({fail(ErrorCode::Unsupported, u"ACLs"_s, u"No Authorizer is configured."_s, 54),

@@ -165,6 +165,7 @@ const QList<Over>& overs() {
              QVERIFY(table->selectKey(u"a.broker.setting.with.a.rather.long.name.2"_s));
              QTest::keyClick(table, Qt::Key_Return);
          }},
+        {"give access", "access", false, press("access.grant")},
         {"add a rule", "access", false, press("access.add")},
         {"add a user", "users", false, press("access.addUser")},
         {"register a schema", "schemas", false, press("schemas.new")},

@@ -1,0 +1,118 @@
+#include "models/access/broker_security.h"
+
+#include "models/access/names.h"
+#include "models/access/sentences.h"
+#include "models/changes/cluster_reads.h"
+
+#include <QVersionNumber>
+
+namespace models::access {
+
+using namespace Qt::StringLiterals;
+using client::ScramMechanism;
+
+namespace {
+
+constexpr qsizetype kBootstrapServersMax = 3;
+
+/// Returns nothing if the broker does not report the setting, or hides its value.
+std::optional<QString> reportedValue(const QList<client::ConfigEntry>& settings, const QString& name) {
+    const auto entry = std::ranges::find(settings, name, &client::ConfigEntry::name);
+    return entry == settings.end() ? std::nullopt : entry->value;
+}
+
+QStringList listItems(const std::optional<QString>& value) {
+    return value.value_or(QString()).remove(u' ').split(u',', Qt::SkipEmptyParts);
+}
+
+QList<ScramMechanism> scramAmong(const QStringList& names) {
+    QList<ScramMechanism> found{ScramMechanism::Sha512, ScramMechanism::Sha256};
+    found.removeIf([&names](ScramMechanism each) { return !names.contains(nameOf(each), Qt::CaseInsensitive); });
+    return found;
+}
+
+LoginListener loginListenerIn(const QList<client::ConfigEntry>& settings, const client::Node& broker,
+                              client::ClientConfig connection) {
+    connection.secrets.clear();
+    const auto items = [&settings](const QString& name) { return listItems(reportedValue(settings, name)); };
+    QStringList listeners = items(u"advertised.listeners"_s);
+    if (listeners.isEmpty())
+        listeners = items(u"listeners"_s);
+    QHash<QString, QString> protocols;
+    for (const auto& pair : items(u"listener.security.protocol.map"_s))
+        protocols.insert(pair.section(u':', 0, 0).toUpper(), pair.section(u':', 1).toUpper());
+
+    bool isKnown = !listeners.isEmpty() && !protocols.isEmpty();
+    std::optional<LoginListener> other;
+    for (const auto& listener : std::as_const(listeners)) {
+        const QString name = listener.section(u"://"_s, 0, 0).toUpper();
+        const QString protocol = protocols.value(name, name);
+        if (!protocol.startsWith(u"SASL_") || items(u"controller.listener.names"_s).contains(name, Qt::CaseInsensitive))
+            continue;
+        const QString own = u"listener.name.%1.sasl.enabled.mechanisms"_s.arg(name.toLower());
+        const bool hasOwn = std::ranges::count(settings, own, &client::ConfigEntry::name) > 0;
+        const QStringList enabled = items(hasOwn ? own : u"sasl.enabled.mechanisms"_s);
+        isKnown = isKnown && !enabled.isEmpty();
+        const auto mechanisms = scramAmong(enabled);
+        if (mechanisms.isEmpty())
+            continue;
+        QString address = listener.section(u"://"_s, 1);
+        if (address.startsWith(u':') || address.startsWith(u"0.0.0.0:"))
+            address = broker.host + address.sliced(address.indexOf(u':'));
+        if (address == broker.host + u':' + QString::number(broker.port))
+            return {connection, mechanisms, true};
+        if (other && items(u"inter.broker.listener.name"_s).contains(name, Qt::CaseInsensitive))
+            continue;
+        other = LoginListener{connection, mechanisms, true};
+        other->connection.bootstrapServers = address;
+        other->connection.set(u"security.protocol"_s, protocol);
+    }
+    const auto& properties = connection.properties;
+    const auto used = scramAmong({properties.value(u"sasl.mechanism"_s), properties.value(u"sasl.mechanisms"_s)});
+    if (!used.isEmpty())
+        return {connection, used, true};
+    if (other)
+        return *other;
+    if (isKnown)
+        return {connection, {}, true};
+    return {connection, {ScramMechanism::Sha512, ScramMechanism::Sha256}, false};
+}
+
+} // namespace
+
+BrokerSecurity brokerSecurityIn(const QList<client::ConfigEntry>& settings, const client::Node& broker,
+                                const client::ClientConfig& connection) {
+    BrokerSecurity security;
+    security.superUsers = superUsersIn(settings);
+    if (const auto value = reportedValue(settings, u"allow.everyone.if.no.acl.found"_s))
+        security.allowsEveryone = value->trimmed().compare(u"true", Qt::CaseInsensitive) == 0;
+    const auto version =
+        QVersionNumber::fromString(reportedValue(settings, u"inter.broker.protocol.version"_s).value_or(QString()));
+    security.needsIdempotentWrite = !version.isNull() && version < QVersionNumber(2, 8);
+    security.login = loginListenerIn(settings, broker, connection);
+    return security;
+}
+
+BrokerSecurity readBrokerSecurity(operations::Context& context) {
+    return context.once(u"access/broker-security"_s, [&context] {
+        const auto& connection = context.cluster().config;
+        const auto brokers = changes::metadataOf(context).value_or(client::ClusterMetadata()).brokers;
+        if (brokers.isEmpty())
+            return brokerSecurityIn({}, {}, connection);
+        const auto ask = [&](const client::Node& broker) {
+            const auto settings =
+                changes::settingsOf(context, {client::ResourceKind::Broker, QString::number(broker.id)});
+            return brokerSecurityIn(settings.value_or(QList<client::ConfigEntry>()), broker, connection);
+        };
+        BrokerSecurity security = ask(brokers.first());
+        QString& servers = security.login.connection.bootstrapServers;
+        if (servers != connection.bootstrapServers) // Each broker knows only its own address on another listener.
+            for (const auto& broker : brokers.mid(1, kBootstrapServersMax - 1))
+                if (const QString more = ask(broker).login.connection.bootstrapServers;
+                    more != connection.bootstrapServers)
+                    servers += u',' + more;
+        return security;
+    });
+}
+
+} // namespace models::access
