@@ -1,6 +1,7 @@
 #include "ui/overview/sentences.h"
 
 #include "models/base/format.h"
+#include "models/base/names.h"
 #include "ui/overview/text.h"
 
 namespace ui::overview {
@@ -92,7 +93,8 @@ QString emptyTrafficText(const models::session::BrokersSnapshot* brokers, const 
         return Text::tr("No topics are visible to this login.");
     // A rate above zero has a line in a moment, and one below zero has not been measured.
     const auto isAwaited = [bytes](const Topic& topic) {
-        return !topic.internal && (topic.messagesPerSecond != 0 || (bytes && topic.bytesPerSecond != 0));
+        return (topic.messagesPerSecond != 0 || (bytes && topic.bytesPerSecond != 0)) &&
+               !models::isInternalTopic(topic.name);
     };
     if (std::ranges::any_of(topics->topics, isAwaited))
         return Text::tr("Collecting data…");
