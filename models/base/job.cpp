@@ -13,7 +13,7 @@ struct JobControl::Detail {
 void JobControl::setProgress(qint64 done, qint64 total, const QString& detail) {
     m_done.store(done, std::memory_order_relaxed);
     m_total.store(total, std::memory_order_relaxed);
-    {
+    if (m_detail) { // Work that runs without a Job has nowhere to show it.
         const QMutexLocker lock(&m_detail->mutex);
         m_detail->text = detail;
     }
