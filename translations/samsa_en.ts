@@ -38,6 +38,12 @@
     <translation><numerusform>%Ln partition below min.insync.replicas in %1</numerusform><numerusform>%Ln partitions below min.insync.replicas in %1</numerusform></translation></message>
   <message numerus="yes"><source>%Ln under-replicated partition(s) in %1</source>
     <translation><numerusform>%Ln under-replicated partition in %1</numerusform><numerusform>%Ln under-replicated partitions in %1</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will change.</source>
+    <translation><numerusform>%n alert rule will change.</numerusform><numerusform>%n alert rules will change.</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will not notify you until the silence ends.</source>
+    <translation><numerusform>%n alert rule will not notify you until the silence ends.</numerusform><numerusform>%n alert rules will not notify you until the silence ends.</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will notify you again.</source>
+    <translation><numerusform>%n alert rule will notify you again.</numerusform><numerusform>%n alert rules will notify you again.</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n rule</numerusform><numerusform>%n rules</numerusform></translation></message>
   <message numerus="yes"><source>it has %n rule(s)</source>
@@ -70,21 +76,38 @@
     <translation><numerusform>%n damaged file</numerusform><numerusform>%n damaged files</numerusform></translation></message>
   <message numerus="yes"><source>%n more version(s)</source>
     <translation><numerusform>%n more version</numerusform><numerusform>%n more versions</numerusform></translation></message>
+  <message numerus="yes"><source>%n point(s) will be permanently removed from the backup.</source>
+    <translation><numerusform>%n point will be permanently removed from the backup.</numerusform><numerusform>%n points will be permanently removed from the backup.</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) will be saved to %1.</source>
+    <translation><numerusform>%n topic will be saved to %1.</numerusform><numerusform>%n topics will be saved to %1.</numerusform></translation></message>
   <message numerus="yes"><source>Back up %n topic(s)</source>
     <translation><numerusform>Back up %n topic</numerusform><numerusform>Back up %n topics</numerusform></translation></message>
   <message numerus="yes"><source>For %n day(s), undo brings back the messages, the settings and the positions of groups.</source>
     <translation><numerusform>For %n day, undo brings back the messages, the settings and the positions of groups.</numerusform><numerusform>For %n days, undo brings back the messages, the settings and the positions of groups.</numerusform></translation></message>
   <message numerus="yes"><source>Frees %1, and keeps %n point(s).</source>
     <translation><numerusform>Frees %1, and keeps %n point.</numerusform><numerusform>Frees %1, and keeps %n points.</numerusform></translation></message>
+  <message numerus="yes"><source>Messages of %n topic(s) will be deleted.</source>
+    <translation><numerusform>Messages of %n topic will be deleted.</numerusform><numerusform>Messages of %n topics will be deleted.</numerusform></translation></message>
   <message numerus="yes"><source>Remove %n point(s)</source>
     <translation><numerusform>Remove %n point</numerusform><numerusform>Remove %n points</numerusform></translation></message>
   <message numerus="yes"><source>Restore %n topic(s)</source>
     <translation><numerusform>Restore %n topic</numerusform><numerusform>Restore %n topics</numerusform></translation></message>
+  <message numerus="yes"><source>You can undo this for %n day(s).</source>
+    <translation><numerusform>You can undo this for %n day.</numerusform><numerusform>You can undo this for %n days.</numerusform></translation></message>
+</context>
+<context>
+  <name>CardText</name>
+  <message numerus="yes"><source>%Ln message(s) arrived in %1.</source>
+    <translation><numerusform>%Ln message arrived in %1.</numerusform><numerusform>%Ln messages arrived in %1.</numerusform></translation></message>
 </context>
 <context>
   <name>Changes</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> and %n more</numerusform><numerusform> and %n more</numerusform></translation></message>
+  <message numerus="yes"><source>%n change(s) will be applied, and data will be lost.</source>
+    <translation><numerusform>%n change will be applied, and data will be lost.</numerusform><numerusform>%n changes will be applied, and data will be lost.</numerusform></translation></message>
+  <message numerus="yes"><source>%n change(s) will be applied.</source>
+    <translation><numerusform>%n change will be applied.</numerusform><numerusform>%n changes will be applied.</numerusform></translation></message>
   <message numerus="yes"><source>%n more</source>
     <translation><numerusform>%n more</numerusform><numerusform>%n more</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s)</source>
@@ -139,12 +162,22 @@
     <translation><numerusform>%1, %2 of %n task running</numerusform><numerusform>%1, %2 of %n tasks running</numerusform></translation></message>
   <message numerus="yes"><source>%Ln earlier message(s), from offset %1 on, would be skipped too.</source>
     <translation><numerusform>%Ln earlier message, from offset %1 on, would be skipped too.</numerusform><numerusform>%Ln earlier messages, from offset %1 on, would be skipped too.</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be deleted.</source>
+    <translation><numerusform>%n connector will be deleted.</numerusform><numerusform>%n connectors will be deleted.</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be paused.</source>
+    <translation><numerusform>%n connector will be paused.</numerusform><numerusform>%n connectors will be paused.</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be resumed.</source>
+    <translation><numerusform>%n connector will be resumed.</numerusform><numerusform>%n connectors will be resumed.</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will stop, and move no data until resumed.</source>
+    <translation><numerusform>%n connector will stop, and move no data until resumed.</numerusform><numerusform>%n connectors will stop, and move no data until resumed.</numerusform></translation></message>
   <message numerus="yes"><source>%n more error(s)</source>
     <translation><numerusform>%n more error</numerusform><numerusform>%n more errors</numerusform></translation></message>
   <message numerus="yes"><source>%n more partition(s) change as well.</source>
     <translation><numerusform>%n more partition changes as well.</numerusform><numerusform>%n more partitions change as well.</numerusform></translation></message>
   <message numerus="yes"><source>%n more partition(s) have such a message.</source>
     <translation><numerusform>%n more partition has such a message.</numerusform><numerusform>%n more partitions have such a message.</numerusform></translation></message>
+  <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
+    <translation><numerusform>%n setting of %1 will change.</numerusform><numerusform>%n settings of %1 will change.</numerusform></translation></message>
   <message numerus="yes"><source>All %Ln examined message(s) have this fault, so skipping will not help. Check %1 and its settings.</source>
     <translation><numerusform>The %Ln examined message has this fault, so skipping will not help. Check %1 and its settings.</numerusform><numerusform>All %Ln examined messages have this fault, so skipping will not help. Check %1 and its settings.</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n connector(s)</source>
@@ -157,6 +190,8 @@
     <translation><numerusform>Resume %n connector</numerusform><numerusform>Resume %n connectors</numerusform></translation></message>
   <message numerus="yes"><source>Stop %n connector(s)</source>
     <translation><numerusform>Stop %n connector</numerusform><numerusform>Stop %n connectors</numerusform></translation></message>
+  <message numerus="yes"><source>Tasks of %n connector(s) will restart.</source>
+    <translation><numerusform>Tasks of %n connector will restart.</numerusform><numerusform>Tasks of %n connectors will restart.</numerusform></translation></message>
   <message numerus="yes"><source>The sink has not committed the %Ln message(s) before it, so a skip would drop them too.</source>
     <translation><numerusform>The sink has not committed the %Ln message before it, so a skip would drop that one too.</numerusform><numerusform>The sink has not committed the %Ln messages before it, so a skip would drop them too.</numerusform></translation></message>
   <message numerus="yes"><source>Undo sets %1 again, also for the %n logger(s) below it that had another level.</source>
@@ -183,17 +218,14 @@
     <translation><numerusform>Not used here: %1 and %n more.</numerusform><numerusform>Not used here: %1 and %n more.</numerusform></translation></message>
 </context>
 <context>
-  <name>ConnectorsPage</name>
-  <message numerus="yes"><source>%n connector(s) failed</source>
-    <translation><numerusform>%n connector failed</numerusform><numerusform>%n connectors failed</numerusform></translation></message>
-</context>
-<context>
   <name>Decoder</name>
   <message numerus="yes"><source>%n byte(s) are left over</source>
     <translation><numerusform>%n byte is left over</numerusform><numerusform>%n bytes are left over</numerusform></translation></message>
 </context>
 <context>
   <name>Discovery</name>
+  <message numerus="yes"><source>%n API key(s) will be created in Confluent Cloud, and saved with the connection %1.</source>
+    <translation><numerusform>%n API key will be created in Confluent Cloud, and saved with the connection %1.</numerusform><numerusform>%n API keys will be created in Confluent Cloud, and saved with the connection %1.</numerusform></translation></message>
   <message numerus="yes"><source>Create %n API key(s) and add the connection %1</source>
     <translation><numerusform>Create %n API key and add the connection %1</numerusform><numerusform>Create %n API keys and add the connection %1</numerusform></translation></message>
 </context>
@@ -311,6 +343,8 @@
   <name>Groups</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> and %n more</numerusform><numerusform> and %n more</numerusform></translation></message>
+  <message numerus="yes"><source>%n group(s) will be deleted, and lose their positions.</source>
+    <translation><numerusform>%n group will be deleted, and lose its positions.</numerusform><numerusform>%n groups will be deleted, and lose their positions.</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) as planned</source>
     <translation><numerusform>%n partition as planned</numerusform><numerusform>%n partitions as planned</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
@@ -347,6 +381,8 @@
     <translation><numerusform>Samsa ended the query after %n row</numerusform><numerusform>Samsa ended the query after %n rows</numerusform></translation></message>
   <message numerus="yes"><source>Samsa ended the query after %n second(s)</source>
     <translation><numerusform>Samsa ended the query after %n second</numerusform><numerusform>Samsa ended the query after %n seconds</numerusform></translation></message>
+  <message numerus="yes"><source>ksqlDB will run %n statement(s).</source>
+    <translation><numerusform>ksqlDB will run %n statement.</numerusform><numerusform>ksqlDB will run %n statements.</numerusform></translation></message>
 </context>
 <context>
   <name>LocalCluster</name>
@@ -359,10 +395,16 @@
   <name>Maintenance</name>
   <message numerus="yes"><source>%Ln move(s) not started</source>
     <translation><numerusform>%Ln move not started</numerusform><numerusform>%Ln moves not started</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) will stop moving.</source>
+    <translation><numerusform>%Ln partition will stop moving.</numerusform><numerusform>%Ln partitions will stop moving.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
     <translation><numerusform>%Ln replica</numerusform><numerusform>%Ln replicas</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln replica(s) will move to another log directory of broker %1.</source>
+    <translation><numerusform>%Ln replica will move to another log directory of broker %1.</numerusform><numerusform>%Ln replicas will move to another log directory of broker %1.</numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
     <translation><numerusform>%n new leader</numerusform><numerusform>%n new leaders</numerusform></translation></message>
+  <message numerus="yes"><source>%n quota(s) will change.</source>
+    <translation><numerusform>%n quota will change.</numerusform><numerusform>%n quotas will change.</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
     <translation><numerusform>%n topic</numerusform><numerusform>%n topics</numerusform></translation></message>
   <message numerus="yes"><source>Cancelled %Ln move(s)</source>
@@ -371,6 +413,8 @@
     <translation><numerusform>Change %n quota</numerusform><numerusform>Change %n quotas</numerusform></translation></message>
   <message numerus="yes"><source>Started %Ln move(s)</source>
     <translation><numerusform>Started %Ln move</numerusform><numerusform>Started %Ln moves</numerusform></translation></message>
+  <message numerus="yes"><source>The replicas of %Ln partition(s) will move.</source>
+    <translation><numerusform>The replicas of %Ln partition will move.</numerusform><numerusform>The replicas of %Ln partitions will move.</numerusform></translation></message>
   <message numerus="yes"><source>broker %1 holds %Ln replica(s) of topics that this login cannot see</source>
     <translation><numerusform>broker %1 holds %Ln replica of topics that this login cannot see</numerusform><numerusform>broker %1 holds %Ln replicas of topics that this login cannot see</numerusform></translation></message>
   <message numerus="yes"><source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
@@ -407,30 +451,40 @@
 </context>
 <context>
   <name>Overview</name>
-  <message numerus="yes"><source>%n broker(s) down</source>
-    <translation><numerusform>%n broker down</numerusform><numerusform>%n brokers down</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) not responding</source>
-    <translation><numerusform>%n broker not responding</numerusform><numerusform>%n brokers not responding</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) paused</source>
-    <translation><numerusform>%n broker paused</numerusform><numerusform>%n brokers paused</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) starting</source>
-    <translation><numerusform>%n broker starting</numerusform><numerusform>%n brokers starting</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) stopping</source>
-    <translation><numerusform>%n broker stopping</numerusform><numerusform>%n brokers stopping</numerusform></translation></message>
+  <message numerus="yes"><source>%1 has stopped reading %2 and is %3 message(s) behind.</source>
+    <translation><numerusform>%1 has stopped reading %2 and is %3 message behind.</numerusform><numerusform>%1 has stopped reading %2 and is %3 messages behind.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
+    <translation><numerusform>%1 holds %2 dead letter that has not been sent again.</numerusform><numerusform>%1 holds %2 dead letters that have not been sent again.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is stuck in %2 partitions and is %3 message(s) behind.</source>
+    <translation><numerusform>%1 is stuck in %2 partitions and is %3 message behind.</numerusform><numerusform>%1 is stuck in %2 partitions and is %3 messages behind.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is stuck in partition %2 of %3 and is %4 message(s) behind.</source>
+    <translation><numerusform>%1 is stuck in partition %2 of %3 and is %4 message behind.</numerusform><numerusform>%1 is stuck in partition %2 of %3 and is %4 messages behind.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
+    <translation><numerusform>%1 message of %2 failed in %3 and has not been sent again.</numerusform><numerusform>%1 messages of %2 failed in %3 and have not been sent again.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 reads more slowly than messages arrive, and is %2 message(s) behind.</source>
+    <translation><numerusform>%1 reads more slowly than messages arrive, and is %2 message behind.</numerusform><numerusform>%1 reads more slowly than messages arrive, and is %2 messages behind.</numerusform></translation></message>
+  <message numerus="yes"><source>%1; %Ln problem(s)</source>
+    <translation><numerusform>%1; %Ln problem</numerusform><numerusform>%1; %Ln problems</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln alert(s)</source>
+    <translation><numerusform>%Ln alert</numerusform><numerusform>%Ln alerts</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln backup(s)</source>
+    <translation><numerusform>%Ln backup</numerusform><numerusform>%Ln backups</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln consumer group(s)</source>
+    <translation><numerusform>%Ln consumer group</numerusform><numerusform>%Ln consumer groups</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s), all replicas in sync</source>
     <translation><numerusform>%n broker, all replicas in sync</numerusform><numerusform>%n brokers, all replicas in sync</numerusform></translation></message>
-  <message numerus="yes"><source>%n group(s)</source>
-    <translation><numerusform>%n group</numerusform><numerusform>%n groups</numerusform></translation></message>
-  <message numerus="yes"><source>%n group(s). Not enough data yet to tell whether they are keeping up.</source>
-    <translation><numerusform>%n group. Not enough data yet to tell whether it is keeping up.</numerusform><numerusform>%n groups. Not enough data yet to tell whether they are keeping up.</numerusform></translation></message>
-  <message numerus="yes"><source>%n partition(s) have %1 of %2 replicas</source>
-    <translation><numerusform>%n partition has %1 of %2 replicas</numerusform><numerusform>%n partitions have %1 of %2 replicas</numerusform></translation></message>
-  <message numerus="yes"><source>%n replica(s) behind</source>
-    <translation><numerusform>%n replica behind</numerusform><numerusform>%n replicas behind</numerusform></translation></message>
-  <message numerus="yes"><source>; %n more group(s) behind</source>
-    <translation><numerusform>; %n more group behind</numerusform><numerusform>; %n more groups behind</numerusform></translation></message>
+  <message numerus="yes"><source>Nobody can read or write %1 partition(s), because no leader answers.</source>
+    <translation><numerusform>Nobody can read or write %1 partition, because no leader answers.</numerusform><numerusform>Nobody can read or write %1 partitions, because no leader answers.</numerusform></translation></message>
+  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
+    <translation><numerusform>Producers with acks=all cannot write to %1 partition, because too few replicas are in sync.</numerusform><numerusform>Producers with acks=all cannot write to %1 partitions, because too few replicas are in sync.</numerusform></translation></message>
+  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
+    <translation><numerusform>Replicas are out of sync in %1 partition.</numerusform><numerusform>Replicas are out of sync in %1 partitions.</numerusform></translation></message>
+  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
+    <translation><numerusform>The cluster has no quorum, and cannot elect leaders until you start %n more broker.</numerusform><numerusform>The cluster has no quorum, and cannot elect leaders until you start %n more brokers.</numerusform></translation></message>
   <message numerus="yes"><source>leads %n partition(s)</source>
     <translation><numerusform>leads %n partition</numerusform><numerusform>leads %n partitions</numerusform></translation></message>
+  <message numerus="yes"><source>up, %Ln replica(s) behind</source>
+    <translation><numerusform>up, %Ln replica behind</numerusform><numerusform>up, %Ln replicas behind</numerusform></translation></message>
 </context>
 <context>
   <name>ProviderAdmin</name>
@@ -448,11 +502,27 @@
     <translation><numerusform>%1 and %n more topic</numerusform><numerusform>%1 and %n more topics</numerusform></translation></message>
 </context>
 <context>
+  <name>Registry</name>
+  <message numerus="yes"><source>%n deleted version(s) of %1 will be restored.</source>
+    <translation><numerusform>%n deleted version of %1 will be restored.</numerusform><numerusform>%n deleted versions of %1 will be restored.</numerusform></translation></message>
+  <message numerus="yes"><source>%n version(s) of %1 will be deleted.</source>
+    <translation><numerusform>%n version of %1 will be deleted.</numerusform><numerusform>%n versions of %1 will be deleted.</numerusform></translation></message>
+  <message numerus="yes"><source>%n version(s) of %1 will be permanently deleted.</source>
+    <translation><numerusform>%n version of %1 will be permanently deleted.</numerusform><numerusform>%n versions of %1 will be permanently deleted.</numerusform></translation></message>
+</context>
+<context>
   <name>Replay</name>
   <message numerus="yes"><source>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</source>
     <translation><numerusform>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</numerusform><numerusform>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</numerusform></translation></message>
   <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</source>
     <translation><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform></translation></message>
+</context>
+<context>
+  <name>ReplayCard</name>
+  <message numerus="yes"><source>%Ln duplicate(s) by %1 will be left out.</source>
+    <translation><numerusform>%Ln duplicate by %1 will be left out.</numerusform><numerusform>%Ln duplicates by %1 will be left out.</numerusform></translation></message>
+  <message numerus="yes"><source>It continues after %Ln message(s) that arrived earlier.</source>
+    <translation><numerusform>It continues after %Ln message that arrived earlier.</numerusform><numerusform>It continues after %Ln messages that arrived earlier.</numerusform></translation></message>
 </context>
 <context>
   <name>ReplayTask</name>
@@ -528,6 +598,8 @@
   <name>Text</name>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>(%Ln internal topic)</numerusform><numerusform>(%Ln internal topics)</numerusform></translation></message>
+  <message numerus="yes"><source>It is running, with %n member(s).</source>
+    <translation><numerusform>It is running, with %n member.</numerusform><numerusform>It is running, with %n members.</numerusform></translation></message>
 </context>
 <context>
   <name>TopicStatus</name>
@@ -544,12 +616,22 @@
 </context>
 <context>
   <name>Topics</name>
+  <message numerus="yes"><source>%n group(s)</source>
+    <translation><numerusform>%n group</numerusform><numerusform>%n groups</numerusform></translation></message>
+  <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
+    <translation><numerusform>%n setting of %1 will change.</numerusform><numerusform>%n settings of %1 will change.</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) and their messages will be permanently deleted.</source>
+    <translation><numerusform>%n topic and its messages will be permanently deleted.</numerusform><numerusform>%n topics and their messages will be permanently deleted.</numerusform></translation></message>
   <message numerus="yes"><source>Change settings of %n topic(s)</source>
     <translation><numerusform>Change settings of %n topic</numerusform><numerusform>Change settings of %n topics</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n topic(s)</source>
     <translation><numerusform>Delete %n topic</numerusform><numerusform>Delete %n topics</numerusform></translation></message>
+  <message numerus="yes"><source>Messages of %n topic(s) will be permanently deleted.</source>
+    <translation><numerusform>Messages of %n topic will be permanently deleted.</numerusform><numerusform>Messages of %n topics will be permanently deleted.</numerusform></translation></message>
   <message numerus="yes"><source>Purge %n topic(s)</source>
     <translation><numerusform>Purge %n topic</numerusform><numerusform>Purge %n topics</numerusform></translation></message>
+  <message numerus="yes"><source>at least %n group(s)</source>
+    <translation><numerusform>at least %n group</numerusform><numerusform>at least %n groups</numerusform></translation></message>
 </context>
 <context>
   <name>ValueWriter</name>
@@ -582,6 +664,11 @@
     <translation><numerusform>%Ln ACL matching nothing</numerusform><numerusform>%Ln ACLs matching nothing</numerusform></translation></message>
   <message numerus="yes"><source>%Ln principal(s)</source>
     <translation><numerusform>%Ln principal</numerusform><numerusform>%Ln principals</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::access::GrantDialog</name>
+  <message numerus="yes"><source>%n ACL(s) will be added</source>
+    <translation><numerusform>%n ACL will be added</numerusform><numerusform>%n ACLs will be added</numerusform></translation></message>
 </context>
 <context>
   <name>ui::access::RuleDialog</name>
@@ -628,11 +715,6 @@
   <name>ui::changes::MoveForm</name>
   <message numerus="yes"><source>For %Ln topic(s).</source>
     <translation><numerusform>For %Ln topic.</numerusform><numerusform>For %Ln topics.</numerusform></translation></message>
-</context>
-<context>
-  <name>ui::changes::SettingsEditor</name>
-  <message numerus="yes"><source>%n change(s)</source>
-    <translation><numerusform>%n change</numerusform><numerusform>%n changes</numerusform></translation></message>
 </context>
 <context>
   <name>ui::compose::DraftCard</name>
@@ -835,9 +917,9 @@
     <translation><numerusform>%n missing on the target</numerusform><numerusform>%n missing on the target</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::overview::BrokerCard</name>
-  <message numerus="yes"><source>%Ln partition(s)</source>
-    <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
+  <name>ui::overview::AttentionCard</name>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln problem</numerusform><numerusform>%Ln problems</numerusform></translation></message>
 </context>
 <context>
   <name>ui::overview::ChartRow</name>
@@ -878,21 +960,6 @@
     <translation><numerusform>%n more field may be personal.</numerusform><numerusform>%n more fields may be personal.</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::replay::PlanCard</name>
-  <message numerus="yes"><source>%1 message(s)</source>
-    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln duplicate(s) by %1 left out</source>
-    <translation><numerusform>%Ln duplicate by %1 left out</numerusform><numerusform>%Ln duplicates by %1 left out</numerusform></translation></message>
-  <message numerus="yes"><source>At most %1 message(s)</source>
-    <translation><numerusform>At most %1 message</numerusform><numerusform>At most %1 messages</numerusform></translation></message>
-  <message numerus="yes"><source>Continues after %1 message(s) that arrived earlier.</source>
-    <translation><numerusform>Continues after %1 message that arrived earlier.</numerusform><numerusform>Continues after %1 messages that arrived earlier.</numerusform></translation></message>
-  <message numerus="yes"><source>Mask %n field(s)</source>
-    <translation><numerusform>Mask %n field</numerusform><numerusform>Mask %n fields</numerusform></translation></message>
-  <message numerus="yes"><source>Register %n schema(s) on %1</source>
-    <translation><numerusform>Register %n schema on %1</numerusform><numerusform>Register %n schemas on %1</numerusform></translation></message>
-</context>
-<context>
   <name>ui::schemas::SchemasPage</name>
   <message numerus="yes"><source>%n difference(s)</source>
     <translation><numerusform>%n difference</numerusform><numerusform>%n differences</numerusform></translation></message>
@@ -916,6 +983,11 @@
   <name>ui::shell::MainWindow</name>
   <message numerus="yes"><source>Quit with %n running task(s)?</source>
     <translation><numerusform>Quit with %n running task?</numerusform><numerusform>Quit with %n running tasks?</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::shell::Sidebar</name>
+  <message numerus="yes"><source>%n problem(s)</source>
+    <translation><numerusform>%n problem</numerusform><numerusform>%n problems</numerusform></translation></message>
 </context>
 <context>
   <name>ui::shell::StatusBar</name>
@@ -955,18 +1027,19 @@
     <translation><numerusform>The comments at the top have %n note on what is left out or needs your attention.</numerusform><numerusform>The comments at the top have %n notes on what is left out or needs your attention.</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::topics::CompactionCard</name>
-  <message numerus="yes"><source>%1 message(s) analyzed, %2 read</source>
-    <translation><numerusform>%1 message analyzed, %2 read</numerusform><numerusform>%1 messages analyzed, %2 read</numerusform></translation></message>
-  <message numerus="yes"><source>%n partition(s) will be cleaned immediately.</source>
-    <translation><numerusform>%n partition will be cleaned immediately.</numerusform><numerusform>%n partitions will be cleaned immediately.</numerusform></translation></message>
-  <message numerus="yes"><source>Cleaned immediately: partition(s) %1.</source>
-    <translation><numerusform>Cleaned immediately: partition %1.</numerusform><numerusform>Cleaned immediately: partitions %1.</numerusform></translation></message>
+  <name>ui::topics::CleanupEffect</name>
+  <message numerus="yes"><source>%Ln message(s) read for the preview at %1</source>
+    <translation><numerusform>%Ln message read for the preview at %1</numerusform><numerusform>%Ln messages read for the preview at %1</numerusform></translation></message>
 </context>
 <context>
   <name>ui::topics::CreateTopicDialog</name>
   <message numerus="yes"><source>%1 has %n partition(s). The count can only be increased.</source>
     <translation><numerusform>%1 has %n partition. The count can only be increased.</numerusform><numerusform>%1 has %n partitions. The count can only be increased.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::topics::KeyExample</name>
+  <message numerus="yes"><source>%Ln value(s) in partition %1</source>
+    <translation><numerusform>%Ln value in partition %1</numerusform><numerusform>%Ln values in partition %1</numerusform></translation></message>
 </context>
 <context>
   <name>ui::topics::PartitionsPage</name>
@@ -984,28 +1057,28 @@
   <name>ui::topics::TopicSettingsPage</name>
   <message numerus="yes"><source>%n unapplied change(s)</source>
     <translation><numerusform>%n unapplied change</numerusform><numerusform>%n unapplied changes</numerusform></translation></message>
+  <message numerus="yes"><source>Review %n change(s)…</source>
+    <translation><numerusform>Review %n change…</numerusform><numerusform>Review %n changes…</numerusform></translation></message>
 </context>
 <context>
   <name>ui::topics::TopicsPage</name>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln favorite(s)</source>
-    <translation><numerusform>%Ln favorite</numerusform><numerusform>%Ln favorites</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s)</source>
     <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
     <translation><numerusform>%Ln partition moving</numerusform><numerusform>%Ln partitions moving</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln pinned</source>
+    <translation><numerusform>%Ln pinned</numerusform><numerusform>%Ln pinned</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
     <translation><numerusform>%Ln topic</numerusform><numerusform>%Ln topics</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) not visible</source>
     <translation><numerusform>%Ln topic not visible</numerusform><numerusform>%Ln topics not visible</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::widgets::PlanDialog</name>
-  <message numerus="yes"><source>(%n more)</source>
-    <translation><numerusform>(%n more)</numerusform><numerusform>(%n more)</numerusform></translation></message>
-  <message numerus="yes"><source>The list continues below with %n more line(s).</source>
-    <translation><numerusform>The list continues below with %n more line.</numerusform><numerusform>The list continues below with %n more lines.</numerusform></translation></message>
+  <name>ui::widgets::PlanBody</name>
+  <message numerus="yes"><source>The list continues under Details with %n more line(s).</source>
+    <translation><numerusform>The list continues under Details with %n more line.</numerusform><numerusform>The list continues under Details with %n more lines.</numerusform></translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
 </context>
@@ -1013,5 +1086,10 @@
   <name>ui::widgets::StateView</name>
   <message numerus="yes"><source>%n second(s)</source>
     <translation><numerusform>%n second</numerusform><numerusform>%n seconds</numerusform></translation></message>
+</context>
+<context>
+  <name>widgets::PlanBody</name>
+  <message numerus="yes"><source>Keep a copy for %n day(s)</source>
+    <translation><numerusform>Keep a copy for %n day</numerusform><numerusform>Keep a copy for %n days</numerusform></translation></message>
 </context>
 </TS>
