@@ -15,6 +15,7 @@
 #include <QLabel>
 #include <QListView>
 #include <QMenu>
+#include <QRadioButton>
 #include <QTimer>
 
 namespace tests {
@@ -58,6 +59,17 @@ public:
     void press(const QString& text) {
         click(find<QPushButton>(text, [&](const auto* each) { return each->text() == text && each->isEnabled(); }));
     }
+    void tick(const QString& text) {
+        auto* choice = find<QRadioButton>(text, [&](const auto* each) { return each->text() == text; });
+        click(choice, {8, choice->height() / 2});
+    }
+    /// Types into a field and presses Enter.
+    void enter(const char* name, const QString& text) {
+        auto* field = named<QLineEdit>(name);
+        type(field, text);
+        QTest::keyClick(field, Qt::Key_Return);
+        ++steps;
+    }
     void follow(const QString& pill) {
         click(find<ui::widgets::PillLabel>(
             pill, [&](const auto* each) { return each->isLink() && has(each->text(), pill); }));
@@ -84,6 +96,11 @@ public:
     }
     void select(const char* table, const QString& pattern) {
         click(named<Table>(table)->viewport(), pointOf(table, pattern));
+    }
+    /// A double click counts as one step.
+    void activate(const char* table, const QString& pattern) {
+        select(table, pattern);
+        QTest::mouseDClick(named<Table>(table)->viewport(), Qt::LeftButton, {}, pointOf(table, pattern));
     }
     void drag(const char* table, const QString& first, const QString& last) {
         auto* viewport = named<Table>(table)->viewport();
