@@ -36,12 +36,6 @@
     <translation><numerusform>%1 und %n weitere</numerusform><numerusform>%1 und %n weitere</numerusform></translation></message>
   <message><source>%1 can log in</source>
     <translation>%1 kann sich anmelden</translation></message>
-  <message><source>%1 can log in with %2. Grant access with ACLs.</source>
-    <translation>%1 kann sich mit %2 anmelden. Gewähren Sie den Zugriff mit ACLs.</translation></message>
-  <message><source>%1 can log in. Grant access with ACLs.</source>
-    <translation>%1 kann sich anmelden. Gewähren Sie den Zugriff mit ACLs.</translation></message>
-  <message><source>%1 can no longer log in with %2. Open connections stay open.</source>
-    <translation>%1 kann sich nicht mehr mit %2 anmelden. Offene Verbindungen bleiben offen.</translation></message>
   <message><source>%1 can still log in with the old password through %2. Change it there, too.</source>
     <translation>%1 kann sich über %2 weiterhin mit dem alten Passwort anmelden. Ändern Sie es auch dort.</translation></message>
   <message><source>%1 deletes only whole users; leave out the mechanism</source>
@@ -52,8 +46,14 @@
     <translation>%1 von %2</translation></message>
   <message><source>%1 gets %2 %3.</source><comment>principal, operations, on what</comment>
     <translation>%1 erhält %2 %3.</translation></message>
+  <message><source>%1 has just got a login</source>
+    <translation>%1 hat soeben eine Anmeldung erhalten</translation></message>
   <message><source>%1 has no such ACL</source>
     <translation>%1 hat keine solche ACL</translation></message>
+  <message><source>%1 has only its own ACLs. Read also covers every consumer group, and write every transactional ID.</source>
+    <translation>%1 hat nur eigene ACLs. Lesen umfasst dort auch jede Consumer-Gruppe und Schreiben jede Transaktions-ID.</translation></message>
+  <message><source>%1 is a super user, so the new login may do everything.</source>
+    <translation>%1 ist ein Superuser, daher darf die neue Anmeldung alles.</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 wird noch nicht aufgeführt</translation></message>
   <message><source>%1 iterations</source>
@@ -62,6 +62,8 @@
     <translation>%1 verliert %2 %3.</translation></message>
   <message><source>%1 manages these users and chooses their mechanisms.</source>
     <translation>%1 verwaltet diese Benutzer und wählt ihre Mechanismen.</translation></message>
+  <message><source>%1 on %2</source><comment>operation, resource</comment>
+    <translation>%1 auf %2</translation></message>
   <message><source>%1 on %2</source><comment>principal, resource</comment>
     <translation>%1 für %2</translation></message>
   <message><source>%1 principals</source>
@@ -70,6 +72,24 @@
     <translation>%1 setzt alle Zugangsdaten des Benutzers zurück. Clients, die sich mit seinem Zertifikat anmelden, brauchen daher das neue Zertifikat.</translation></message>
   <message><source>%1 still exists</source>
     <translation>%1 existiert noch</translation></message>
+  <message><source>%1 will be able to log in with %2.</source>
+    <translation>%1 kann sich danach mit %2 anmelden.</translation></message>
+  <message><source>%1 will be able to log in.</source>
+    <translation>%1 kann sich danach anmelden.</translation></message>
+  <message><source>%1 will be allowed to read %2 as the group %3.</source>
+    <translation>%1 darf danach %2 als Gruppe %3 lesen.</translation></message>
+  <message><source>%1 will be allowed to write to %2, and to read it as the group %3.</source>
+    <translation>%1 darf danach in %2 schreiben und es als Gruppe %3 lesen.</translation></message>
+  <message><source>%1 will be allowed to write to %2.</source>
+    <translation>%1 darf danach in %2 schreiben.</translation></message>
+  <message><source>%1 will get more access, but not enough to use %2.</source>
+    <translation>%1 erhält mehr Zugriff, aber nicht genug, um %2 zu nutzen.</translation></message>
+  <message><source>%1 will no longer be able to log in with %2.</source>
+    <translation>%1 kann sich danach nicht mehr mit %2 anmelden.</translation></message>
+  <message><source>%1 will no longer be able to log in.</source>
+    <translation>%1 kann sich danach nicht mehr anmelden.</translation></message>
+  <message><source>%1 will still be refused, because a denial wins. Delete or narrow this ACL: %2.</source>
+    <translation>%1 wird weiterhin abgewiesen, weil ein Verbot Vorrang hat. Löschen Sie diese ACL oder schränken Sie sie ein: %2.</translation></message>
   <message><source>%1%2 is allowed by the ACL: %3.</source><comment>operation, from where, rule</comment>
     <translation>%1%2 wird durch diese ACL erlaubt: %3.</translation></message>
   <message><source>%1%2 is denied by the ACL: %3.</source><comment>operation, from where, rule</comment>
@@ -82,8 +102,12 @@
     <translation>%1, ein neues Passwort</translation></message>
   <message><source>%1, but not %2</source>
     <translation>%1, aber nicht %2</translation></message>
+  <message><source>%1, but not from %2</source>
+    <translation>%1, aber nicht von %2</translation></message>
   <message><source>%1: %2</source><comment>operation, principals</comment>
     <translation>%1: %2</translation></message>
+  <message><source>%1: %2 (%3)</source><comment>step, verdict, reason</comment>
+    <translation>%1: %2 (%3)</translation></message>
   <message numerus="yes"><source>%n ACL(s) added</source>
     <translation><numerusform>%n ACL hinzugefügt</numerusform><numerusform>%n ACLs hinzugefügt</numerusform></translation></message>
   <message numerus="yes"><source>%n ACL(s) deleted</source>
@@ -102,8 +126,16 @@
     <translation>--idempotent gehört zu den Voreinstellungen für Producer</translation></message>
   <message><source>1 ACL</source>
     <translation>1 ACL</translation></message>
+  <message><source>A consumer also needs Read on its group. The ACLs allow that for %1.</source>
+    <translation>Ein Consumer braucht auch Read auf seiner Gruppe. Die ACLs erlauben das für %1.</translation></message>
+  <message><source>A star is a wildcard only on its own. To match the beginning of names, use a prefix without it.</source>
+    <translation>Ein Stern ist nur allein ein Platzhalter. Für Namensanfänge verwenden Sie ein Präfix ohne Stern.</translation></message>
+  <message><source>A super user needs no ACL.</source>
+    <translation>Ein Superuser braucht keine ACL.</translation></message>
   <message><source>ACLs</source>
     <translation>ACLs</translation></message>
+  <message><source>ACLs decide what the user may do.</source>
+    <translation>ACLs bestimmen, was der Benutzer darf.</translation></message>
   <message><source>Access</source>
     <translation>Zugriff</translation></message>
   <message><source>Add ACL</source>
@@ -128,10 +160,14 @@
     <translation>Benutzer %1 hinzugefügt</translation></message>
   <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the audit log.</source>
     <translation>Aiven und OVHcloud erzeugen das Passwort selbst, sonst tut es Samsa. Es wird einmal ausgegeben und weder gespeichert noch ins Audit-Log geschrieben.</translation></message>
+  <message><source>All other clients</source>
+    <translation>Alle anderen Clients</translation></message>
   <message><source>Allow</source>
     <translation>Erlauben</translation></message>
   <message><source>Can be undone.</source>
     <translation>Kann rückgängig gemacht werden.</translation></message>
+  <message><source>Can be undone. That also deletes the login.</source>
+    <translation>Lässt sich rückgängig machen. Dabei wird auch die Anmeldung gelöscht.</translation></message>
   <message><source>Cannot be undone: Kafka does not reveal the old password.</source>
     <translation>Kann nicht rückgängig gemacht werden: Kafka gibt das alte Passwort nicht preis.</translation></message>
   <message><source>Cannot be undone: Kafka does not reveal the password. The user's ACLs are kept.</source>
@@ -150,8 +186,14 @@
     <translation>Benutzer ändern</translation></message>
   <message><source>Changed the password of %1</source>
     <translation>Passwort von %1 geändert</translation></message>
+  <message><source>Check access</source>
+    <translation>Zugriff prüfen</translation></message>
   <message><source>Check who may do what</source>
     <translation>Prüfen, wer was darf</translation></message>
+  <message><source>Commit offsets</source>
+    <translation>Offsets committen</translation></message>
+  <message><source>Create login and give access</source>
+    <translation>Anmeldung erstellen und Zugriff geben</translation></message>
   <message><source>Deciding ACL</source>
     <translation>Entscheidende ACL</translation></message>
   <message numerus="yes"><source>Delete %n user(s)</source>
@@ -180,6 +222,8 @@
     <translation>Benutzer %1 gelöscht</translation></message>
   <message><source>Deny</source>
     <translation>Verweigern</translation></message>
+  <message><source>Each topic needs an ACL of its own.</source>
+    <translation>Jedes Topic braucht eine eigene ACL.</translation></message>
   <message><source>Edit ACL</source>
     <translation>ACL bearbeiten</translation></message>
   <message><source>Edit ACL of %1</source>
@@ -188,6 +232,18 @@
     <translation>ACLs von %1 bearbeitet</translation></message>
   <message><source>Except from</source>
     <translation>Außer von</translation></message>
+  <message><source>Find the topic's partitions</source>
+    <translation>Partitionen des Topics finden</translation></message>
+  <message><source>Gains access.</source>
+    <translation>Erhält Zugriff.</translation></message>
+  <message><source>Gave %1 access to %2</source>
+    <translation>%1 hat Zugriff auf %2 erhalten</translation></message>
+  <message><source>Gave %1 part of the access to %2</source>
+    <translation>%1 hat teilweise Zugriff auf %2 erhalten</translation></message>
+  <message><source>Give %1 access to %2</source>
+    <translation>%1 Zugriff auf %2 geben</translation></message>
+  <message><source>Give access</source>
+    <translation>Zugriff geben</translation></message>
   <message><source>Grant</source>
     <translation>Berechtigung</translation></message>
   <message><source>Host</source>
@@ -196,6 +252,8 @@
     <translation>Wie oft das Passwort gehasht wird.</translation></message>
   <message><source>Iterations</source>
     <translation>Iterationen</translation></message>
+  <message><source>Join the group</source>
+    <translation>Der Gruppe beitreten</translation></message>
   <message><source>Kafka accepts between %1 and %2 iterations</source>
     <translation>Kafka akzeptiert %1 bis %2 Iterationen</translation></message>
   <message><source>List ACLs</source>
@@ -204,12 +262,20 @@
     <translation>SCRAM-Benutzer auflisten</translation></message>
   <message><source>List only the ACLs for this principal.</source>
     <translation>Nur die ACLs für diesen Principal auflisten.</translation></message>
+  <message><source>Log in</source>
+    <translation>Anmelden</translation></message>
+  <message><source>Login of %1</source>
+    <translation>Anmeldung von %1</translation></message>
+  <message><source>Loses access.</source>
+    <translation>Verliert den Zugriff.</translation></message>
   <message><source>Mechanism</source>
     <translation>Mechanismus</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
-  <message><source>New logins as %1 with %2 need the new password. Open connections stay open.</source>
-    <translation>Neue Anmeldungen als %1 mit %2 brauchen das neue Passwort. Offene Verbindungen bleiben offen.</translation></message>
+  <message><source>New logins as %1 will need the new credentials.</source>
+    <translation>Wer sich neu als %1 anmeldet, braucht die neuen Zugangsdaten.</translation></message>
+  <message><source>New logins as %1 with %2 will need the new password.</source>
+    <translation>Wer sich neu als %1 mit %2 anmeldet, braucht das neue Passwort.</translation></message>
   <message><source>No ACL allows %1 %2 on %3%4, so it is denied unless that is a super user.</source><comment>principal, operation, resource, from where</comment>
     <translation>Keine ACL erlaubt %1 die Operation %2 für %3%4. Sie wird daher verweigert, sofern das kein Superuser ist.</translation></message>
   <message><source>No ACL allows it.</source>
@@ -222,6 +288,10 @@
     <translation>Es wurde keine ACL gefunden.</translation></message>
   <message><source>No existing resource matches %1.</source>
     <translation>Keine vorhandene Ressource passt auf %1.</translation></message>
+  <message><source>No topic can be named “%1”, so this ACL will match nothing.</source>
+    <translation>Kein Topic kann „%1“ heißen, daher trifft diese ACL auf nichts zu.</translation></message>
+  <message><source>No topic name can begin with “%1”, so this ACL will match nothing.</source>
+    <translation>Kein Topic-Name kann mit „%1“ beginnen, daher trifft diese ACL auf nichts zu.</translation></message>
   <message><source>Nobody's access changes.</source>
     <translation>Für niemanden ändert sich der Zugriff.</translation></message>
   <message numerus="yes"><source>Not checked for %n principal(s): too many names match.</source>
@@ -232,20 +302,34 @@
     <translation>Eine der eigenen ACLs von %1 gewährt dies weiterhin: %2</translation></message>
   <message><source>Only a super user, or another user who may change ACLs, can undo this.</source>
     <translation>Nur ein Superuser oder ein anderer Benutzer, der ACLs ändern darf, kann dies rückgängig machen.</translation></message>
+  <message><source>Open connections stay open.</source>
+    <translation>Offene Verbindungen bleiben bestehen.</translation></message>
   <message><source>Operation</source>
     <translation>Operation</translation></message>
+  <message><source>Other ACLs already name %1, and they apply to the new login too.</source>
+    <translation>Andere ACLs nennen %1 bereits und gelten auch für die neue Anmeldung.</translation></message>
   <message><source>Pattern</source>
     <translation>Muster</translation></message>
   <message><source>Permission</source>
     <translation>Berechtigung</translation></message>
   <message><source>Principal</source>
     <translation>Principal</translation></message>
+  <message><source>Read messages</source>
+    <translation>Nachrichten lesen</translation></message>
+  <message><source>Read on a topic is not enough for a consumer in a group: it also needs Read on its group, and the ACLs let %1 join none.</source>
+    <translation>Read auf einem Topic genügt einem Consumer in einer Gruppe nicht: Er braucht auch Read auf seiner Gruppe, und die ACLs lassen %1 keiner beitreten.</translation></message>
   <message><source>Remove ACLs</source>
     <translation>ACLs entfernen</translation></message>
   <message><source>Remove the principal's ACLs on all resources, including those that deny.</source>
     <translation>Die ACLs des Principals für alle Ressourcen entfernen, auch die verweigernden.</translation></message>
   <message><source>Resource</source>
     <translation>Ressource</translation></message>
+  <message><source>Samsa could not list the users: %1</source>
+    <translation>Samsa konnte die Benutzer nicht auflisten: %1</translation></message>
+  <message><source>Show ACLs</source>
+    <translation>ACLs anzeigen</translation></message>
+  <message><source>Show user</source>
+    <translation>Benutzer anzeigen</translation></message>
   <message><source>Super users have full access too. The brokers do not report who they are: see super.users in their configuration files.</source>
     <translation>Auch Superuser haben vollen Zugriff. Die Broker melden nicht, wer sie sind: Siehe super.users in ihren Konfigurationsdateien.</translation></message>
   <message><source>Super users have full access, whatever the ACLs say: %1.</source>
@@ -260,18 +344,30 @@
     <translation>Die IP-Adresse, von der aus sich der Client verbindet.</translation></message>
   <message><source>The SASL mechanism.</source>
     <translation>Der SASL-Mechanismus.</translation></message>
+  <message><source>The brokers do not say whether they accept SCRAM.</source>
+    <translation>Die Broker melden nicht, ob sie SCRAM annehmen.</translation></message>
   <message><source>The change may affect more than is listed, because %1.</source>
     <translation>Die Änderung betrifft möglicherweise mehr als aufgeführt. Grund: %1.</translation></message>
+  <message><source>The cluster does not accept SCRAM, so its logins are kept elsewhere.</source>
+    <translation>Der Cluster nimmt kein SCRAM an, seine Anmeldungen werden also anderswo verwaltet.</translation></message>
+  <message><source>The cluster has no SCRAM login for %1. Add one, unless the user logs in another way.</source>
+    <translation>Der Cluster hat keine SCRAM-Anmeldung für %1. Fügen Sie eine hinzu, sofern sich der Benutzer nicht anders anmeldet.</translation></message>
   <message><source>The cluster has no SCRAM users.</source>
     <translation>Der Cluster hat keine SCRAM-Benutzer.</translation></message>
   <message><source>The cluster has no authorizer, so everyone may do everything.</source>
     <translation>Der Cluster hat keinen Authorizer, daher dürfen alle alles.</translation></message>
+  <message><source>The existing login</source>
+    <translation>Die vorhandene Anmeldung</translation></message>
   <message><source>The first list includes what %1's own ACLs grant.</source>
     <translation>Die erste Liste enthält auch, was die eigenen ACLs von %1 gewähren.</translation></message>
   <message><source>The generated password is shown once. Samsa does not store it.</source>
     <translation>Das erzeugte Passwort wird einmal angezeigt. Samsa speichert es nicht.</translation></message>
+  <message><source>The name begins or ends with a space.</source>
+    <translation>Der Name beginnt oder endet mit einem Leerzeichen.</translation></message>
   <message><source>The names are prefixes. Without this, the name * stands for all.</source>
     <translation>Die Namen sind Präfixe. Andernfalls steht der Name * für alle.</translation></message>
+  <message><source>The new login</source>
+    <translation>Die neue Anmeldung</translation></message>
   <message><source>The new password.</source>
     <translation>Das neue Passwort.</translation></message>
   <message><source>The operation on each of the resources.</source>
@@ -298,6 +394,8 @@
     <translation>Die Ressource ist diese Transaktions-ID.</translation></message>
   <message><source>The resource is this user, for whom tokens are created.</source>
     <translation>Die Ressource ist dieser Benutzer, für den Tokens erstellt werden.</translation></message>
+  <message><source>The user has to log in another way.</source>
+    <translation>Der Benutzer muss sich auf anderem Weg anmelden.</translation></message>
   <message><source>The user's name.</source>
     <translation>Der Name des Benutzers.</translation></message>
   <message><source>The users to delete.</source>
@@ -310,10 +408,26 @@
     <translation>Es gibt keine Superuser.</translation></message>
   <message><source>There are none.</source>
     <translation>Es gibt keine.</translation></message>
+  <message><source>There is no topic %1, or this login may not describe it. The ACLs will not let %2 create it.</source>
+    <translation>Es gibt kein Topic %1, oder diese Anmeldung darf es nicht beschreiben. Die ACLs erlauben %2 nicht, es zu erstellen.</translation></message>
+  <message><source>They lose access to %1.</source>
+    <translation>Sie verlieren den Zugriff auf %1.</translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
     <translation>Dies ist die erste ACL für %1. Wenn die Broker mit allow.everyone.if.no.acl.found=true laufen, verlieren alle anderen den Zugriff.</translation></message>
+  <message><source>This is the first ACL for %1. The brokers allow everyone only where no ACL exists, so everyone else loses access, except super users.</source>
+    <translation>Dies ist die erste ACL für %1. Die Broker lassen nur dort alle zu, wo es keine ACL gibt. Alle anderen außer Superusern verlieren daher den Zugriff.</translation></message>
+  <message><source>This principal does not log in with a password.</source>
+    <translation>Dieser Principal meldet sich nicht mit einem Passwort an.</translation></message>
+  <message><source>This will change what %1 may do.</source>
+    <translation>Dies ändert, was %1 darf.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
+  <message><source>Topic names have up to 249 letters, digits, dots, underscores and hyphens.</source>
+    <translation>Topic-Namen bestehen aus bis zu 249 Buchstaben, Ziffern, Punkten, Unterstrichen und Bindestrichen.</translation></message>
+  <message><source>Use idempotence</source>
+    <translation>Idempotenz nutzen</translation></message>
+  <message><source>Use transactions</source>
+    <translation>Transaktionen nutzen</translation></message>
   <message><source>User</source>
     <translation>Benutzer</translation></message>
   <message><source>Users</source>
@@ -332,18 +446,24 @@
     <translation>Bei einer Producer-Voreinstellung: IdempotentWrite einschließen, das Kafka vor 2.8 verlangt.</translation></message>
   <message><source>Without --operation or --preset, it removes the principal's ACLs on the resource for every operation.</source>
     <translation>Ohne --operation oder --preset werden die ACLs des Principals für die Ressource für jede Operation entfernt.</translation></message>
+  <message><source>Write messages</source>
+    <translation>Nachrichten schreiben</translation></message>
   <message><source>You are connected as %1 and would lose permission to change ACLs, unless that is a super user.</source>
     <translation>Sie sind als %1 verbunden und würden die Berechtigung zum Ändern von ACLs verlieren, sofern das kein Superuser ist.</translation></message>
   <message><source>You are connected as %1. Edit this connection afterwards: its next login needs the new password.</source>
     <translation>Sie sind als %1 verbunden. Bearbeiten Sie danach diese Verbindung: Ihre nächste Anmeldung braucht das neue Passwort.</translation></message>
   <message><source>You are connected as %1. This connection may not be able to log in again.</source>
     <translation>Sie sind als %1 verbunden. Diese Verbindung kann sich möglicherweise nicht erneut anmelden.</translation></message>
+  <message><source>a consumer needs a group</source>
+    <translation>ein Consumer braucht eine Gruppe</translation></message>
   <message><source>a new password and certificate</source>
     <translation>ein neues Passwort und Zertifikat</translation></message>
   <message><source>a preset allows its own operations, so leave out --operation and --deny</source>
     <translation>eine Voreinstellung erlaubt ihre eigenen Operationen; lassen Sie --operation und --deny weg</translation></message>
   <message><source>a principal is a type and a name: User:alice</source>
     <translation>ein Principal besteht aus Typ und Name: User:alice</translation></message>
+  <message><source>a star would cover all names; to allow that much, write single ACLs</source>
+    <translation>ein Stern würde alle Namen umfassen; um so viel zu erlauben, schreiben Sie einzelne ACLs</translation></message>
   <message><source>a user needs a name</source>
     <translation>ein Benutzer braucht einen Namen</translation></message>
   <message><source>all these ACLs already exist</source>
@@ -362,6 +482,8 @@
     <translation>Zugriff prüfen</translation></message>
   <message><source>choose --operation or --preset</source>
     <translation>wählen Sie --operation oder --preset</translation></message>
+  <message><source>choose reading, writing or both</source>
+    <translation>wählen Sie Lesen, Schreiben oder beides</translation></message>
   <message><source>decides %1</source>
     <translation>entscheidet über %1</translation></message>
   <message><source>delete user %1</source>
@@ -370,12 +492,16 @@
     <translation>verweigert</translation></message>
   <message><source>either name a resource, such as --topic orders, or use --all</source>
     <translation>nennen Sie entweder eine Ressource, etwa --topic orders, oder verwenden Sie --all</translation></message>
+  <message><source>enter a user and a topic</source>
+    <translation>geben Sie einen Benutzer und ein Topic ein</translation></message>
   <message><source>every %1</source>
     <translation>%1 (alle)</translation></message>
   <message><source>everyone</source>
     <translation>alle</translation></message>
   <message><source>exact</source>
     <translation>exakt</translation></message>
+  <message><source>give access</source>
+    <translation>Zugriff geben</translation></message>
   <message><source>it no longer exists: %1</source>
     <translation>sie existiert nicht mehr: %1</translation></message>
   <message><source>matches no group</source>
@@ -388,14 +514,22 @@
     <translation>nennen Sie eine Ressource, etwa --topic orders</translation></message>
   <message><source>name one resource, such as --topic orders</source>
     <translation>nennen Sie genau eine Ressource, etwa --topic orders</translation></message>
+  <message><source>no ACL</source>
+    <translation>keine ACL</translation></message>
   <message><source>no ACL allows it</source>
     <translation>keine ACL erlaubt es</translation></message>
+  <message><source>no ACL or login is missing</source>
+    <translation>es fehlt weder eine ACL noch eine Anmeldung</translation></message>
   <message><source>no ACL was specified</source>
     <translation>es wurde keine ACL angegeben</translation></message>
+  <message><source>no login</source>
+    <translation>keine Anmeldung</translation></message>
   <message><source>no mechanism was specified</source>
     <translation>es wurde kein Mechanismus angegeben</translation></message>
   <message><source>nobody</source>
     <translation>niemand</translation></message>
+  <message><source>not known</source>
+    <translation>unbekannt</translation></message>
   <message><source>on %1 %2</source><comment>Topic, names</comment>
     <translation>für %1 %2</translation></message>
   <message><source>on the cluster</source>
@@ -412,6 +546,8 @@
     <translation>Präfix</translation></message>
   <message><source>set the password of %1</source>
     <translation>Passwort von %1 festlegen</translation></message>
+  <message><source>the ACLs were added, but the login could not be created: %1</source>
+    <translation>die ACLs wurden hinzugefügt, aber die Anmeldung konnte nicht erstellt werden: %1</translation></message>
   <message><source>the brokers do not report their super users</source>
     <translation>die Broker melden ihre Superuser nicht</translation></message>
   <message><source>the brokers may allow everyone where no ACL exists</source>
@@ -445,8 +581,10 @@
     <translation>%1 zeigt die Benutzer nicht</translation></message>
   <message><source>%1 has no authorizer</source>
     <translation>%1 hat keinen Authorizer</translation></message>
-  <message><source>Anyone who can connect has full access. To use ACLs, set authorizer.class.name on the brokers, or start a local cluster with “Secure”.</source>
-    <translation>Wer sich verbinden kann, hat vollen Zugriff. Um ACLs zu verwenden, setzen Sie authorizer.class.name auf den Brokern, oder starten Sie einen lokalen Cluster mit „Gesichert“.</translation></message>
+  <message><source>Anyone who can connect has full access. To use ACLs, add three settings to every broker and controller, and restart them one at a time. Clients keep their access to a topic until it gets its first ACL.</source>
+    <translation>Wer sich verbinden kann, hat vollen Zugriff. Um ACLs zu nutzen, ergänzen Sie auf jedem Broker und Controller drei Einstellungen und starten Sie sie nacheinander neu. Clients behalten den Zugriff auf ein Topic, bis es seine erste ACL erhält.</translation></message>
+  <message><source>Anyone who can connect has full access. Turn on ACLs to give users their own logins and permissions.</source>
+    <translation>Wer sich verbinden kann, hat vollen Zugriff. Schalten Sie ACLs ein, um Benutzern eigene Anmeldungen und Rechte zu geben.</translation></message>
   <message><source>As of %1. Could not refresh: %2</source>
     <translation>Stand: %1. Aktualisieren fehlgeschlagen: %2</translation></message>
   <message><source>Could not load the ACLs</source>
@@ -457,12 +595,18 @@
     <translation>ACLs von %1 werden geladen</translation></message>
   <message><source>Loading the users of %1</source>
     <translation>Benutzer von %1 werden geladen</translation></message>
+  <message><source>Name the principals of the brokers, the controllers and the administrators.</source>
+    <translation>Nennen Sie die Principals der Broker, der Controller und der Administratoren.</translation></message>
+  <message><source>Remove this once every client has its ACLs.</source>
+    <translation>Entfernen Sie dies, sobald jeder Client seine ACLs hat.</translation></message>
   <message><source>Samsa reads ACLs and users only over PLAIN, SCRAM or client certificates. Connect with one of these, or use Kafka's tools.</source>
     <translation>Samsa liest ACLs und Benutzer nur über PLAIN, SCRAM oder Client-Zertifikate. Verbinden Sie sich auf einem dieser Wege, oder verwenden Sie die Werkzeuge von Kafka.</translation></message>
   <message><source>This needs the Alter permission on the cluster. Connect as a user who has it.</source>
     <translation>Dafür ist die Berechtigung Alter für den Cluster nötig. Verbinden Sie sich als Benutzer, der sie hat.</translation></message>
   <message><source>This needs the Describe permission on the cluster. Connect as a user who has it.</source>
     <translation>Dafür ist die Berechtigung Describe für den Cluster nötig. Verbinden Sie sich als Benutzer, der sie hat.</translation></message>
+  <message><source>With ZooKeeper, use kafka.security.authorizer.AclAuthorizer.</source>
+    <translation>Verwenden Sie mit ZooKeeper kafka.security.authorizer.AclAuthorizer.</translation></message>
   <message><source>You are not allowed to see the ACLs</source>
     <translation>Sie dürfen die ACLs nicht sehen</translation></message>
   <message><source>You are not allowed to see the users</source>
@@ -500,6 +644,12 @@
     <translation><numerusform>%Ln Partition unter min.insync.replicas in %1</numerusform><numerusform>%Ln Partitionen unter min.insync.replicas in %1</numerusform></translation></message>
   <message numerus="yes"><source>%Ln under-replicated partition(s) in %1</source>
     <translation><numerusform>%Ln unterreplizierte Partition in %1</numerusform><numerusform>%Ln unterreplizierte Partitionen in %1</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will change.</source>
+    <translation><numerusform>%n Alarmregel wird geändert.</numerusform><numerusform>%n Alarmregeln werden geändert.</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will not notify you until the silence ends.</source>
+    <translation><numerusform>%n Alarmregel benachrichtigt Sie bis zum Ende der Stummschaltung nicht.</numerusform><numerusform>%n Alarmregeln benachrichtigen Sie bis zum Ende der Stummschaltung nicht.</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will notify you again.</source>
+    <translation><numerusform>%n Alarmregel benachrichtigt Sie wieder.</numerusform><numerusform>%n Alarmregeln benachrichtigen Sie wieder.</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n Regel</numerusform><numerusform>%n Regeln</numerusform></translation></message>
   <message><source>A count, a percentage of a disk, the days left of a certificate, the hours of a backup, or a lag in messages or as a time such as 5min.</source>
@@ -514,6 +664,10 @@
     <translation>Alarm</translation></message>
   <message><source>Alerts are then shown only on the desktop.</source>
     <translation>Alarme werden dann nur auf dem Desktop angezeigt.</translation></message>
+  <message><source>Alerts of %1 will be posted to the webhook.</source>
+    <translation>Alarme von %1 werden an den Webhook gesendet.</translation></message>
+  <message><source>Alerts of %1 will no longer be posted to a webhook.</source>
+    <translation>Alarme von %1 werden nicht mehr an einen Webhook gesendet.</translation></message>
   <message><source>All brokers are up</source>
     <translation>Alle Broker laufen</translation></message>
   <message><source>All replicas are in sync</source>
@@ -901,6 +1055,10 @@
     <translation>%1 wird noch aufgeführt</translation></message>
   <message><source>%1 of %2 topics were deleted, and then %3 failed: %4. Reset the application again before you start it</source>
     <translation>%1 von %2 Topics wurden gelöscht, dann schlug %3 fehl: %4. Setzen Sie die Anwendung vor dem Start erneut zurück</translation></message>
+  <message><source>%1 will permanently lose its state, and start over.</source>
+    <translation>%1 verliert seinen Zustand endgültig und beginnt von vorn.</translation></message>
+  <message><source>%1 will read its input from the beginning.</source>
+    <translation>%1 liest seine Eingabe von Anfang an.</translation></message>
   <message numerus="yes"><source>%Ln producer(s)</source>
     <translation><numerusform>%Ln Producer</numerusform><numerusform>%Ln Producer</numerusform></translation></message>
   <message numerus="yes"><source>%Ln recent message(s) in another format will fail to decode.</source>
@@ -959,6 +1117,8 @@
     <translation>Benötigt %1.</translation></message>
   <message><source>No application was found.</source>
     <translation>Es wurde keine Anwendung gefunden.</translation></message>
+  <message><source>Open application</source>
+    <translation>Anwendung öffnen</translation></message>
   <message><source>Output topics are not changed, so their consumers get the results again.</source>
     <translation>Ausgabe-Topics werden nicht geändert, daher erhalten ihre Consumer die Ergebnisse erneut.</translation></message>
   <message><source>Partitions</source>
@@ -1123,14 +1283,14 @@
     <translation>%1 freigegeben</translation></message>
   <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
     <translation>%1 erhält die Originale maskierter Felder. Das Audit-Log hält das fest.</translation></message>
-  <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point with --point.</source>
-    <translation>%1 hat nach %2 alte Nachrichten erhalten, etwa durch Rückgängigmachen oder eine Wiederherstellung, daher kommen einige möglicherweise doppelt. Um das zu vermeiden, wählen Sie mit --point einen einzelnen Sicherungspunkt.</translation></message>
+  <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
+    <translation>%1 hat nach %2 alte Nachrichten erhalten, etwa durch Rückgängigmachen oder eine Wiederherstellung, daher können manche doppelt kommen. Um das zu vermeiden, wählen Sie einen Sicherungspunkt (--point).</translation></message>
   <message><source>%1 has an open transaction, so what follows its start is left for the next backup.</source>
     <translation>%1 hat eine offene Transaktion. Alles ab ihrem Beginn bleibt daher für die nächste Sicherung.</translation></message>
   <message><source>%1 has lost messages that were saved, so it is saved from its start. Earlier points still hold them.</source>
     <translation>%1 hat bereits gesicherte Nachrichten verloren und wird daher von Anfang an gesichert. Frühere Sicherungspunkte enthalten sie noch.</translation></message>
-  <message><source>%1 has masking rules that do not cover %2 here; add such rules, or choose --show-originals</source>
-    <translation>%1 hat Maskierungsregeln, die hier nicht für %2 gelten; fügen Sie solche Regeln hinzu oder wählen Sie --show-originals</translation></message>
+  <message><source>%1 has masking rules that do not cover %2 here; add such rules, or restore the originals (--show-originals)</source>
+    <translation>%1 hat Maskierungsregeln, die %2 hier nicht abdecken; fügen Sie solche Regeln hinzu oder stellen Sie die Originale wieder her (--show-originals)</translation></message>
   <message><source>%1 has masking rules, so its originals cannot be saved here</source>
     <translation>%1 hat Maskierungsregeln, daher können die Originale hier nicht gesichert werden</translation></message>
   <message><source>%1 has more partitions than the backup. Each message keeps its partition, so new messages with the same key may go to another one.</source>
@@ -1155,8 +1315,8 @@
     <translation>%1 mehr</translation></message>
   <message><source>%1 no longer exists, so only earlier points hold it.</source>
     <translation>%1 existiert nicht mehr und ist daher nur in früheren Sicherungspunkten enthalten.</translation></message>
-  <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, add --point %2.</source>
-    <translation>%1 wurde später neu erstellt oder hat Nachrichten verloren; verwendet wird das frühere Topic. Für das spätere ergänzen Sie --point %2.</translation></message>
+  <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, choose the point %2 (--point).</source>
+    <translation>%1 wurde später neu erstellt oder hat Nachrichten verloren, und hier wird das frühere Topic genommen. Für das spätere wählen Sie den Sicherungspunkt %2 (--point).</translation></message>
   <message><source>%1 was created again while it was being saved</source>
     <translation>%1 wurde während der Sicherung neu erstellt</translation></message>
   <message><source>%1 was deleted and created again, so it is saved from its start. Earlier points still hold the old topic.</source>
@@ -1173,14 +1333,18 @@
     <translation>%1; ändern Sie die Einstellung des Topics, die das verhindert, und starten Sie die Wiederherstellung erneut</translation></message>
   <message><source>%1; check the AWS credentials and what they may do</source>
     <translation>%1; prüfen Sie die AWS-Zugangsdaten und ihre Berechtigungen</translation></message>
-  <message><source>%1; choose another point with --point</source>
-    <translation>%1; wählen Sie mit --point einen anderen Sicherungspunkt</translation></message>
+  <message><source>%1; choose another point (--point)</source>
+    <translation>%1; wählen Sie einen anderen Sicherungspunkt (--point)</translation></message>
   <message><source>%1; continue with: samsa %2</source>
     <translation>%1; fortsetzen mit: samsa %2</translation></message>
   <message numerus="yes"><source>%n damaged file(s)</source>
     <translation><numerusform>%n beschädigte Datei</numerusform><numerusform>%n beschädigte Dateien</numerusform></translation></message>
   <message numerus="yes"><source>%n more version(s)</source>
     <translation><numerusform>%n weitere Version</numerusform><numerusform>%n weitere Versionen</numerusform></translation></message>
+  <message numerus="yes"><source>%n point(s) will be permanently removed from the backup.</source>
+    <translation><numerusform>%n Sicherungspunkt wird endgültig aus der Sicherung entfernt.</numerusform><numerusform>%n Sicherungspunkte werden endgültig aus der Sicherung entfernt.</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) will be saved to %1.</source>
+    <translation><numerusform>%n Topic wird in %1 gesichert.</numerusform><numerusform>%n Topics werden in %1 gesichert.</numerusform></translation></message>
   <message><source>'samsa backup status' does not list this place</source>
     <translation>„samsa backup status“ führt diesen Speicherort nicht auf</translation></message>
   <message><source>A copy of the messages is kept on this computer first.</source>
@@ -1191,6 +1355,10 @@
     <translation>Ein Ordner oder s3://BUCKET/PREFIX. Hängen Sie für einen anderen Dienst als den von Amazon ?endpoint=URL an.</translation></message>
   <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
     <translation>Eine spätere Sicherung läuft oder wurde unterbrochen. Ein erneuter Start setzt sie fort.</translation></message>
+  <message><source>ACLs</source>
+    <translation>ACLs</translation></message>
+  <message><source>Add to existing messages</source>
+    <translation>An vorhandene Nachrichten anhängen</translation></message>
   <message><source>Add to the end of a topic that already has messages.</source>
     <translation>An das Ende eines Topics anhängen, das bereits Nachrichten enthält.</translation></message>
   <message><source>Afterwards, only the copy has these messages.</source>
@@ -1205,16 +1373,26 @@
     <translation>Topics sichern</translation></message>
   <message><source>Backed up to %1</source>
     <translation>In %1 gesichert</translation></message>
+  <message><source>Backup point</source>
+    <translation>Sicherungspunkt</translation></message>
   <message><source>Backups</source>
     <translation>Sicherungen</translation></message>
+  <message><source>Brokers</source>
+    <translation>Broker</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>Kann nicht rückgängig gemacht werden.</translation></message>
   <message><source>Cannot be undone. If it is interrupted, the same command continues it.</source>
     <translation>Kann nicht rückgängig gemacht werden. Nach einer Unterbrechung setzt derselbe Befehl den Vorgang fort.</translation></message>
   <message><source>Cluster</source>
     <translation>Cluster</translation></message>
+  <message><source>Cluster name</source>
+    <translation>Clustername</translation></message>
   <message><source>Content</source>
     <translation>Inhalt</translation></message>
+  <message><source>Copy, then apply</source>
+    <translation>Kopieren, dann anwenden</translation></message>
+  <message><source>Copy, then delete</source>
+    <translation>Kopieren, dann löschen</translation></message>
   <message><source>Damage</source>
     <translation>Schäden</translation></message>
   <message><source>Data files</source>
@@ -1225,16 +1403,16 @@
     <translation>Aufbewahrte Kopie löschen, bevor sie abläuft</translation></message>
   <message><source>Deleted the copy</source>
     <translation>Kopie gelöscht</translation></message>
-  <message><source>Earlier points may have others; choose one with --point or --until.</source>
-    <translation>Frühere Sicherungspunkte enthalten vielleicht andere; wählen Sie einen mit --point oder --until.</translation></message>
+  <message><source>Earlier points may have others; choose a point (--point) or a time (--until).</source>
+    <translation>Frühere Sicherungspunkte können andere enthalten; wählen Sie einen Sicherungspunkt (--point) oder eine Zeit (--until).</translation></message>
   <message><source>Expires</source>
     <translation>Läuft ab</translation></message>
-  <message><source>FROM=TO. Restore a topic under another name.</source>
-    <translation>FROM=TO. Ein Topic unter einem anderen Namen wiederherstellen.</translation></message>
   <message><source>Few or none of the saved messages of %1 are from before the time that you chose.</source>
     <translation>Nur wenige oder keine der gesicherten Nachrichten von %1 stammen aus der Zeit bis zum gewählten Zeitpunkt.</translation></message>
   <message><source>File</source>
     <translation>Datei</translation></message>
+  <message><source>Folder or bucket</source>
+    <translation>Ordner oder Bucket</translation></message>
   <message numerus="yes"><source>For %n day(s), undo brings back the messages, the settings and the positions of groups.</source>
     <translation><numerusform>%n Tag lang holt „Rückgängig“ die Nachrichten, die Einstellungen und die Positionen der Gruppen zurück.</numerusform><numerusform>%n Tage lang holt „Rückgängig“ die Nachrichten, die Einstellungen und die Positionen der Gruppen zurück.</numerusform></translation></message>
   <message><source>Forget a backup</source>
@@ -1245,6 +1423,10 @@
     <translation>Freier Speicherplatz: %1.</translation></message>
   <message numerus="yes"><source>Frees %1, and keeps %n point(s).</source>
     <translation><numerusform>Gibt %1 frei und behält %n Sicherungspunkt.</numerusform><numerusform>Gibt %1 frei und behält %n Sicherungspunkte.</numerusform></translation></message>
+  <message><source>Give new topics a setting instead of the saved one, as in retention.ms=-1.</source>
+    <translation>Gibt neuen Topics eine Einstellung anstelle der gesicherten, etwa retention.ms=-1.</translation></message>
+  <message><source>Groups</source>
+    <translation>Gruppen</translation></message>
   <message><source>If you keep a copy of the messages first (--keep-copy), undo can bring them back.</source>
     <translation>Wenn Sie vorher eine Kopie der Nachrichten aufbewahren (--keep-copy), kann „Rückgängig“ sie zurückholen.</translation></message>
   <message><source>It also removes the files that no other point needs. The newest point always stays.</source>
@@ -1269,30 +1451,44 @@
     <translation>Die Größe ist unbekannt.</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka speichert in diesem Topic seinen eigenen Zustand</translation></message>
+  <message><source>Keep a copy</source>
+    <translation>Kopie aufbewahren</translation></message>
   <message><source>Keep at least so many of the newest points.</source>
     <translation>Mindestens so viele der neuesten Sicherungspunkte behalten.</translation></message>
   <message><source>Kept</source>
     <translation>Aufbewahrt seit</translation></message>
   <message><source>Last backup</source>
     <translation>Letzte Sicherung</translation></message>
+  <message><source>Last run</source>
+    <translation>Letzter Lauf</translation></message>
   <message><source>Last verified</source>
     <translation>Zuletzt geprüft</translation></message>
-  <message><source>Leave out groups, acls or schemas. Without schemas, messages keep their schema IDs.</source>
-    <translation>groups, acls oder schemas auslassen. Ohne Schemas behalten die Nachrichten ihre Schema-IDs.</translation></message>
+  <message><source>Leave out</source>
+    <translation>Auslassen</translation></message>
+  <message><source>Leave out groups, ACLs or schemas. Without schemas, messages keep their schema IDs.</source>
+    <translation>Lässt Gruppen, ACLs oder Schemas aus. Ohne Schemas behalten Nachrichten ihre Schema-IDs.</translation></message>
   <message><source>Leave out messages whose timestamp is after this time.</source>
     <translation>Nachrichten auslassen, deren Zeitstempel nach diesem Zeitpunkt liegt.</translation></message>
   <message><source>List the kept copies of deleted messages</source>
     <translation>Aufbewahrte Kopien gelöschter Nachrichten auflisten</translation></message>
   <message><source>List the points in time of a backup</source>
     <translation>Sicherungspunkte einer Sicherung auflisten</translation></message>
+  <message><source>Make a full backup</source>
+    <translation>Vollständig sichern</translation></message>
+  <message><source>Mask the saved messages</source>
+    <translation>Gesicherte Nachrichten maskieren</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
   <message><source>Messages keep their partitions, order and timestamps, and groups continue at the same message. If it is interrupted, run it again: no message is stored twice.</source>
     <translation>Die Nachrichten behalten Partition, Reihenfolge und Zeitstempel, und Gruppen lesen bei derselben Nachricht weiter. Starten Sie den Vorgang nach einer Unterbrechung erneut: Keine Nachricht wird doppelt gespeichert.</translation></message>
+  <message numerus="yes"><source>Messages of %n topic(s) will be deleted.</source>
+    <translation><numerusform>Nachrichten von %n Topic werden gelöscht.</numerusform><numerusform>Nachrichten von %n Topics werden gelöscht.</numerusform></translation></message>
+  <message><source>Messages up to</source>
+    <translation>Nachrichten bis</translation></message>
   <message><source>More topics may match, because %1.</source>
     <translation>Möglicherweise passen weitere Topics. Grund: %1.</translation></message>
-  <message><source>NAME=VALUE. Give new topics this setting instead of the saved one.</source>
-    <translation>NAME=VALUE. Neuen Topics diese Einstellung statt der gesicherten geben.</translation></message>
+  <message><source>New names</source>
+    <translation>Neue Namen</translation></message>
   <message><source>No backup has been completed here yet.</source>
     <translation>Hier wurde noch keine Sicherung abgeschlossen.</translation></message>
   <message><source>No backup of this cluster was made on this computer.</source>
@@ -1315,24 +1511,36 @@
     <translation>Im Cluster ändert sich nichts. Alte Sicherungspunkte lassen sich durch Bereinigen entfernen.</translation></message>
   <message><source>Older messages of %1 may be only in these points.</source>
     <translation>Ältere Nachrichten von %1 sind möglicherweise nur in diesen Sicherungspunkten enthalten.</translation></message>
+  <message><source>Older than</source>
+    <translation>Älter als</translation></message>
   <message><source>Open</source>
     <translation>Öffnen</translation></message>
   <message><source>Open a backup</source>
     <translation>Sicherung öffnen</translation></message>
   <message><source>Open a backup as a local cluster</source>
     <translation>Sicherung als lokalen Cluster öffnen</translation></message>
+  <message><source>Open backups</source>
+    <translation>Sicherungen öffnen</translation></message>
   <message><source>Open the backup as the local cluster %1</source>
     <translation>Sicherung als lokalen Cluster %1 öffnen</translation></message>
+  <message><source>Open topics</source>
+    <translation>Topics öffnen</translation></message>
   <message><source>OpenSSL could not encrypt it</source>
     <translation>die Verschlüsselung mit OpenSSL ist fehlgeschlagen</translation></message>
   <message><source>Opened the backup as %1</source>
     <translation>Sicherung als %1 geöffnet</translation></message>
+  <message><source>Passphrase</source>
+    <translation>Passphrase</translation></message>
   <message><source>Place</source>
     <translation>Speicherort</translation></message>
   <message><source>Point</source>
     <translation>Sicherungspunkt</translation></message>
   <message><source>Points</source>
     <translation>Sicherungspunkte</translation></message>
+  <message><source>Points to keep</source>
+    <translation>Sicherungspunkte behalten</translation></message>
+  <message><source>Port</source>
+    <translation>Port</translation></message>
   <message><source>Problem</source>
     <translation>Problem</translation></message>
   <message><source>Prune a backup</source>
@@ -1359,6 +1567,10 @@
     <translation><numerusform>%n Topic wiederherstellen</numerusform><numerusform>%n Topics wiederherstellen</numerusform></translation></message>
   <message><source>Restore a backup</source>
     <translation>Sicherung wiederherstellen</translation></message>
+  <message><source>Restore a topic under another name, as in orders=orders-restored.</source>
+    <translation>Stellt ein Topic unter anderem Namen wieder her, etwa orders=orders-restored.</translation></message>
+  <message><source>Restore the originals</source>
+    <translation>Originale wiederherstellen</translation></message>
   <message><source>Restore the originals of masked fields although no rule covers them here. The audit log records that.</source>
     <translation>Die Originale maskierter Felder wiederherstellen, obwohl hier keine Regel für sie gilt. Das Audit-Log hält das fest.</translation></message>
   <message><source>Restore topics from a backup</source>
@@ -1367,24 +1579,30 @@
     <translation>%1 wiederhergestellt</translation></message>
   <message><source>Retention will delete restored messages of %1, because its %2 is %3.</source>
     <translation>Die Retention wird wiederhergestellte Nachrichten von %1 löschen, weil %2 dort auf %3 steht.</translation></message>
+  <message><source>Samsa will stop watching this backup, and keep its files.</source>
+    <translation>Samsa überwacht diese Sicherung nicht mehr und behält ihre Dateien.</translation></message>
   <message><source>Save everything again, and not only what is new.</source>
     <translation>Alles erneut sichern, nicht nur das Neue.</translation></message>
   <message><source>Save the messages that this deletes on this computer first, so that undo can bring them back.</source>
     <translation>Die Nachrichten, die dabei gelöscht werden, vorher auf diesem Computer sichern, damit „Rückgängig“ sie zurückholen kann.</translation></message>
+  <message><source>Save the originals</source>
+    <translation>Originale sichern</translation></message>
   <message><source>Save the originals of masked topics. The audit log records that.</source>
     <translation>Die Originale maskierter Topics sichern. Das Audit-Log hält das fest.</translation></message>
   <message><source>Saves committed messages with their settings, schemas, groups and ACLs. Running it again adds only what is new. It also works on a locked cluster.</source>
     <translation>Sichert committete Nachrichten mit ihren Einstellungen, Schemas, Gruppen und ACLs. Ein erneuter Lauf ergänzt nur das Neue. Funktioniert auch bei einem gesperrten Cluster.</translation></message>
   <message><source>Saves their settings, schemas, groups and ACLs too. The cluster is only read.</source>
     <translation>Sichert auch ihre Einstellungen, Schemas, Gruppen und ACLs. Der Cluster wird nur gelesen.</translation></message>
+  <message><source>Schemas</source>
+    <translation>Schemas</translation></message>
+  <message><source>Settings</source>
+    <translation>Einstellungen</translation></message>
   <message><source>Show the progress and the age of a cluster's backups</source>
     <translation>Fortschritt und Alter der Sicherungen eines Clusters anzeigen</translation></message>
   <message><source>Size</source>
     <translation>Größe</translation></message>
   <message><source>Starts a new cluster with the saved offsets, groups and schemas.</source>
     <translation>Startet einen neuen Cluster mit den gesicherten Offsets, Gruppen und Schemas.</translation></message>
-  <message><source>State</source>
-    <translation>Zustand</translation></message>
   <message><source>Stop watching a place to which you no longer back up</source>
     <translation>Einen nicht mehr genutzten Speicherort nicht länger überwachen</translation></message>
   <message><source>Take only these topics, such as orders, pay*.</source>
@@ -1411,6 +1629,10 @@
     <translation>Der Cluster hat die gesicherten Offsets, Gruppen und Schema-IDs und belegt %1.</translation></message>
   <message><source>The copy holds the originals of %1, which the audit log records.</source>
     <translation>Die Kopie enthält die Originale von %1. Das Audit-Log hält das fest.</translation></message>
+  <message><source>The copy stays on this computer, and is not encrypted.</source>
+    <translation>Die Kopie bleibt auf diesem Computer und ist nicht verschlüsselt.</translation></message>
+  <message><source>The copy will be permanently deleted.</source>
+    <translation>Die Kopie wird endgültig gelöscht.</translation></message>
   <message><source>The copy's place, or "newest".</source>
     <translation>Der Speicherort der Kopie oder „newest“.</translation></message>
   <message><source>The file %1 is missing or damaged, so %2 is saved from its start.</source>
@@ -1425,8 +1647,14 @@
     <translation>Das Manifest %1 ist beschädigt und wird ignoriert.</translation></message>
   <message><source>The messages get the IDs that their schemas have in this registry.</source>
     <translation>Die Nachrichten erhalten die IDs, die ihre Schemas in dieser Registry haben.</translation></message>
+  <message><source>The messages of %1 will be restored from the backup.</source>
+    <translation>Die Nachrichten von %1 werden aus der Sicherung wiederhergestellt.</translation></message>
+  <message><source>The messages of %1 will be restored from your copy.</source>
+    <translation>Die Nachrichten von %1 werden aus Ihrer Kopie wiederhergestellt.</translation></message>
   <message><source>The name of the new cluster.</source>
     <translation>Der Name des neuen Clusters.</translation></message>
+  <message><source>The new local cluster %1 will start with the content of the backup.</source>
+    <translation>Der neue lokale Cluster %1 startet mit dem Inhalt der Sicherung.</translation></message>
   <message><source>The next backup on this computer saves the topics with damaged files again. On another computer, that needs --full.</source>
     <translation>Die nächste Sicherung auf diesem Computer sichert die Topics mit beschädigten Dateien erneut. Auf einem anderen Computer ist dafür --full nötig.</translation></message>
   <message><source>The next backup to this place lists it again.</source>
@@ -1457,10 +1685,10 @@
     <translation>Diese Topics wurden vor diesem Sicherungspunkt gelöscht und werden nur übernommen, wenn Sie sie nennen: %1.</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
+  <message><source>To keep them, give the new topic the setting %1=-1 (--set).</source>
+    <translation>Um sie zu behalten, geben Sie dem neuen Topic die Einstellung %1=-1 (--set).</translation></message>
   <message><source>To keep them, raise that setting first.</source>
     <translation>Um sie zu behalten, erhöhen Sie zuerst diese Einstellung.</translation></message>
-  <message><source>To keep them, restore with --set %1=-1.</source>
-    <translation>Um sie zu behalten, stellen Sie mit --set %1=-1 wieder her.</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
   <message><source>Undo can no longer bring these messages back.</source>
@@ -1475,6 +1703,8 @@
     <translation>Während der Wiederherstellung behält %1 die Zeitstempel aller Producer, statt eigene zu setzen.</translation></message>
   <message><source>Whole messages</source>
     <translation>Intakte Nachrichten</translation></message>
+  <message numerus="yes"><source>You can undo this for %n day(s).</source>
+    <translation><numerusform>Sie können dies %n Tag lang rückgängig machen.</numerusform><numerusform>Sie können dies %n Tage lang rückgängig machen.</numerusform></translation></message>
   <message><source>a backup is either masked or has the originals</source>
     <translation>eine Sicherung ist entweder maskiert oder enthält die Originale</translation></message>
   <message><source>a bucket's address takes only endpoint, region and profile</source>
@@ -1493,14 +1723,12 @@
     <translation>wegen einer offenen Transaktion fehlen Nachrichten von %1 in der Kopie</translation></message>
   <message><source>another process is working on %1</source>
     <translation>ein anderer Prozess arbeitet gerade an %1</translation></message>
-  <message><source>another producer has begun to write to it; stop that, or restore with --append</source>
-    <translation>ein anderer Producer hat begonnen, in das Topic zu schreiben; stoppen Sie ihn oder stellen Sie mit --append wieder her</translation></message>
+  <message><source>another producer has begun to write to it; stop that, or add to its end (--append)</source>
+    <translation>ein anderer Producer hat begonnen, hineinzuschreiben; stoppen Sie ihn oder hängen Sie am Ende an (--append)</translation></message>
   <message><source>another restore to it is unfinished; continue it with %1, or give it up by deleting the topic or the file %2</source>
     <translation>eine andere Wiederherstellung in dieses Topic ist nicht abgeschlossen; setzen Sie sie mit %1 fort, oder geben Sie sie auf, indem Sie das Topic oder die Datei %2 löschen</translation></message>
   <message><source>cannot be read</source>
     <translation>nicht lesbar</translation></message>
-  <message><source>complete</source>
-    <translation>vollständig</translation></message>
   <message><source>copy from %1</source>
     <translation>Kopie vom %1</translation></message>
   <message><source>damaged</source>
@@ -1515,18 +1743,22 @@
     <translation>geben Sie einen Ordner oder s3://BUCKET/PREFIX an</translation></message>
   <message><source>give a number from %1 to %2</source>
     <translation>geben Sie eine Zahl von %1 bis %2 an</translation></message>
-  <message><source>give the number of points to keep, at least 1, or a time with --before</source>
-    <translation>geben Sie an, wie viele Sicherungspunkte bleiben sollen (mindestens 1), oder mit --before einen Zeitpunkt</translation></message>
+  <message><source>give the number of points to keep, at least 1, or a time (--before)</source>
+    <translation>geben Sie an, wie viele Sicherungspunkte bleiben sollen, mindestens 1, oder eine Zeit (--before)</translation></message>
   <message><source>has gaps</source>
     <translation>hat Lücken</translation></message>
+  <message><source>intact</source>
+    <translation>intakt</translation></message>
+  <message><source>intact; the newest point is not verified</source>
+    <translation>intakt; der neueste Sicherungspunkt ist nicht geprüft</translation></message>
   <message><source>interrupted</source>
     <translation>unterbrochen</translation></message>
-  <message><source>it already has messages; restore it under another name with --rename, or add to its end with --append</source>
-    <translation>das Topic enthält bereits Nachrichten; stellen Sie es mit --rename unter einem anderen Namen wieder her oder hängen Sie mit --append an sein Ende an</translation></message>
+  <message><source>it already has messages; restore it under another name (--rename), or add to its end (--append)</source>
+    <translation>es enthält bereits Nachrichten; stellen Sie es unter anderem Namen wieder her (--rename) oder hängen Sie am Ende an (--append)</translation></message>
   <message><source>it applies only to new topics, and %1 exists</source>
     <translation>das gilt nur für neue Topics, und %1 existiert bereits</translation></message>
-  <message><source>it has %1, but the backup has %2; add partitions, or restore %3 with --rename</source>
-    <translation>das Topic hat %1, die Sicherung aber %2; fügen Sie Partitionen hinzu oder stellen Sie %3 mit --rename wieder her</translation></message>
+  <message><source>it has %1, but the backup has %2; add partitions, or restore it from %3 under another name (--rename)</source>
+    <translation>es hat %1, die Sicherung aber %2; fügen Sie Partitionen hinzu oder stellen Sie es aus %3 unter anderem Namen wieder her (--rename)</translation></message>
   <message><source>it has lost messages that were restored; delete it, and restore it again</source>
     <translation>das Topic hat wiederhergestellte Nachrichten verloren; löschen Sie es und stellen Sie es erneut wieder her</translation></message>
   <message><source>it holds backups of another cluster, %1 with the ID %2; choose a new place</source>
@@ -1549,12 +1781,12 @@
     <translation>das Topic wurde nicht bis zum Ende gelesen</translation></message>
   <message><source>it was stopped; run it again to continue</source>
     <translation>der Vorgang wurde gestoppt; starten Sie ihn erneut, um ihn fortzusetzen</translation></message>
-  <message><source>its backup has schemas, but this cluster has no schema registry; add one, or keep the messages' schema IDs with --skip schemas</source>
-    <translation>die Sicherung des Topics enthält Schemas, aber dieser Cluster hat keine Schema Registry; fügen Sie eine hinzu oder behalten Sie mit --skip schemas die Schema-IDs der Nachrichten</translation></message>
+  <message><source>its backup has schemas, but this cluster has no schema registry; add one, or leave out the schemas to keep the messages' schema IDs (--skip schemas)</source>
+    <translation>seine Sicherung enthält Schemas, aber dieser Cluster hat keine Schema Registry; fügen Sie eine hinzu oder lassen Sie die Schemas aus, um die Schema-IDs der Nachrichten zu behalten (--skip schemas)</translation></message>
   <message><source>its backups are not masked as this one would be; choose a new place</source>
     <translation>die Sicherungen dort sind nicht so maskiert, wie diese es wäre; wählen Sie einen neuen Speicherort</translation></message>
-  <message><source>masking rules apply to %1; choose --masked for a masked backup, or --show-originals for one with the original data</source>
-    <translation>für %1 gelten Maskierungsregeln; wählen Sie --masked für eine maskierte Sicherung oder --show-originals für eine mit den Originaldaten</translation></message>
+  <message><source>masking rules apply to %1; choose a masked backup (--masked), or one with the original data (--show-originals)</source>
+    <translation>für %1 gelten Maskierungsregeln; wählen Sie eine maskierte Sicherung (--masked) oder eine mit den Originaldaten (--show-originals)</translation></message>
   <message><source>missing</source>
     <translation>fehlt</translation></message>
   <message><source>never</source>
@@ -1591,6 +1823,8 @@
     <translation>wird gesichert, %1</translation></message>
   <message><source>subject %1</source>
     <translation>Subject %1</translation></message>
+  <message><source>succeeded</source>
+    <translation>erfolgreich</translation></message>
   <message><source>the batch at offset %1</source>
     <translation>der Batch bei Offset %1</translation></message>
   <message><source>the cluster lists no partitions for it</source>
@@ -1611,8 +1845,8 @@
     <translation>die Passphrase ist falsch</translation></message>
   <message><source>the position of a restore cannot be read from %1</source>
     <translation>der Stand einer Wiederherstellung lässt sich nicht aus %1 lesen</translation></message>
-  <message><source>the topics have the messages of this point, or got them from an earlier restore. To restore them again, use --rename.</source>
-    <translation>die Topics haben die Nachrichten dieses Sicherungspunkts oder haben sie bei einer früheren Wiederherstellung erhalten. Um sie erneut wiederherzustellen, verwenden Sie --rename.</translation></message>
+  <message><source>the topics have the messages of this point, or got them from an earlier restore. To restore them again, choose another name (--rename).</source>
+    <translation>die Topics enthalten die Nachrichten dieses Sicherungspunkts oder haben sie aus einer früheren Wiederherstellung. Um sie erneut wiederherzustellen, wählen Sie einen anderen Namen (--rename).</translation></message>
   <message><source>there is no backup here: %1 is missing</source>
     <translation>hier gibt es keine Sicherung: %1 fehlt</translation></message>
   <message><source>there is no such copy; 'samsa backup copies' lists them</source>
@@ -1627,10 +1861,6 @@
     <translation>bis zu %1</translation></message>
   <message><source>up to %1 more</source>
     <translation>bis zu %1 mehr</translation></message>
-  <message><source>whole</source>
-    <translation>intakt</translation></message>
-  <message><source>whole; the newest point is not verified</source>
-    <translation>intakt, neuester Punkt ungeprüft</translation></message>
   <message><source>write FROM=TO, such as orders=orders-restored</source>
     <translation>geben Sie FROM=TO an, etwa orders=orders-restored</translation></message>
 </context>
@@ -1692,9 +1922,40 @@
     <translation>die auf diesem Computer erstellt wurden</translation></message>
 </context>
 <context>
+  <name>CardText</name>
+  <message><source>%1, partition %2: offset %3</source>
+    <translation>%1, Partition %2: Offset %3</translation></message>
+  <message><source>%1, partition %2: offsets %3 to %4</source>
+    <translation>%1, Partition %2: Offsets %3 bis %4</translation></message>
+  <message numerus="yes"><source>%Ln message(s) arrived in %1.</source>
+    <translation><numerusform>%Ln Nachricht ist in %1 angekommen.</numerusform><numerusform>%Ln Nachrichten sind in %1 angekommen.</numerusform></translation></message>
+  <message><source>A group counts as having read a message once it has committed an offset past it. That does not show whether it failed on it again.</source>
+    <translation>Eine Nachricht gilt als gelesen, sobald die Gruppe einen Offset dahinter committet hat. Ob sie erneut daran gescheitert ist, zeigt das nicht.</translation></message>
+  <message><source>No group reads %1.</source>
+    <translation>Keine Gruppe liest %1.</translation></message>
+  <message><source>Nothing can be sent like this.</source>
+    <translation>So lässt sich nichts senden.</translation></message>
+  <message><source>Samsa did not note their offsets, so it cannot say who has read them. The topic's Consumers tab shows how far each group is.</source>
+    <translation>Samsa hat ihre Offsets nicht festgehalten und kann daher nicht sagen, wer sie gelesen hat. Der Tab „Consumer“ des Topics zeigt, wie weit jede Gruppe ist.</translation></message>
+  <message><source>Samsa does not know yet which groups have read this topic.</source>
+    <translation>Samsa weiß noch nicht, welche Gruppen dieses Topic gelesen haben.</translation></message>
+  <message><source>Some groups may be missing, because %1.</source>
+    <translation>Einige Gruppen können fehlen. Grund: %1.</translation></message>
+  <message><source>The cluster does not list this group.</source>
+    <translation>Der Cluster listet diese Gruppe nicht auf.</translation></message>
+  <message><source>The message arrived in %1, partition %2, at offset %3.</source>
+    <translation>Die Nachricht ist in %1, Partition %2, bei Offset %3 angekommen.</translation></message>
+  <message><source>Who has read it</source>
+    <translation>Wer sie gelesen hat</translation></message>
+  <message><source>Who has read them</source>
+    <translation>Wer sie gelesen hat</translation></message>
+</context>
+<context>
   <name>Changes</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> und %n weitere</numerusform><numerusform> und %n weitere</numerusform></translation></message>
+  <message><source>%1 (on the command line, name it with --registry)</source>
+    <translation>%1 (auf der Kommandozeile mit --registry angeben)</translation></message>
   <message><source>%1 This applies to each of %2.</source>
     <translation>%1 Das gilt jeweils für: %2.</translation></message>
   <message><source>%1 has changed</source>
@@ -1721,8 +1982,10 @@
     <translation>%1: %2</translation></message>
   <message><source>%1: accepted, but the cluster does not show it yet</source>
     <translation>%1: angenommen, aber der Cluster zeigt es noch nicht</translation></message>
-  <message><source>%1; on the command line, name it with --registry</source>
-    <translation>%1; geben Sie sie auf der Kommandozeile mit --registry an</translation></message>
+  <message numerus="yes"><source>%n change(s) will be applied, and data will be lost.</source>
+    <translation><numerusform>%n Änderung wird angewendet, und Daten gehen verloren.</numerusform><numerusform>%n Änderungen werden angewendet, und Daten gehen verloren.</numerusform></translation></message>
+  <message numerus="yes"><source>%n change(s) will be applied.</source>
+    <translation><numerusform>%n Änderung wird angewendet.</numerusform><numerusform>%n Änderungen werden angewendet.</numerusform></translation></message>
   <message numerus="yes"><source>%n more</source>
     <translation><numerusform>%n weitere</numerusform><numerusform>%n weitere</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s)</source>
@@ -1931,6 +2194,8 @@
 </context>
 <context>
   <name>ClientSettings</name>
+  <message><source>Add the settings with which this user logs in. Samsa does not know them.</source>
+    <translation>Ergänzen Sie die Einstellungen, mit denen sich dieser Benutzer anmeldet. Samsa kennt sie nicht.</translation></message>
   <message><source>Client library</source>
     <translation>Client-Bibliothek</translation></message>
   <message><source>Client settings</source>
@@ -1943,10 +2208,14 @@
     <translation>Kopieren</translation></message>
   <message><source>Java</source>
     <translation>Java</translation></message>
+  <message><source>No listener of this cluster accepts SCRAM logins, so these settings cannot work yet.</source>
+    <translation>Kein Listener dieses Clusters nimmt SCRAM-Anmeldungen an, daher funktionieren diese Einstellungen noch nicht.</translation></message>
   <message><source>Samsa does not store the user's password. Put it in place of %1.</source>
     <translation>Samsa speichert das Passwort des Benutzers nicht. Setzen Sie es anstelle von %1 ein.</translation></message>
-  <message><source>This connection does not use SASL. Replace the servers with those of a SASL listener.</source>
-    <translation>Diese Verbindung verwendet kein SASL. Ersetzen Sie die Server durch die eines SASL-Listeners.</translation></message>
+  <message><source>These are the servers of Samsa's own connection. If they do not accept SCRAM logins, replace them with those of a listener that does.</source>
+    <translation>Dies sind die Server von Samsas eigener Verbindung. Nehmen sie keine SCRAM-Anmeldungen an, ersetzen Sie sie durch die eines Listeners, der das tut.</translation></message>
+  <message><source>They contain the new password. Copy them now: Samsa does not store it or show it again.</source>
+    <translation>Sie enthalten das neue Passwort. Kopieren Sie sie jetzt: Samsa speichert es nicht und zeigt es nicht noch einmal.</translation></message>
   <message><source>librdkafka, kcat</source>
     <translation>librdkafka, kcat</translation></message>
   <message><source>the client settings</source>
@@ -2006,6 +2275,8 @@
     <translation>Remote</translation></message>
   <message><source>Remote, %1</source>
     <translation>Remote, %1</translation></message>
+  <message><source>being rewound</source>
+    <translation>wird zurückgespult</translation></message>
   <message><source>connected</source>
     <translation>verbunden</translation></message>
   <message><source>connecting</source>
@@ -2014,6 +2285,8 @@
     <translation>nicht verbunden</translation></message>
   <message><source>not responding</source>
     <translation>antwortet nicht</translation></message>
+  <message><source>paused for a snapshot</source>
+    <translation>für Snapshot angehalten</translation></message>
   <message><source>production</source>
     <translation>Produktion</translation></message>
   <message><source>stopped</source>
@@ -2056,58 +2329,98 @@
 </context>
 <context>
   <name>Compaction</name>
-  <message><source>%1 active, never cleaned</source>
-    <translation>%1 aktiv, nie bereinigt</translation></message>
-  <message><source>%1 clean</source>
-    <translation>%1 bereinigt</translation></message>
-  <message><source>%1 dirty, kept</source>
-    <translation>%1 unbereinigt, bleibt</translation></message>
-  <message><source>%1 to drop</source>
-    <translation>%1 entfällt</translation></message>
-  <message><source>%1 too new</source>
-    <translation>%1 zu neu</translation></message>
-  <message><source>At the write rate since the last compaction, it will take more than a year.</source>
-    <translation>Bei der Schreibrate seit der letzten Compaction dauert es mehr als ein Jahr.</translation></message>
-  <message><source>By then a message in a closed segment will be older than max.compaction.lag.ms.</source>
-    <translation>Bis dahin ist eine Nachricht in einem geschlossenen Segment älter als max.compaction.lag.ms.</translation></message>
-  <message><source>By then enough closed segments will be dirty, at the write rate since the last compaction.</source>
-    <translation>Bis dahin sind bei der Schreibrate seit der letzten Compaction genug geschlossene Segmente unbereinigt.</translation></message>
-  <message><source>By then its oldest segment will be older than retention.ms.</source>
-    <translation>Bis dahin ist das älteste Segment älter als retention.ms.</translation></message>
+  <message><source>%1 become %2</source>
+    <translation>Aus %1 werden %2</translation></message>
+  <message><source>%1 become about %2</source>
+    <translation>Aus %1 werden etwa %2</translation></message>
+  <message><source>%1, even the latest of a key.</source>
+    <translation>%1, auch die neueste eines Keys.</translation></message>
+  <message><source>A compacted topic refuses messages without a key.</source>
+    <translation>Ein Topic mit Compaction lehnt Nachrichten ohne Key ab.</translation></message>
+  <message><source>A key that ends with a tombstone disappears later.</source>
+    <translation>Ein Key, der mit einem Tombstone endet, verschwindet später.</translation></message>
+  <message><source>A sample of %1 becomes about %2</source>
+    <translation>Aus einer Stichprobe (%1) werden etwa %2</translation></message>
+  <message><source>Compaction and retention are counted separately, so a message may be in both figures.</source>
+    <translation>Compaction und Retention werden getrennt gezählt, daher kann eine Nachricht in beiden Zahlen stecken.</translation></message>
   <message><source>Compaction can finish as soon as new messages make the active segments roll and enough of the log is dirty.</source>
     <translation>Die Compaction kann abgeschlossen werden, sobald neue Nachrichten die aktiven Segmente wechseln lassen und genug vom Log unbereinigt ist.</translation></message>
   <message><source>Compaction finishes %1 at the earliest, once the active segments have rolled. Segments roll only while messages arrive.</source>
     <translation>Die Compaction endet frühestens, wenn die aktiven Segmente gewechselt haben (%1). Segmente wechseln nur, solange Nachrichten eintreffen.</translation></message>
+  <message><source>Compaction has nothing to remove</source>
+    <translation>Die Compaction hat nichts zu entfernen</translation></message>
+  <message><source>Compaction is off, so old values stay, too.</source>
+    <translation>Die Compaction ist aus, daher bleiben auch alte Werte.</translation></message>
+  <message><source>Compaction is off. Add --set cleanup.policy=compact to see what it would remove.</source>
+    <translation>Die Compaction ist aus. Ergänzen Sie --set cleanup.policy=compact, um zu sehen, was sie entfernen würde.</translation></message>
+  <message><source>Compaction removes %1 for good.</source>
+    <translation>Die Compaction entfernt %1 endgültig.</translation></message>
+  <message><source>Compaction removes about %1 for good.</source>
+    <translation>Die Compaction entfernt etwa %1 endgültig.</translation></message>
+  <message><source>Compaction removes all but the latest message of each key for good. The rest of the topic may lose a larger share.</source>
+    <translation>Die Compaction entfernt endgültig alle Nachrichten außer der neuesten jedes Keys. Der Rest des Topics kann einen größeren Anteil verlieren.</translation></message>
+  <message><source>Compaction will be off, so old values stay, too.</source>
+    <translation>Die Compaction ist danach aus, daher bleiben auch alte Werte.</translation></message>
+  <message><source>Each key has only one message so far.</source>
+    <translation>Jeder Key hat bisher nur eine Nachricht.</translation></message>
   <message><source>Estimate what compaction removes from a topic, and when</source>
     <translation>Schätzen, was die Compaction aus einem Topic entfernt und wann</translation></message>
   <message><source>Estimate with this setting, given as NAME=VALUE, without applying it.</source>
     <translation>Mit dieser Einstellung (NAME=VALUE) schätzen, ohne sie anzuwenden.</translation></message>
-  <message><source>It is due now: the log cleaner will process it in one of its next runs.</source>
-    <translation>Es ist jetzt fällig: Der Log-Cleaner bearbeitet es in einem seiner nächsten Durchläufe.</translation></message>
+  <message><source>Every message has a key. A compacted topic refuses messages without one.</source>
+    <translation>Jede Nachricht hat einen Key. Ein Topic mit Compaction lehnt Nachrichten ohne Key ab.</translation></message>
+  <message><source>Every message is kept</source>
+    <translation>Jede Nachricht bleibt erhalten</translation></message>
+  <message><source>How many messages retention deletes now is not known from this sample.</source>
+    <translation>Wie viele Nachrichten die Retention jetzt löscht, lässt sich aus dieser Stichprobe nicht sagen.</translation></message>
   <message><source>It reads the whole topic once, and changes nothing.</source>
     <translation>Das ganze Topic wird einmal gelesen; geändert wird nichts.</translation></message>
+  <message><source>Kafka does not report its segments, so the time is an estimate.</source>
+    <translation>Kafka meldet seine Segmente nicht, daher ist die Zeit geschätzt.</translation></message>
   <message><source>Kafka does not report segment boundaries or how far the cleaner got, so both are estimated. Times assume the current write rate.</source>
     <translation>Kafka meldet weder Segmentgrenzen noch den Fortschritt des Cleaners, daher ist beides geschätzt. Die Zeiten setzen die aktuelle Schreibrate voraus.</translation></message>
+  <message><source>Messages are deleted after %1</source>
+    <translation>Nachrichten werden nach %1 gelöscht</translation></message>
+  <message><source>Messages are deleted after %1, or when a partition exceeds %2</source>
+    <translation>Nachrichten werden nach %1 gelöscht, oder wenn eine Partition %2 überschreitet</translation></message>
+  <message><source>Messages are deleted when a partition exceeds %1</source>
+    <translation>Nachrichten werden gelöscht, wenn eine Partition %1 überschreitet</translation></message>
   <message><source>Messages in the active segments are removed only after a new message makes those segments roll.</source>
     <translation>Nachrichten in den aktiven Segmenten werden erst entfernt, nachdem eine neue Nachricht diese Segmente wechseln lässt.</translation></message>
-  <message><source>Nothing now; this much of the current data at the next cleanup.</source>
-    <translation>Jetzt nichts; bei der nächsten Bereinigung so viel von den aktuellen Daten.</translation></message>
+  <message><source>Messages of aborted transactions were counted like the others.</source>
+    <translation>Nachrichten abgebrochener Transaktionen wurden wie die anderen gezählt.</translation></message>
+  <message><source>No key with several messages was found.</source>
+    <translation>Es wurde kein Key mit mehreren Nachrichten gefunden.</translation></message>
+  <message><source>Not all of the topic was read: %1.</source>
+    <translation>Das Topic wurde nicht ganz gelesen: %1.</translation></message>
   <message><source>Nothing was changed: samsa topic set applies settings.</source>
     <translation>Es wurde nichts geändert: samsa topic set wendet Einstellungen an.</translation></message>
-  <message><source>The active segment rolls only on a write after segment.ms or beyond segment.bytes. Nothing is being written.</source>
-    <translation>Das aktive Segment wechselt nur bei einem Schreibvorgang nach segment.ms oder über segment.bytes hinaus. Es wird nichts geschrieben.</translation></message>
-  <message><source>The log cleaner compacts the topic in its next rounds.</source>
-    <translation>Der Log-Cleaner führt die Compaction des Topics in seinen nächsten Durchläufen aus.</translation></message>
+  <message><source>Retention deletes about %1 for good at the brokers' next check.</source>
+    <translation>Die Retention löscht bei der nächsten Prüfung der Broker etwa %1 endgültig.</translation></message>
+  <message><source>Retention deletes nothing now, and the oldest messages %1.</source>
+    <translation>Die Retention löscht jetzt nichts. Die ältesten Nachrichten löscht sie %1.</translation></message>
+  <message><source>Retention deletes nothing now.</source>
+    <translation>Die Retention löscht jetzt nichts.</translation></message>
+  <message><source>Samsa found %1 without a key. Compaction removes such messages, and a compacted topic refuses new ones.</source>
+    <translation>Samsa hat %1 ohne Key gefunden. Die Compaction entfernt solche Nachrichten, und ein Topic mit Compaction lehnt neue ab.</translation></message>
+  <message><source>Set max.compaction.lag.ms to limit that wait.</source>
+    <translation>Setzen Sie max.compaction.lag.ms, um diese Wartezeit zu begrenzen.</translation></message>
+  <message><source>The latest message of each key stays</source>
+    <translation>Die neueste Nachricht jedes Keys bleibt</translation></message>
   <message><source>The log cleaner removes about %1 in its next rounds.</source>
     <translation>Der Log-Cleaner entfernt in seinen nächsten Durchläufen etwa %1.</translation></message>
-  <message><source>The topic is not compacted. Add --set cleanup.policy=compact to see what that would remove.</source>
-    <translation>Das Topic hat keine Compaction. Ergänzen Sie --set cleanup.policy=compact, um zu sehen, was sie entfernen würde.</translation></message>
+  <message><source>The log cleaner starts on this in its next round, usually within a minute.</source>
+    <translation>Der Log-Cleaner beginnt damit in seinem nächsten Durchlauf, meist binnen einer Minute.</translation></message>
+  <message><source>The topic has no messages.</source>
+    <translation>Das Topic hat keine Nachrichten.</translation></message>
+  <message><source>The topic has so many keys that only a sample of them was counted.</source>
+    <translation>Das Topic hat so viele Keys, dass nur eine Stichprobe davon gezählt wurde.</translation></message>
   <message><source>The topic.</source>
     <translation>Das Topic.</translation></message>
   <message><source>There are too many keys to hold in memory, so their number is estimated from a sample.</source>
     <translation>Es sind zu viele Keys für den Arbeitsspeicher, daher wird ihre Anzahl aus einer Stichprobe geschätzt.</translation></message>
-  <message><source>These settings remove nothing.</source>
-    <translation>Diese Einstellungen entfernen nichts.</translation></message>
+  <message><source>Turning it on would remove %1.</source>
+    <translation>Eingeschaltet würde sie %1 entfernen.</translation></message>
   <message><source>about %1 of %2 (%3)</source>
     <translation>etwa %1 von %2 (%3)</translation></message>
   <message><source>after a write</source>
@@ -2116,8 +2429,6 @@
     <translation>%1 analysieren</translation></message>
   <message><source>at least %1 of the first %2 (%3)</source>
     <translation>mindestens %1 der ersten %2 (%3)</translation></message>
-  <message><source>clean part estimated</source>
-    <translation>bereinigter Teil geschätzt</translation></message>
   <message><source>in %1</source>
     <translation>noch %1</translation></message>
   <message><source>never</source>
@@ -2134,10 +2445,6 @@
     <translation>Partition %1 hat keinen Leader</translation></message>
   <message><source>read %1</source>
     <translation>%1 lesen</translation></message>
-  <message><source>read from its files</source>
-    <translation>aus den Dateien gelesen</translation></message>
-  <message><source>segments estimated</source>
-    <translation>Segmente geschätzt</translation></message>
 </context>
 <context>
   <name>CompareDialog</name>
@@ -2564,8 +2871,8 @@
     <translation>Zeile %1 des Keys: %2</translation></message>
   <message><source>line %1 of the value: %2</source>
     <translation>Zeile %1 des Werts: %2</translation></message>
-  <message><source>message %1 does not fit the schema; to see why, plan the same with --skip %2</source>
-    <translation>Nachricht %1 passt nicht zum Schema; den Grund sehen Sie, wenn Sie dasselbe mit --skip %2 planen</translation></message>
+  <message><source>message %1 does not fit the schema (to see why, plan the same with --skip %2)</source>
+    <translation>Nachricht %1 passt nicht zum Schema (den Grund zeigt derselbe Plan mit --skip %2)</translation></message>
   <message><source>message %1: %2</source>
     <translation>Nachricht %1: %2</translation></message>
   <message><source>messages</source>
@@ -2654,6 +2961,8 @@
     <translation>%1 hat diese Einstellungen bereits</translation></message>
   <message><source>%1 already logs at %2</source>
     <translation>%1 protokolliert bereits mit %2</translation></message>
+  <message><source>%1 and all its tasks will restart.</source>
+    <translation>%1 und alle seine Tasks werden neu gestartet.</translation></message>
   <message><source>%1 did not stop in time, so its offsets were not changed.</source>
     <translation>%1 hat nicht rechtzeitig gestoppt, daher wurden die Offsets nicht geändert.</translation></message>
   <message><source>%1 does not answer like Kafka Connect 2.3 or later. Check the address, including its path.</source>
@@ -2702,6 +3011,22 @@
     <translation>%1 hat %2 übersprungen</translation></message>
   <message><source>%1 so far</source>
     <translation>bisher %1</translation></message>
+  <message><source>%1 will be paused.</source>
+    <translation>%1 wird angehalten.</translation></message>
+  <message><source>%1 will be resumed.</source>
+    <translation>%1 wird fortgesetzt.</translation></message>
+  <message><source>%1 will continue from the new offsets.</source>
+    <translation>%1 macht bei den neuen Offsets weiter.</translation></message>
+  <message><source>%1 will forget its offsets, and start over.</source>
+    <translation>%1 vergisst seine Offsets und beginnt von vorn.</translation></message>
+  <message><source>%1 will log at the level %2.</source>
+    <translation>%1 protokolliert danach auf der Stufe %2.</translation></message>
+  <message><source>%1 will skip %2, and continue after it.</source>
+    <translation>%1 überspringt %2 und macht dahinter weiter.</translation></message>
+  <message><source>%1 will skip %2, and the uncommitted messages before it.</source>
+    <translation>%1 überspringt %2 und die nicht committeten Nachrichten davor.</translation></message>
+  <message><source>%1 will stop, and move no data until it is resumed.</source>
+    <translation>%1 wird gestoppt und überträgt bis zum Fortsetzen keine Daten.</translation></message>
   <message numerus="yes"><source>%1, %2 of %n task(s) running</source>
     <translation><numerusform>%1, %2 von %n Task läuft</numerusform><numerusform>%1, %2 von %n Tasks laufen</numerusform></translation></message>
   <message><source>%1-%2 has no message at offset %3 that the sink has yet to read.</source>
@@ -2710,12 +3035,22 @@
     <translation>%2 %1 ist möglicherweise noch gestoppt. Setzen Sie ihn fort.</translation></message>
   <message numerus="yes"><source>%Ln earlier message(s), from offset %1 on, would be skipped too.</source>
     <translation><numerusform>%Ln frühere Nachricht ab Offset %1 würde ebenfalls übersprungen.</numerusform><numerusform>%Ln frühere Nachrichten ab Offset %1 würden ebenfalls übersprungen.</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be deleted.</source>
+    <translation><numerusform>%n Connector wird gelöscht.</numerusform><numerusform>%n Connectors werden gelöscht.</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be paused.</source>
+    <translation><numerusform>%n Connector wird angehalten.</numerusform><numerusform>%n Connectors werden angehalten.</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be resumed.</source>
+    <translation><numerusform>%n Connector wird fortgesetzt.</numerusform><numerusform>%n Connectors werden fortgesetzt.</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will stop, and move no data until resumed.</source>
+    <translation><numerusform>%n Connector wird gestoppt und überträgt bis zum Fortsetzen keine Daten.</numerusform><numerusform>%n Connectors werden gestoppt und übertragen bis zum Fortsetzen keine Daten.</numerusform></translation></message>
   <message numerus="yes"><source>%n more error(s)</source>
     <translation><numerusform>%n weiterer Fehler</numerusform><numerusform>%n weitere Fehler</numerusform></translation></message>
   <message numerus="yes"><source>%n more partition(s) change as well.</source>
     <translation><numerusform>%n weitere Partition ändert sich ebenfalls.</numerusform><numerusform>%n weitere Partitionen ändern sich ebenfalls.</numerusform></translation></message>
   <message numerus="yes"><source>%n more partition(s) have such a message.</source>
     <translation><numerusform>%n weitere Partition hat eine solche Nachricht.</numerusform><numerusform>%n weitere Partitionen haben eine solche Nachricht.</numerusform></translation></message>
+  <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
+    <translation><numerusform>%n Einstellung von %1 wird geändert.</numerusform><numerusform>%n Einstellungen von %1 werden geändert.</numerusform></translation></message>
   <message><source>A Java package or class, or root.</source>
     <translation>Ein Java-Paket, eine Klasse oder root.</translation></message>
   <message><source>A connector named %1 exists already. Edit it, or choose another name.</source>
@@ -2966,6 +3301,8 @@
     <translation>Nur der antwortende Worker verwendet dieses Level, bis zu seinem Neustart.</translation></message>
   <message><source>Only workers of Kafka 3.5 or later show a connector's offsets.</source>
     <translation>Nur Worker ab Kafka 3.5 zeigen die Offsets eines Connectors.</translation></message>
+  <message><source>Open connector</source>
+    <translation>Connector öffnen</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
   <message><source>Pause</source>
@@ -3116,8 +3453,12 @@
     <translation>Task</translation></message>
   <message><source>Task %1 has failed. A source has no message in Kafka to examine.</source>
     <translation>Task %1 ist fehlgeschlagen. Eine Source hat keine Nachricht in Kafka, die sich untersuchen ließe.</translation></message>
+  <message><source>Task %2 of %1 will restart.</source>
+    <translation>Task %2 von %1 wird neu gestartet.</translation></message>
   <message><source>Tasks</source>
     <translation>Tasks</translation></message>
+  <message numerus="yes"><source>Tasks of %n connector(s) will restart.</source>
+    <translation><numerusform>Tasks von %n Connector werden neu gestartet.</numerusform><numerusform>Tasks von %n Connectors werden neu gestartet.</numerusform></translation></message>
   <message><source>The Connect cluster %1 has no connector named %2.</source>
     <translation>Der Connect-Cluster %1 hat keinen Connector namens %2.</translation></message>
   <message><source>The Connect cluster %1 has no plugin named %2.</source>
@@ -3130,6 +3471,10 @@
     <translation>Das JSON ist in Zeile %1 ungültig: %2.</translation></message>
   <message><source>The address of Kafka Connect must start with https:// or http://</source>
     <translation>Die Adresse von Kafka Connect muss mit https:// oder http:// beginnen</translation></message>
+  <message><source>The connector %1 will be created.</source>
+    <translation>Der Connector %1 wird erstellt.</translation></message>
+  <message><source>The connector %1 will be deleted.</source>
+    <translation>Der Connector %1 wird gelöscht.</translation></message>
   <message><source>The connector and its tasks restart with the new settings.</source>
     <translation>Der Connector und seine Tasks starten mit den neuen Einstellungen neu.</translation></message>
   <message><source>The connector continues from its offsets.</source>
@@ -3160,6 +3505,8 @@
     <translation>Der Connector überträgt keine Daten mehr. Seine Topics bleiben erhalten.</translation></message>
   <message><source>The exit code is 3 if one does not answer, or works for another Kafka cluster.</source>
     <translation>Der Exit-Code ist 3, wenn einer nicht antwortet oder für einen anderen Kafka-Cluster arbeitet.</translation></message>
+  <message><source>The failed tasks of %1 will restart.</source>
+    <translation>Die fehlgeschlagenen Tasks von %1 werden neu gestartet.</translation></message>
   <message><source>The file contains no settings.</source>
     <translation>Die Datei enthält keine Einstellungen.</translation></message>
   <message><source>The level must be one of %1.</source>
@@ -3264,20 +3611,20 @@
     <translation>Dies ändert den Connect-Cluster %1.</translation></message>
   <message><source>This connection has no Connect cluster %1. It has: %2</source>
     <translation>Diese Verbindung hat keinen Connect-Cluster %1. Sie hat: %2</translation></message>
-  <message><source>This connection has no Connect cluster. Add one to the connection, or give its address with --connect URL.</source>
-    <translation>Diese Verbindung hat keinen Connect-Cluster. Fügen Sie der Verbindung einen hinzu, oder geben Sie seine Adresse mit --connect URL an.</translation></message>
-  <message><source>This connection has several Connect clusters. Choose one with --connect: %1</source>
-    <translation>Diese Verbindung hat mehrere Connect-Cluster. Wählen Sie einen mit --connect: %1</translation></message>
+  <message><source>This connection has no Connect cluster. Add one to the connection (or give its address with --connect URL).</source>
+    <translation>Diese Verbindung hat keinen Connect-Cluster. Fügen Sie der Verbindung einen hinzu (oder geben Sie seine Adresse mit --connect URL an).</translation></message>
+  <message><source>This connection has several Connect clusters. Choose one (--connect): %1</source>
+    <translation>Diese Verbindung hat mehrere Connect-Cluster. Wählen Sie einen (--connect): %1</translation></message>
   <message><source>This may be a good message. %1</source>
     <translation>Dies ist möglicherweise eine fehlerfreie Nachricht. %1</translation></message>
   <message><source>This message is probably the cause, but the trace does not name it. %1</source>
     <translation>Diese Nachricht ist wahrscheinlich die Ursache, aber der Stacktrace nennt sie nicht. %1</translation></message>
-  <message><source>To have them delivered first, set consumer.override.max.poll.records=1 and skip when the sink has failed again. To skip them as well, add --with-earlier.</source>
-    <translation>Damit sie zuerst zugestellt werden, setzen Sie consumer.override.max.poll.records=1 und überspringen Sie, wenn die Sink erneut fehlgeschlagen ist. Um auch sie zu überspringen, fügen Sie --with-earlier hinzu.</translation></message>
+  <message><source>To have them delivered first, set consumer.override.max.poll.records=1 and skip when the sink has failed again. You can also skip them (--with-earlier).</source>
+    <translation>Damit sie zuerst zugestellt werden, setzen Sie consumer.override.max.poll.records=1 und überspringen Sie erst, wenn die Sink erneut fehlgeschlagen ist. Sie können sie auch überspringen (--with-earlier).</translation></message>
   <message><source>To set such messages aside in future, set errors.tolerance=all and errors.deadletterqueue.topic.name.</source>
     <translation>Um solche Nachrichten künftig auszusondern, setzen Sie errors.tolerance=all und errors.deadletterqueue.topic.name.</translation></message>
-  <message><source>To skip a message anyway, name it with --topic, --partition and --offset.</source>
-    <translation>Um trotzdem eine Nachricht zu überspringen, nennen Sie sie mit --topic, --partition und --offset.</translation></message>
+  <message><source>To skip a message anyway, name its topic, partition and offset (--topic, --partition and --offset).</source>
+    <translation>Um trotzdem eine Nachricht zu überspringen, nennen Sie ihr Topic, ihre Partition und ihren Offset (--topic, --partition und --offset).</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Topics</source>
@@ -3834,6 +4181,8 @@
     <translation>Läuft</translation></message>
   <message><source>Samsa still asks the context %1 what Strimzi manages (kubernetes.context).</source>
     <translation>Samsa fragt weiterhin den Kontext %1, was Strimzi verwaltet (kubernetes.context).</translation></message>
+  <message><source>Samsa will use these addresses for the services of %1.</source>
+    <translation>Samsa verwendet danach diese Adressen für die Dienste von %1.</translation></message>
   <message><source>Samsa's librdkafka was built without %1</source>
     <translation>Samsas librdkafka wurde ohne %1 gebaut</translation></message>
   <message><source>Save a connection</source>
@@ -3902,6 +4251,14 @@
     <translation>Der Cluster bleibt gesperrt, aber diese Verbindung macht ihn nicht mehr zur Produktion.</translation></message>
   <message><source>The cluster's ID could not be saved: %1</source>
     <translation>Die ID des Clusters konnte nicht gespeichert werden: %1</translation></message>
+  <message><source>The connection %1 will be marked as %2.</source>
+    <translation>Die Verbindung %1 wird als %2 markiert.</translation></message>
+  <message><source>The connection %1 will be removed from this computer.</source>
+    <translation>Die Verbindung %1 wird von diesem Computer entfernt.</translation></message>
+  <message><source>The connection %1 will be saved on this computer.</source>
+    <translation>Die Verbindung %1 wird auf diesem Computer gespeichert.</translation></message>
+  <message><source>The connection %1 will use the new settings.</source>
+    <translation>Die Verbindung %1 verwendet danach die neuen Einstellungen.</translation></message>
   <message><source>The connection then locks what the new settings lead to, and no longer what the old ones led to.</source>
     <translation>Die Verbindung sperrt dann das Ziel der neuen Einstellungen und nicht mehr das der alten.</translation></message>
   <message><source>The login that is saved for %1 will be sent to the new address.</source>
@@ -4100,8 +4457,6 @@
 </context>
 <context>
   <name>ConnectorsPage</name>
-  <message numerus="yes"><source>%n connector(s) failed</source>
-    <translation><numerusform>%n Connector fehlgeschlagen</numerusform><numerusform>%n Connectors fehlgeschlagen</numerusform></translation></message>
   <message><source>Connect</source>
     <translation>Connect</translation></message>
   <message><source>Connector</source>
@@ -4351,6 +4706,8 @@
     <translation>%1, über %2</translation></message>
   <message><source>%1; or create a key with --login %2</source>
     <translation>%1; oder erstellen Sie einen Schlüssel mit --login %2</translation></message>
+  <message numerus="yes"><source>%n API key(s) will be created in Confluent Cloud, and saved with the connection %1.</source>
+    <translation><numerusform>%n API-Key wird in Confluent Cloud erstellt und mit der Verbindung %1 gespeichert.</numerusform><numerusform>%n API-Keys werden in Confluent Cloud erstellt und mit der Verbindung %1 gespeichert.</numerusform></translation></message>
   <message><source>A client certificate for MSK, in PEM.</source>
     <translation>Ein Client-Zertifikat für MSK, als PEM.</translation></message>
   <message><source>API address</source>
@@ -4567,6 +4924,8 @@
     <translation>Der neue API-Schlüssel %1 ist ungenutzt; löschen Sie ihn in Confluent Cloud.</translation></message>
   <message><source>The new API key %1 was deleted again.</source>
     <translation>Der neue API-Schlüssel %1 wurde wieder gelöscht.</translation></message>
+  <message><source>The new login will replace the old one of %1.</source>
+    <translation>Die neue Anmeldung ersetzt die bisherige von %1.</translation></message>
   <message><source>The old login is not kept. Sign in with it again to restore it.</source>
     <translation>Die alte Anmeldung wird nicht aufbewahrt. Melden Sie sich erneut damit an, um sie wiederherzustellen.</translation></message>
   <message><source>The projects that could be read have no Kafka cluster.</source>
@@ -6246,9 +6605,9 @@
     <translation>Die Compaction entfernt endgültig alle Nachrichten außer der neuesten jedes Keys. Ihre Anzahl ist unbekannt.</translation></message>
   <message><source>Compaction will remove %1 with either settings, and no sooner with the new ones.</source>
     <translation>Die Compaction entfernt %1 mit beiden Einstellungen, und mit den neuen nicht früher.</translation></message>
-  <message><source>The estimate covers only a part of the topic (%1). The Compaction page and samsa topic compaction read all of it.</source>
-    <translation>Die Schätzung deckt nur einen Teil des Topics ab (%1). Die Seite Compaction und samsa topic compaction lesen es ganz.</translation></message>
-  <message><source>The topic holds %1 without a key. A compacted topic rejects such messages, and the cleaner removes existing ones.</source>
+  <message><source>The estimate covers only a part of the topic (%1). The topic's Settings page and samsa topic compaction can read all of it.</source>
+    <translation>Die Schätzung umfasst nur einen Teil des Topics (%1). Die Seite „Einstellungen“ des Topics und samsa topic compaction können es ganz lesen.</translation></message>
+  <message><source>The topic holds %1 without a key. A compacted topic refuses such messages, and the cleaner removes existing ones.</source>
     <translation>Das Topic enthält %1 ohne Key. Ein Topic mit Compaction lehnt solche Nachrichten ab, und der Cleaner entfernt vorhandene.</translation></message>
 </context>
 <context>
@@ -6495,6 +6854,19 @@
   <name>FieldTally</name>
   <message><source>rare and long values are not counted</source>
     <translation>seltene und lange Werte werden nicht gezählt</translation></message>
+</context>
+<context>
+  <name>FindAnything</name>
+  <message><source>%1 · production</source>
+    <translation>%1 · Produktion</translation></message>
+  <message><source>Group</source>
+    <translation>Gruppe</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+  <message><source>Trace</source>
+    <translation>Verfolgung</translation></message>
+  <message><source>Trace the ID %1 through all topics</source>
+    <translation>Die ID %1 durch alle Topics verfolgen</translation></message>
 </context>
 <context>
   <name>Flow</name>
@@ -6975,6 +7347,8 @@
     <translation>%1 übersprungen</translation></message>
   <message><source>%1 still exists</source>
     <translation>%1 existiert noch</translation></message>
+  <message><source>%1 will continue from the new offsets.</source>
+    <translation>%1 macht bei den neuen Offsets weiter.</translation></message>
   <message><source>%1, about %2 to go</source>
     <translation>%1, noch etwa %2</translation></message>
   <message><source>%1, since %2</source>
@@ -6983,6 +7357,8 @@
     <translation>%1, gleichbleibend</translation></message>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
+  <message numerus="yes"><source>%n group(s) will be deleted, and lose their positions.</source>
+    <translation><numerusform>%n Gruppe wird gelöscht und verliert ihre Positionen.</numerusform><numerusform>%n Gruppen werden gelöscht und verlieren ihre Positionen.</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) as planned</source>
     <translation><numerusform>%n Partition wie geplant</numerusform><numerusform>%n Partitionen wie geplant</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
@@ -7097,6 +7473,8 @@
     <translation>Ihre Consumer haben gerade gestoppt.</translation></message>
   <message><source>Its members have no partitions.</source>
     <translation>Ihre Mitglieder haben keine Partitionen.</translation></message>
+  <message><source>Its members may pause while the group rebalances.</source>
+    <translation>Ihre Mitglieder können während des Rebalancings pausieren.</translation></message>
   <message><source>Its offsets expired, or its topics were deleted.</source>
     <translation>Ihre Offsets sind abgelaufen, oder ihre Topics wurden gelöscht.</translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
@@ -7121,6 +7499,8 @@
     <translation>Nachrichten von %1 wurden gelöscht, bevor die Gruppe sie gelesen hat.</translation></message>
   <message><source>Move by this many offsets. A negative number moves back.</source>
     <translation>Um so viele Offsets verschieben. Eine negative Zahl geht zurück.</translation></message>
+  <message><source>Name</source>
+    <translation>Name</translation></message>
   <message><source>Nearly caught up.</source>
     <translation>Fast aufgeholt.</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
@@ -7199,6 +7579,10 @@
     <translation>Der Consumer von %1 ist %2 lang nicht vorangekommen; %3</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
     <translation>Die Consumer dieser Gruppe committen, ohne ihr beizutreten, wie die von Flink, und Samsa konnte nicht prüfen, ob sie laufen. Stoppen Sie sie zuerst, sonst überschreibt ihr nächster Commit diese Änderung.</translation></message>
+  <message><source>The group %1 will be created.</source>
+    <translation>Die Gruppe %1 wird erstellt.</translation></message>
+  <message><source>The group %1 will be deleted, and lose its position in every topic.</source>
+    <translation>Die Gruppe %1 wird gelöscht und verliert ihre Position in jedem Topic.</translation></message>
   <message><source>The group could not be read completely: %1</source>
     <translation>Die Gruppe konnte nicht vollständig gelesen werden: %1</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
@@ -7233,6 +7617,8 @@
     <translation>Der Lag von %1 ist %2 lang nicht gesunken: Er ging von %3 auf %4</translation></message>
   <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
     <translation><numerusform>Der Lag von %n weiteren Gruppe ist nicht exakt.</numerusform><numerusform>Der Lag von %n weiteren Gruppen ist nicht exakt.</numerusform></translation></message>
+  <message><source>The member will leave %1, and its partitions will be assigned again.</source>
+    <translation>Das Mitglied verlässt %1, und seine Partitionen werden neu zugewiesen.</translation></message>
   <message><source>The member's ID, its instance ID, or a client ID that no other member has.</source>
     <translation>Die ID des Mitglieds, seine Instanz-ID oder eine Client-ID, die kein anderes Mitglied hat.</translation></message>
   <message><source>The name of the new group.</source>
@@ -7255,6 +7641,8 @@
     <translation>Diese Anmeldung sieht alle Offsets der Gruppe.</translation></message>
   <message><source>To undo it, delete the group.</source>
     <translation>Löschen Sie die Gruppe, um das rückgängig zu machen.</translation></message>
+  <message><source>Topics</source>
+    <translation>Topics</translation></message>
   <message><source>Topology</source>
     <translation>Topologie</translation></message>
   <message><source>Type</source>
@@ -7389,8 +7777,8 @@
     <translation>diese Gruppe gibt es nicht; wählen Sie ein Topic, um die Gruppe mit Offsets dafür zu erstellen</translation></message>
   <message><source>there is no topic %1</source>
     <translation>das Topic %1 gibt es nicht</translation></message>
-  <message><source>this cluster creates a group when its first consumer joins; to create it earlier, name its topics with --topic</source>
-    <translation>dieser Cluster erstellt eine Gruppe, wenn ihr erster Consumer beitritt; um sie früher zu erstellen, nennen Sie ihre Topics mit --topic</translation></message>
+  <message><source>this cluster creates a group when its first consumer joins; to create it earlier, name its topics (--topic)</source>
+    <translation>dieser Cluster erstellt eine Gruppe, wenn ihr erster Consumer beitritt; um sie früher zu erstellen, nennen Sie ihre Topics (--topic)</translation></message>
   <message><source>this login no longer sees the same topics</source>
     <translation>diese Anmeldung sieht nicht mehr dieselben Topics</translation></message>
   <message><source>unknown</source>
@@ -7414,6 +7802,43 @@
     <translation>dieser Cluster meldet kein KRaft-Quorum</translation></message>
   <message><source>this login may not describe the cluster</source>
     <translation>diese Anmeldung darf den Cluster nicht beschreiben (Describe)</translation></message>
+</context>
+<context>
+  <name>Help</name>
+  <message><source>About Samsa</source>
+    <translation>Über Samsa</translation></message>
+  <message><source>Close</source>
+    <translation>Schließen</translation></message>
+  <message><source>Find a message</source>
+    <translation>Eine Nachricht finden</translation></message>
+  <message><source>Find anything takes a topic, a group, a command, an ID or a Kafka term such as “compact”.</source>
+    <translation>„Alles finden“ versteht ein Topic, eine Gruppe, einen Befehl, eine ID oder einen Kafka-Begriff wie „compact“.</translation></message>
+  <message><source>Help</source>
+    <translation>Hilfe</translation></message>
+  <message><source>Let an application read or write</source>
+    <translation>Eine Anwendung lesen oder schreiben lassen</translation></message>
+  <message><source>Open Consumers, and then its group.</source>
+    <translation>Öffnen Sie „Consumer“ und dann seine Gruppe.</translation></message>
+  <message><source>Open History and select the change.</source>
+    <translation>Öffnen Sie „Verlauf“ und wählen Sie die Änderung aus.</translation></message>
+  <message><source>Open its topic and search. To search all topics, type its ID into Find anything.</source>
+    <translation>Öffnen Sie ihr Topic und suchen Sie. Um alle Topics zu durchsuchen, geben Sie ihre ID in „Alles finden“ ein.</translation></message>
+  <message><source>Open the topic and choose Give access.</source>
+    <translation>Öffnen Sie das Topic und wählen Sie „Zugriff geben“.</translation></message>
+  <message><source>Open the topic, and then Dead letters.</source>
+    <translation>Öffnen Sie das Topic und dann „Dead Letters“.</translation></message>
+  <message><source>Open the topic, and then Settings.</source>
+    <translation>Öffnen Sie das Topic und dann „Einstellungen“.</translation></message>
+  <message><source>Samsa %1 is a workbench for Apache Kafka, and runs on Qt %2. It is free software under the GNU General Public License, version 3 or later, and comes with no warranty.</source>
+    <translation>Samsa %1 ist eine Werkbank für Apache Kafka und läuft mit Qt %2. Es ist freie Software unter der GNU General Public License, Version 3 oder später, und kommt ohne Gewährleistung.</translation></message>
+  <message><source>See why a consumer is behind</source>
+    <translation>Sehen, warum ein Consumer im Rückstand ist</translation></message>
+  <message><source>Send a failed message again</source>
+    <translation>Fehlgeschlagene Nachricht erneut senden</translation></message>
+  <message><source>Set retention or compaction</source>
+    <translation>Retention oder Compaction einstellen</translation></message>
+  <message><source>Undo a change</source>
+    <translation>Eine Änderung rückgängig machen</translation></message>
 </context>
 <context>
   <name>InterruptedReplays</name>
@@ -7488,8 +7913,8 @@
     <translation>Abfragen</translation></message>
   <message><source>Query</source>
     <translation>Abfrage</translation></message>
-  <message><source>RUN SCRIPT works only in ksqlDB's own shell. Paste the script, or use --file</source>
-    <translation>RUN SCRIPT funktioniert nur in der Shell von ksqlDB. Fügen Sie das Skript ein, oder verwenden Sie --file</translation></message>
+  <message><source>RUN SCRIPT works only in ksqlDB's own shell. Paste the script (or use --file)</source>
+    <translation>RUN SCRIPT funktioniert nur in der Shell von ksqlDB. Fügen Sie das Skript ein (oder verwenden Sie --file)</translation></message>
   <message numerus="yes"><source>Ran %n ksqlDB statement(s)</source>
     <translation><numerusform>%n ksqlDB-Anweisung ausgeführt</numerusform><numerusform>%n ksqlDB-Anweisungen ausgeführt</numerusform></translation></message>
   <message><source>Reads</source>
@@ -7578,6 +8003,8 @@
     <translation>ksqlDB unter %1</translation></message>
   <message><source>ksqlDB soft-deletes the subject %1 in its schema registry.</source>
     <translation>ksqlDB löscht das Subject %1 in seiner Schema Registry (Soft Delete).</translation></message>
+  <message numerus="yes"><source>ksqlDB will run %n statement(s).</source>
+    <translation><numerusform>ksqlDB führt %n Anweisung aus.</numerusform><numerusform>ksqlDB führt %n Anweisungen aus.</numerusform></translation></message>
   <message><source>line %1</source>
     <translation>Zeile %1</translation></message>
   <message><source>outside of quotes, the value of a variable must be a name or a literal</source>
@@ -7598,8 +8025,8 @@
     <translation>die Antwort auf SHOW %1 enthält keine Liste</translation></message>
   <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked</source>
     <translation>der Cluster hat Maskierungsregeln, und die Zeilen von ksqlDB lassen sich nicht maskieren</translation></message>
-  <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked. Add --show-originals to see them; the audit log records that</source>
-    <translation>der Cluster hat Maskierungsregeln, und die Zeilen von ksqlDB lassen sich nicht maskieren. Mit --show-originals sehen Sie sie; das Audit-Log hält das fest</translation></message>
+  <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked. Show the originals to see them (--show-originals); the audit log records that</source>
+    <translation>der Cluster hat Maskierungsregeln, und die Zeilen von ksqlDB lassen sich nicht maskieren. Um sie zu sehen, zeigen Sie die Originale an (--show-originals); das Audit-Log hält das fest</translation></message>
   <message><source>the comment is not closed</source>
     <translation>der Kommentar wird nicht geschlossen</translation></message>
   <message><source>the connection names no ksqlDB server</source>
@@ -7814,10 +8241,10 @@
     <translation>Der Listener %1 hat noch keine Adresse. Warten Sie, bis der Cluster bereit ist, oder wählen Sie einen internen Listener.</translation></message>
   <message><source>The listener %1 needs a login (%2). Add one to the connection.</source>
     <translation>Der Listener %1 braucht eine Anmeldung (%2). Fügen Sie der Verbindung eine hinzu.</translation></message>
-  <message><source>The listener %1 needs a login (%2). Give it with --file, or choose one of these users with --user: %3.</source>
-    <translation>Der Listener %1 braucht eine Anmeldung (%2). Geben Sie sie mit --file an, oder wählen Sie mit --user einen dieser Benutzer: %3.</translation></message>
-  <message><source>The listener %1 needs a login (%2). Name a user with --user, or give the login with --file.</source>
-    <translation>Der Listener %1 braucht eine Anmeldung (%2). Nennen Sie einen Benutzer mit --user, oder geben Sie die Anmeldung mit --file an.</translation></message>
+  <message><source>The listener %1 needs a login (%2). Give it (--file), or choose one of these users (--user): %3.</source>
+    <translation>Der Listener %1 braucht eine Anmeldung (%2). Geben Sie sie an (--file) oder wählen Sie einen dieser Benutzer (--user): %3.</translation></message>
+  <message><source>The listener %1 needs a login (%2). Name a user (--user), or give the login (--file).</source>
+    <translation>Der Listener %1 braucht eine Anmeldung (%2). Nennen Sie einen Benutzer (--user) oder geben Sie die Anmeldung an (--file).</translation></message>
   <message><source>The listener. The default is an internal one, with TLS if there is one.</source>
     <translation>Der Listener. Standard ist ein interner, möglichst mit TLS.</translation></message>
   <message><source>The name of the new connection. The default is the cluster's.</source>
@@ -7873,6 +8300,10 @@
     <translation>%1 hat nicht geantwortet</translation></message>
   <message><source>%1 ms</source>
     <translation>%1 ms</translation></message>
+  <message><source>%1 will be compacted now.</source>
+    <translation>%1 wird jetzt kompaktiert.</translation></message>
+  <message><source>%1 will go back to the snapshot %2.</source>
+    <translation>%1 kehrt zum Snapshot %2 zurück.</translation></message>
   <message><source>%1, taken %2</source>
     <translation>%1, erstellt %2</translation></message>
   <message><source>'%1' is not a whole number</source>
@@ -7901,6 +8332,8 @@
     <translation>Daten eines lokalen Clusters altern lassen</translation></message>
   <message><source>Aged the data by %1</source>
     <translation>Daten um %1 gealtert</translation></message>
+  <message><source>All faults will end.</source>
+    <translation>Alle Störungen werden beendet.</translation></message>
   <message><source>At most this many.</source>
     <translation>Höchstens so viele.</translation></message>
   <message><source>Batches</source>
@@ -7915,6 +8348,8 @@
     <translation>Störung ausgelöst</translation></message>
   <message><source>Change how the cluster fails</source>
     <translation>Ausfallverhalten des Clusters ändern</translation></message>
+  <message><source>Check-up</source>
+    <translation>Diagnose</translation></message>
   <message><source>Client</source>
     <translation>Client</translation></message>
   <message><source>Clients</source>
@@ -7963,6 +8398,8 @@
     <translation>Fällt aus wie Apache Kafka</translation></message>
   <message><source>Fault</source>
     <translation>Störung</translation></message>
+  <message><source>Fault %1 will end.</source>
+    <translation>Störung %1 wird beendet.</translation></message>
   <message><source>Faults</source>
     <translation>Störungen</translation></message>
   <message><source>Faults that a correct application survives follow each other.</source>
@@ -7973,8 +8410,6 @@
     <translation>Datei</translation></message>
   <message><source>Finding</source>
     <translation>Befund</translation></message>
-  <message><source>Findings</source>
-    <translation>Befunde</translation></message>
   <message><source>First offset</source>
     <translation>Erster Offset</translation></message>
   <message><source>Forget what was seen so far.</source>
@@ -8075,6 +8510,8 @@
     <translation>Producer</translation></message>
   <message><source>Program</source>
     <translation>Programm</translation></message>
+  <message><source>Random faults will disturb the cluster.</source>
+    <translation>Der Cluster wird zufälligen Störungen ausgesetzt.</translation></message>
   <message><source>Reads</source>
     <translation>Liest</translation></message>
   <message><source>Record</source>
@@ -8183,6 +8620,16 @@
     <translation>Der Cluster fällt jetzt wie Apache Kafka aus</translation></message>
   <message><source>The cluster now recovers quickly</source>
     <translation>Der Cluster erholt sich jetzt schnell</translation></message>
+  <message><source>The cluster will be saved as the snapshot %1.</source>
+    <translation>Der Cluster wird als Snapshot %1 gespeichert.</translation></message>
+  <message><source>The cluster will get this fault: %1.</source>
+    <translation>Der Cluster erhält diese Störung: %1.</translation></message>
+  <message><source>The cluster will recover quickly from a failure.</source>
+    <translation>Der Cluster erholt sich danach schnell von einem Ausfall.</translation></message>
+  <message><source>The cluster will take as long as Apache Kafka to recover from a failure.</source>
+    <translation>Der Cluster braucht danach so lange wie Apache Kafka, um sich von einem Ausfall zu erholen.</translation></message>
+  <message><source>The cluster will treat its data as %1 older.</source>
+    <translation>Der Cluster behandelt seine Daten, als wären sie um %1 älter.</translation></message>
   <message><source>The fault, as 'samsa cluster faults' lists it.</source>
     <translation>Die Störung, wie „samsa cluster faults“ sie auflistet.</translation></message>
   <message><source>The first offset to show.</source>
@@ -8191,14 +8638,20 @@
     <translation>Der Abzweig erhält eigene Ports und läuft, bis er gestoppt wird.</translation></message>
   <message><source>The name of the new cluster.</source>
     <translation>Der Name des neuen Clusters.</translation></message>
+  <message><source>The new cluster %1 will start from the snapshot %2.</source>
+    <translation>Der neue Cluster %1 startet mit dem Snapshot %2.</translation></message>
   <message><source>The partition.</source>
     <translation>Die Partition.</translation></message>
   <message><source>The running script stops.</source>
     <translation>Das laufende Skript stoppt.</translation></message>
   <message><source>The same seed gives the same schedule.</source>
     <translation>Derselbe Seed ergibt denselben Ablauf.</translation></message>
+  <message><source>The script will cause faults in the cluster.</source>
+    <translation>Das Skript löst Störungen im Cluster aus.</translation></message>
   <message><source>The segments have no batches.</source>
     <translation>Die Segmente enthalten keine Batches.</translation></message>
+  <message><source>The snapshot %1 will be permanently deleted.</source>
+    <translation>Der Snapshot %1 wird endgültig gelöscht.</translation></message>
   <message><source>The snapshot's name.</source>
     <translation>Der Name des Snapshots.</translation></message>
   <message><source>The snapshot. NAME@TAG names the cluster and its snapshot at once.</source>
@@ -8394,12 +8847,18 @@
     <translation>%1 hat seine Daten noch</translation></message>
   <message><source>%1 was deleted or reset, and holds other data now</source>
     <translation>%1 wurde gelöscht oder zurückgesetzt und enthält jetzt andere Daten</translation></message>
+  <message><source>%1 will restart with the new settings.</source>
+    <translation>%1 startet mit den neuen Einstellungen neu.</translation></message>
+  <message><source>%1 will use the new settings when it starts.</source>
+    <translation>%1 verwendet die neuen Einstellungen ab dem nächsten Start.</translation></message>
   <message numerus="yes"><source>%n setting(s)</source>
     <translation><numerusform>%n Einstellung</numerusform><numerusform>%n Einstellungen</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
     <translation><numerusform>%n Topic wird endgültig gelöscht (Nachrichten: bis zu %1).</numerusform><numerusform>%n Topics werden endgültig gelöscht (Nachrichten: bis zu %1).</numerusform></translation></message>
   <message><source>Add broker</source>
     <translation>Broker hinzufügen</translation></message>
+  <message><source>All data of %1 will be permanently deleted.</source>
+    <translation>Alle Daten von %1 werden endgültig gelöscht.</translation></message>
   <message><source>All its topics and messages will be permanently deleted.</source>
     <translation>Alle seine Topics und Nachrichten werden endgültig gelöscht.</translation></message>
   <message><source>Cannot be undone.</source>
@@ -8412,6 +8871,8 @@
     <translation>Einstellungen ändern</translation></message>
   <message><source>Change the settings of %1</source>
     <translation>Einstellungen von %1 ändern</translation></message>
+  <message><source>Clients</source>
+    <translation>Clients</translation></message>
   <message><source>Connected now: %1.</source>
     <translation>Jetzt verbunden: %1.</translation></message>
   <message><source>Delete</source>
@@ -8470,8 +8931,12 @@
     <translation>Broker %1 gestartet</translation></message>
   <message><source>Stop or start broker</source>
     <translation>Broker stoppen oder starten</translation></message>
+  <message><source>The cluster %1 and all its data will be permanently deleted.</source>
+    <translation>Der Cluster %1 und alle seine Daten werden endgültig gelöscht.</translation></message>
   <message><source>The cluster is stopped and started again.</source>
     <translation>Der Cluster wird gestoppt und wieder gestartet.</translation></message>
+  <message><source>They are disconnected until the cluster is back.</source>
+    <translation>Sie sind getrennt, bis der Cluster wieder läuft.</translation></message>
   <message><source>Updated the settings of %1</source>
     <translation>Einstellungen von %1 geändert</translation></message>
   <message><source>Upgrade cluster</source>
@@ -8536,8 +9001,6 @@
     <translation>"replicas" muss eine Liste von Broker-IDs sein</translation></message>
   <message><source>"samsa broker disks" lists the directories.</source>
     <translation>„samsa broker disks“ listet die Verzeichnisse auf.</translation></message>
-  <message><source>"samsa partition throttle --remove" also removes it.</source>
-    <translation>Auch „samsa partition throttle --remove“ entfernt sie.</translation></message>
   <message><source>"topic" must be the name of a topic</source>
     <translation>"topic" muss der Name eines Topics sein</translation></message>
   <message><source>"version" must be 1</source>
@@ -8568,8 +9031,8 @@
     <translation>%1 aus, %2 ein</translation></message>
   <message><source>%1 still moving</source>
     <translation>noch in Verschiebung: %1</translation></message>
-  <message><source>%1 still moving; wait with "samsa partition moves --wait"</source>
-    <translation>noch in Verschiebung: %1; warten Sie mit „samsa partition moves --wait“</translation></message>
+  <message><source>%1 still moving; wait for the end (samsa partition moves --wait)</source>
+    <translation>noch in Verschiebung: %1; warten Sie das Ende ab (samsa partition moves --wait)</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
   <message><source>%1 will span fewer racks.</source>
@@ -8584,10 +9047,16 @@
     <translation>%1; verwenden Sie eine Anmeldung mit Describe auf allen Topics, oder nennen Sie die zu verschiebenden Topics</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
     <translation><numerusform>%Ln Verschiebung nicht gestartet</numerusform><numerusform>%Ln Verschiebungen nicht gestartet</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) will stop moving.</source>
+    <translation><numerusform>Die Verschiebung von %Ln Partition wird abgebrochen.</numerusform><numerusform>Die Verschiebung von %Ln Partitionen wird abgebrochen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
     <translation><numerusform>%Ln Replikat</numerusform><numerusform>%Ln Replikate</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln replica(s) will move to another log directory of broker %1.</source>
+    <translation><numerusform>%Ln Replikat wird in ein anderes Log-Verzeichnis von Broker %1 verschoben.</numerusform><numerusform>%Ln Replikate werden in ein anderes Log-Verzeichnis von Broker %1 verschoben.</numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
     <translation><numerusform>%n neuer Leader</numerusform><numerusform>%n neue Leader</numerusform></translation></message>
+  <message numerus="yes"><source>%n quota(s) will change.</source>
+    <translation><numerusform>%n Quota wird geändert.</numerusform><numerusform>%n Quotas werden geändert.</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
     <translation><numerusform>%n Topic</numerusform><numerusform>%n Topics</numerusform></translation></message>
   <message><source>--start-offset must be a whole number.</source>
@@ -8648,6 +9117,8 @@
     <translation>Broker</translation></message>
   <message><source>Brokers down</source>
     <translation>Ausgefallene Broker</translation></message>
+  <message><source>Brokers slow these clients down when they exceed a limit.</source>
+    <translation>Die Broker bremsen diese Clients, wenn sie ein Limit überschreiten.</translation></message>
   <message><source>Brokers that are down keep their throttle until it is removed again.</source>
     <translation>Ausgefallene Broker behalten ihre Drosselung, bis sie erneut entfernt wird.</translation></message>
   <message><source>By every broker that responded</source>
@@ -8710,6 +9181,8 @@
     <translation>Leeren und stoppen Sie den Broker zuerst.</translation></message>
   <message><source>Each broker applies the limits separately, and slows down clients that exceed them.</source>
     <translation>Jeder Broker wendet die Limits einzeln an und bremst Clients, die sie überschreiten.</translation></message>
+  <message><source>Each broker will copy moving partitions at up to %1.</source>
+    <translation>Jeder Broker kopiert Partitionen beim Verschieben mit höchstens %1.</translation></message>
   <message><source>Effective quotas</source>
     <translation>Wirksame Quotas</translation></message>
   <message><source>Elect leaders</source>
@@ -8734,6 +9207,8 @@
     <translation>Geben Sie eine ganze Zahl ein.</translation></message>
   <message><source>Epoch</source>
     <translation>Epoche</translation></message>
+  <message><source>Every throttle on replication will be removed.</source>
+    <translation>Jede Drosselung der Replikation wird entfernt.</translation></message>
   <message><source>Feature</source>
     <translation>Feature</translation></message>
   <message><source>Features</source>
@@ -8742,6 +9217,8 @@
     <translation>Fetch</translation></message>
   <message><source>Fewer replicas than min.insync.replicas, so producers with acks=all may fail: %1.</source>
     <translation>Weniger Replikate als min.insync.replicas, daher können Producer mit acks=all fehlschlagen: %1.</translation></message>
+  <message><source>File</source>
+    <translation>Datei</translation></message>
   <message><source>Free</source>
     <translation>Frei</translation></message>
   <message><source>From</source>
@@ -8906,6 +9383,10 @@
     <translation>Nur Partitionen ohne antwortenden Leader.</translation></message>
   <message><source>Only what Samsa set is removed. Other throttles stay, and rates that Samsa replaced are restored.</source>
     <translation>Nur was Samsa gesetzt hat, wird entfernt. Andere Drosselungen bleiben, und von Samsa ersetzte Raten werden wiederhergestellt.</translation></message>
+  <message><source>Open brokers</source>
+    <translation>Broker öffnen</translation></message>
+  <message><source>Open quotas</source>
+    <translation>Quotas öffnen</translation></message>
   <message><source>Open transactions</source>
     <translation>Offene Transaktionen</translation></message>
   <message><source>Other moves are running, and keep their throttle: %1.</source>
@@ -8970,12 +9451,16 @@
     <translation>Drosselung von Samsa entfernt</translation></message>
   <message><source>Removed the throttle</source>
     <translation>Drosselung entfernt</translation></message>
+  <message><source>Replace a lower throttle</source>
+    <translation>Niedrigere Drosselung ersetzen</translation></message>
   <message><source>Replace a lower throttle that is already set. This speeds up other moves, too.</source>
     <translation>Eine bereits gesetzte niedrigere Drosselung ersetzen. Das beschleunigt auch andere Verschiebungen.</translation></message>
   <message><source>Replicas</source>
     <translation>Replikate</translation></message>
   <message><source>Replicas out of sync</source>
     <translation>Nicht synchrone Replikate</translation></message>
+  <message><source>Replicas that are out of sync will lead %1, and messages may be lost.</source>
+    <translation>Nicht synchrone Replikate übernehmen %1 als Leader, und Nachrichten können verloren gehen.</translation></message>
   <message><source>Request time</source>
     <translation>Anfragezeit</translation></message>
   <message><source>Role</source>
@@ -9056,6 +9541,8 @@
     <translation>Die IP-Adresse des Clients.</translation></message>
   <message><source>The client's user. The default is ANONYMOUS.</source>
     <translation>Der Benutzer des Clients. Standard ist ANONYMOUS.</translation></message>
+  <message><source>The cluster will forget broker %1.</source>
+    <translation>Der Cluster vergisst Broker %1.</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
     <translation>Die Zahlen der Leader und Replikate können zu niedrig sein. Grund: %1.</translation></message>
   <message><source>The directory's path on the broker. The default is the other directory with the most free space.</source>
@@ -9066,6 +9553,8 @@
     <translation>Der erste Broker jeder Liste ist der bevorzugte Leader. Eine längere oder kürzere Liste ändert den Replikationsfaktor der Partition.</translation></message>
   <message><source>The first offset of the hanging transaction, if there are several.</source>
     <translation>Der erste Offset der hängenden Transaktion, falls es mehrere gibt.</translation></message>
+  <message><source>The limits of %1 will change.</source>
+    <translation>Die Limits von %1 werden geändert.</translation></message>
   <message><source>The most that each broker copies per second, or "none".</source>
     <translation>Wie viel jeder Broker höchstens pro Sekunde kopiert, oder „none“.</translation></message>
   <message><source>The moves did not end in time. They continue.</source>
@@ -9078,8 +9567,12 @@
     <translation>Die neue Zahl der Replikate jeder Partition.</translation></message>
   <message><source>The new rate for the running moves, per broker, such as 10MB/s.</source>
     <translation>Die neue Rate für die laufenden Verschiebungen, pro Broker, etwa 10MB/s.</translation></message>
+  <message><source>The open transaction of %1 will be aborted.</source>
+    <translation>Die offene Transaktion von %1 wird abgebrochen.</translation></message>
   <message><source>The partition of a hanging transaction, such as orders-3.</source>
     <translation>Die Partition einer hängenden Transaktion, etwa orders-3.</translation></message>
+  <message><source>The preferred replicas will lead %1.</source>
+    <translation>Die bevorzugten Replikate übernehmen %1 als Leader.</translation></message>
   <message><source>The quorum could not be checked because %1.</source>
     <translation>Das Quorum konnte nicht geprüft werden. Grund: %1.</translation></message>
   <message><source>The quorum is lost because %1.</source>
@@ -9094,14 +9587,20 @@
     <translation>Die Rate gilt für alle laufenden Verschiebungen, gleich wer sie gestartet hat: %1.</translation></message>
   <message><source>The reassignment, as JSON.</source>
     <translation>Die Neuzuweisung als JSON.</translation></message>
+  <message numerus="yes"><source>The replicas of %Ln partition(s) will move.</source>
+    <translation><numerusform>Die Replikate von %Ln Partition werden verschoben.</numerusform><numerusform>Die Replikate von %Ln Partitionen werden verschoben.</numerusform></translation></message>
   <message><source>The throttle does not limit copies between the directories of one broker.</source>
     <translation>Die Drosselung begrenzt keine Kopien zwischen den Verzeichnissen eines Brokers.</translation></message>
+  <message><source>The throttle that Samsa set will be removed.</source>
+    <translation>Die von Samsa gesetzte Drosselung wird entfernt.</translation></message>
   <message><source>The tolerance must be between 1 and 100 percent.</source>
     <translation>Die Toleranz muss zwischen 1 und 100 Prozent liegen.</translation></message>
   <message><source>The topics to change.</source>
     <translation>Die zu ändernden Topics.</translation></message>
   <message><source>The topics to list. The default is all.</source>
     <translation>Die aufzulistenden Topics. Standard sind alle.</translation></message>
+  <message><source>The transaction that hangs on %1 will be aborted.</source>
+    <translation>Die auf %1 hängende Transaktion wird abgebrochen.</translation></message>
   <message><source>The transactional ID.</source>
     <translation>Die Transaktions-ID.</translation></message>
   <message><source>The user that the quota applies to.</source>
@@ -9118,6 +9617,8 @@
     <translation>Das ist ein Standard: Er gilt für alle ohne spezifischere Quota, auch für Samsa.</translation></message>
   <message><source>This plan may leave out some topics because %1.</source>
     <translation>Dieser Plan lässt möglicherweise Topics aus. Grund: %1.</translation></message>
+  <message><source>Throttle</source>
+    <translation>Drosselung</translation></message>
   <message><source>Throttles</source>
     <translation>Drosselungen</translation></message>
   <message><source>Time left</source>
@@ -9128,8 +9629,12 @@
     <translation>Nach</translation></message>
   <message><source>To cancel a move between log directories, move the replica to where it is.</source>
     <translation>Um eine Verschiebung zwischen Log-Verzeichnissen abzubrechen, verschieben Sie das Replikat dorthin, wo es ist.</translation></message>
+  <message><source>Tolerance</source>
+    <translation>Toleranz</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
+  <message><source>Topics</source>
+    <translation>Topics</translation></message>
   <message><source>Total</source>
     <translation>Gesamt</translation></message>
   <message><source>Transactional ID</source>
@@ -9180,6 +9685,8 @@
     <translation>Bei mehreren Filtern werden die Partitionen aufgelistet, die zu mindestens einem passen.</translation></message>
   <message><source>Without a throttle, copying may slow down producers and consumers.</source>
     <translation>Ohne Drosselung kann das Kopieren Producer und Consumer verlangsamen.</translation></message>
+  <message><source>You can also remove it yourself (samsa partition throttle --remove).</source>
+    <translation>Sie können sie auch selbst entfernen (samsa partition throttle --remove).</translation></message>
   <message><source>a move is just being started; wait for it to end</source>
     <translation>eine Verschiebung wird gerade gestartet; warten Sie auf ihr Ende</translation></message>
   <message><source>a transaction coordinator is offline</source>
@@ -9286,8 +9793,8 @@
     <translation>sie hängt jetzt nicht</translation></message>
   <message><source>it is running; move its partitions off and stop it first</source>
     <translation>er läuft; verschieben Sie zuerst seine Partitionen, und stoppen Sie ihn</translation></message>
-  <message><source>it is the whole output of --generate; keep only the JSON that was proposed</source>
-    <translation>das ist die ganze Ausgabe von --generate; behalten Sie nur das vorgeschlagene JSON</translation></message>
+  <message><source>it is the whole output of kafka-reassign-partitions.sh (--generate); keep only the JSON that was proposed</source>
+    <translation>es ist die ganze Ausgabe von kafka-reassign-partitions.sh (--generate); behalten Sie nur das vorgeschlagene JSON</translation></message>
   <message><source>it may still be in progress; wait until its last message is older than transaction.max.timeout.ms</source>
     <translation>sie läuft möglicherweise noch; warten Sie, bis ihre letzte Nachricht älter als transaction.max.timeout.ms ist</translation></message>
   <message><source>it needs a list "partitions" with at least one entry</source>
@@ -9400,8 +9907,8 @@
     <translation>der Replikationsfaktor muss zwischen 1 und %1 liegen, der Zahl der laufenden Broker</translation></message>
   <message><source>the stored goal is unknown</source>
     <translation>das gespeicherte Ziel ist unbekannt</translation></message>
-  <message><source>there are several; choose one with --start-offset</source>
-    <translation>es gibt mehrere; wählen Sie eine mit --start-offset</translation></message>
+  <message><source>there are several; choose one (--start-offset)</source>
+    <translation>es gibt mehrere; wählen Sie eine (--start-offset)</translation></message>
   <message><source>there is no partition %1</source>
     <translation>die Partition %1 gibt es nicht</translation></message>
   <message><source>there is no such broker</source>
@@ -9647,6 +10154,10 @@
     <translation>In einem Key, der als %1 gelesen wird, kann Samsa die maskierten Felder nicht sicher finden.</translation></message>
   <message><source>Samsa cannot find the masked fields for certain in a value that reads as %1.</source>
     <translation>In einem Wert, der als %1 gelesen wird, kann Samsa die maskierten Felder nicht sicher finden.</translation></message>
+  <message><source>Samsa will apply the new masking rules to %1.</source>
+    <translation>Samsa wendet die neuen Maskierungsregeln auf %1 an.</translation></message>
+  <message><source>Samsa will stop masking %1.</source>
+    <translation>Samsa maskiert %1 danach nicht mehr.</translation></message>
   <message><source>Saved with</source>
     <translation>Gespeichert bei</translation></message>
   <message><source>Stop masking</source>
@@ -9770,6 +10281,10 @@
     <translation>%1 erneut gelesen</translation></message>
   <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login may not see them, or it is not the source.</source>
     <translation>%1 zeigt keinen Offset der Gruppe in %2, daher sind die Checkpoints dort möglicherweise veraltet. Die Offsets wurden gelöscht, diese Anmeldung darf sie nicht sehen, oder es ist nicht die Quelle.</translation></message>
+  <message><source>%1 will be able to continue on %2.</source>
+    <translation>%1 kann danach auf %2 weitermachen.</translation></message>
+  <message><source>%1 will continue on %2, after what it has read on the standby.</source>
+    <translation>%1 macht auf %2 hinter dem weiter, was auf dem Standby-Cluster gelesen wurde.</translation></message>
   <message><source>%1, version %2</source>
     <translation>%1, Version %2</translation></message>
   <message><source>(cluster)</source>
@@ -9784,6 +10299,8 @@
     <translation>Nach einem Failover</translation></message>
   <message><source>Afterwards, start the group's consumers on %1, subscribed to %2.</source>
     <translation>Starten Sie danach die Consumer der Gruppe auf %1, und abonnieren Sie %2.</translation></message>
+  <message><source>Alias</source>
+    <translation>Alias</translation></message>
   <message><source>Also replace later offsets that the group already has on this cluster.</source>
     <translation>Auch spätere Offsets ersetzen, die die Gruppe auf diesem Cluster schon hat.</translation></message>
   <message><source>Another topic that the group reads. Without a checkpoint, the group starts at its beginning.</source>
@@ -9960,6 +10477,8 @@
     <translation>Quelle</translation></message>
   <message><source>Source offset</source>
     <translation>Quell-Offset</translation></message>
+  <message><source>Standby</source>
+    <translation>Standby-Cluster</translation></message>
   <message><source>Start the reverse mirror, which brings home what was written on %1: %2</source>
     <translation>Starten Sie die Rückspiegelung, die zurückholt, was auf %1 geschrieben wurde: %2</translation></message>
   <message><source>State</source>
@@ -10032,8 +10551,8 @@
     <translation>Dieser Cluster zeigt keinen Fluss von MirrorMaker.</translation></message>
   <message numerus="yes"><source>This leaves out %n partition(s), because %1.</source>
     <translation><numerusform>Dabei fehlt %n Partition. Grund: %1.</numerusform><numerusform>Dabei fehlen %n Partitionen. Grund: %1.</numerusform></translation></message>
-  <message><source>To see which topics are missing on the target, name %1's saved connection or local cluster with --other.</source>
-    <translation>Um zu sehen, welche Topics auf dem Ziel fehlen, nennen Sie mit --other die gespeicherte Verbindung oder den lokalen Cluster von %1.</translation></message>
+  <message><source>To see which topics are missing on the target, name %1's saved connection or local cluster (--other).</source>
+    <translation>Um zu sehen, welche Topics auf dem Ziel fehlen, nennen Sie die gespeicherte Verbindung oder den lokalen Cluster von %1 (--other).</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Topics</source>
@@ -10233,59 +10752,6 @@
     <translation>Partition</translation></message>
 </context>
 <context>
-  <name>OperationForm</name>
-  <message><source>Alias</source>
-    <translation>Alias</translation></message>
-  <message><source>Append</source>
-    <translation>Anhängen</translation></message>
-  <message><source>Assignment</source>
-    <translation>Zuweisung</translation></message>
-  <message><source>Before</source>
-    <translation>Älter als</translation></message>
-  <message><source>Brokers</source>
-    <translation>Broker</translation></message>
-  <message><source>File</source>
-    <translation>Datei</translation></message>
-  <message><source>Full</source>
-    <translation>Vollständig</translation></message>
-  <message><source>Group</source>
-    <translation>Gruppe</translation></message>
-  <message><source>Keep</source>
-    <translation>Behalten</translation></message>
-  <message><source>Masked</source>
-    <translation>Maskiert</translation></message>
-  <message><source>Name</source>
-    <translation>Name</translation></message>
-  <message><source>Passphrase</source>
-    <translation>Passphrase</translation></message>
-  <message><source>Place</source>
-    <translation>Speicherort</translation></message>
-  <message><source>Point</source>
-    <translation>Sicherungspunkt</translation></message>
-  <message><source>Port</source>
-    <translation>Port</translation></message>
-  <message><source>Rename</source>
-    <translation>Umbenennen</translation></message>
-  <message><source>Replace throttle</source>
-    <translation>Drosselung ersetzen</translation></message>
-  <message><source>Set</source>
-    <translation>Einstellungen</translation></message>
-  <message><source>Show originals</source>
-    <translation>Originale anzeigen</translation></message>
-  <message><source>Skip</source>
-    <translation>Auslassen</translation></message>
-  <message><source>Standby</source>
-    <translation>Standby-Cluster</translation></message>
-  <message><source>Throttle</source>
-    <translation>Drosselung</translation></message>
-  <message><source>Tolerance</source>
-    <translation>Toleranz</translation></message>
-  <message><source>Topic</source>
-    <translation>Topic</translation></message>
-  <message><source>Until</source>
-    <translation>Bis</translation></message>
-</context>
-<context>
   <name>Operations</name>
   <message><source>"%1" is neither true nor false</source>
     <translation>„%1“ ist weder true noch false</translation></message>
@@ -10412,88 +10878,250 @@
   <name>Overview</name>
   <message><source>%1 %2</source>
     <translation>%2 %1</translation></message>
-  <message><source>%1 is catching up</source>
-    <translation>%1 holt auf</translation></message>
-  <message><source>%1 is falling behind</source>
-    <translation>%1 fällt zurück</translation></message>
-  <message><source>%1 is keeping up</source>
-    <translation>%1 hält Schritt</translation></message>
-  <message><source>%1 is stalled</source>
-    <translation>%1 stockt</translation></message>
-  <message><source>%1 is still behind</source>
-    <translation>%1 ist noch im Rückstand</translation></message>
-  <message><source>%1 is stopped</source>
-    <translation>%1 ist gestoppt</translation></message>
+  <message><source>%1 alerts are firing, among them %2.</source>
+    <translation>%1 Alarme sind ausgelöst, darunter %2.</translation></message>
+  <message><source>%1 at risk</source>
+    <translation>%1 gefährdet</translation></message>
+  <message><source>%1 behind</source>
+    <translation>%1 im Rückstand</translation></message>
+  <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
+    <translation>%1 Connectors sind fehlgeschlagen oder haben fehlgeschlagene Tasks, darunter %2.</translation></message>
+  <message><source>%1 dead-letter topics hold messages, and %2 has the most: %3.</source>
+    <translation>%1 Dead-Letter-Topics enthalten Nachrichten, die meisten %2: %3.</translation></message>
+  <message><source>%1 down</source>
+    <translation>%1 aus</translation></message>
+  <message><source>%1 failed</source>
+    <translation>%1 fehlerhaft</translation></message>
+  <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen stocken, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen lesen nicht mehr, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>%1 groups were rewound, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen wurden zurückgespult, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message numerus="yes"><source>%1 has stopped reading %2 and is %3 message(s) behind.</source>
+    <translation><numerusform>%1 liest %2 nicht mehr und ist %3 Nachricht im Rückstand.</numerusform><numerusform>%1 liest %2 nicht mehr und ist %3 Nachrichten im Rückstand.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
+    <translation><numerusform>%1 enthält %2 Dead Letter, der nicht erneut gesendet wurde.</numerusform><numerusform>%1 enthält %2 Dead Letters, die nicht erneut gesendet wurden.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is stuck in %2 partitions and is %3 message(s) behind.</source>
+    <translation><numerusform>%1 steckt in %2 Partitionen fest und ist %3 Nachricht im Rückstand.</numerusform><numerusform>%1 steckt in %2 Partitionen fest und ist %3 Nachrichten im Rückstand.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is stuck in partition %2 of %3 and is %4 message(s) behind.</source>
+    <translation><numerusform>%1 steckt in Partition %2 von %3 fest und ist %4 Nachricht im Rückstand.</numerusform><numerusform>%1 steckt in Partition %2 von %3 fest und ist %4 Nachrichten im Rückstand.</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>soeben %1</translation></message>
-  <message><source>%1 was rewound</source>
-    <translation>%1 wurde zurückgespult</translation></message>
-  <message><source>%1, every partition has a leader</source>
-    <translation>%1, jede Partition hat einen Leader</translation></message>
-  <message numerus="yes"><source>%n broker(s) down</source>
-    <translation><numerusform>%n Broker ausgefallen</numerusform><numerusform>%n Broker ausgefallen</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) not responding</source>
-    <translation><numerusform>%n Broker antwortet nicht</numerusform><numerusform>%n Broker antworten nicht</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) paused</source>
-    <translation><numerusform>%n Broker angehalten</numerusform><numerusform>%n Broker angehalten</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) starting</source>
-    <translation><numerusform>%n Broker startet</numerusform><numerusform>%n Broker starten</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) stopping</source>
-    <translation><numerusform>%n Broker stoppt</numerusform><numerusform>%n Broker stoppen</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
+    <translation><numerusform>%1 Nachricht von %2 ist in %3 fehlgeschlagen und wurde nicht erneut gesendet.</numerusform><numerusform>%1 Nachrichten von %2 sind in %3 fehlgeschlagen und wurden nicht erneut gesendet.</numerusform></translation></message>
+  <message><source>%1 not in sync</source>
+    <translation>%1 nicht synchron</translation></message>
+  <message><source>%1 of %2 up</source>
+    <translation>%1 von %2 aktiv</translation></message>
+  <message><source>%1 offline</source>
+    <translation>%1 offline</translation></message>
+  <message><source>%1 paused</source>
+    <translation>%1 angehalten</translation></message>
+  <message numerus="yes"><source>%1 reads more slowly than messages arrive, and is %2 message(s) behind.</source>
+    <translation><numerusform>%1 liest langsamer, als Nachrichten ankommen, und ist %2 Nachricht im Rückstand.</numerusform><numerusform>%1 liest langsamer, als Nachrichten ankommen, und ist %2 Nachrichten im Rückstand.</numerusform></translation></message>
+  <message><source>%1 rewound</source>
+    <translation>%1 zurückgespult</translation></message>
+  <message><source>%1 stalled</source>
+    <translation>%1 stockend</translation></message>
+  <message><source>%1 stopped</source>
+    <translation>%1 gestoppt</translation></message>
+  <message><source>%1 went back in %2 and gets those messages again.</source>
+    <translation>%1 ist in %2 zurückgegangen und erhält diese Nachrichten erneut.</translation></message>
+  <message numerus="yes"><source>%1; %Ln problem(s)</source>
+    <translation><numerusform>%1; %Ln Problem</numerusform><numerusform>%1; %Ln Probleme</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln alert(s)</source>
+    <translation><numerusform>%Ln Alarm</numerusform><numerusform>%Ln Alarme</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln backup(s)</source>
+    <translation><numerusform>%Ln Sicherung</numerusform><numerusform>%Ln Sicherungen</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln consumer group(s)</source>
+    <translation><numerusform>%Ln Consumer-Gruppe</numerusform><numerusform>%Ln Consumer-Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s), all replicas in sync</source>
     <translation><numerusform>%n Broker, alle Replikate synchron</numerusform><numerusform>%n Broker, alle Replikate synchron</numerusform></translation></message>
-  <message numerus="yes"><source>%n group(s)</source>
-    <translation><numerusform>%n Gruppe</numerusform><numerusform>%n Gruppen</numerusform></translation></message>
-  <message numerus="yes"><source>%n group(s). Not enough data yet to tell whether they are keeping up.</source>
-    <translation><numerusform>%n Gruppe. Noch zu wenig Daten, um zu sagen, ob sie Schritt hält.</numerusform><numerusform>%n Gruppen. Noch zu wenig Daten, um zu sagen, ob sie Schritt halten.</numerusform></translation></message>
-  <message numerus="yes"><source>%n partition(s) have %1 of %2 replicas</source>
-    <translation><numerusform>%n Partition hat %1 von %2 Replikaten</numerusform><numerusform>%n Partitionen haben %1 von %2 Replikaten</numerusform></translation></message>
-  <message numerus="yes"><source>%n replica(s) behind</source>
-    <translation><numerusform>%n Replikat im Rückstand</numerusform><numerusform>%n Replikate im Rückstand</numerusform></translation></message>
-  <message><source>1 partition has %1 of %2 replicas</source>
-    <translation>1 Partition hat %1 von %2 Replikaten</translation></message>
-  <message numerus="yes"><source>; %n more group(s) behind</source>
-    <translation><numerusform>; %n weitere Gruppe im Rückstand</numerusform><numerusform>; %n weitere Gruppen im Rückstand</numerusform></translation></message>
+  <message><source>A backup is overdue: %1.</source>
+    <translation>Eine Sicherung ist überfällig: %1.</translation></message>
+  <message><source>Alert</source>
+    <translation>Alarm</translation></message>
+  <message><source>Backup</source>
+    <translation>Sicherung</translation></message>
+  <message><source>Backup overdue</source>
+    <translation>Sicherung überfällig</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
+  <message><source>Broker %1 does not respond.</source>
+    <translation>Broker %1 antwortet nicht.</translation></message>
+  <message><source>Broker %1 is down, but every partition has a leader.</source>
+    <translation>Broker %1 ist ausgefallen, aber jede Partition hat einen Leader.</translation></message>
+  <message><source>Broker %1 is down.</source>
+    <translation>Broker %1 ist ausgefallen.</translation></message>
+  <message><source>Broker %1 is paused.</source>
+    <translation>Broker %1 ist angehalten.</translation></message>
+  <message><source>Broker %1 reports lost messages: %2</source>
+    <translation>Broker %1 meldet verlorene Nachrichten: %2</translation></message>
+  <message><source>Broker down</source>
+    <translation>Broker ausgefallen</translation></message>
+  <message><source>Brokers %1 are down, but every partition has a leader.</source>
+    <translation>Die Broker %1 sind ausgefallen, aber jede Partition hat einen Leader.</translation></message>
+  <message><source>Brokers %1 are down.</source>
+    <translation>Die Broker %1 sind ausgefallen.</translation></message>
+  <message><source>Brokers %1 are paused.</source>
+    <translation>Die Broker %1 sind angehalten.</translation></message>
+  <message><source>Brokers %1 do not respond.</source>
+    <translation>Die Broker %1 antworten nicht.</translation></message>
   <message><source>Close</source>
     <translation>Schließen</translation></message>
   <message><source>Collecting data…</source>
     <translation>Daten werden gesammelt…</translation></message>
+  <message><source>Connector failed</source>
+    <translation>Connector-Fehler</translation></message>
   <message><source>Copy</source>
     <translation>Kopieren</translation></message>
+  <message><source>Dead letters</source>
+    <translation>Dead Letters</translation></message>
   <message><source>From</source>
     <translation>Von</translation></message>
+  <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
+    <translation>Er lief bereits, als Samsa sich verband. Kafka meldet seine Startzeit nicht.</translation></message>
+  <message><source>Kafka Connect could not be read, so connectors may have failed unnoticed.</source>
+    <translation>Kafka Connect konnte nicht gelesen werden, daher können Connectors unbemerkt fehlgeschlagen sein.</translation></message>
+  <message><source>Lag growing</source>
+    <translation>Lag wächst</translation></message>
+  <message><source>Messages lost</source>
+    <translation>Nachrichtenverlust</translation></message>
+  <message><source>No answer</source>
+    <translation>Keine Antwort</translation></message>
   <message><source>No consumer groups are known, but %1.</source>
     <translation>Es sind keine Consumer-Gruppen bekannt, aber %1.</translation></message>
   <message><source>No consumer groups are visible to this login.</source>
     <translation>Für diese Anmeldung sind keine Consumer-Gruppen sichtbar.</translation></message>
   <message><source>No consumer groups in this cluster.</source>
     <translation>Keine Consumer-Gruppen in diesem Cluster.</translation></message>
-  <message><source>No known group reads a topic.</source>
-    <translation>Keine bekannte Gruppe liest ein Topic.</translation></message>
+  <message><source>No quorum</source>
+    <translation>Kein Quorum</translation></message>
+  <message><source>No topics are visible to this login.</source>
+    <translation>Für diese Anmeldung sind keine Topics sichtbar.</translation></message>
+  <message><source>No traffic at the moment.</source>
+    <translation>Zurzeit kein Traffic.</translation></message>
+  <message numerus="yes"><source>Nobody can read or write %1 partition(s), because no leader answers.</source>
+    <translation><numerusform>Niemand kann %1 Partition lesen oder beschreiben, weil kein Leader antwortet.</numerusform><numerusform>Niemand kann %1 Partitionen lesen oder beschreiben, weil kein Leader antwortet.</numerusform></translation></message>
+  <message><source>Not responding</source>
+    <translation>Antwortet nicht</translation></message>
+  <message><source>Offline</source>
+    <translation>Offline</translation></message>
+  <message><source>Only internal topics have traffic at the moment.</source>
+    <translation>Im Moment haben nur interne Topics Traffic.</translation></message>
+  <message><source>Open dead letters</source>
+    <translation>Dead Letters öffnen</translation></message>
+  <message><source>Open the lab</source>
+    <translation>Labor öffnen</translation></message>
+  <message><source>Paused</source>
+    <translation>Angehalten</translation></message>
+  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
+    <translation><numerusform>Producer mit acks=all können nicht in %1 Partition schreiben, weil zu wenige Replikate synchron sind.</numerusform><numerusform>Producer mit acks=all können nicht in %1 Partitionen schreiben, weil zu wenige Replikate synchron sind.</numerusform></translation></message>
+  <message><source>Registry down</source>
+    <translation>Registry ausgefallen</translation></message>
+  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
+    <translation><numerusform>In %1 Partition sind Replikate nicht synchron.</numerusform><numerusform>In %1 Partitionen sind Replikate nicht synchron.</numerusform></translation></message>
+  <message><source>Resume broker %1</source>
+    <translation>Broker %1 fortsetzen</translation></message>
+  <message><source>Rewound</source>
+    <translation>Zurückgespult</translation></message>
+  <message><source>Samsa has not seen enough commits</source>
+    <translation>Samsa hat noch nicht genug Commits gesehen</translation></message>
+  <message><source>Samsa holds the cluster for a snapshot or a rewind.</source>
+    <translation>Samsa hält den Cluster für einen Snapshot oder zum Zurückspulen an.</translation></message>
+  <message><source>See the error</source>
+    <translation>Fehler ansehen</translation></message>
+  <message><source>See why</source>
+    <translation>Grund ansehen</translation></message>
+  <message><source>Show alerts</source>
+    <translation>Alarme anzeigen</translation></message>
+  <message><source>Show backups</source>
+    <translation>Sicherungen anzeigen</translation></message>
+  <message><source>Show brokers</source>
+    <translation>Broker anzeigen</translation></message>
+  <message><source>Show connectors</source>
+    <translation>Connectors anzeigen</translation></message>
+  <message><source>Show groups</source>
+    <translation>Gruppen anzeigen</translation></message>
+  <message><source>Show schemas</source>
+    <translation>Schemas anzeigen</translation></message>
+  <message><source>Show the log</source>
+    <translation>Log anzeigen</translation></message>
+  <message><source>Show topics</source>
+    <translation>Topics anzeigen</translation></message>
+  <message><source>Stalled</source>
+    <translation>Stockt</translation></message>
+  <message><source>Start broker %1</source>
+    <translation>Broker %1 starten</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
+  <message><source>Stopped</source>
+    <translation>Gestoppt</translation></message>
+  <message><source>Task failed</source>
+    <translation>Task-Fehler</translation></message>
+  <message><source>The alert %1 is firing: %2.</source>
+    <translation>Der Alarm %1 ist ausgelöst: %2.</translation></message>
+  <message><source>The backup in %1 has damaged files.</source>
+    <translation>Die Sicherung in %1 hat beschädigte Dateien.</translation></message>
+  <message><source>The backup in %1 is missing.</source>
+    <translation>Die Sicherung in %1 fehlt.</translation></message>
+  <message><source>The backups in %1 places have failed or are incomplete.</source>
+    <translation>Die Sicherungen an %1 Speicherorten sind fehlgeschlagen oder unvollständig.</translation></message>
+  <message><source>The cluster does not answer, so what you see may be out of date.</source>
+    <translation>Der Cluster antwortet nicht, daher kann die Anzeige veraltet sein.</translation></message>
+  <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
+    <translation>Der Cluster hat kein Quorum und kann keine Leader wählen. Grund: %1.</translation></message>
+  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
+    <translation><numerusform>Der Cluster hat kein Quorum und kann keine Leader wählen, bis Sie %n weiteren Broker starten.</numerusform><numerusform>Der Cluster hat kein Quorum und kann keine Leader wählen, bis Sie %n weitere Broker starten.</numerusform></translation></message>
+  <message><source>The cluster is being rewound.</source>
+    <translation>Der Cluster wird zurückgespult.</translation></message>
+  <message><source>The cluster is paused while Samsa takes a snapshot.</source>
+    <translation>Der Cluster ist angehalten, während Samsa einen Snapshot erstellt.</translation></message>
+  <message><source>The connector %1 has failed.</source>
+    <translation>Der Connector %1 ist fehlgeschlagen.</translation></message>
+  <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
+    <translation>Beim Connector %1 laufen nur %2 von %3 Tasks.</translation></message>
+  <message><source>The lag of %1 groups is growing, and %2 is furthest behind.</source>
+    <translation>Der Lag von %1 Gruppen wächst, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>The last backup to %1 failed.</source>
+    <translation>Die letzte Sicherung nach %1 ist fehlgeschlagen.</translation></message>
+  <message><source>The last backup to %1 has gaps.</source>
+    <translation>Die letzte Sicherung nach %1 hat Lücken.</translation></message>
   <message><source>The log is empty.</source>
     <translation>Das Log ist leer.</translation></message>
   <message><source>The quorum is not checked because %1.</source>
     <translation>Das Quorum wird nicht geprüft. Grund: %1.</translation></message>
-  <message><source>There may be other groups because %1.</source>
-    <translation>Es kann weitere Gruppen geben. Grund: %1.</translation></message>
+  <message><source>The schema registry is down and restarts automatically; its log is %1.</source>
+    <translation>Die Schema Registry ist ausgefallen und startet automatisch neu; ihr Log ist %1.</translation></message>
+  <message><source>The topics that this login can see have no traffic at the moment.</source>
+    <translation>Die Topics, die diese Anmeldung sehen kann, haben im Moment keinen Traffic.</translation></message>
   <message><source>This login cannot see the whole lag.</source>
     <translation>Diese Anmeldung sieht nicht den ganzen Lag.</translation></message>
   <message><source>To</source>
     <translation>Bis</translation></message>
-  <message><source>all brokers down</source>
-    <translation>alle Broker ausgefallen</translation></message>
-  <message><source>all groups keeping up</source>
-    <translation>alle Gruppen halten Schritt</translation></message>
-  <message><source>broker %1 not responding</source>
-    <translation>Broker %1 antwortet nicht</translation></message>
-  <message><source>broker health unknown</source>
-    <translation>Broker-Zustand unbekannt</translation></message>
-  <message><source>brokers %1 not responding</source>
-    <translation>Broker %1 antworten nicht</translation></message>
+  <message><source>Traffic is unknown while partition leaders do not answer.</source>
+    <translation>Der Traffic ist unbekannt, solange Leader von Partitionen nicht antworten.</translation></message>
+  <message><source>Traffic is unknown while there is no connection.</source>
+    <translation>Ohne Verbindung ist der Traffic unbekannt.</translation></message>
+  <message><source>Under min ISR</source>
+    <translation>Unter Min-ISR</translation></message>
+  <message><source>Under-replicated</source>
+    <translation>Unterrepliziert</translation></message>
+  <message><source>alerts</source>
+    <translation>Alarme</translation></message>
+  <message><source>backup overdue</source>
+    <translation>Sicherung fällig</translation></message>
+  <message><source>backups</source>
+    <translation>Sicherungen</translation></message>
+  <message><source>brokers</source>
+    <translation>Broker</translation></message>
+  <message><source>connectors</source>
+    <translation>Connectors</translation></message>
+  <message><source>consumer groups</source>
+    <translation>Consumer-Gruppen</translation></message>
+  <message><source>dead letters</source>
+    <translation>Dead Letters</translation></message>
   <message><source>died</source>
     <translation>abgestürzt</translation></message>
   <message><source>down</source>
@@ -10502,24 +11130,20 @@
     <translation>tritt bei</translation></message>
   <message><source>killed</source>
     <translation>hart beendet</translation></message>
-  <message><source>lag unknown</source>
-    <translation>Lag unbekannt</translation></message>
   <message numerus="yes"><source>leads %n partition(s)</source>
     <translation><numerusform>Leader von %n Partition</numerusform><numerusform>Leader von %n Partitionen</numerusform></translation></message>
-  <message><source>limited access: topics may be hidden</source>
-    <translation>Zugriff begrenzt: evtl. Topics verborgen</translation></message>
-  <message><source>min ISR unknown</source>
-    <translation>Min-ISR unbekannt</translation></message>
+  <message><source>no answer</source>
+    <translation>keine Antwort</translation></message>
+  <message><source>no quorum</source>
+    <translation>kein Quorum</translation></message>
   <message><source>not known</source>
     <translation>unbekannt</translation></message>
   <message><source>not responding</source>
     <translation>antwortet nicht</translation></message>
-  <message><source>partition health unknown</source>
-    <translation>Partitionszustand unbekannt</translation></message>
+  <message><source>partitions</source>
+    <translation>Partitionen</translation></message>
   <message><source>paused</source>
     <translation>angehalten</translation></message>
-  <message><source>quorum leader</source>
-    <translation>Quorum-Leader</translation></message>
   <message><source>starting</source>
     <translation>startet</translation></message>
   <message><source>state unknown</source>
@@ -10532,8 +11156,14 @@
     <translation>der Broker antwortet nicht</translation></message>
   <message><source>the cluster has no quorum</source>
     <translation>der Cluster hat kein Quorum</translation></message>
-  <message><source>visible groups keeping up</source>
-    <translation>sichtbare Gruppen halten Schritt</translation></message>
+  <message><source>topics that this login cannot see</source>
+    <translation>Topics, die diese Anmeldung nicht sehen kann</translation></message>
+  <message><source>up</source>
+    <translation>läuft</translation></message>
+  <message><source>up for %1</source>
+    <translation>läuft seit %1</translation></message>
+  <message numerus="yes"><source>up, %Ln replica(s) behind</source>
+    <translation><numerusform>läuft, %Ln Replikat im Rückstand</numerusform><numerusform>läuft, %Ln Replikate im Rückstand</numerusform></translation></message>
 </context>
 <context>
   <name>PageCommands</name>
@@ -10714,8 +11344,8 @@
     <translation>Bytes eingehend</translation></message>
   <message><source>Bytes out</source>
     <translation>Bytes ausgehend</translation></message>
-  <message><source>Check the selector, and that Prometheus scrapes the brokers or samsa watch --metrics.</source>
-    <translation>Prüfen Sie den Selektor und ob Prometheus die Broker oder samsa watch --metrics abfragt.</translation></message>
+  <message><source>Check the selector, and that Prometheus scrapes the brokers or Samsa's own metrics (samsa watch --metrics).</source>
+    <translation>Prüfen Sie den Selektor und ob Prometheus die Broker oder Samsas eigene Metriken abfragt (samsa watch --metrics).</translation></message>
   <message><source>Exporter</source>
     <translation>Exporter</translation></message>
   <message><source>Fetch latency (p99)</source>
@@ -10816,8 +11446,8 @@
     <translation>Was angezeigt wird.</translation></message>
   <message><source>expected a number from 1 to %1</source>
     <translation>erwartet wird eine Zahl von 1 bis %1</translation></message>
-  <message><source>no Prometheus server is set; give --prometheus-url to 'samsa connection edit', or for a local cluster to 'samsa connection set-services'</source>
-    <translation>es ist kein Prometheus-Server festgelegt; geben Sie --prometheus-url bei 'samsa connection edit' an, für einen lokalen Cluster bei 'samsa connection set-services'</translation></message>
+  <message><source>no Prometheus server is set; add one to the connection (give --prometheus-url to 'samsa connection edit', or for a local cluster to 'samsa connection set-services')</source>
+    <translation>es ist kein Prometheus-Server eingetragen; fügen Sie der Verbindung einen hinzu (mit --prometheus-url bei 'samsa connection edit' oder, für einen lokalen Cluster, bei 'samsa connection set-services')</translation></message>
   <message><source>not every broker reported all the time</source>
     <translation>nicht jeder Broker hat durchgehend Werte gemeldet</translation></message>
   <message><source>say what it names with --by topic or --by broker</source>
@@ -11220,10 +11850,16 @@
 </context>
 <context>
   <name>QueryText</name>
+  <message><source>Beyond retention</source>
+    <translation>Jenseits der Retention</translation></message>
+  <message><source>Compactable now</source>
+    <translation>Jetzt kompaktierbar</translation></message>
   <message><source>Compacted in the end</source>
     <translation>Am Ende entfernt</translation></message>
-  <message><source>Freed in the end</source>
-    <translation>Am Ende frei</translation></message>
+  <message><source>Freed by compaction</source>
+    <translation>Frei durch Compaction</translation></message>
+  <message><source>Freed by retention</source>
+    <translation>Frei durch Retention</translation></message>
   <message><source>Freed now</source>
     <translation>Jetzt frei</translation></message>
   <message><source>Keys</source>
@@ -11232,6 +11868,10 @@
     <translation>Nachrichten</translation></message>
   <message><source>Next cleanup</source>
     <translation>Nächste Bereinigung</translation></message>
+  <message><source>Next compaction</source>
+    <translation>Nächste Compaction</translation></message>
+  <message><source>Next deletion</source>
+    <translation>Nächste Löschung</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
   <message><source>Removable now</source>
@@ -11272,6 +11912,12 @@
     <translation>%1: Version %2 gelöscht</translation></message>
   <message><source>%1: version %2</source>
     <translation>%1: Version %2</translation></message>
+  <message numerus="yes"><source>%n deleted version(s) of %1 will be restored.</source>
+    <translation><numerusform>%n gelöschte Version von %1 wird wiederhergestellt.</numerusform><numerusform>%n gelöschte Versionen von %1 werden wiederhergestellt.</numerusform></translation></message>
+  <message numerus="yes"><source>%n version(s) of %1 will be deleted.</source>
+    <translation><numerusform>%n Version von %1 wird gelöscht.</numerusform><numerusform>%n Versionen von %1 werden gelöscht.</numerusform></translation></message>
+  <message numerus="yes"><source>%n version(s) of %1 will be permanently deleted.</source>
+    <translation><numerusform>%n Version von %1 wird endgültig gelöscht.</numerusform><numerusform>%n Versionen von %1 werden endgültig gelöscht.</numerusform></translation></message>
   <message><source>--contract takes a JSON object with metadata, ruleSet or both</source>
     <translation>--contract erwartet ein JSON-Objekt mit metadata, ruleSet oder beidem</translation></message>
   <message><source>--reference takes NAME=SUBJECT:VERSION, but got '%1'</source>
@@ -11334,6 +11980,8 @@
     <translation>Keine sichere Verbindung zur Schema Registry %1: %2. Prüfen Sie die Zertifikate.</translation></message>
   <message><source>No subject was found.</source>
     <translation>Es wurde kein Subject gefunden.</translation></message>
+  <message><source>Open schema</source>
+    <translation>Schema öffnen</translation></message>
   <message><source>Permanently delete</source>
     <translation>Endgültig löschen</translation></message>
   <message><source>Permanently delete schemas of %1</source>
@@ -11384,6 +12032,8 @@
     <translation>Subjects</translation></message>
   <message><source>Text</source>
     <translation>Text</translation></message>
+  <message><source>The compatibility of %1 will be %2.</source>
+    <translation>Die Kompatibilität von %1 wird auf %2 gesetzt.</translation></message>
   <message><source>The file with the schema.</source>
     <translation>Die Datei mit dem Schema.</translation></message>
   <message><source>The level says which earlier versions a new version must be compatible with.</source>
@@ -11418,6 +12068,8 @@
     <translation>Die Schema Registry %1 hat die Anmeldung abgelehnt (HTTP %2). Prüfen Sie die Zugangsdaten in der Verbindung.</translation></message>
   <message><source>The schema registry did not answer in time.</source>
     <translation>Die Schema Registry hat nicht rechtzeitig geantwortet.</translation></message>
+  <message><source>The schema will become version %2 of %1.</source>
+    <translation>Das Schema wird Version %2 von %1.</translation></message>
   <message><source>The schema's format. By default it is recognized from the text.</source>
     <translation>Das Format des Schemas. Standardmäßig wird es am Text erkannt.</translation></message>
   <message><source>The subject is not named after a topic that this login can see, so any topic may use it.</source>
@@ -11537,6 +12189,8 @@
     <translation>%1 (%2 Nachricht)</translation></message>
   <message><source>%1 (%2 messages)</source>
     <translation>%1 (%2 Nachrichten)</translation></message>
+  <message><source>%1 and %2</source>
+    <translation>%1 und %2</translation></message>
   <message><source>%1 arrived, %2</source>
     <translation>%1 angekommen, %2</translation></message>
   <message><source>%1 at %2</source>
@@ -11585,6 +12239,8 @@
     <translation>%1 kann personenbezogene Daten enthalten. Daraus werden nur die maskierten Werte entfernt, die darin wiederholt werden.</translation></message>
   <message><source>%1 may write a tombstone as an empty value. Empty values are sent as they are and delete no key.</source>
     <translation>%1 schreibt einen Tombstone möglicherweise als leeren Wert. Leere Werte werden unverändert gesendet und löschen keinen Key.</translation></message>
+  <message><source>%1 message</source>
+    <translation>%1 Nachricht</translation></message>
   <message><source>%1 message came from %2, which no longer exists.</source>
     <translation>%1 Nachricht kam aus %2, das nicht mehr existiert.</translation></message>
   <message><source>%1 message has no partition and is partitioned by key.</source>
@@ -11617,6 +12273,14 @@
     <translation>%1 lehnt Nachrichten ab, die älter sind als %2 (message.timestamp.before.max.ms).</translation></message>
   <message><source>%1 was deleted and created again since the replay began. Start a new replay with a new name (--id), or forget this one in Running tasks</source>
     <translation>%1 wurde seit Beginn des Replays gelöscht und neu erstellt. Starten Sie ein neues Replay mit neuem Namen (--id), oder verwerfen Sie dieses unter „Laufende Aufgaben“</translation></message>
+  <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
+    <translation>%1 wird erneut an %2 gesendet und erreicht %3 ein zweites Mal.</translation></message>
+  <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
+    <translation>%1 werden erneut an %2 gesendet und erreichen %3 ein zweites Mal.</translation></message>
+  <message><source>%1 will be sent to %2 again.</source>
+    <translation>%1: erneuter Versand an %2.</translation></message>
+  <message><source>%1 will be sent to %2 on %3.</source>
+    <translation>%1: Versand an %2 auf %3.</translation></message>
   <message><source>%1, %2</source>
     <translation>%1, %2</translation></message>
   <message><source>%1, %2 version %3, schema ID %4, %5</source>
@@ -11641,8 +12305,8 @@
     <translation>%1, Versionen %2 bis %3</translation></message>
   <message><source>%1. If the target does not support transactions, replay without them.</source>
     <translation>%1. Wenn das Ziel keine Transaktionen unterstützt, senden Sie ohne Transaktionen.</translation></message>
-  <message><source>%1. To send each line as it is, use --lines (in the window: Read as)</source>
-    <translation>%1. Um jede Zeile unverändert zu senden, verwenden Sie --lines (im Fenster: Lesen als)</translation></message>
+  <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
+    <translation>%1. Um jede Zeile unverändert zu senden, lesen Sie die Datei als Zeilen (--lines)</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1: %2.</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
@@ -11687,6 +12351,10 @@
     <translation>Eine frühere Version von Samsa hat dieses Replay begonnen und seine Offsets gewählt, die beibehalten werden. Wo Zeitstempel nicht geordnet sind, können Nachrichten des Zeitraums fehlen oder andere enthalten sein.</translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>Ein Offset kann nicht negativ sein.</translation></message>
+  <message><source>At most %1 message</source>
+    <translation>Höchstens %1 Nachricht</translation></message>
+  <message><source>At most %1 messages</source>
+    <translation>Höchstens %1 Nachrichten</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>Kann nicht rückgängig gemacht werden.</translation></message>
   <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
@@ -11705,10 +12373,18 @@
     <translation>%1 nach %2 kopieren</translation></message>
   <message><source>Copy the schemas and rewrite the IDs (--copy-schemas), or keep the IDs as they are (--keep-schema-ids).</source>
     <translation>Kopieren Sie die Schemas und schreiben Sie die IDs um (--copy-schemas), oder lassen Sie die IDs unverändert (--keep-schema-ids).</translation></message>
-  <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, use --values (in the window: Read as).</source>
-    <translation>Einträge ohne Key oder Partition werden als ganze Nachrichten gelesen, daher wird nur ihr Feld value zum Wert. Um alle ihre Felder zu senden, verwenden Sie --values (im Fenster: Lesen als).</translation></message>
+  <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, read the entries as values (--values).</source>
+    <translation>Einträge ohne Key oder Partition werden als ganze Nachrichten gelesen, sodass nur ihr Feld value zum Wert wird. Um alle ihre Felder zu senden, lesen Sie die Einträge als Werte (--values).</translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>Exportieren Sie stattdessen mit samsa search, kcat -J oder der JSON-Ausgabe des Werkzeugs</translation></message>
+  <message><source>Failed on it, and gets it again.</source>
+    <translation>Ist daran gescheitert und erhält sie erneut.</translation></message>
+  <message><source>Failed on some of them, and gets all that are in its topics again.</source>
+    <translation>Ist an einigen gescheitert und erhält alle aus den eigenen Topics erneut.</translation></message>
+  <message><source>Failed on them, and gets them again.</source>
+    <translation>Ist daran gescheitert und erhält sie erneut.</translation></message>
+  <message><source>Groups</source>
+    <translation>Gruppen</translation></message>
   <message><source>Headers must be JSON, or NAME=VALUE separated by semicolons.</source>
     <translation>Header müssen JSON sein oder NAME=VALUE, durch Semikolons getrennt.</translation></message>
   <message><source>IDs are sent unchanged, so its consumers cannot decode these messages.</source>
@@ -11733,8 +12409,8 @@
     <translation>Es wird ohne Ratenlimit fortgesetzt. Die frühere Version von Samsa, die es begonnen hat, hat nicht festgehalten, ob es eines hatte.</translation></message>
   <message><source>It differs from the console consumer's other lines, probably because a message contains a line break or a tab. %1.</source>
     <translation>Sie weicht von den anderen Zeilen des Console Consumers ab, vermutlich weil eine Nachricht einen Zeilenumbruch oder Tabulator enthält. %1.</translation></message>
-  <message><source>It has been sent back before. Sending it again creates a duplicate.</source>
-    <translation>Sie wurde schon einmal zurückgesendet. Erneutes Senden erzeugt ein Duplikat.</translation></message>
+  <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
+    <translation>Sie wurde bereits erneut gesendet. Ein weiteres Senden erzeugt ein Duplikat.</translation></message>
   <message><source>It has no value because rpk ran with --meta-only.</source>
     <translation>Sie hat keinen Wert, weil rpk mit --meta-only lief.</translation></message>
   <message><source>It has no “value”; null writes a tombstone.</source>
@@ -11753,8 +12429,8 @@
     <translation>Es ist kein gültiges JSON.</translation></message>
   <message><source>It is not valid JSON: %1.</source>
     <translation>Es ist kein gültiges JSON: %1.</translation></message>
-  <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or use --values to send the whole object as a value.</source>
-    <translation>Es sieht aus wie eine exportierte Nachricht, aber Samsa kennt das Feld „%1“ nicht. Entfernen Sie das Feld, oder verwenden Sie --values, um das ganze Objekt als Wert zu senden.</translation></message>
+  <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
+    <translation>Das sieht wie eine exportierte Nachricht aus, aber Samsa kennt ihr Feld „%1“ nicht. Entfernen Sie das Feld oder lesen Sie das ganze Objekt als Wert (--values).</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>Es wurde zuvor unterbrochen: Bis zu %1 Nachricht kann doppelt angekommen sein.</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -11799,6 +12475,8 @@
     <translation>Nachrichten ohne Wert werden als Tombstones gesendet. %1 hat möglicherweise auch leere Werte ausgelassen.</translation></message>
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>Nachrichten ohne das Feld „%1“ werden ohne Key gesendet. Prüfen Sie die Schreibweise.</translation></message>
+  <message><source>No group reads %1.</source>
+    <translation>Keine Gruppe liest %1.</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
     <translation>Kein bekannter Partitioner erklärt die %1 Keys der Stichprobe; %2 passt zu %3.</translation></message>
   <message><source>No message arrived.</source>
@@ -11811,20 +12489,24 @@
     <translation>Von den %2 gewählten Offsets werden nur %1 gesendet. Die anderen enthalten abgebrochene Nachrichten oder keine Nachricht.</translation></message>
   <message><source>Only the first %1 schema IDs were checked.</source>
     <translation>Nur die ersten %1 Schema-IDs wurden geprüft.</translation></message>
+  <message><source>Open %1</source>
+    <translation>%1 öffnen</translation></message>
+  <message><source>Other groups</source>
+    <translation>Andere Gruppen</translation></message>
+  <message><source>Reads %1, and gets these messages a second time.</source>
+    <translation>Liest %1 und erhält diese Nachrichten ein zweites Mal.</translation></message>
+  <message><source>Reads %1, and gets these messages.</source>
+    <translation>Liest %1 und erhält diese Nachrichten.</translation></message>
+  <message><source>Reads %1, and gets this message a second time.</source>
+    <translation>Liest %1 und erhält diese Nachricht ein zweites Mal.</translation></message>
+  <message><source>Reads %1, and gets this message.</source>
+    <translation>Liest %1 und erhält diese Nachricht.</translation></message>
   <message><source>Redpanda Console decoded it (%1), so the original bytes are not in the file. %2</source>
     <translation>Redpanda Console hat sie dekodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei. %2</translation></message>
   <message><source>Redpanda Console has not saved all of its bytes. %1</source>
     <translation>Redpanda Console hat nicht alle ihre Bytes gespeichert. %1</translation></message>
   <message><source>Redpanda Console has reformatted some JSON, which changes spacing and can change large numbers. For the exact bytes, save the messages with “Include raw data”.</source>
     <translation>Redpanda Console hat JSON teils umformatiert. Das ändert Leerraum und kann große Zahlen verändern. Für die exakten Bytes speichern Sie die Nachrichten mit „Include raw data“.</translation></message>
-  <message><source>Replay</source>
-    <translation>Erneut senden</translation></message>
-  <message><source>Replay %1 to %2</source>
-    <translation>%1 erneut an %2 senden</translation></message>
-  <message><source>Replay or import</source>
-    <translation>Replay oder Import</translation></message>
-  <message><source>Replayed %1 to %2</source>
-    <translation>%1 erneut an %2 gesendet</translation></message>
   <message><source>Row %1 is taken as the header, although it has numbers.</source>
     <translation>Zeile %1 gilt als Kopfzeile, obwohl sie Zahlen enthält.</translation></message>
   <message><source>Row %1 is taken as the header, and the text above it is not sent.</source>
@@ -11845,6 +12527,8 @@
     <translation>Samsa konnte nicht prüfen, ob %1 ein Schema hat: Für das Ziel ist keine Schema Registry bekannt, und es gibt keine Nachricht zum Vergleichen.</translation></message>
   <message><source>Samsa could not check which partitioner placed the keys of %1, because it could not read the topic: %2</source>
     <translation>Samsa konnte nicht prüfen, welcher Partitioner die Keys von %1 verteilt hat, weil das Topic nicht lesbar war: %2</translation></message>
+  <message><source>Samsa could not list them: %1.</source>
+    <translation>Samsa konnte sie nicht auflisten: %1.</translation></message>
   <message><source>Samsa could not read a sample of the messages, so their schemas and the partitions of their keys were not checked.</source>
     <translation>Samsa konnte keine Stichprobe der Nachrichten lesen, daher wurden ihre Schemas und die Partitionen ihrer Keys nicht geprüft.</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
@@ -11873,20 +12557,26 @@
     <translation>Suche: %1 von höchstens %2</translation></message>
   <message><source>Send a null value, which deletes the key in a compacted topic.</source>
     <translation>Einen Null-Wert senden, der in einem Topic mit Compaction den Key löscht.</translation></message>
-  <message><source>Send back</source>
-    <translation>Zurücksenden</translation></message>
-  <message><source>Send back messages from %1</source>
-    <translation>Nachrichten aus %1 zurücksenden</translation></message>
+  <message><source>Send again</source>
+    <translation>Erneut senden</translation></message>
+  <message><source>Send again or import</source>
+    <translation>Erneut senden oder importieren</translation></message>
   <message><source>Send message</source>
     <translation>Nachricht senden</translation></message>
   <message><source>Send message to %1</source>
     <translation>Nachricht an %1 senden</translation></message>
+  <message><source>Send messages from %1 again</source>
+    <translation>Nachrichten aus %1 erneut senden</translation></message>
+  <message><source>Send messages from %1 again, to %2</source>
+    <translation>Nachrichten aus %1 erneut an %2 senden</translation></message>
   <message><source>Send one message</source>
     <translation>Eine Nachricht senden</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>Nachricht an %1 gesendet</translation></message>
-  <message><source>Sent back messages from %1</source>
-    <translation>Nachrichten aus %1 zurückgesendet</translation></message>
+  <message><source>Sent messages from %1 again</source>
+    <translation>Nachrichten aus %1 erneut gesendet</translation></message>
+  <message><source>Sent messages from %1 again, to %2</source>
+    <translation>Nachrichten aus %1 erneut an %2 gesendet</translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
     <translation>Einige Header enthalten Kommas, die der Console Consumer auch zwischen Header setzt. Prüfen Sie, ob sie richtig getrennt wurden.</translation></message>
   <message><source>Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own interface. Samsa cannot copy those schemas, so the IDs stay unchanged.</source>
@@ -11953,12 +12643,14 @@
     <translation>Die Nachricht in Partition %1 bei Offset %2 lässt sich nicht maskieren. %3</translation></message>
   <message><source>The message at partition %1, offset %2 has schema ID %3, which the source's registry does not know and which means another schema on the target.</source>
     <translation>Die Nachricht in Partition %1, Offset %2 hat die Schema-ID %3, die die Registry der Quelle nicht kennt und die auf dem Ziel ein anderes Schema bezeichnet.</translation></message>
+  <message><source>The message is withheld, because it could not be masked.</source>
+    <translation>Die Nachricht wird zurückgehalten, weil sie nicht maskiert werden konnte.</translation></message>
   <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
     <translation>Der Zeitstempel der Nachricht, etwa 2026-11-26T14:00. Ohne Angabe gilt die aktuelle Zeit.</translation></message>
   <message><source>The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no schema registry for the target, so it could not check what they mean there.</source>
     <translation>Die Nachrichten scheinen Schema-IDs zu tragen, die unverändert gesendet werden. Samsa kennt keine Schema Registry für das Ziel und konnte daher nicht prüfen, was sie dort bedeuten.</translation></message>
-  <message><source>The messages carry schema IDs, but Samsa knows no schema registry for the source. Add it to the connection, or name it with --registry.</source>
-    <translation>Die Nachrichten tragen Schema-IDs, aber Samsa kennt keine Schema Registry für die Quelle. Fügen Sie diese der Verbindung hinzu, oder nennen Sie sie mit --registry.</translation></message>
+  <message><source>The messages carry schema IDs, but Samsa knows no schema registry for the source. Add it to the connection (or name it with --registry).</source>
+    <translation>Die Nachrichten tragen Schema-IDs, aber Samsa kennt keine Schema Registry für die Quelle. Fügen Sie sie der Verbindung hinzu (oder nennen Sie sie mit --registry).</translation></message>
   <message><source>The newest keys in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the key.</source>
     <translation>Die neuesten Schlüssel in %1 sind binär: Zahlen oder kurze Schlüssel mit Schema. Text passt nicht dazu; wählen Sie für den Schlüssel ein Subject oder Base64.</translation></message>
   <message><source>The newest messages in %1 were written with a schema.</source>
@@ -11999,8 +12691,8 @@
     <translation><numerusform>Das Ziel kann seine erste Transaktion nicht beginnen: Das Transaktions-Log braucht %1 Replikate (transaction.state.log.replication.factor), aber es läuft nur %n Broker. Das Replay wartet auf weitere Broker, sofern Sie es nicht ohne Transaktionen ausführen.</numerusform><numerusform>Das Ziel kann seine erste Transaktion nicht beginnen: Das Transaktions-Log braucht %1 Replikate (transaction.state.log.replication.factor), aber es laufen nur %n Broker. Das Replay wartet auf weitere Broker, sofern Sie es nicht ohne Transaktionen ausführen.</numerusform></translation></message>
   <message><source>The target does not support transactions: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>Das Ziel unterstützt keine Transaktionen: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
-  <message><source>The target has no schema registry. Add one to its connection, or start the local cluster with --registry.</source>
-    <translation>Das Ziel hat keine Schema Registry. Fügen Sie seiner Verbindung eine hinzu, oder starten Sie den lokalen Cluster mit --registry.</translation></message>
+  <message><source>The target has no schema registry. Add one to its connection, or start the local cluster with a registry (--registry).</source>
+    <translation>Das Ziel hat keine Schema Registry. Fügen Sie seiner Verbindung eine hinzu oder starten Sie den lokalen Cluster mit einer Registry (--registry).</translation></message>
   <message><source>The target's consumers will read schema ID %1 as %2. Samsa could not compare that with the registry that the messages were written with.</source>
     <translation>Die Consumer des Ziels werden die Schema-ID %1 als %2 lesen. Samsa konnte das nicht mit der Registry vergleichen, mit der die Nachrichten geschrieben wurden.</translation></message>
   <message><source>The target's limits on the age of messages were checked on a sample. Timestamps can be in any order, so other messages may be older or newer.</source>
@@ -12021,8 +12713,10 @@
     <translation>Der Wert passt nicht zu %1: %2</translation></message>
   <message><source>The value, as text.</source>
     <translation>Der Wert als Text.</translation></message>
-  <message><source>These messages are masked, and %1 is protected. To send it substitutes in place of real values, add --allow-masked.</source>
-    <translation>Diese Nachrichten sind maskiert, und %1 ist geschützt. Um dorthin Ersatzwerte statt echter Werte zu senden, fügen Sie --allow-masked hinzu.</translation></message>
+  <message><source>There may be more, because %1.</source>
+    <translation>Es kann weitere geben. Grund: %1.</translation></message>
+  <message><source>These messages are masked, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
+    <translation>Diese Nachrichten sind maskiert, und %1 ist geschützt. Erlauben Sie, dass es Ersatzwerte statt echter Werte erhält (--allow-masked).</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
@@ -12035,18 +12729,18 @@
     <translation>Um das zu vermeiden, kopieren Sie auch die Schemas (--copy-schemas).</translation></message>
   <message><source>To encode them, choose a subject (--encode).</source>
     <translation>Um sie zu kodieren, wählen Sie ein Subject (--encode).</translation></message>
+  <message><source>To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's client properties.</source>
+    <translation>Um dem zu folgen, wählen Sie diesen Partitioner (--partitioner %1) oder setzen Sie partitioner=%2 in den Client-Eigenschaften des Ziels.</translation></message>
   <message><source>To follow it, set partitioner=%1 in the target's client properties.</source>
     <translation>Um ihm zu folgen, setzen Sie partitioner=%1 in den Client-Properties des Ziels.</translation></message>
-  <message><source>To follow it, use --partitioner %1, or set partitioner=%2 in the target's client properties.</source>
-    <translation>Um ihm zu folgen, verwenden Sie --partitioner %1, oder setzen Sie partitioner=%2 in den Client-Properties des Ziels.</translation></message>
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>Um die Partitionen beizubehalten, braucht %1 %2; es hat %3.</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>Um die Nachrichten trotzdem mit diesen IDs zu senden, behalten Sie die IDs bei (--keep-schema-ids).</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>Unbekannte Kodierung „%1“ für „%2“. Verwenden Sie base64, oder lassen Sie sie weg.</translation></message>
-  <message><source>Up to %1 of these messages had already been sent back by %2 (replay %3): they will be duplicated.</source>
-    <translation>Bis zu %1 dieser Nachrichten wurden bis %2 bereits zurückgesendet (Replay %3): Sie werden dupliziert.</translation></message>
+  <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
+    <translation>Bis zu %1 dieser Nachrichten wurden bis %2 bereits erneut gesendet (Replay %3): Sie werden dupliziert.</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
     <translation>Bis zu %1 dieser Nachrichten wurden bis %3 bereits an %2 gesendet (Replay %4): Sie werden dupliziert.</translation></message>
   <message><source>Values without a schema ID, such as plain text or JSON, would be sent as they are, and its consumers may fail on them.</source>
@@ -12325,12 +13019,14 @@
     <translation>in der Sicherung nicht enthalten</translation></message>
   <message><source>the brokers did not answer in time</source>
     <translation>die Broker haben nicht rechtzeitig geantwortet</translation></message>
-  <message><source>the connection has no schema registry; add one to it, or use --registry</source>
-    <translation>die Verbindung hat keine Schema Registry; fügen Sie eine hinzu, oder verwenden Sie --registry</translation></message>
+  <message><source>the brokers did not return these messages</source>
+    <translation>die Broker haben diese Nachrichten nicht geliefert</translation></message>
+  <message><source>the connection has no schema registry; add one to it (or use --registry)</source>
+    <translation>die Verbindung hat keine Schema Registry; fügen Sie ihr eine hinzu (oder verwenden Sie --registry)</translation></message>
   <message><source>the content of messages is not stored, so it must be entered again</source>
     <translation>der Inhalt von Nachrichten wird nicht gespeichert und muss daher erneut eingegeben werden</translation></message>
-  <message><source>the field “%1” holds a list of exported messages: import that list alone (jq .%1), or use --values to send the whole object as one value</source>
-    <translation>das Feld „%1“ enthält eine Liste exportierter Nachrichten: Importieren Sie nur diese Liste (jq .%1), oder verwenden Sie --values, um das ganze Objekt als einen Wert zu senden</translation></message>
+  <message><source>the field “%1” holds a list of exported messages: import that list alone (jq .%1), or read the whole object as one value (--values)</source>
+    <translation>das Feld „%1“ enthält eine Liste exportierter Nachrichten: Importieren Sie nur diese Liste (jq .%1) oder lesen Sie das ganze Objekt als einen Wert (--values)</translation></message>
   <message><source>the file contains no messages</source>
     <translation>die Datei enthält keine Nachrichten</translation></message>
   <message><source>the file has changed since the import began: start a new one</source>
@@ -12341,6 +13037,10 @@
     <translation>der Filter</translation></message>
   <message><source>the key of a header</source>
     <translation>der Key eines Headers</translation></message>
+  <message><source>the messages were not read</source>
+    <translation>die Nachrichten wurden nicht gelesen</translation></message>
+  <message><source>the offsets of %1 cannot be read</source>
+    <translation>die Offsets von %1 lassen sich nicht lesen</translation></message>
   <message><source>the original ones</source>
     <translation>die ursprünglichen</translation></message>
   <message><source>the schema registry has no subject %1, so choose a subject</source>
@@ -12385,8 +13085,8 @@
     <translation>dies sieht aus wie die Ausgabe eines Consumers, mit Offsets oder Statuszeilen zwischen den Werten. %1</translation></message>
   <message><source>this looks like a table, but row %1 does not name its columns. Add a header line, such as key,value with the file's separator</source>
     <translation>dies sieht aus wie eine Tabelle, aber Zeile %1 benennt ihre Spalten nicht. Fügen Sie eine Kopfzeile hinzu, etwa key,value mit dem Trennzeichen der Datei</translation></message>
-  <message><source>this looks like exported messages, but Samsa cannot place the column “%1”. Remove the column, or use --values to send each row as a JSON object</source>
-    <translation>dies sieht aus wie exportierte Nachrichten, aber Samsa kann die Spalte „%1“ nicht zuordnen. Entfernen Sie die Spalte, oder verwenden Sie --values, um jede Zeile als JSON-Objekt zu senden</translation></message>
+  <message><source>this looks like exported messages, but Samsa cannot place the column “%1”. Remove the column, or send each row as a JSON object by reading it as a value (--values)</source>
+    <translation>das sieht nach exportierten Nachrichten aus, aber Samsa kann die Spalte „%1“ nicht zuordnen. Entfernen Sie die Spalte oder senden Sie jede Zeile als JSON-Objekt, indem Sie sie als Wert lesen (--values)</translation></message>
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
     <translation>dies sieht aus wie das YAML von kafkactl oder die Textausgabe von kaf. Exportieren Sie stattdessen mit kafkactl -o json oder kaf --output json-each-row</translation></message>
   <message><source>this name belongs to another replay, from %1 to %2: choose a new name</source>
@@ -12437,6 +13137,87 @@
     <translation>„timestamp“ liegt vor 1970.</translation></message>
   <message><source>“timestamp” must be a number of milliseconds since 1970, or a time like 2026-01-31T14:05:00Z.</source>
     <translation>„timestamp“ muss eine Zahl von Millisekunden seit 1970 oder eine Zeit wie 2026-01-31T14:05:00Z sein.</translation></message>
+</context>
+<context>
+  <name>ReplayCard</name>
+  <message numerus="yes"><source>%Ln duplicate(s) by %1 will be left out.</source>
+    <translation><numerusform>%Ln Duplikat nach %1 wird ausgelassen.</numerusform><numerusform>%Ln Duplikate nach %1 werden ausgelassen.</numerusform></translation></message>
+  <message><source>About %1 match, judging by the first ones.</source>
+    <translation>Den ersten nach zu urteilen passen etwa %1.</translation></message>
+  <message><source>About %1 will be sent.</source>
+    <translation>Etwa %1 werden gesendet.</translation></message>
+  <message><source>Duplicates by %1 will be left out.</source>
+    <translation>Duplikate nach %1 werden ausgelassen.</translation></message>
+  <message><source>Equal values get equal pseudonyms, so joins still work.</source>
+    <translation>Gleiche Werte erhalten gleiche Pseudonyme, sodass Joins weiter funktionieren.</translation></message>
+  <message><source>Error headers</source>
+    <translation>Fehler-Header</translation></message>
+  <message><source>Every message will be changed: %1</source>
+    <translation>Jede Nachricht wird geändert: %1</translation></message>
+  <message><source>Has not read it yet.</source>
+    <translation>Hat sie noch nicht gelesen.</translation></message>
+  <message><source>Has not read them yet.</source>
+    <translation>Hat sie noch nicht gelesen.</translation></message>
+  <message><source>Has read it.</source>
+    <translation>Hat sie gelesen.</translation></message>
+  <message><source>Has read some of them.</source>
+    <translation>Hat einige davon gelesen.</translation></message>
+  <message><source>Has read them.</source>
+    <translation>Hat sie gelesen.</translation></message>
+  <message><source>Headers</source>
+    <translation>Header</translation></message>
+  <message><source>If masking fails, the copy stops.</source>
+    <translation>Schlägt die Maskierung fehl, stoppt der Kopiervorgang.</translation></message>
+  <message numerus="yes"><source>It continues after %Ln message(s) that arrived earlier.</source>
+    <translation><numerusform>Es geht nach %Ln Nachricht weiter, die schon angekommen ist.</numerusform><numerusform>Es geht nach %Ln Nachrichten weiter, die schon angekommen sind.</numerusform></translation></message>
+  <message><source>It has no members.</source>
+    <translation>Sie hat keine Mitglieder.</translation></message>
+  <message><source>It will take about %1.</source>
+    <translation>Es dauert etwa %1.</translation></message>
+  <message><source>Its offsets cannot be read: %1</source>
+    <translation>Ihre Offsets lassen sich nicht lesen: %1</translation></message>
+  <message><source>Message</source>
+    <translation>Nachricht</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>Nothing changes on the source. The copy will be recorded in both clusters’ audit logs.</source>
+    <translation>An der Quelle ändert sich nichts. Die Kopie wird in den Audit-Logs beider Cluster festgehalten.</translation></message>
+  <message><source>Only committed messages are read, and no group's offsets move.</source>
+    <translation>Es werden nur committete Nachrichten gelesen, und die Offsets aller Gruppen bleiben unverändert.</translation></message>
+  <message><source>Partitions: %1.</source>
+    <translation>Partitionen: %1.</translation></message>
+  <message><source>Schema IDs are rewritten.</source>
+    <translation>Schema-IDs werden umgeschrieben.</translation></message>
+  <message><source>The change will be recorded in the audit log.</source>
+    <translation>Die Änderung wird im Audit-Log festgehalten.</translation></message>
+  <message><source>The messages that you tried are left out.</source>
+    <translation>Die probeweise gesendeten Nachrichten werden ausgelassen.</translation></message>
+  <message><source>The messages will be encoded: %1</source>
+    <translation>Die Nachrichten werden kodiert: %1</translation></message>
+  <message><source>These schemas will be registered: %1.</source>
+    <translation>Diese Schemas werden registriert: %1.</translation></message>
+  <message><source>Timestamps</source>
+    <translation>Zeitstempel</translation></message>
+  <message><source>Up to %1 messages are searched first.</source>
+    <translation>Zuerst werden bis zu %1 Nachrichten durchsucht.</translation></message>
+  <message><source>also at its end</source>
+    <translation>auch an dessen Ende</translation></message>
+  <message><source>also in %1</source>
+    <translation>auch in %1</translation></message>
+  <message><source>in %1</source>
+    <translation>in %1</translation></message>
+  <message><source>left out</source>
+    <translation>ausgelassen</translation></message>
+  <message><source>on both clusters</source>
+    <translation>auf beiden Clustern</translation></message>
+  <message><source>only those that name a schema</source>
+    <translation>nur die, die ein Schema nennen</translation></message>
+  <message><source>original</source>
+    <translation>original</translation></message>
+  <message><source>present</source>
+    <translation>vorhanden</translation></message>
+  <message><source>the time of sending</source>
+    <translation>der Sendezeitpunkt</translation></message>
 </context>
 <context>
   <name>ReplayEdits</name>
@@ -14039,6 +14820,8 @@
     <translation>Nur Namen, die so beginnen: die von Topics, Subjects und Connectors, die Ressourcen von ACLs sowie die Benutzer und Client-IDs von Quotas.</translation></message>
   <message><source>Only this kind.</source>
     <translation>Nur diese Art.</translation></message>
+  <message><source>Open schema</source>
+    <translation>Schema öffnen</translation></message>
   <message><source>Quota of %1</source>
     <translation>Quota von %1</translation></message>
   <message><source>Quotas</source>
@@ -14089,6 +14872,10 @@
     <translation>Der Cluster hat keinen laufenden Broker mit dieser ID.</translation></message>
   <message numerus="yes"><source>The cluster has only %n running broker(s).</source>
     <translation><numerusform>Der Cluster hat nur %n laufenden Broker.</numerusform><numerusform>Der Cluster hat nur %n laufende Broker.</numerusform></translation></message>
+  <message><source>The cluster will get what the file declares, and data will be lost: %1.</source>
+    <translation>Der Cluster erhält, was die Datei deklariert, und Daten gehen verloren: %1.</translation></message>
+  <message><source>The cluster will get what the file declares: %1.</source>
+    <translation>Der Cluster erhält, was die Datei deklariert: %1.</translation></message>
   <message><source>The config of %1 needs connector.class.</source>
     <translation>Die config von %1 braucht connector.class.</translation></message>
   <message><source>The connection has no Connect cluster of this name.</source>
@@ -14127,6 +14914,8 @@
     <translation>Die Registry kann die neue Version erst prüfen, wenn die vorherigen Schritte angewendet sind.</translation></message>
   <message><source>The registry does not list all of its subjects.</source>
     <translation>Die Registry listet nicht alle ihre Subjects auf.</translation></message>
+  <message><source>The schema will become version %2 of %1.</source>
+    <translation>Das Schema wird Version %2 von %1.</translation></message>
   <message><source>The secret differs.</source>
     <translation>Das Secret weicht ab.</translation></message>
   <message><source>The settings of these brokers could not be read: %1 (%2).</source>
@@ -14453,10 +15242,14 @@
   <name>StatusText</name>
   <message><source>%1 has no quorum.</source>
     <translation>%1 hat kein Quorum.</translation></message>
+  <message><source>%1 is being rewound.</source>
+    <translation>%1 wird zurückgespult.</translation></message>
   <message><source>%1 is not connected.</source>
     <translation>%1 ist nicht verbunden.</translation></message>
   <message><source>%1 is not ready.</source>
     <translation>%1 ist nicht bereit.</translation></message>
+  <message><source>%1 is paused while Samsa takes a snapshot.</source>
+    <translation>%1 ist angehalten, während Samsa einen Snapshot erstellt.</translation></message>
   <message><source>%1 is stopped.</source>
     <translation>%1 ist gestoppt.</translation></message>
   <message><source>%1 needs a password.</source>
@@ -14589,6 +15382,16 @@
     <translation>Nachrichten zurückholen</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
+  <message><source>Broker %1 will answer again.</source>
+    <translation>Broker %1 antwortet danach wieder.</translation></message>
+  <message><source>Broker %1 will restart.</source>
+    <translation>Broker %1 wird neu gestartet.</translation></message>
+  <message><source>Broker %1 will start.</source>
+    <translation>Broker %1 wird gestartet.</translation></message>
+  <message><source>Broker %1 will stop answering.</source>
+    <translation>Broker %1 antwortet danach nicht mehr.</translation></message>
+  <message><source>Broker %1 will stop at once.</source>
+    <translation>Broker %1 wird sofort beendet.</translation></message>
   <message><source>Brokers</source>
     <translation>Broker</translation></message>
   <message><source>Cannot be undone.</source>
@@ -14643,8 +15446,12 @@
     <translation>Instanz</translation></message>
   <message><source>Internal</source>
     <translation>Intern</translation></message>
+  <message><source>It has no members.</source>
+    <translation>Sie hat keine Mitglieder.</translation></message>
   <message><source>It is not known what would be lost.</source>
     <translation>Es ist nicht bekannt, was verloren ginge.</translation></message>
+  <message numerus="yes"><source>It is running, with %n member(s).</source>
+    <translation><numerusform>Sie läuft mit %n Mitglied.</numerusform><numerusform>Sie läuft mit %n Mitgliedern.</numerusform></translation></message>
   <message><source>Kafka cluster</source>
     <translation>Kafka-Cluster</translation></message>
   <message><source>Keep a copy</source>
@@ -14713,6 +15520,10 @@
     <translation>Offset</translation></message>
   <message><source>Offsets</source>
     <translation>Offsets</translation></message>
+  <message><source>Open group</source>
+    <translation>Gruppe öffnen</translation></message>
+  <message><source>Open topic</source>
+    <translation>Topic öffnen</translation></message>
   <message><source>Out of sync</source>
     <translation>Nicht synchron</translation></message>
   <message><source>Partition</source>
@@ -14737,6 +15548,8 @@
     <translation>Replikate</translation></message>
   <message><source>Resume it.</source>
     <translation>Setzen Sie ihn fort.</translation></message>
+  <message><source>Samsa could not find out whether it is running.</source>
+    <translation>Samsa konnte nicht feststellen, ob sie läuft.</translation></message>
   <message><source>Search only this namespace. The default is all that your role may list.</source>
     <translation>Sucht nur in diesem Namespace. Standard sind alle, die Ihre Rolle auflisten darf.</translation></message>
   <message><source>Secret</source>
@@ -14961,18 +15774,38 @@
     <translation>%1 Nachrichten</translation></message>
   <message><source>%1 of %2</source>
     <translation>%1 von %2</translation></message>
+  <message><source>%1 of %2, during the purge</source>
+    <translation>%1 von %2 während des Leerens</translation></message>
   <message><source>%1 replicas need as many brokers, but the cluster has %2 up</source>
     <translation>%1 Replikate brauchen ebenso viele Broker, aber der Cluster hat nur %2 in Betrieb</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
+  <message><source>%1 unset</source>
+    <translation>%1 nicht gesetzt</translation></message>
+  <message><source>%1 will be deleted.</source>
+    <translation>%1 wird gelöscht.</translation></message>
   <message><source>%1 will be permanently deleted.</source>
     <translation>Endgültig gelöscht werden: %1.</translation></message>
+  <message><source>%1 will have %2, and cannot go back to fewer.</source>
+    <translation>%1 hat danach %2, und die Zahl lässt sich nicht wieder verringern.</translation></message>
+  <message><source>%1, and %2</source>
+    <translation>%1, und %2</translation></message>
   <message><source>%1, first offset</source>
     <translation>%1, erster Offset</translation></message>
+  <message><source>%1; the topic has its settings back</source>
+    <translation>%1; das Topic hat seine Einstellungen zurück</translation></message>
+  <message numerus="yes"><source>%n group(s)</source>
+    <translation><numerusform>%n Gruppe</numerusform><numerusform>%n Gruppen</numerusform></translation></message>
+  <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
+    <translation><numerusform>%n Einstellung von %1 wird geändert.</numerusform><numerusform>%n Einstellungen von %1 werden geändert.</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) and their messages will be permanently deleted.</source>
+    <translation><numerusform>%n Topic und seine Nachrichten werden endgültig gelöscht.</numerusform><numerusform>%n Topics und ihre Nachrichten werden endgültig gelöscht.</numerusform></translation></message>
   <message><source>1 group reads it: %1</source>
     <translation>1 Gruppe liest es: %1</translation></message>
   <message><source>1 message</source>
     <translation>1 Nachricht</translation></message>
+  <message><source>1 message will be deleted.</source>
+    <translation>1 Nachricht wird gelöscht.</translation></message>
   <message><source>1 message will be permanently deleted.</source>
     <translation>1 Nachricht wird endgültig gelöscht.</translation></message>
   <message><source>A broker's ID, or "all" for the settings that all brokers share.</source>
@@ -14981,6 +15814,8 @@
     <translation>Die ID eines Brokers oder „all“.</translation></message>
   <message><source>A setting as NAME=VALUE. Durations and sizes take units, as in retention.ms=7d.</source>
     <translation>Eine Einstellung als NAME=VALUE. Zeitspannen und Größen können Einheiten haben, wie in retention.ms=7d.</translation></message>
+  <message><source>ACLs and schemas that name the topic are not deleted.</source>
+    <translation>ACLs und Schemas, die das Topic nennen, werden nicht gelöscht.</translation></message>
   <message><source>Add message counts and sizes, and list the largest topic first.</source>
     <translation>Ergänzt Nachrichtenzahlen und Größen und führt das größte Topic zuerst auf.</translation></message>
   <message><source>Add partitions</source>
@@ -14991,10 +15826,8 @@
     <translation>Einem Topic Partitionen hinzufügen</translation></message>
   <message><source>Added %1 to %2</source>
     <translation>%1 zu %2 hinzugefügt</translation></message>
-  <message><source>All its messages will be permanently deleted. Only %1 could be counted, because %2.</source>
-    <translation>Alle seine Nachrichten werden endgültig gelöscht. Zählen ließen sich nur %1. Grund: %2.</translation></message>
-  <message><source>All its messages will be permanently deleted. They could not be counted, because %1.</source>
-    <translation>Alle seine Nachrichten werden endgültig gelöscht. Sie ließen sich nicht zählen. Grund: %1.</translation></message>
+  <message><source>All its messages will be permanently deleted.</source>
+    <translation>Alle seine Nachrichten werden endgültig gelöscht.</translation></message>
   <message><source>At least %1 groups read it: %2</source>
     <translation>Mindestens %1 Gruppen lesen es: %2</translation></message>
   <message><source>Broker %1 could not be asked, so its settings may differ: %2</source>
@@ -15027,6 +15860,8 @@
     <translation>Einstellungen von Topics ändern</translation></message>
   <message><source>Changed settings of %1</source>
     <translation>Einstellungen geändert: %1</translation></message>
+  <message><source>Committed offsets</source>
+    <translation>Committete Offsets</translation></message>
   <message><source>Compaction will permanently remove all but the newest message of each key in %1. The amount was not estimated.</source>
     <translation>Die Compaction entfernt in %1 endgültig alle bis auf die neueste Nachricht jedes Keys. Die Menge wurde nicht geschätzt.</translation></message>
   <message><source>Compaction will permanently remove all but the newest message of each key. The amount could not be estimated: %1</source>
@@ -15067,6 +15902,8 @@
     <translation>Möglicherweise lesen es auch Gruppen, die hier nicht aufgeführt sind. Grund: %1.</translation></message>
   <message><source>How many offsets only remote storage has</source>
     <translation>Wie viele Offsets nur der Remote-Speicher hat</translation></message>
+  <message><source>How much it has read is unknown.</source>
+    <translation>Wie viel sie gelesen hat, ist unbekannt.</translation></message>
   <message><source>Include Kafka's own topics, such as __consumer_offsets.</source>
     <translation>Zeigt auch Kafkas eigene Topics, etwa __consumer_offsets.</translation></message>
   <message><source>Include the settings that have Kafka's default value.</source>
@@ -15075,16 +15912,24 @@
     <translation>Intern</translation></message>
   <message><source>It contains no messages.</source>
     <translation>Es enthält keine Nachrichten.</translation></message>
+  <message><source>It has read everything.</source>
+    <translation>Sie hat alles gelesen.</translation></message>
   <message><source>It has received messages in the last ten minutes, so a producer may still write to it.</source>
     <translation>Es hat in den letzten zehn Minuten Nachrichten erhalten, ein Producer schreibt also möglicherweise noch hinein.</translation></message>
+  <message><source>It has up to %1 left to read.</source>
+    <translation>Sie hat noch bis zu %1 zu lesen.</translation></message>
+  <message><source>It misses the removed messages that it has not read yet.</source>
+    <translation>Sie verpasst die entfernten Nachrichten, die sie noch nicht gelesen hat.</translation></message>
   <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
     <translation>Kafka löscht ganze Segmente. Eine Nachricht bleibt daher, bis auch der Rest ihres Segments jenseits der Grenze liegt.</translation></message>
+  <message><source>Kafka does not purge a topic that is only compacted, so Samsa changes its policy for a moment and then restores it. Retention deletes nothing meanwhile.</source>
+    <translation>Kafka leert kein Topic, das nur kompaktiert wird. Samsa ändert daher kurz dessen Policy und stellt sie dann wieder her. Die Retention löscht währenddessen nichts.</translation></message>
   <message><source>Kafka itself keeps its state in this topic.</source>
     <translation>Kafka selbst speichert seinen Zustand in diesem Topic.</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka speichert in diesem Topic seinen eigenen Zustand</translation></message>
-  <message><source>Kafka only purges topics whose cleanup.policy includes delete</source>
-    <translation>Kafka leert nur Topics, deren cleanup.policy delete enthält</translation></message>
+  <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot change that safely for a moment on %1</source>
+    <translation>Kafka leert nur Topics, deren cleanup.policy delete enthält, und Samsa kann das auf %1 nicht gefahrlos kurz ändern</translation></message>
   <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
     <translation>Kafka lehnt das ab, außer wenn remote.log.delete.on.disable true ist, was die Remote-Nachrichten löscht. Um sie zu behalten, setzen Sie stattdessen remote.log.copy.disable.</translation></message>
   <message><source>Kafka refuses this: %1 must not exceed %2.</source>
@@ -15093,6 +15938,18 @@
     <translation>Kafka lehnt das ab: Ein Topic mit Tiered Storage kann keine Compaction haben.</translation></message>
   <message><source>Kafka refuses this: without copying, %1 must equal %2 or be -2.</source>
     <translation>Kafka lehnt das ab: Ohne Kopieren muss %1 gleich %2 oder -2 sein.</translation></message>
+  <message><source>Kafka will delete messages by age or size, and compaction will be off.</source>
+    <translation>Kafka löscht Nachrichten danach nach Alter oder Größe, und die Compaction ist aus.</translation></message>
+  <message><source>Kafka will keep the latest message of each key, however old it is.</source>
+    <translation>Kafka behält die neueste Nachricht jedes Keys, gleich wie alt sie ist.</translation></message>
+  <message><source>Kafka will keep the latest message of each key, until retention deletes it.</source>
+    <translation>Kafka behält die neueste Nachricht jedes Keys, bis die Retention sie löscht.</translation></message>
+  <message><source>Kafka will neither delete nor compact messages.</source>
+    <translation>Kafka wird Nachrichten weder löschen noch kompaktieren.</translation></message>
+  <message><source>Kafka will refuse messages without a key.</source>
+    <translation>Kafka lehnt danach Nachrichten ohne Key ab.</translation></message>
+  <message><source>Kafka will refuse messages without a key. The topic holds none.</source>
+    <translation>Kafka lehnt danach Nachrichten ohne Key ab. Das Topic enthält keine.</translation></message>
   <message><source>Keep everything from the first message at or after this time, such as '2 h ago'.</source>
     <translation>Behält alles ab der ersten Nachricht zu oder nach diesem Zeitpunkt, etwa „vor 2 Std.“.</translation></message>
   <message><source>Keeps everything from the first message at or after %1.</source>
@@ -15109,6 +15966,8 @@
     <translation>Lokale Größe</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
+  <message><source>Messages beyond the new limit will be deleted. They could not be counted, because %1.</source>
+    <translation>Nachrichten jenseits des neuen Limits werden gelöscht. Sie konnten nicht gezählt werden. Grund: %1.</translation></message>
   <message><source>Messages beyond the new limit will be permanently deleted. They could not be counted, because %1.</source>
     <translation>Nachrichten jenseits der neuen Grenze werden endgültig gelöscht. Sie ließen sich nicht zählen. Grund: %1.</translation></message>
   <message><source>Messages in %1 may be permanently deleted. This login cannot read the settings there.</source>
@@ -15117,14 +15976,20 @@
     <translation>Nachrichten in anderen Topics werden möglicherweise endgültig gelöscht. Sie ließen sich nicht zählen. Grund: %1.</translation></message>
   <message><source>Messages may be permanently deleted. They could not be counted: %1</source>
     <translation>Nachrichten werden möglicherweise endgültig gelöscht. Sie ließen sich nicht zählen: %1</translation></message>
+  <message numerus="yes"><source>Messages of %n topic(s) will be permanently deleted.</source>
+    <translation><numerusform>Nachrichten von %n Topic werden endgültig gelöscht.</numerusform><numerusform>Nachrichten von %n Topics werden endgültig gelöscht.</numerusform></translation></message>
   <message><source>Messages that arrive before you confirm are deleted, too.</source>
     <translation>Nachrichten, die vor Ihrer Bestätigung ankommen, werden ebenfalls gelöscht.</translation></message>
+  <message><source>More groups than those listed may read it.</source>
+    <translation>Möglicherweise lesen es mehr Gruppen als die aufgeführten.</translation></message>
   <message><source>More may be deleted, which could not be counted because %1.</source>
     <translation>Möglicherweise wird mehr gelöscht, was sich nicht zählen ließ. Grund: %1.</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
   <message><source>New messages may go to a different partition than older ones with the same key, so their order is no longer guaranteed.</source>
     <translation>Neue Nachrichten landen möglicherweise in einer anderen Partition als ältere mit demselben Key, sodass ihre Reihenfolge nicht mehr garantiert ist.</translation></message>
+  <message><source>No message has a timestamp in the last ten minutes.</source>
+    <translation>Keine Nachricht hat einen Zeitstempel aus den letzten zehn Minuten.</translation></message>
   <message><source>No message is beyond the new limit now. Messages that exceed it later are permanently deleted.</source>
     <translation>Derzeit liegt keine Nachricht jenseits der neuen Grenze. Nachrichten, die sie später überschreiten, werden endgültig gelöscht.</translation></message>
   <message><source>No message is beyond the new limit now. The first ones reach it in %1, and are permanently deleted after that.</source>
@@ -15141,18 +16006,26 @@
     <translation>Offsets, die nur der Remote-Speicher hat</translation></message>
   <message><source>Older versions of a key are removed sooner. What compaction has removed cannot be restored.</source>
     <translation>Ältere Versionen eines Keys werden früher entfernt. Was die Compaction entfernt hat, lässt sich nicht wiederherstellen.</translation></message>
+  <message><source>Only %1 could be counted, because %2.</source>
+    <translation>Nur ein Teil ließ sich zählen: %1. Grund: %2.</translation></message>
   <message><source>Only closed segments are uploaded and then removed locally, so segment.bytes and segment.ms decide how much stays on the brokers.</source>
     <translation>Nur abgeschlossene Segmente werden hochgeladen und dann lokal entfernt. Daher bestimmen segment.bytes und segment.ms, wie viel auf den Brokern bleibt.</translation></message>
   <message><source>Only remote</source>
     <translation>Nur remote</translation></message>
   <message><source>Only topics whose name contains this text, or matches it if it has * or ?.</source>
     <translation>Nur Topics, deren Name diesen Text enthält oder, wenn er * oder ? enthält, auf ihn passt.</translation></message>
+  <message><source>Open partitions</source>
+    <translation>Partitionen öffnen</translation></message>
+  <message><source>Open settings</source>
+    <translation>Einstellungen öffnen</translation></message>
   <message><source>PARTITION:OFFSET. Delete the messages before this offset, or all with PARTITION:end. Other partitions stay as they are.</source>
     <translation>PARTITION:OFFSET. Löscht die Nachrichten vor diesem Offset, mit PARTITION:end alle. Andere Partitionen bleiben unverändert.</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
   <message><source>Partitions</source>
     <translation>Partitionen</translation></message>
+  <message><source>Producers</source>
+    <translation>Producer</translation></message>
   <message><source>Producers with acks=all fail while fewer than %1 replicas are in sync.</source>
     <translation>Producer mit acks=all schlagen fehl, solange weniger als %1 Replikate synchron sind.</translation></message>
   <message><source>Purge %1</source>
@@ -15171,8 +16044,12 @@
     <translation>Einstellungen von Brokern auf den Standard zurücksetzen</translation></message>
   <message><source>Reset settings of topics to their defaults</source>
     <translation>Einstellungen von Topics auf den Standard zurücksetzen</translation></message>
+  <message><source>Retention and compaction are counted separately, so a message may be in both figures.</source>
+    <translation>Retention und Compaction werden getrennt gezählt, daher kann eine Nachricht in beiden Zahlen stecken.</translation></message>
   <message><source>Retention has no effect, because cleanup.policy does not include delete.</source>
     <translation>Die Retention hat keine Wirkung, weil cleanup.policy nicht delete enthält.</translation></message>
+  <message><source>Samsa could not find out whether they still write to it.</source>
+    <translation>Samsa konnte nicht feststellen, ob sie noch hineinschreiben.</translation></message>
   <message><source>Settings as NAME=VALUE.</source>
     <translation>Einstellungen als NAME=VALUE.</translation></message>
   <message><source>Settings that differ between the brokers have no value here, or are left out. Name a broker to see them.</source>
@@ -15195,10 +16072,18 @@
     <translation>Übernimmt Partitionsanzahl, Replikationsfaktor und Einstellungen von diesem Topic, soweit sie nicht angegeben sind.</translation></message>
   <message><source>The brokers need remote.log.storage.system.enable=true.</source>
     <translation>Die Broker brauchen remote.log.storage.system.enable=true.</translation></message>
+  <message><source>The brokers' default will decide which messages are kept.</source>
+    <translation>Der Standardwert der Broker bestimmt danach, welche Nachrichten bleiben.</translation></message>
+  <message><source>The cleanup.policy of %1 is compact.</source>
+    <translation>Die cleanup.policy von %1 ist compact.</translation></message>
   <message><source>The default of %1 could not be read. If it keeps less, messages will be permanently deleted.</source>
     <translation>Der Standardwert von %1 konnte nicht gelesen werden. Wenn er weniger aufbewahrt, werden Nachrichten endgültig gelöscht.</translation></message>
+  <message><source>The empty topic %1 will be created.</source>
+    <translation>Das leere Topic %1 wird erstellt.</translation></message>
   <message><source>The group.</source>
     <translation>Die Gruppe.</translation></message>
+  <message><source>The login needs the AlterConfigs operation on the topic. If Samsa is interrupted, the topic may keep the settings of the purge; they delete nothing.</source>
+    <translation>Die Anmeldung braucht die Operation AlterConfigs auf dem Topic. Wird Samsa unterbrochen, kann das Topic die Einstellungen für das Leeren behalten; sie löschen nichts.</translation></message>
   <message><source>The messages that are only in remote storage will be permanently deleted.</source>
     <translation>Die Nachrichten, die nur im Remote-Speicher liegen, werden endgültig gelöscht.</translation></message>
   <message><source>The name of the new topic.</source>
@@ -15215,10 +16100,26 @@
     <translation>Der Replikationsfaktor. Ohne Angabe entscheidet der Broker.</translation></message>
   <message><source>The schema registry keeps its schemas in this topic. Without them, messages that were written with a schema can no longer be decoded.</source>
     <translation>Die Schema Registry speichert ihre Schemas in diesem Topic. Ohne sie lassen sich Nachrichten, die mit einem Schema geschrieben wurden, nicht mehr dekodieren.</translation></message>
+  <message><source>The setting %1 of %2 will be %3.</source>
+    <translation>Die Einstellung %1 von %2 wird auf %3 gesetzt.</translation></message>
+  <message><source>The setting %1 of %2 will change.</source>
+    <translation>Die Einstellung %1 von %2 wird geändert.</translation></message>
   <message><source>The settings could not be read.</source>
     <translation>Die Einstellungen konnten nicht gelesen werden.</translation></message>
+  <message><source>The settings of %1 do not have to change.</source>
+    <translation>Die Einstellungen von %1 müssen nicht geändert werden.</translation></message>
   <message><source>The settings that were set on the topic come first. Sizes count one replica.</source>
     <translation>Die am Topic gesetzten Einstellungen stehen zuerst. Größen zählen ein Replikat.</translation></message>
+  <message><source>The topic and all its messages will be deleted.</source>
+    <translation>Das Topic und alle seine Nachrichten werden gelöscht.</translation></message>
+  <message><source>The topic and all its messages will be permanently deleted.</source>
+    <translation>Das Topic und alle seine Nachrichten werden endgültig gelöscht.</translation></message>
+  <message><source>The topic and up to %1 will be deleted.</source>
+    <translation>Das Topic und bis zu %1 werden gelöscht.</translation></message>
+  <message><source>The topic and up to %1 will be permanently deleted.</source>
+    <translation>Das Topic und bis zu %1 werden endgültig gelöscht.</translation></message>
+  <message><source>The topic will be permanently deleted.</source>
+    <translation>Das Topic wird endgültig gelöscht.</translation></message>
   <message><source>The topic, or several with commas between them.</source>
     <translation>Das Topic oder mehrere, durch Kommas getrennt.</translation></message>
   <message><source>The topic.</source>
@@ -15233,10 +16134,10 @@
     <translation>Es gibt keine Topics.</translation></message>
   <message><source>These figures cover every partition of the topics that have a replica on broker %1.</source>
     <translation>Diese Zahlen umfassen jede Partition der Topics, die ein Replikat auf Broker %1 haben.</translation></message>
+  <message><source>They could not be counted, because %1.</source>
+    <translation>Sie konnten nicht gezählt werden. Grund: %1.</translation></message>
   <message><source>This applies to every topic that has no value of its own.</source>
     <translation>Das gilt für jedes Topic ohne eigenen Wert.</translation></message>
-  <message><source>This changes what is kept: compaction keeps only the newest message per key, and deletion removes messages by age and size.</source>
-    <translation>Das ändert, was aufbewahrt wird: Compaction behält nur die neueste Nachricht pro Key, und das Löschen entfernt Nachrichten nach Alter und Größe.</translation></message>
   <message><source>This controls when partitions are compacted, not what is kept. What compaction has removed cannot be restored.</source>
     <translation>Das steuert, wann die Compaction in Partitionen läuft, nicht, was aufbewahrt wird. Was die Compaction entfernt hat, lässt sich nicht wiederherstellen.</translation></message>
   <message><source>This has no effect while remote.storage.enable is false.</source>
@@ -15263,10 +16164,14 @@
     <translation>Rückgängigmachen stellt die vorherigen Werte wieder her, bringt aber keine entfernten Nachrichten zurück.</translation></message>
   <message><source>Undo restores the previous values.</source>
     <translation>Rückgängigmachen stellt die vorherigen Werte wieder her.</translation></message>
-  <message><source>Up to %1 are beyond the new limit and will be permanently deleted.</source>
-    <translation>Bis zu %1 liegen jenseits der neuen Grenze und werden endgültig gelöscht.</translation></message>
+  <message><source>Up to %1 are beyond the new retention limit and will be deleted.</source>
+    <translation>Bis zu %1 liegen jenseits des neuen Retention-Limits und werden gelöscht.</translation></message>
+  <message><source>Up to %1 are beyond the new retention limit and will be permanently deleted.</source>
+    <translation>Bis zu %1 liegen jenseits des neuen Retention-Limits und werden endgültig gelöscht.</translation></message>
   <message><source>Up to %1 messages will be permanently deleted.</source>
     <translation>Bis zu %1 Nachrichten werden endgültig gelöscht.</translation></message>
+  <message><source>Up to %1 will be deleted.</source>
+    <translation>Bis zu %1 werden gelöscht.</translation></message>
   <message><source>Uploaded up to</source>
     <translation>Hochgeladen bis</translation></message>
   <message><source>What compaction will remove, and when, could not be estimated: %1</source>
@@ -15275,8 +16180,8 @@
     <translation>Ob Nachrichten gelöscht werden, ist unbekannt: %1</translation></message>
   <message><source>With a single replica, losing one broker loses messages.</source>
     <translation>Mit nur einem Replikat gehen beim Verlust eines Brokers Nachrichten verloren.</translation></message>
-  <message><source>Without options, it deletes all messages. Settings, committed offsets and messages that arrive after the plan was made are kept.</source>
-    <translation>Ohne Optionen werden alle Nachrichten gelöscht. Einstellungen, committete Offsets und Nachrichten, die nach dem Erstellen des Plans ankommen, bleiben erhalten.</translation></message>
+  <message><source>Without options, it deletes all messages. Settings, committed offsets and messages that arrive after the plan was made are kept. A topic that is only compacted gets another policy during the purge, without retention limits.</source>
+    <translation>Ohne Optionen werden alle Nachrichten gelöscht. Einstellungen, committete Offsets und Nachrichten, die nach dem Erstellen des Plans ankommen, bleiben. Ein Topic, das nur kompaktiert wird, erhält während des Leerens eine andere Policy ohne Retention-Limits.</translation></message>
   <message><source>a name is missing</source>
     <translation>ein Name fehlt</translation></message>
   <message><source>a topic cannot be called %1</source>
@@ -15293,6 +16198,8 @@
     <translation>Partitionen zu %1 hinzufügen</translation></message>
   <message><source>all brokers</source>
     <translation>alle Broker</translation></message>
+  <message numerus="yes"><source>at least %n group(s)</source>
+    <translation><numerusform>mindestens %n Gruppe</numerusform><numerusform>mindestens %n Gruppen</numerusform></translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>change settings</source>
@@ -15337,8 +16244,12 @@
     <translation>kein Broker hat die Größe einer Partition gemeldet</translation></message>
   <message><source>no leader</source>
     <translation>kein Leader</translation></message>
+  <message><source>no message was deleted, because cleanup.policy could not be changed for the purge (%1)</source>
+    <translation>es wurde keine Nachricht gelöscht, weil cleanup.policy für das Leeren nicht geändert werden konnte (%1)</translation></message>
   <message><source>none</source>
     <translation>keine</translation></message>
+  <message><source>not all messages could be deleted (%1)</source>
+    <translation>nicht alle Nachrichten konnten gelöscht werden (%1)</translation></message>
   <message><source>nothing yet</source>
     <translation>noch nichts</translation></message>
   <message><source>partition %1 could not be read (%2)</source>
@@ -15373,14 +16284,20 @@
     <translation>der Broker kennt die Einstellung %1 nicht</translation></message>
   <message><source>the broker's default</source>
     <translation>Standard des Brokers</translation></message>
+  <message><source>the cleanup.policy of %1 has changed</source>
+    <translation>die cleanup.policy von %1 hat sich geändert</translation></message>
   <message><source>the messages in %1 can be counted now</source>
     <translation>die Nachrichten in %1 lassen sich jetzt zählen</translation></message>
+  <message><source>the messages were deleted, but %1</source>
+    <translation>die Nachrichten wurden gelöscht, aber %1</translation></message>
   <message><source>the partition count is %1 and can only be increased</source>
     <translation>die Anzahl der Partitionen ist %1 und lässt sich nur erhöhen</translation></message>
   <message><source>the record does not say whose settings</source>
     <translation>der Eintrag sagt nicht, wessen Einstellungen gemeint sind</translation></message>
   <message><source>the setting is given twice</source>
     <translation>die Einstellung ist doppelt angegeben</translation></message>
+  <message><source>the settings could not be restored (%1), so %2 may still have %3. That deletes nothing. Change them back in this order: %4</source>
+    <translation>die Einstellungen konnten nicht wiederhergestellt werden (%1), daher hat %2 möglicherweise noch %3. Das löscht nichts. Ändern Sie sie in dieser Reihenfolge zurück: %4</translation></message>
   <message><source>the time must not be before 1970</source>
     <translation>der Zeitpunkt darf nicht vor 1970 liegen</translation></message>
   <message><source>the timestamps could not be read (%1)</source>
@@ -15395,6 +16312,10 @@
     <translation>dieses Topic gibt es nicht, oder diese Anmeldung darf es nicht beschreiben</translation></message>
   <message><source>this value is a secret, so it cannot be an argument: write %1=VALUE into a file and pass it with --secrets-file</source>
     <translation>dieser Wert ist geheim und darf daher kein Argument sein: Schreiben Sie %1=VALUE in eine Datei und übergeben Sie sie mit --secrets-file</translation></message>
+  <message><source>unknown</source>
+    <translation>unbekannt</translation></message>
+  <message><source>up to %1</source>
+    <translation>bis zu %1</translation></message>
   <message><source>write PARTITION:OFFSET, for example 0:1500 or 0:end</source>
     <translation>schreiben Sie PARTITION:OFFSET, zum Beispiel 0:1500 oder 0:end</translation></message>
   <message><source>write each setting as NAME=VALUE, for example retention.ms=2h</source>
@@ -15849,12 +16770,12 @@
     <translation>Verwerfen</translation></message>
   <message><source>Import %1 into %2</source>
     <translation>%1 in %2 importieren</translation></message>
-  <message><source>Replay %1 on %2 to %3 on %4</source>
-    <translation>Replay von %1 auf %2 nach %3 auf %4</translation></message>
-  <message><source>Replay %1 to %2</source>
-    <translation>%1 erneut an %2 senden</translation></message>
-  <message><source>Send messages of %1 back</source>
-    <translation>Nachrichten aus %1 zurücksenden</translation></message>
+  <message><source>Send messages from %1 again</source>
+    <translation>Nachrichten aus %1 erneut senden</translation></message>
+  <message><source>Send messages from %1 again, to %2</source>
+    <translation>Nachrichten aus %1 erneut an %2 senden</translation></message>
+  <message><source>Send messages from %1 on %2 again, to %3 on %4</source>
+    <translation>Nachrichten aus %1 auf %2 erneut an %3 auf %4 senden</translation></message>
   <message><source>Show</source>
     <translation>Anzeigen</translation></message>
   <message><source>Start</source>
@@ -15884,6 +16805,8 @@
     <translation>%1 ist gestoppt; die Daten bleiben erhalten</translation></message>
   <message><source>%1 now has a schema registry. Its connection is already set up to use it.</source>
     <translation>%1 hat jetzt eine Schema Registry. Die Verbindung ist bereits dafür eingerichtet.</translation></message>
+  <message><source>%1 runs Apache Kafka, or has its own settings for listeners or security. Set authorizer.class.name in its cluster settings.</source>
+    <translation>%1 läuft mit Apache Kafka oder hat eigene Einstellungen für Listener oder Sicherheit. Setzen Sie authorizer.class.name in seinen Cluster-Einstellungen.</translation></message>
   <message><source>%1 will keep running after Samsa closes</source>
     <translation>%1 läuft nach dem Beenden von Samsa weiter</translation></message>
   <message><source>%1 will start with a schema registry next time</source>
@@ -15892,6 +16815,8 @@
     <translation>Broker hinzufügen</translation></message>
   <message><source>Added a broker to %1</source>
     <translation>Broker zu %1 hinzugefügt</translation></message>
+  <message><source>Adds an address for logins, where ACLs are enforced. The usual address stays open to everyone</source>
+    <translation>Fügt eine Adresse für Anmeldungen hinzu, an der ACLs gelten. Die übliche Adresse bleibt für alle offen</translation></message>
   <message><source>Also deletes all its data</source>
     <translation>Löscht auch alle seine Daten</translation></message>
   <message><source>Ask before stopping a cluster</source>
@@ -15926,6 +16851,8 @@
     <translation>Für Avro, Protobuf und JSON Schema; sie startet von da an mit dem Cluster</translation></message>
   <message><source>It already has one: %1</source>
     <translation>Er hat bereits eine: %1</translation></message>
+  <message><source>It already takes logins</source>
+    <translation>Er nimmt bereits Anmeldungen an</translation></message>
   <message><source>It has no schema registry</source>
     <translation>Er hat keine Schema Registry</translation></message>
   <message><source>It is already running</source>
@@ -15982,6 +16909,8 @@
     <translation>Die Verbindungseinstellungen für Java-Clients und Kafka-Tools</translation></message>
   <message><source>This is not a local cluster</source>
     <translation>Dies ist kein lokaler Cluster</translation></message>
+  <message><source>Turn on ACLs…</source>
+    <translation>ACLs einschalten…</translation></message>
   <message><source>Updated the settings of %1</source>
     <translation>Einstellungen von %1 geändert</translation></message>
   <message><source>Upgrade to this version's levels; metadata.version cannot be lowered again</source>
@@ -16011,31 +16940,102 @@
     <translation>%1: %2</translation></message>
 </context>
 <context>
+  <name>app::desktop::Sample</name>
+  <message><source>%1 of %2</source>
+    <translation>%1 von %2</translation></message>
+  <message><source>Could not start the local cluster %1: %2</source>
+    <translation>Der lokale Cluster %1 konnte nicht gestartet werden: %2</translation></message>
+  <message><source>Find one order</source>
+    <translation>Eine Bestellung finden</translation></message>
+  <message><source>Give someone read access</source>
+    <translation>Jemandem Lesezugriff geben</translation></message>
+  <message><source>Pause sample data</source>
+    <translation>Beispieldaten anhalten</translation></message>
+  <message><source>Resume sample data</source>
+    <translation>Beispieldaten fortsetzen</translation></message>
+  <message><source>Sample stories</source>
+    <translation>Beispielfälle</translation></message>
+  <message><source>See why a group is behind</source>
+    <translation>Sehen, warum eine Gruppe im Rückstand ist</translation></message>
+  <message><source>Send a failed message again</source>
+    <translation>Fehlgeschlagene Nachricht erneut senden</translation></message>
+  <message><source>Start sample data</source>
+    <translation>Beispieldaten starten</translation></message>
+  <message><source>Starting the local cluster %1</source>
+    <translation>Lokaler Cluster %1 wird gestartet</translation></message>
+  <message><source>Stopped producing sample data. %1</source>
+    <translation>Es werden keine Beispieldaten mehr erzeugt. %1</translation></message>
+  <message><source>This cluster is not the sample</source>
+    <translation>Dieser Cluster ist nicht das Beispiel</translation></message>
+  <message><source>Try again</source>
+    <translation>Erneut versuchen</translation></message>
+  <message><source>Turn on compaction</source>
+    <translation>Compaction einschalten</translation></message>
+  <message><source>While it is paused, the shop writes nothing, and its consumers stay in their groups</source>
+    <translation>Solange er angehalten ist, schreibt der Shop nichts, und seine Consumer bleiben in ihren Gruppen</translation></message>
+  <message><source>and see everywhere it went</source>
+    <translation>und ihren ganzen Weg sehen</translation></message>
+  <message><source>and see first what it removes</source>
+    <translation>und vorher sehen, was sie entfernt</translation></message>
+  <message><source>and where it is stuck</source>
+    <translation>und wo sie feststeckt</translation></message>
+  <message><source>from the dead letters</source>
+    <translation>aus den Dead Letters</translation></message>
+  <message><source>in one sentence</source>
+    <translation>in einem Satz</translation></message>
+</context>
+<context>
   <name>app::desktop::SchemaDrop</name>
   <message><source>Open a cluster first, then drop the schema file.</source>
     <translation>Öffnen Sie zuerst einen Cluster und legen Sie dann die Schemadatei ab.</translation></message>
 </context>
 <context>
   <name>app::desktop::WelcomePage</name>
-  <message><source>No clusters yet</source>
-    <translation>Noch keine Cluster</translation></message>
-  <message><source>Or connect to an existing cluster.</source>
-    <translation>Oder verbinden Sie sich mit einem vorhandenen Cluster.</translation></message>
-  <message><source>Or start a new one.</source>
-    <translation>Oder starten Sie einen neuen.</translation></message>
-  <message><source>Select a cluster</source>
-    <translation>Wählen Sie einen Cluster aus</translation></message>
-  <message><source>Start a local cluster of three brokers in about a second. Nothing else needs to be installed.</source>
-    <translation>Starten Sie in etwa einer Sekunde einen lokalen Cluster mit drei Brokern. Sonst muss nichts installiert werden.</translation></message>
-  <message><source>Welcome</source>
-    <translation>Willkommen</translation></message>
+  <message><source>A production cluster starts locked, so that nothing is changed by accident.</source>
+    <translation>Ein Produktionscluster ist anfangs gesperrt, damit nichts versehentlich geändert wird.</translation></message>
+  <message><source>A small shop with live orders, on this computer. It has five stories to follow.</source>
+    <translation>Ein kleiner Shop mit laufenden Bestellungen auf diesem Computer. Er bietet fünf Fälle zum Ausprobieren.</translation></message>
+  <message><source>A workbench for Apache Kafka. Where would you like to begin?</source>
+    <translation>Eine Werkbank für Apache Kafka. Womit möchten Sie beginnen?</translation></message>
+  <message><source>Brokers</source>
+    <translation>Broker</translation></message>
+  <message><source>Brokers on this computer, for your own application. There is nothing to install.</source>
+    <translation>Broker auf diesem Computer für Ihre eigene Anwendung. Sie müssen nichts installieren.</translation></message>
+  <message><source>Choose a file…</source>
+    <translation>Datei wählen…</translation></message>
+  <message><source>Connect to a cluster</source>
+    <translation>Mit einem Cluster verbinden</translation></message>
+  <message><source>Connect…</source>
+    <translation>Verbinden…</translation></message>
+  <message><source>More settings…</source>
+    <translation>Mehr Einstellungen…</translation></message>
+  <message><source>Name</source>
+    <translation>Name</translation></message>
+  <message><source>Paste what you have. Samsa fills in the form and tests the connection.</source>
+    <translation>Fügen Sie ein, was Sie haben. Samsa füllt das Formular aus und testet die Verbindung.</translation></message>
+  <message><source>Schema registry</source>
+    <translation>Schema Registry</translation></message>
+  <message><source>Start an empty cluster</source>
+    <translation>Leeren Cluster starten</translation></message>
+  <message><source>Start the cluster</source>
+    <translation>Cluster starten</translation></message>
+  <message><source>Start the sample</source>
+    <translation>Beispiel starten</translation></message>
+  <message><source>TLS, users and ACLs</source>
+    <translation>TLS, Benutzer und ACLs</translation></message>
+  <message><source>This is production</source>
+    <translation>Dies ist Produktion</translation></message>
+  <message><source>Try the sample</source>
+    <translation>Beispiel ausprobieren</translation></message>
+  <message><source>Welcome to Samsa</source>
+    <translation>Willkommen bei Samsa</translation></message>
+  <message><source>You can add the others later, from the cluster switcher.</source>
+    <translation>Die anderen können Sie später in der Cluster-Auswahl hinzufügen.</translation></message>
 </context>
 <context>
   <name>app::desktop::Window</name>
   <message><source>%1 is running</source>
     <translation>%1 läuft</translation></message>
-  <message><source>%1 · production</source>
-    <translation>%1 · Produktion</translation></message>
   <message><source>Cannot save chart history: %1</source>
     <translation>Der Diagrammverlauf lässt sich nicht speichern: %1</translation></message>
   <message><source>Clear recent searches</source>
@@ -16048,16 +17048,10 @@
     <translation>Mit diesem Cluster verbinden oder es jetzt erneut versuchen</translation></message>
   <message><source>Could not remove the throttle on %1: %2</source>
     <translation>Die Drosselung auf %1 konnte nicht entfernt werden: %2</translation></message>
-  <message><source>Could not start the local cluster %1: %2</source>
-    <translation>Der lokale Cluster %1 konnte nicht gestartet werden: %2</translation></message>
   <message><source>Disconnect</source>
     <translation>Trennen</translation></message>
-  <message><source>Follow the ID %1 through all topics</source>
-    <translation>Der ID %1 durch alle Topics folgen</translation></message>
   <message><source>Forgets them now instead of when the window closes</source>
     <translation>Verwirft sie jetzt statt beim Schließen des Fensters</translation></message>
-  <message><source>Group</source>
-    <translation>Gruppe</translation></message>
   <message><source>If you quit, replication stays throttled until Samsa runs again and can remove the throttle.</source>
     <translation>Wenn Sie beenden, bleibt die Replikation gedrosselt, bis Samsa wieder läuft und die Drosselung entfernen kann.</translation></message>
   <message><source>It is connected</source>
@@ -16072,16 +17066,6 @@
     <translation>Trotz gesetzter Drosselung beenden?</translation></message>
   <message><source>Show</source>
     <translation>Anzeigen</translation></message>
-  <message><source>Starting the local cluster %1</source>
-    <translation>Lokaler Cluster %1 wird gestartet</translation></message>
-  <message><source>Stopped producing sample data. %1</source>
-    <translation>Es werden keine Beispieldaten mehr erzeugt. %1</translation></message>
-  <message><source>Topic</source>
-    <translation>Topic</translation></message>
-  <message><source>Trace</source>
-    <translation>Verfolgung</translation></message>
-  <message><source>Try again</source>
-    <translation>Erneut versuchen</translation></message>
 </context>
 <context>
   <name>models</name>
@@ -16888,6 +17872,10 @@
     <translation>sasl.enabled.mechanisms muss einen Mechanismus für den Listener %1 nennen.</translation></message>
   <message><source>settings of all brokers cannot be changed with this kind of login</source>
     <translation>die Einstellungen aller Broker lassen sich mit dieser Art der Anmeldung nicht ändern</translation></message>
+  <message><source>some groups have no coordinator that answers</source>
+    <translation>manche Gruppen haben keinen Koordinator, der antwortet</translation></message>
+  <message><source>some groups may not be visible to this login</source>
+    <translation>manche Gruppen sind für diese Anmeldung möglicherweise nicht sichtbar</translation></message>
   <message><source>some partitions have no leader</source>
     <translation>einige Partitionen haben keinen Leader</translation></message>
   <message><source>specify after the address how remote clients reach this machine, because they cannot connect to %1: a name such as host.docker.internal</source>
@@ -17388,47 +18376,8 @@
 </context>
 <context>
   <name>models::compaction::CompactionAnalysis</name>
-  <message><source>Measure %1</source>
-    <translation>%1 messen</translation></message>
-</context>
-<context>
-  <name>models::compaction::ForecastTableModel</name>
-  <message><source>%1 at the next cleanup</source>
-    <translation>%1 bei der nächsten Bereinigung</translation></message>
-  <message><source>%1 now</source>
-    <translation>%1 jetzt</translation></message>
-  <message><source>Clean up to offset</source>
-    <translation>Bereinigt bis Offset</translation></message>
-  <message><source>Contents</source>
-    <translation>Inhalt</translation></message>
-  <message><source>Dirty</source>
-    <translation>Unbereinigt</translation></message>
-  <message><source>Messages removed</source>
-    <translation>Entfernte Nachrichten</translation></message>
-  <message><source>Next cleanup</source>
-    <translation>Nächste Bereinigung</translation></message>
-  <message><source>Next deadline</source>
-    <translation>Nächste Frist</translation></message>
-  <message><source>Not cleaned from offset</source>
-    <translation>Ausgenommen ab Offset</translation></message>
-  <message><source>Partition</source>
-    <translation>Partition</translation></message>
-  <message><source>Removed</source>
-    <translation>Entfernt</translation></message>
-  <message><source>Size</source>
-    <translation>Größe</translation></message>
-  <message><source>Source</source>
-    <translation>Quelle</translation></message>
-  <message><source>Tombstones</source>
-    <translation>Tombstones</translation></message>
-  <message><source>What the log cleaner would remove if it ran now, or else at the next cleanup</source>
-    <translation>Was der Log Cleaner entfernen würde, wenn er jetzt liefe, sonst bei der nächsten Bereinigung</translation></message>
-  <message><source>in %1</source>
-    <translation>noch %1</translation></message>
-  <message><source>nothing</source>
-    <translation>nichts</translation></message>
-  <message><source>partition %1</source>
-    <translation>Partition %1</translation></message>
+  <message><source>Read the keys of %1</source>
+    <translation>Keys von %1 lesen</translation></message>
 </context>
 <context>
   <name>models::groups::GroupMemberTableModel</name>
@@ -17753,8 +18702,8 @@
     <translation>Zugriff</translation></message>
   <message><source>Add ACL</source>
     <translation>ACL hinzufügen</translation></message>
-  <message><source>Allow or deny an operation, or add what a producer or consumer needs</source>
-    <translation>Eine Operation erlauben oder verweigern, oder hinzufügen, was ein Producer oder Consumer braucht</translation></message>
+  <message><source>Allow or deny single operations</source>
+    <translation>Einzelne Operationen erlauben oder verbieten</translation></message>
   <message><source>By principal</source>
     <translation>Nach Principal</translation></message>
   <message><source>By resource</source>
@@ -17765,6 +18714,8 @@
     <translation>Diesen Zugriff prüfen</translation></message>
   <message><source>Check what a principal may do</source>
     <translation>Prüfen, was ein Principal darf</translation></message>
+  <message><source>Copy the broker settings</source>
+    <translation>Broker-Einstellungen kopieren</translation></message>
   <message><source>Delete ACL</source>
     <translation>ACL löschen</translation></message>
   <message><source>Deleting the selected ACL would not change anyone's access.</source>
@@ -17779,6 +18730,10 @@
     <translation>Exportieren</translation></message>
   <message><source>Filter the list</source>
     <translation>Liste filtern</translation></message>
+  <message><source>Give access…</source>
+    <translation>Zugriff geben…</translation></message>
+  <message><source>Let a user read or write a topic, and create its login if needed</source>
+    <translation>Einen Benutzer ein Topic lesen oder beschreiben lassen und bei Bedarf seine Anmeldung erstellen</translation></message>
   <message><source>List</source>
     <translation>Liste</translation></message>
   <message><source>List only ACLs for this principal and resource</source>
@@ -17841,6 +18796,89 @@
     <translation>von %1</translation></message>
   <message><source>no authorizer</source>
     <translation>kein Authorizer</translation></message>
+  <message><source>the broker settings</source>
+    <translation>Broker-Einstellungen</translation></message>
+</context>
+<context>
+  <name>ui::access::GrantDialog</name>
+  <message numerus="yes"><source>%n ACL(s) will be added</source>
+    <translation><numerusform>%n ACL wird hinzugefügt</numerusform><numerusform>%n ACLs werden hinzugefügt</numerusform></translation></message>
+  <message><source>Access</source>
+    <translation>Zugriff</translation></message>
+  <message><source>After</source>
+    <translation>Nachher</translation></message>
+  <message><source>Allowed operation</source>
+    <translation>Erlaubte Operation</translation></message>
+  <message><source>Because of</source>
+    <translation>Grund</translation></message>
+  <message><source>Cancel</source>
+    <translation>Abbrechen</translation></message>
+  <message><source>Checking…</source>
+    <translation>Wird geprüft…</translation></message>
+  <message><source>Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. Nothing is changed until you agree.</source>
+    <translation>Wählen Sie einen Benutzer oder geben Sie einen neuen Namen ein, und wählen Sie ein Topic. Samsa zeigt dann, was fehlt. Nichts wird geändert, bevor Sie zustimmen.</translation></message>
+  <message><source>Create login and give access</source>
+    <translation>Anmeldung erstellen und Zugriff geben</translation></message>
+  <message><source>Give access</source>
+    <translation>Zugriff geben</translation></message>
+  <message><source>Group</source>
+    <translation>Gruppe</translation></message>
+  <message><source>If the client can log in, it can do the whole job</source>
+    <translation>Kann sich der Client anmelden, gelingen ihm alle Schritte</translation></message>
+  <message><source>Let %1 %2 %3</source><comment>user, read or write, topic</comment>
+    <translation>%1 darf %2 im Topic %3</translation></message>
+  <message><source>Name</source>
+    <translation>Name</translation></message>
+  <message><source>Now</source>
+    <translation>Jetzt</translation></message>
+  <message><source>On %1.</source>
+    <translation>Auf %1.</translation></message>
+  <message><source>Principal</source>
+    <translation>Principal</translation></message>
+  <message><source>Resource</source>
+    <translation>Ressource</translation></message>
+  <message><source>Show client settings</source>
+    <translation>Client-Einstellungen anzeigen</translation></message>
+  <message><source>Show the plan</source>
+    <translation>Plan anzeigen</translation></message>
+  <message><source>Step</source>
+    <translation>Schritt</translation></message>
+  <message><source>The client can already do the whole job</source>
+    <translation>Dem Client gelingen bereits alle Schritte</translation></message>
+  <message><source>The client still cannot do the whole job</source>
+    <translation>Dem Client gelingen weiterhin nicht alle Schritte</translation></message>
+  <message><source>Then the client can do the whole job</source>
+    <translation>Danach gelingen dem Client alle Schritte</translation></message>
+  <message><source>This user has no login yet. Create one, with a generated password.</source>
+    <translation>Dieser Benutzer hat noch keine Anmeldung. Eine mit erzeugtem Passwort erstellen.</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+  <message><source>Transactional ID</source>
+    <translation>Transaktions-ID</translation></message>
+  <message><source>User</source>
+    <translation>Benutzer</translation></message>
+  <message><source>Write single ACLs…</source>
+    <translation>Einzelne ACLs…</translation></message>
+  <message><source>You can undo this. Next, you get the settings for the client.</source>
+    <translation>Sie können dies rückgängig machen. Als Nächstes erhalten Sie die Einstellungen für den Client.</translation></message>
+  <message><source>as the group %1</source>
+    <translation>als Gruppe %1</translation></message>
+  <message><source>group</source>
+    <translation>Gruppe</translation></message>
+  <message><source>optional</source>
+    <translation>optional</translation></message>
+  <message><source>read</source>
+    <translation>lesen</translation></message>
+  <message><source>read and write</source>
+    <translation>lesen und schreiben</translation></message>
+  <message><source>topic</source>
+    <translation>Topic</translation></message>
+  <message><source>user</source>
+    <translation>Benutzer</translation></message>
+  <message><source>with the transactional ID %1</source>
+    <translation>mit der Transaktions-ID %1</translation></message>
+  <message><source>write to</source>
+    <translation>schreiben</translation></message>
 </context>
 <context>
   <name>ui::access::PatternField</name>
@@ -17896,8 +18934,6 @@
   <name>ui::access::RuleDialog</name>
   <message><source>Add ACL</source>
     <translation>ACL hinzufügen</translation></message>
-  <message><source>Administrator: everything</source>
-    <translation>Administrator: alles</translation></message>
   <message><source>Allow</source>
     <translation>Erlauben</translation></message>
   <message><source>Allow or deny</source>
@@ -17906,8 +18942,6 @@
     <translation>Abbrechen</translation></message>
   <message><source>Choose at least one operation.</source>
     <translation>Wählen Sie mindestens eine Operation.</translation></message>
-  <message><source>Consumer: read a topic in a group</source>
-    <translation>Consumer: ein Topic in einer Gruppe lesen</translation></message>
   <message><source>Deny</source>
     <translation>Verweigern</translation></message>
   <message><source>Edit ACL</source>
@@ -17918,8 +18952,6 @@
     <translation>Geben Sie einen Principal ein. User:* steht für alle.</translation></message>
   <message><source>From host</source>
     <translation>Von Host</translation></message>
-  <message><source>Group</source>
-    <translation>Gruppe</translation></message>
   <message><source>Host</source>
     <translation>Host</translation></message>
   <message><source>Name</source>
@@ -17936,38 +18968,22 @@
     <translation>Berechtigung</translation></message>
   <message><source>Principal</source>
     <translation>Principal</translation></message>
-  <message><source>Producer: write to a topic</source>
-    <translation>Producer: in ein Topic schreiben</translation></message>
-  <message><source>Purpose</source>
-    <translation>Zweck</translation></message>
   <message><source>Resource</source>
     <translation>Ressource</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
-  <message><source>Single ACLs</source>
-    <translation>Einzelne ACLs</translation></message>
   <message><source>This ACL already exists.</source>
     <translation>Diese ACL gibt es bereits.</translation></message>
   <message><source>This matches only names that start with “*”. For all names choose “all names”.</source>
     <translation>Das passt nur auf Namen, die mit „*“ beginnen. Wählen Sie für alle Namen „alle Namen“.</translation></message>
-  <message><source>Topic</source>
-    <translation>Topic</translation></message>
-  <message><source>Transactional id</source>
-    <translation>Transaktions-ID</translation></message>
-  <message><source>Transactional producer</source>
-    <translation>Transaktionaler Producer</translation></message>
   <message><source>User:name, or User:* for everyone</source>
     <translation>User:Name, oder User:* für alle</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>any, or an address like 10.1.2.3</source>
     <translation>jeder, oder eine Adresse wie 10.1.2.3</translation></message>
-  <message><source>billing</source>
-    <translation>billing</translation></message>
   <message><source>orders</source>
     <translation>orders</translation></message>
-  <message><source>orders-writer</source>
-    <translation>orders-writer</translation></message>
 </context>
 <context>
   <name>ui::access::UserDialog</name>
@@ -18018,6 +19034,8 @@
     <translation>Zugriff</translation></message>
   <message><source>Add user</source>
     <translation>Benutzer hinzufügen</translation></message>
+  <message><source>Asking the brokers for their listeners</source>
+    <translation>Die Broker werden nach ihren Listenern gefragt</translation></message>
   <message><source>Change password</source>
     <translation>Passwort ändern</translation></message>
   <message><source>Change the selected user's password</source>
@@ -18090,8 +19108,6 @@
     <translation>%1 unbekannt</translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n Regel</numerusform><numerusform>%n Regeln</numerusform></translation></message>
-  <message><source>Activity</source>
-    <translation>Aktivität</translation></message>
   <message><source>Add recommended rules</source>
     <translation>Empfohlene Regeln hinzufügen</translation></message>
   <message><source>Add rule</source>
@@ -18338,8 +19354,6 @@
     <translation>Anwendungen</translation></message>
   <message><source>Filter applications</source>
     <translation>Anwendungen filtern</translation></message>
-  <message><source>Groups</source>
-    <translation>Gruppen</translation></message>
   <message><source>It uses no transactions</source>
     <translation>Sie verwendet keine Transaktionen</translation></message>
   <message><source>No Kafka Streams or Flink application was found.</source>
@@ -18389,8 +19403,6 @@
     <translation>%1 auf %2</translation></message>
   <message numerus="yes"><source>%n change(s)</source>
     <translation><numerusform>%n Änderung</numerusform><numerusform>%n Änderungen</numerusform></translation></message>
-  <message><source>Activity</source>
-    <translation>Aktivität</translation></message>
   <message><source>All changes</source>
     <translation>Alle Änderungen</translation></message>
   <message><source>All clusters</source>
@@ -18421,6 +19433,8 @@
     <translation>Exportieren…</translation></message>
   <message><source>Filter changes</source>
     <translation>Änderungen filtern</translation></message>
+  <message><source>History</source>
+    <translation>Verlauf</translation></message>
   <message><source>JSON</source>
     <translation>JSON</translation></message>
   <message><source>Kind of change</source>
@@ -18543,8 +19557,6 @@
     <translation>Wird angewendet…</translation></message>
   <message><source>It may have been partly applied.</source>
     <translation>Es wurde möglicherweise teilweise angewendet.</translation></message>
-  <message><source>Keep a copy first</source>
-    <translation>Vorher Kopie aufbewahren</translation></message>
   <message><source>Not undone: %1.</source>
     <translation>Nicht rückgängig gemacht: %1.</translation></message>
   <message><source>Nothing was changed, because %1.</source>
@@ -18570,6 +19582,8 @@
     <translation>%1 ist größer als %2</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
+  <message><source>Choose: %1</source>
+    <translation>Auswählen: %1</translation></message>
   <message><source>Choose…</source>
     <translation>Wählen…</translation></message>
   <message><source>Enter the addresses of the servers that you run beside this cluster. To remove one, empty its field.</source>
@@ -18586,6 +19600,8 @@
     <translation>Wird geplant…</translation></message>
   <message><source>Prometheus</source>
     <translation>Prometheus</translation></message>
+  <message><source>Samsa found none on this cluster.</source>
+    <translation>Samsa hat auf diesem Cluster keine gefunden.</translation></message>
   <message><source>Services for %1</source>
     <translation>Dienste für %1</translation></message>
   <message><source>Show</source>
@@ -18654,16 +19670,14 @@
 </context>
 <context>
   <name>ui::changes::SettingsEditor</name>
-  <message numerus="yes"><source>%n change(s)</source>
-    <translation><numerusform>%n Änderung</numerusform><numerusform>%n Änderungen</numerusform></translation></message>
   <message><source>Add to plan</source>
     <translation>In den Plan</translation></message>
-  <message><source>Audit log</source>
-    <translation>Audit-Log</translation></message>
+  <message><source>All settings</source>
+    <translation>Alle Einstellungen</translation></message>
   <message><source>Change…</source>
     <translation>Ändern…</translation></message>
-  <message><source>Double-click a setting to edit it. Nothing changes until you apply.</source>
-    <translation>Doppelklicken Sie auf eine Einstellung, um sie zu bearbeiten. Erst das Anwenden ändert etwas.</translation></message>
+  <message><source>Double-click a setting to edit it.</source>
+    <translation>Doppelklicken Sie auf eine Einstellung, um sie zu bearbeiten.</translation></message>
   <message><source>Filter settings</source>
     <translation>Einstellungen filtern</translation></message>
   <message><source>Loading the settings</source>
@@ -18672,10 +19686,6 @@
     <translation>Keine Einstellung passt zum Filter.</translation></message>
   <message><source>No settings were edited</source>
     <translation>Keine Einstellung wurde bearbeitet</translation></message>
-  <message><source>Plan</source>
-    <translation>Plan</translation></message>
-  <message><source>Preparing the plan…</source>
-    <translation>Plan wird vorbereitet…</translation></message>
   <message><source>Reset to default</source>
     <translation>Auf Standard setzen</translation></message>
   <message><source>Settings</source>
@@ -18684,8 +19694,6 @@
     <translation>Die Einstellungen konnten nicht gelesen werden</translation></message>
   <message><source>Undo edit</source>
     <translation>Zurücknehmen</translation></message>
-  <message><source>Will be recorded in the audit log with the previous values.</source>
-    <translation>Wird mit den bisherigen Werten im Audit-Log festgehalten.</translation></message>
 </context>
 <context>
   <name>ui::charts::ChartLegend</name>
@@ -18751,12 +19759,16 @@
     <translation>%1 auf %2, Partition %3, Offset %4</translation></message>
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1, Partition %2, Offset %3</translation></message>
+  <message><source>Allow a value of zero bytes. For a tombstone, choose Null as the value's format.</source>
+    <translation>Erlaubt einen Wert von null Bytes. Für einen Tombstone wählen Sie Null als Format des Werts.</translation></message>
   <message><source>Begin again with the seed's first message</source>
     <translation>Wieder mit der ersten Nachricht des Seeds beginnen</translation></message>
   <message><source>Choose a subject first.</source>
     <translation>Wählen Sie zuerst ein Subject.</translation></message>
   <message><source>Choose another seed for the random values</source>
     <translation>Einen anderen Seed für die Zufallswerte wählen</translation></message>
+  <message><source>Choose the topic to send to.</source>
+    <translation>Wählen Sie das Topic, an das gesendet wird.</translation></message>
   <message><source>Clear</source>
     <translation>Leeren</translation></message>
   <message><source>Clear the history…</source>
@@ -18803,8 +19815,12 @@
     <translation>Zum Problem springen</translation></message>
   <message><source>Indent the JSON</source>
     <translation>Das JSON einrücken</translation></message>
+  <message><source>It was sent again at %1. Sending it once more creates a duplicate.</source>
+    <translation>Sie wurde am %1 erneut gesendet. Ein weiteres Senden erzeugt ein Duplikat.</translation></message>
   <message><source>Keep this draft under a name</source>
     <translation>Diesen Entwurf unter einem Namen aufbewahren</translation></message>
+  <message><source>Leave it empty</source>
+    <translation>Leer lassen</translation></message>
   <message><source>Loading the topics of %1</source>
     <translation>Topics von %1 werden geladen</translation></message>
   <message><source>Messages that have arrived stay in the topic</source>
@@ -18863,10 +19879,10 @@
     <translation>Die nächste Nachricht an das Topic senden</translation></message>
   <message><source>Send to %1</source>
     <translation>An %1 senden</translation></message>
+  <message><source>Send…</source>
+    <translation>Senden…</translation></message>
   <message><source>Sent %1</source>
     <translation>%1 gesendet</translation></message>
-  <message><source>Sent back at %1. Sending it again creates a duplicate.</source>
-    <translation>Um %1 zurückgesendet. Erneutes Senden erzeugt ein Duplikat.</translation></message>
   <message><source>Show as a command</source>
     <translation>Als Befehl anzeigen</translation></message>
   <message><source>Shuffle</source>
@@ -18915,6 +19931,8 @@
     <translation>Erneut versuchen</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
+  <message><source>Write a value to send.</source>
+    <translation>Geben Sie einen Wert zum Senden ein.</translation></message>
   <message><source>Your changes cannot be listed. %1</source>
     <translation>Ihre Änderungen lassen sich nicht auflisten. %1</translation></message>
   <message><source>Your draft for %1 is kept in this tab.</source>
@@ -19693,10 +20711,12 @@
     <translation>Passwörter werden im Tresor gespeichert.</translation></message>
   <message><source>Paste</source>
     <translation>Einfügen</translation></message>
-  <message><source>Paste anything: servers, a client.properties, a kcat or librdkafka configuration, a connection string. Or fill in the form.</source>
-    <translation>Fügen Sie ein, was Sie haben: Server, eine client.properties, eine Konfiguration für kcat oder librdkafka, einen Connection-String. Oder füllen Sie das Formular aus.</translation></message>
+  <message><source>Paste what you have, or fill in the form.</source>
+    <translation>Fügen Sie ein, was Sie haben, oder füllen Sie das Formular aus.</translation></message>
   <message><source>Remove…</source>
     <translation>Entfernen…</translation></message>
+  <message><source>Samsa has filled in the form. Paste again to replace it.</source>
+    <translation>Samsa hat das Formular ausgefüllt. Fügen Sie erneut ein, um es zu ersetzen.</translation></message>
   <message><source>Samsa has filled in the settings. Check the name and the access, and then connect.</source>
     <translation>Samsa hat die Einstellungen ausgefüllt. Prüfen Sie Name und Zugriff, und verbinden Sie sich dann.</translation></message>
   <message><source>Save</source>
@@ -20004,6 +21024,17 @@
     <translation>Es gibt keinen Schlüsselbund, und der Tresor ist nicht lesbar, daher ließe sich der Schlüssel nicht speichern.</translation></message>
 </context>
 <context>
+  <name>ui::connections::PasteBox</name>
+  <message><source>%1 cannot be read as a file of client settings.</source>
+    <translation>%1 lässt sich nicht als Datei mit Client-Einstellungen lesen.</translation></message>
+  <message><source>Client settings</source>
+    <translation>Client-Einstellungen</translation></message>
+  <message><source>Paste anything</source>
+    <translation>Beliebiges einfügen</translation></message>
+  <message><source>Paste anything: an address, a client.properties file, a connection string or Heroku's variables. You can also drop a file here.</source>
+    <translation>Fügen Sie ein, was Sie haben: eine Adresse, eine client.properties, einen Connection String oder die Variablen von Heroku. Sie können auch eine Datei hier ablegen.</translation></message>
+</context>
+<context>
   <name>ui::connections::PemField</name>
   <message><source>Certificates and keys (*.pem *.crt *.cer *.key);;All files (*)</source>
     <translation>Zertifikate und Schlüssel (*.pem *.crt *.cer *.key);;Alle Dateien (*)</translation></message>
@@ -20080,6 +21111,8 @@
     <translation>%1-Benutzer</translation></message>
   <message><source>Add a Connect cluster</source>
     <translation>Connect-Cluster hinzufügen</translation></message>
+  <message><source>Add a schema registry or other service</source>
+    <translation>Schema Registry oder anderen Dienst hinzufügen</translation></message>
   <message><source>Adds the brokers' own metrics, and their history, to the charts.</source>
     <translation>Ergänzt die Diagramme um die Metriken der Broker und deren Verlauf.</translation></message>
   <message><source>Connect</source>
@@ -20164,6 +21197,8 @@
     <translation>Die Verbindung testen, ohne sie zu speichern</translation></message>
   <message><source>The settings have changed since the test.</source>
     <translation>Die Einstellungen wurden seit dem Test geändert.</translation></message>
+  <message><source>Turn on TLS</source>
+    <translation>TLS einschalten</translation></message>
 </context>
 <context>
   <name>ui::connections::UnlockDialog</name>
@@ -20243,12 +21278,12 @@
     <translation><numerusform>%1 Dead Letter</numerusform><numerusform>%1 Dead Letters</numerusform></translation></message>
   <message numerus="yes"><source>%1 other message(s)</source>
     <translation><numerusform>%1 andere Nachricht</numerusform><numerusform>%1 andere Nachrichten</numerusform></translation></message>
-  <message><source>%1 sent back</source>
-    <translation>%1 zurückgesendet</translation></message>
+  <message><source>%1 sent again</source>
+    <translation>%1 erneut gesendet</translation></message>
   <message><source>%1 withheld</source>
     <translation>%1 zurückgehalten</translation></message>
-  <message><source>All of these have been sent back. Select any you want to send again.</source>
-    <translation>Alle wurden bereits zurückgesendet. Wählen Sie die aus, die Sie erneut senden möchten.</translation></message>
+  <message><source>All of these have been sent again. Select any that you want to send once more.</source>
+    <translation>Diese wurden alle erneut gesendet. Wählen Sie die aus, die Sie noch einmal senden möchten.</translation></message>
   <message><source>Connecting to %1</source>
     <translation>Verbindung zu %1 wird hergestellt</translation></message>
   <message><source>Copy stack trace</source>
@@ -20261,8 +21296,8 @@
     <translation>Dead Letters</translation></message>
   <message><source>Edit as a draft</source>
     <translation>Als Entwurf bearbeiten</translation></message>
-  <message><source>Edit this message and send it back to its original topic</source>
-    <translation>Diese Nachricht bearbeiten und an ihr ursprüngliches Topic zurücksenden</translation></message>
+  <message><source>Edit this message and send it to its original topic again</source>
+    <translation>Diese Nachricht bearbeiten und erneut an ihr ursprüngliches Topic senden</translation></message>
   <message><source>Failed messages</source>
     <translation>Gescheiterte Nachrichten</translation></message>
   <message><source>Filter by key or error</source>
@@ -20309,12 +21344,12 @@
     <translation>Wählen Sie genau eine Nachricht aus</translation></message>
   <message><source>Select a single message first</source>
     <translation>Wählen Sie zuerst genau eine Nachricht aus</translation></message>
-  <message><source>Send %1 back</source>
-    <translation>%1 zurücksenden</translation></message>
-  <message><source>Send back</source>
-    <translation>Zurücksenden</translation></message>
-  <message><source>Send the selected messages back to their original topic and partition, unchanged or edited</source>
-    <translation>Die ausgewählten Nachrichten unverändert oder bearbeitet an ihr ursprüngliches Topic und ihre Partition zurücksenden</translation></message>
+  <message><source>Send %1 again…</source>
+    <translation>%1 erneut senden…</translation></message>
+  <message><source>Send again…</source>
+    <translation>Erneut senden…</translation></message>
+  <message><source>Send the selected messages to their original topic and partition again, unchanged or edited</source>
+    <translation>Die ausgewählten Nachrichten unverändert oder bearbeitet erneut an ihr ursprüngliches Topic und ihre Partition senden</translation></message>
   <message><source>Show message</source>
     <translation>Nachricht anzeigen</translation></message>
   <message><source>Show the message with all its fields, and compare it with others</source>
@@ -20329,8 +21364,8 @@
     <translation>Die Nachricht konnte nicht gelesen werden</translation></message>
   <message><source>The whole topic is already covered</source>
     <translation>Das ganze Topic ist bereits erfasst</translation></message>
-  <message><source>There are no messages to send back</source>
-    <translation>Es gibt keine Nachrichten zum Zurücksenden</translation></message>
+  <message><source>There are no messages to send again</source>
+    <translation>Es gibt keine Nachrichten zum erneuten Senden</translation></message>
   <message><source>There is no stack trace</source>
     <translation>Es gibt keinen Stacktrace</translation></message>
   <message><source>These are the dead letters in %1.</source>
@@ -20360,8 +21395,8 @@
     <translation>Nachrichten</translation></message>
   <message><source>Original topic</source>
     <translation>Ursprungs-Topic</translation></message>
-  <message><source>Sent back</source>
-    <translation>Zurückgesendet</translation></message>
+  <message><source>Sent again</source>
+    <translation>Erneut gesendet</translation></message>
   <message><source>The consumer group or connector that could not process the messages</source>
     <translation>Die Consumer-Gruppe oder der Connector, bei dem die Verarbeitung der Nachrichten scheiterte</translation></message>
   <message><source>What went wrong</source>
@@ -20418,8 +21453,8 @@
     <translation>Nachricht</translation></message>
   <message><source>Partition and offset in the original topic</source>
     <translation>Partition und Offset im ursprünglichen Topic</translation></message>
-  <message><source>Sent back</source>
-    <translation>Zurückgesendet</translation></message>
+  <message><source>Sent again</source>
+    <translation>Erneut gesendet</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
 </context>
@@ -20455,12 +21490,16 @@
     <translation>An Breite anpassen</translation></message>
   <message><source>Flow</source>
     <translation>Datenfluss</translation></message>
+  <message><source>Flow as a list</source>
+    <translation>Datenfluss als Liste</translation></message>
   <message><source>Flow of %1 at %2. Rates are messages per second.</source>
     <translation>Datenfluss von %1, Stand: %2. Raten in Nachrichten pro Sekunde.</translation></message>
   <message><source>Go to the consumer group of the selection</source>
     <translation>Zur Consumer-Gruppe der Auswahl wechseln</translation></message>
   <message><source>Go to the page of the selection</source>
     <translation>Zur Seite der Auswahl wechseln</translation></message>
+  <message><source>How to show it</source>
+    <translation>Darstellung</translation></message>
   <message><source>Internal topics are hidden</source>
     <translation>Interne Topics sind ausgeblendet</translation></message>
   <message><source>List</source>
@@ -20611,12 +21650,12 @@
     <translation><numerusform>%Ln Mitglied</numerusform><numerusform>%Ln Mitglieder</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
     <translation>Eine Gruppe erscheint, wenn ihr erster Consumer beitritt oder einen Offset committet.</translation></message>
-  <message><source>All groups</source>
-    <translation>Alle Gruppen</translation></message>
   <message><source>Change where this group continues reading. You see the plan first.</source>
     <translation>Ändern, wo diese Gruppe weiterliest. Sie sehen zuerst den Plan.</translation></message>
   <message><source>Consumer groups</source>
     <translation>Consumer-Gruppen</translation></message>
+  <message><source>Consumers</source>
+    <translation>Consumer</translation></message>
   <message><source>Could not save the lag alert: %1</source>
     <translation>Der Lag-Alarm konnte nicht gespeichert werden: %1</translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
@@ -21043,12 +22082,10 @@
     <translation>Client</translation></message>
   <message><source>Evidence</source>
     <translation>Belege</translation></message>
-  <message><source>Experiments</source>
-    <translation>Experimente</translation></message>
   <message><source>Finding</source>
     <translation>Befund</translation></message>
-  <message><source>Findings</source>
-    <translation>Befunde</translation></message>
+  <message><source>Lab</source>
+    <translation>Labor</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
   <message><source>Nothing found since %1.</source>
@@ -21212,6 +22249,8 @@
     <translation>Die Daten des Clusters im jetzigen Stand festhalten, zum Zurückspulen oder Abzweigen</translation></message>
   <message><source>Keeps the messages, offsets, schemas and ACLs of %1 as they are now. Its brokers stand still for a moment.</source>
     <translation>Hält Nachrichten, Offsets, Schemas und ACLs von %1 im jetzigen Stand fest. Die Broker stehen dabei kurz still.</translation></message>
+  <message><source>Lab</source>
+    <translation>Labor</translation></message>
   <message><source>Live</source>
     <translation>Live</translation></message>
   <message><source>Loading…</source>
@@ -21260,10 +22299,10 @@
     <translation>Anzeigen</translation></message>
   <message><source>Show all</source>
     <translation>Alle anzeigen</translation></message>
-  <message><source>Show all findings</source>
-    <translation>Alle Befunde anzeigen</translation></message>
   <message><source>Show the plan</source>
     <translation>Plan anzeigen</translation></message>
+  <message><source>Show the whole check-up</source>
+    <translation>Ganze Diagnose anzeigen</translation></message>
   <message><source>Snapshots</source>
     <translation>Snapshots</translation></message>
   <message><source>Starts a new local cluster from this snapshot, on ports of its own. %1 does not change.</source>
@@ -21349,6 +22388,8 @@
     <translation>Störung</translation></message>
   <message><source>Fence a producer</source>
     <translation>Producer aussperren</translation></message>
+  <message><source>Fewer options</source>
+    <translation>Weniger Optionen</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>Hold a request</source>
@@ -21369,6 +22410,8 @@
     <translation>Nicht replizierte Nachrichten verlieren</translation></message>
   <message><source>Member</source>
     <translation>Mitglied</translation></message>
+  <message><source>More options</source>
+    <translation>Mehr Optionen</translation></message>
   <message><source>Move a group's coordinator</source>
     <translation>Koordinator einer Gruppe verschieben</translation></message>
   <message><source>Move a partition's leader</source>
@@ -21395,6 +22438,8 @@
     <translation>Anfrage</translation></message>
   <message><source>Restart a broker</source>
     <translation>Broker neu starten</translation></message>
+  <message><source>Samsa recovers faster than Apache Kafka, which can hide a client's mistake. With this, it is as slow and as strict as Kafka while the fault lasts.</source>
+    <translation>Samsa erholt sich schneller als Apache Kafka, was den Fehler eines Clients verdecken kann. Hiermit ist es für die Dauer der Störung so langsam und so streng wie Kafka.</translation></message>
   <message><source>Seed</source>
     <translation>Seed</translation></message>
   <message><source>Show the choices</source>
@@ -21578,14 +22623,14 @@
     <translation>%1 konnte nicht geöffnet werden: %2.</translation></message>
   <message><source>Edit what fired</source>
     <translation>Ablauf bearbeiten</translation></message>
-  <message><source>Experiments</source>
-    <translation>Experimente</translation></message>
   <message><source>Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. Run chaos turns it on while it plays.</source>
     <translation>Schaltet so langsam um wie Kafka, stoppt bei vollem Datenträger und verbirgt nichts vor Clients. „Chaos starten“ schaltet es für seine Dauer ein.</translation></message>
   <message><source>Fault scripts</source>
     <translation>Störungsskripte</translation></message>
   <message><source>Fault scripts (*.faults);;All files (*)</source>
     <translation>Störungsskripte (*.faults);;Alle Dateien (*)</translation></message>
+  <message><source>Lab</source>
+    <translation>Labor</translation></message>
   <message><source>Like Kafka</source>
     <translation>Wie Kafka</translation></message>
   <message><source>Loading…</source>
@@ -21957,8 +23002,6 @@
     <translation>Fehler</translation></message>
   <message><source>Failed disk</source>
     <translation>Disk ausgefallen</translation></message>
-  <message><source>Findings may be missing.</source>
-    <translation>Möglicherweise fehlen Befunde.</translation></message>
   <message><source>Full disk</source>
     <translation>Disk voll</translation></message>
   <message><source>Limited to %1</source>
@@ -21973,6 +23016,8 @@
     <translation>Antworten verloren</translation></message>
   <message><source>Slow disk</source>
     <translation>Disk langsam</translation></message>
+  <message><source>The check-up may have missed something.</source>
+    <translation>Die Diagnose hat möglicherweise etwas übersehen.</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
   <message><source>Warning</source>
@@ -22131,6 +23176,8 @@
     <translation>Ausgewählte abbrechen</translation></message>
   <message><source>Choose the brokers of partitions by hand</source>
     <translation>Die Broker von Partitionen manuell wählen</translation></message>
+  <message><source>Cluster</source>
+    <translation>Cluster</translation></message>
   <message><source>Controllers</source>
     <translation>Controller</translation></message>
   <message><source>Details</source>
@@ -22271,8 +23318,6 @@
     <translation>Ihre Nachrichten verwerfen, damit Consumer mit read_committed weiterlesen können</translation></message>
   <message><source>Filter by ID or topic</source>
     <translation>Nach ID oder Topic filtern</translation></message>
-  <message><source>Groups</source>
-    <translation>Gruppen</translation></message>
   <message><source>Hide its producers</source>
     <translation>Ihre Producer ausblenden</translation></message>
   <message><source>ID or topic</source>
@@ -22381,14 +23426,14 @@
     <translation>Nach diesem Feld zählen</translation></message>
   <message><source>Find this value</source>
     <translation>Diesen Wert suchen</translation></message>
-  <message><source>Follow this value</source>
-    <translation>Diesen Wert verfolgen</translation></message>
   <message><source>Mask this field…</source>
     <translation>Dieses Feld maskieren…</translation></message>
   <message><source>Remove column</source>
     <translation>Spalte entfernen</translation></message>
   <message><source>Show in full</source>
     <translation>Vollständig anzeigen</translation></message>
+  <message><source>Trace this value</source>
+    <translation>Diesen Wert verfolgen</translation></message>
 </context>
 <context>
   <name>ui::messages::FieldTree</name>
@@ -22682,10 +23727,6 @@
     <translation>Text in der ausgewählten Nachricht suchen; für den nächsten Treffer wiederholen</translation></message>
   <message><source>Find this field's value</source>
     <translation>Wert dieses Felds suchen</translation></message>
-  <message><source>Follow a customer or an order through several topics</source>
-    <translation>Einen Kunden oder eine Bestellung durch mehrere Topics verfolgen</translation></message>
-  <message><source>Follow this value</source>
-    <translation>Diesen Wert verfolgen</translation></message>
   <message><source>Go to the newest message</source>
     <translation>Zur neuesten Nachricht gehen</translation></message>
   <message><source>Hide originals</source>
@@ -22736,7 +23777,7 @@
     <translation>Noch keine Topics</translation></message>
   <message><source>One of the two is no longer loaded. Select it again.</source>
     <translation>Eine der beiden ist nicht mehr geladen. Wählen Sie sie erneut aus.</translation></message>
-  <message><source>Only a text or a number can be followed.</source>
+  <message><source>Only a text or a number can be traced.</source>
     <translation>Nur ein Text oder eine Zahl lässt sich verfolgen.</translation></message>
   <message><source>Only after a case-sensitive text search</source>
     <translation>Nur nach einer Textsuche, die Groß- und Kleinschreibung beachtet</translation></message>
@@ -22772,14 +23813,6 @@
     <translation>Aktualisieren</translation></message>
   <message><source>Remove the text, the time range and other topics, and browse the topic</source>
     <translation>Text, Zeitraum und weitere Topics entfernen und im Topic blättern</translation></message>
-  <message><source>Replay %1…</source>
-    <translation>%1 erneut senden…</translation></message>
-  <message><source>Replay all %1 results…</source>
-    <translation>Alle %1 Treffer erneut senden…</translation></message>
-  <message><source>Replay only the message that the inspector shows</source>
-    <translation>Nur die Nachricht erneut senden, die der Inspektor zeigt</translation></message>
-  <message><source>Replay…</source>
-    <translation>Replay…</translation></message>
   <message><source>Run a saved search, or save this one</source>
     <translation>Eine gespeicherte Suche ausführen oder diese speichern</translation></message>
   <message><source>Run the query</source>
@@ -22808,6 +23841,8 @@
     <translation>Als Bedingung suchen</translation></message>
   <message><source>Search by text, regular expression or condition</source>
     <translation>Nach Text, regulärem Ausdruck oder Bedingung suchen</translation></message>
+  <message><source>Search for a customer or an order in several topics</source>
+    <translation>Einen Kunden oder eine Bestellung in mehreren Topics suchen</translation></message>
   <message><source>Search for messages in which the selected field has the same value</source>
     <translation>Nachrichten suchen, in denen das ausgewählte Feld denselben Wert hat</translation></message>
   <message><source>Search in %1</source>
@@ -22834,8 +23869,16 @@
     <translation>Wählen Sie nur zwei Nachrichten aus</translation></message>
   <message><source>Select the message to compare with %1, in any topic, and press Compare again.</source>
     <translation>Wählen Sie in einem beliebigen Topic die Nachricht aus, die mit %1 verglichen werden soll, und drücken Sie erneut „Vergleichen“.</translation></message>
+  <message><source>Send %1 again…</source>
+    <translation>%1 erneut senden…</translation></message>
   <message><source>Send a message</source>
     <translation>Nachricht senden</translation></message>
+  <message><source>Send again…</source>
+    <translation>Erneut senden…</translation></message>
+  <message><source>Send all %1 results again…</source>
+    <translation>Alle %1 Treffer erneut senden…</translation></message>
+  <message><source>Send only the message that the inspector shows again</source>
+    <translation>Nur die Nachricht erneut senden, die der Inspektor zeigt</translation></message>
   <message><source>Send the selected messages, or all search results, to any topic, unchanged or edited</source>
     <translation>Die ausgewählten Nachrichten oder alle Treffer unverändert oder bearbeitet an ein beliebiges Topic senden</translation></message>
   <message><source>Send this message again…</source>
@@ -22854,8 +23897,8 @@
     <translation>Die maskierten Felder dieses Topics anzeigen, bis Sie es oder diesen Tab verlassen. Das Audit-Log hält dies fest.</translation></message>
   <message><source>Show two selected messages side by side, or compare this one with the next you pick, in any topic or cluster</source>
     <translation>Zwei ausgewählte Nachrichten nebeneinander anzeigen oder diese mit der nächsten vergleichen, die Sie in einem beliebigen Topic oder Cluster auswählen</translation></message>
-  <message><source>Show why these messages failed, repair them and send them back</source>
-    <translation>Anzeigen, warum diese Nachrichten fehlschlugen, sie reparieren und zurücksenden</translation></message>
+  <message><source>Show why these messages failed, repair them and send them again</source>
+    <translation>Zeigen, warum diese Nachrichten fehlgeschlagen sind, sie reparieren und erneut senden</translation></message>
   <message><source>Showing %1.</source>
     <translation>Angezeigt: %1.</translation></message>
   <message><source>Skip</source>
@@ -22910,6 +23953,8 @@
     <translation>Diese Suche würde den Remote-Speicher lesen</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
+  <message><source>Trace this value</source>
+    <translation>Diesen Wert verfolgen</translation></message>
   <message><source>Use a schema file</source>
     <translation>Schema-Datei verwenden</translation></message>
   <message><source>Use for</source>
@@ -23190,63 +24235,86 @@
     <translation>wo jede Gruppe im Ziel weiterlesen kann</translation></message>
 </context>
 <context>
-  <name>ui::overview::BrokerCard</name>
-  <message><source>%1 behind</source>
-    <translation>%1 im Rückstand</translation></message>
-  <message><source>%1, %2 behind</source>
-    <translation>%1, %2 im Rückstand</translation></message>
-  <message><source>%1, leads %2, %3 on disk</source>
-    <translation>%1, Leader für %2, %3 belegt</translation></message>
-  <message numerus="yes"><source>%Ln partition(s)</source>
-    <translation><numerusform>%Ln Partition</numerusform><numerusform>%Ln Partitionen</numerusform></translation></message>
+  <name>ui::overview::AttentionCard</name>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln Problem</numerusform><numerusform>%Ln Probleme</numerusform></translation></message>
+  <message><source>Needs attention</source>
+    <translation>Handlungsbedarf</translation></message>
+  <message><source>No problems found so far</source>
+    <translation>Bisher keine Probleme gefunden</translation></message>
+  <message><source>Not checked: %1</source>
+    <translation>Nicht geprüft: %1</translation></message>
+  <message><source>Nothing needs attention</source>
+    <translation>Kein Handlungsbedarf</translation></message>
+  <message><source>Show all %1</source>
+    <translation>Alle %1 anzeigen</translation></message>
+  <message><source>Show fewer</source>
+    <translation>Weniger anzeigen</translation></message>
+  <message><source>since %1</source>
+    <translation>seit %1</translation></message>
+</context>
+<context>
+  <name>ui::overview::BrokersCard</name>
+  <message><source>Address</source>
+    <translation>Adresse</translation></message>
+  <message><source>Broker</source>
+    <translation>Broker</translation></message>
   <message><source>Broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>Broker %1 log</source>
     <translation>Log von Broker %1</translation></message>
-  <message><source>In</source>
-    <translation>Eingang</translation></message>
-  <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
-    <translation>Er lief bereits, als Samsa sich verband. Kafka meldet seine Startzeit nicht.</translation></message>
+  <message><source>Brokers</source>
+    <translation>Broker</translation></message>
+  <message><source>Bytes in</source>
+    <translation>Bytes eingehend</translation></message>
+  <message><source>Commands</source>
+    <translation>Befehle</translation></message>
+  <message><source>It is running</source>
+    <translation>Er läuft</translation></message>
   <message><source>Kill</source>
     <translation>Kill</translation></message>
   <message><source>Kill broker %1</source>
     <translation>Broker %1 hart beenden</translation></message>
-  <message><source>Last log lines</source>
-    <translation>Letzte Log-Zeilen</translation></message>
-  <message><source>Last log lines of broker %1</source>
-    <translation>Letzte Log-Zeilen von Broker %1</translation></message>
-  <message><source>Leads</source>
-    <translation>Leader für</translation></message>
+  <message><source>Leaders</source>
+    <translation>Leader</translation></message>
   <message><source>Log</source>
     <translation>Log</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
+  <message><source>No broker has answered yet.</source>
+    <translation>Noch hat kein Broker geantwortet.</translation></message>
   <message><source>On disk</source>
     <translation>Belegt</translation></message>
   <message><source>Pause</source>
-    <translation>Pause</translation></message>
+    <translation>Anhalten</translation></message>
   <message><source>Pause broker %1</source>
     <translation>Broker %1 anhalten</translation></message>
   <message><source>Replicas</source>
     <translation>Replikate</translation></message>
   <message><source>Restart</source>
-    <translation>Neustart</translation></message>
+    <translation>Neu starten</translation></message>
   <message><source>Restart broker %1</source>
     <translation>Broker %1 neu starten</translation></message>
   <message><source>Resume</source>
     <translation>Fortsetzen</translation></message>
   <message><source>Resume broker %1</source>
     <translation>Broker %1 fortsetzen</translation></message>
+  <message><source>Role</source>
+    <translation>Rolle</translation></message>
   <message><source>Start</source>
     <translation>Starten</translation></message>
   <message><source>Start broker %1</source>
     <translation>Broker %1 starten</translation></message>
-  <message><source>Up</source>
-    <translation>Laufzeit</translation></message>
-  <message><source>not known</source>
-    <translation>unbekannt</translation></message>
-  <message><source>up</source>
-    <translation>läuft</translation></message>
+  <message><source>State</source>
+    <translation>Zustand</translation></message>
+  <message><source>The broker is down</source>
+    <translation>Der Broker läuft nicht</translation></message>
+  <message><source>The broker is not paused</source>
+    <translation>Der Broker ist nicht angehalten</translation></message>
+  <message><source>The broker is paused</source>
+    <translation>Der Broker ist angehalten</translation></message>
+  <message><source>quorum leader</source>
+    <translation>Quorum-Leader</translation></message>
 </context>
 <context>
   <name>ui::overview::ChartRow</name>
@@ -23272,14 +24340,6 @@
     <translation>Ohne Verbindung ist der Lag unbekannt.</translation></message>
   <message><source>Messages per second</source>
     <translation>Nachrichten pro Sekunde</translation></message>
-  <message><source>No topics are visible to this login.</source>
-    <translation>Für diese Anmeldung sind keine Topics sichtbar.</translation></message>
-  <message><source>No traffic at the moment.</source>
-    <translation>Zurzeit kein Traffic.</translation></message>
-  <message><source>Traffic is unknown while partition leaders do not answer.</source>
-    <translation>Der Traffic ist unbekannt, solange Leader von Partitionen nicht antworten.</translation></message>
-  <message><source>Traffic is unknown while there is no connection.</source>
-    <translation>Ohne Verbindung ist der Traffic unbekannt.</translation></message>
   <message><source>What the chart shows</source>
     <translation>Inhalt des Diagramms</translation></message>
   <message><source>broker %1</source>
@@ -23288,8 +24348,6 @@
     <translation>nach Broker</translation></message>
   <message><source>by topic</source>
     <translation>nach Topic</translation></message>
-  <message><source>lag unknown</source>
-    <translation>Lag unbekannt</translation></message>
   <message numerus="yes"><source>not drawn: %n idle group(s) with lag, up to %1 for %2</source>
     <translation><numerusform>nicht gezeichnet: %n untätige Gruppe mit Lag, %1 bei %2</numerusform><numerusform>nicht gezeichnet: %n untätige Gruppen mit Lag, bis zu %1 bei %2</numerusform></translation></message>
   <message><source>whole cluster</source>
@@ -23303,8 +24361,8 @@
     <translation>Keine Ereignisse seit dem Verbinden.</translation></message>
   <message><source>Only %1</source>
     <translation>Nur %1</translation></message>
-  <message><source>What happened</source>
-    <translation>Ereignisse</translation></message>
+  <message><source>Recent events</source>
+    <translation>Letzte Ereignisse</translation></message>
   <message><source>brokers</source>
     <translation>Broker</translation></message>
   <message><source>elections</source>
@@ -23369,36 +24427,28 @@
     <translation>Seinen Prozess sofort beenden, wie kill -9</translation></message>
   <message><source>Freeze its process until you resume it</source>
     <translation>Seinen Prozess einfrieren, bis Sie ihn fortsetzen</translation></message>
-  <message><source>It %1. It restarts automatically. Log: %2</source>
-    <translation>Status: %1. Sie startet automatisch neu. Log: %2</translation></message>
   <message><source>It is already stopped</source>
     <translation>Er ist bereits gestoppt</translation></message>
   <message><source>It is running</source>
     <translation>Er läuft</translation></message>
   <message><source>Its data is kept in %1.</source>
     <translation>Seine Daten liegen in %1.</translation></message>
-  <message><source>Kill broker %1</source>
-    <translation>Broker %1 hart beenden</translation></message>
   <message><source>Kill the broker</source>
     <translation>Broker hart beenden</translation></message>
   <message><source>Let its process continue</source>
     <translation>Seinen Prozess weiterlaufen lassen</translation></message>
+  <message><source>Now</source>
+    <translation>Jetzt</translation></message>
   <message><source>Overview</source>
     <translation>Übersicht</translation></message>
-  <message><source>Pause broker %1</source>
-    <translation>Broker %1 anhalten</translation></message>
   <message><source>Pause the broker</source>
     <translation>Broker anhalten</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
   <message><source>Reload everything from the cluster</source>
     <translation>Alles neu vom Cluster laden</translation></message>
-  <message><source>Restart broker %1</source>
-    <translation>Broker %1 neu starten</translation></message>
   <message><source>Restart the broker</source>
     <translation>Broker neu starten</translation></message>
-  <message><source>Resume broker %1</source>
-    <translation>Broker %1 fortsetzen</translation></message>
   <message><source>Resume the broker</source>
     <translation>Broker fortsetzen</translation></message>
   <message><source>Samsa's engine</source>
@@ -23417,8 +24467,6 @@
     <translation>Starten</translation></message>
   <message><source>Start a broker that is down</source>
     <translation>Einen ausgefallenen Broker starten</translation></message>
-  <message><source>Start broker %1</source>
-    <translation>Broker %1 starten</translation></message>
   <message><source>Start cluster</source>
     <translation>Cluster starten</translation></message>
   <message><source>Start the broker</source>
@@ -23431,36 +24479,26 @@
     <translation>%1 gestoppt. Die Daten bleiben erhalten.</translation></message>
   <message><source>TLS, users and ACLs</source>
     <translation>TLS, Benutzer und ACLs</translation></message>
-  <message><source>The broker is down</source>
-    <translation>Der Broker läuft nicht</translation></message>
-  <message><source>The broker is not paused</source>
-    <translation>Der Broker ist nicht angehalten</translation></message>
-  <message><source>The broker is paused</source>
-    <translation>Der Broker ist angehalten</translation></message>
   <message><source>This machine has no cluster with that name any more.</source>
     <translation>Auf diesem Rechner gibt es keinen Cluster dieses Namens mehr.</translation></message>
   <message><source>and %1 more</source>
     <translation>und %1 weitere</translation></message>
-  <message><source>broker %1 reports lost messages</source>
-    <translation>Broker %1 meldet verlorene Nachrichten</translation></message>
   <message><source>cluster id %1</source>
     <translation>Cluster-ID %1</translation></message>
   <message><source>connecting</source>
     <translation>verbindet</translation></message>
   <message><source>data in %1</source>
     <translation>Daten in %1</translation></message>
+  <message><source>limited access: topics may be hidden</source>
+    <translation>Zugriff begrenzt: evtl. Topics verborgen</translation></message>
   <message><source>no answer since %1</source>
     <translation>keine Antwort seit %1</translation></message>
   <message><source>not connected</source>
     <translation>nicht verbunden</translation></message>
   <message><source>password locked</source>
     <translation>Passwort gesperrt</translation></message>
-  <message><source>schema registry</source>
-    <translation>Schema Registry</translation></message>
-  <message><source>schema registry down</source>
-    <translation>Schema Registry ausgefallen</translation></message>
-  <message><source>schema registry starting</source>
-    <translation>Schema Registry startet</translation></message>
+  <message><source>schema registry at %1</source>
+    <translation>Schema Registry unter %1</translation></message>
   <message><source>starting</source>
     <translation>startet</translation></message>
   <message><source>stopped</source>
@@ -23655,14 +24693,12 @@
     <translation>Maskierung</translation></message>
   <message><source>Masking: %1</source>
     <translation>Maskierung: %1</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
   <message><source>Open or delete a saved copy</source>
     <translation>Einen gespeicherten Kopiervorgang öffnen oder löschen</translation></message>
   <message><source>Partitioner</source>
     <translation>Partitioner</translation></message>
-  <message><source>Replay</source>
-    <translation>Replay</translation></message>
-  <message><source>Replay %1</source>
-    <translation>Replay: %1</translation></message>
   <message><source>Samsa cannot open its database</source>
     <translation>Samsa kann seine Datenbank nicht öffnen</translation></message>
   <message><source>Save template</source>
@@ -23671,6 +24707,10 @@
     <translation>Vorlage %1 gespeichert</translation></message>
   <message><source>Schemas</source>
     <translation>Schemas</translation></message>
+  <message><source>Send again</source>
+    <translation>Erneut senden</translation></message>
+  <message><source>Send again from %1</source>
+    <translation>Erneut senden aus %1</translation></message>
   <message><source>Send each message to the topic and partition where it failed, without its error headers</source>
     <translation>Jede Nachricht ohne ihre Fehler-Header an das Topic und die Partition senden, wo sie fehlschlug</translation></message>
   <message><source>Several topics can only be copied to another cluster. Choose one as the target.</source>
@@ -23956,6 +24996,27 @@
     <translation>entfernt</translation></message>
 </context>
 <context>
+  <name>ui::replay::MessagesSection</name>
+  <message><source>Failed in %1: %2</source>
+    <translation>Fehlgeschlagen in %1: %2</translation></message>
+  <message><source>Failed: %1</source>
+    <translation>Fehlgeschlagen: %1</translation></message>
+  <message><source>Key %1</source>
+    <translation>Key %1</translation></message>
+  <message><source>No key</source>
+    <translation>Kein Key</translation></message>
+  <message><source>Reading…</source>
+    <translation>Wird gelesen…</translation></message>
+  <message><source>The first of these offsets hold no committed message.</source>
+    <translation>An den ersten dieser Offsets liegt keine committete Nachricht.</translation></message>
+  <message><source>These are the first %1.</source>
+    <translation>Dies sind die ersten %1.</translation></message>
+  <message><source>Value of the message</source>
+    <translation>Wert der Nachricht</translation></message>
+  <message><source>partition %1, offset %2</source>
+    <translation>Partition %1, Offset %2</translation></message>
+</context>
+<context>
   <name>ui::replay::PartitionerField</name>
   <message><source>/s</source>
     <translation>/s</translation></message>
@@ -23978,83 +25039,27 @@
 </context>
 <context>
   <name>ui::replay::PlanCard</name>
-  <message numerus="yes"><source>%1 message(s)</source>
-    <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
-  <message><source>%1 on %2</source>
-    <translation>%1 auf %2</translation></message>
-  <message numerus="yes"><source>%Ln duplicate(s) by %1 left out</source>
-    <translation><numerusform>%Ln Duplikat nach %1 ausgelassen</numerusform><numerusform>%Ln Duplikate nach %1 ausgelassen</numerusform></translation></message>
-  <message numerus="yes"><source>At most %1 message(s)</source>
-    <translation><numerusform>Höchstens %1 Nachricht</numerusform><numerusform>Höchstens %1 Nachrichten</numerusform></translation></message>
-  <message><source>Before anything is written.</source>
-    <translation>Bevor etwas geschrieben wird.</translation></message>
-  <message><source>Change every message</source>
-    <translation>Jede Nachricht ändern</translation></message>
-  <message><source>Committed messages only. No group offsets move.</source>
-    <translation>Nur committete Nachrichten. Die Offsets der Gruppen bleiben unverändert.</translation></message>
-  <message numerus="yes"><source>Continues after %1 message(s) that arrived earlier.</source>
-    <translation><numerusform>Setzt nach %1 bereits angekommenen Nachricht fort.</numerusform><numerusform>Setzt nach %1 bereits angekommenen Nachrichten fort.</numerusform></translation></message>
-  <message><source>Create %1 on %2</source>
-    <translation>%1 auf %2 erstellen</translation></message>
-  <message><source>Duplicates by %1 will be left out</source>
-    <translation>Duplikate nach %1 werden ausgelassen</translation></message>
-  <message><source>Encode</source>
-    <translation>Kodieren</translation></message>
-  <message><source>Equal values get equal pseudonyms, so joins still work.</source>
-    <translation>Gleiche Werte erhalten gleiche Pseudonyme, sodass Joins weiter funktionieren.</translation></message>
-  <message><source>From</source>
-    <translation>Von</translation></message>
-  <message><source>Headers are dropped, except those that name a schema.</source>
-    <translation>Header werden verworfen, außer denen, die ein Schema nennen.</translation></message>
-  <message><source>If masking fails, the copy stops.</source>
-    <translation>Schlägt die Maskierung fehl, stoppt der Kopiervorgang.</translation></message>
-  <message numerus="yes"><source>Mask %n field(s)</source>
-    <translation><numerusform>%n Feld maskieren</numerusform><numerusform>%n Felder maskieren</numerusform></translation></message>
-  <message><source>Nothing changes on %1.</source>
-    <translation>Auf %1 ändert sich nichts.</translation></message>
-  <message><source>Partitions: %1.</source>
-    <translation>Partitionen: %1.</translation></message>
   <message><source>Plan</source>
     <translation>Plan</translation></message>
-  <message><source>Read from %1</source>
-    <translation>Aus %1 lesen</translation></message>
-  <message numerus="yes"><source>Register %n schema(s) on %1</source>
-    <translation><numerusform>%n Schema auf %1 registrieren</numerusform><numerusform>%n Schemas auf %1 registrieren</numerusform></translation></message>
-  <message><source>Schema IDs are rewritten.</source>
-    <translation>Schema-IDs werden umgeschrieben.</translation></message>
-  <message><source>The error headers are left out, and the dead letters stay.</source>
-    <translation>Die Fehler-Header werden ausgelassen, und die Dead Letters bleiben erhalten.</translation></message>
-  <message><source>The messages that you tried are left out.</source>
-    <translation>Die probeweise gesendeten Nachrichten werden ausgelassen.</translation></message>
-  <message><source>Timestamps are the time of sending.</source>
-    <translation>Als Zeitstempel gilt die Sendezeit.</translation></message>
-  <message><source>To</source>
-    <translation>Nach</translation></message>
-  <message><source>Up to %1 messages are searched first.</source>
-    <translation>Zuerst werden bis zu %1 Nachrichten durchsucht.</translation></message>
-  <message><source>Will be recorded in both clusters’ audit logs.</source>
-    <translation>Wird in den Audit-Logs beider Cluster festgehalten.</translation></message>
-  <message><source>Will be recorded in the audit log.</source>
-    <translation>Wird im Audit-Log festgehalten.</translation></message>
-  <message><source>Write to %1</source>
-    <translation>In %1 schreiben</translation></message>
-  <message><source>about %1</source>
-    <translation>etwa %1</translation></message>
-  <message><source>about %1 match, judging by the first ones</source>
-    <translation>etwa %1 passen, geschätzt anhand der ersten</translation></message>
+  <message><source>Result</source>
+    <translation>Ergebnis</translation></message>
+  <message><source>updates as groups read</source>
+    <translation>aktualisiert sich, während Gruppen lesen</translation></message>
   <message><source>updates as you type</source>
     <translation>folgt Ihrer Eingabe</translation></message>
 </context>
 <context>
   <name>ui::replay::ReplayPage</name>
-  <message><source>%1 again…</source>
-    <translation>Nochmals: %1…</translation></message>
   <message><source>%1 is not connected.</source>
     <translation>%1 ist nicht verbunden.</translation></message>
+  <message><source>%1 once more…</source>
+    <translation>Noch einmal: %1…</translation></message>
   <message><source>Apply the plan that is shown</source>
     <translation>Den angezeigten Plan anwenden</translation></message>
   <message><source>As a command</source>
     <translation>Als Befehl</translation></message>
+  <message><source>Back to the plan</source>
+    <translation>Zurück zum Plan</translation></message>
   <message><source>Close</source>
     <translation>Schließen</translation></message>
   <message><source>Continue</source>
@@ -24075,8 +25080,14 @@
     <translation>Er läuft</translation></message>
   <message><source>It keeps running if you close this tab.</source>
     <translation>Der Vorgang läuft weiter, wenn Sie diesen Tab schließen.</translation></message>
+  <message><source>Last run</source>
+    <translation>Letzter Lauf</translation></message>
   <message><source>Make the plan again, with the messages that have arrived since</source>
     <translation>Den Plan mit den seither eingetroffenen Nachrichten neu erstellen</translation></message>
+  <message><source>Open the topic</source>
+    <translation>Topic öffnen</translation></message>
+  <message><source>Open the topic where the messages arrived</source>
+    <translation>Das Topic öffnen, in dem die Nachrichten angekommen sind</translation></message>
   <message><source>Pause</source>
     <translation>Anhalten</translation></message>
   <message><source>Pause after the current batch. Press again to continue.</source>
@@ -24085,20 +25096,16 @@
     <translation>Der Plan ist aktuell.</translation></message>
   <message><source>Plan is up to date. Nothing has been written yet.</source>
     <translation>Der Plan ist aktuell. Es wurde noch nichts geschrieben.</translation></message>
+  <message><source>Plan the same once more. Nothing is sent yet.</source>
+    <translation>Dasselbe noch einmal planen. Es wird noch nichts gesendet.</translation></message>
   <message><source>Plan without transactions. No message is lost, but after a crash some may arrive twice.</source>
     <translation>Ohne Transaktionen planen. Keine Nachricht geht verloren, aber nach einem Absturz können einige doppelt ankommen.</translation></message>
+  <message><source>Progress</source>
+    <translation>Fortschritt</translation></message>
   <message><source>Read the whole range to count the messages that match</source>
     <translation>Den ganzen Bereich lesen, um die passenden Nachrichten zu zählen</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
-  <message><source>Replay</source>
-    <translation>Replay</translation></message>
-  <message><source>Replay %1</source>
-    <translation>%1 erneut senden</translation></message>
-  <message><source>Replay progress</source>
-    <translation>Fortschritt des Replays</translation></message>
-  <message><source>Result</source>
-    <translation>Ergebnis</translation></message>
   <message><source>Samsa cannot open its database, so it could not resume what it sends.</source>
     <translation>Samsa kann seine Datenbank nicht öffnen und könnte das Senden daher nicht wieder aufnehmen.</translation></message>
   <message><source>Save the offsets</source>
@@ -24109,14 +25116,20 @@
     <translation>%1 gespeichert</translation></message>
   <message><source>Send</source>
     <translation>Senden</translation></message>
-  <message><source>Send %1 back</source>
-    <translation>%1 zurücksenden</translation></message>
+  <message><source>Send %1</source>
+    <translation>%1 senden</translation></message>
+  <message><source>Send %1 to %2</source>
+    <translation>%1 an %2 senden</translation></message>
   <message><source>Send only the first messages of each topic. The rest can follow without them.</source>
     <translation>Nur die ersten Nachrichten jedes Topics senden. Der Rest kann ohne sie folgen.</translation></message>
   <message><source>Send without transactions</source>
     <translation>Ohne Transaktionen senden</translation></message>
   <message><source>Show as a command</source>
     <translation>Als Befehl anzeigen</translation></message>
+  <message><source>Show the first message</source>
+    <translation>Erste Nachricht anzeigen</translation></message>
+  <message><source>Show the message</source>
+    <translation>Nachricht anzeigen</translation></message>
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
   <message><source>Stop after the current batch. The same form continues from there.</source>
@@ -24129,8 +25142,8 @@
     <translation>Der Plan wird aktualisiert</translation></message>
   <message><source>The samsa command that does the same</source>
     <translation>Der samsa-Befehl, der dasselbe tut</translation></message>
-  <message><source>There are no more messages than that</source>
-    <translation>Mehr Nachrichten gibt es nicht</translation></message>
+  <message><source>These messages have been sent</source>
+    <translation>Diese Nachrichten wurden gesendet</translation></message>
   <message><source>Try %1 first</source>
     <translation>Erst %1 testen</translation></message>
   <message><source>Updating the plan…</source>
@@ -24457,6 +25470,11 @@
     <translation>Einstellungen aller Broker</translation></message>
 </context>
 <context>
+  <name>ui::shell</name>
+  <message><source>Welcome</source>
+    <translation>Willkommen</translation></message>
+</context>
+<context>
   <name>ui::shell::DesktopNotifier</name>
   <message><source>Show</source>
     <translation>Anzeigen</translation></message>
@@ -24683,6 +25701,10 @@
     <translation>&amp;Tabs</translation></message>
   <message><source>&amp;View</source>
     <translation>&amp;Ansicht</translation></message>
+  <message><source>A pinned topic stays in the sidebar</source>
+    <translation>Ein angeheftetes Topic bleibt in der Seitenleiste</translation></message>
+  <message><source>About Samsa</source>
+    <translation>Über Samsa</translation></message>
   <message><source>Add a connection</source>
     <translation>Verbindung hinzufügen</translation></message>
   <message><source>All commands</source>
@@ -24707,6 +25729,8 @@
     <translation>Link kopieren</translation></message>
   <message><source>Copy link to this page</source>
     <translation>Link zu dieser Seite kopieren</translation></message>
+  <message><source>Find anything</source>
+    <translation>Alles finden</translation></message>
   <message><source>Focus the page</source>
     <translation>Seite fokussieren</translation></message>
   <message><source>Focus the sidebar</source>
@@ -24717,12 +25741,10 @@
     <translation>Vollbild</translation></message>
   <message><source>Go</source>
     <translation>Gehe zu</translation></message>
-  <message><source>Go to</source>
-    <translation>Gehe zu</translation></message>
   <message><source>Go to %1</source>
     <translation>Gehe zu %1</translation></message>
-  <message><source>Go to anything or run a command</source>
-    <translation>Zu etwas springen oder einen Befehl ausführen</translation></message>
+  <message><source>Help</source>
+    <translation>Hilfe</translation></message>
   <message><source>It was removed, or its connection could not be read. The tab keeps its state until you close it.</source>
     <translation>Er wurde entfernt, oder seine Verbindung konnte nicht gelesen werden. Der Tab behält seinen Zustand, bis Sie ihn schließen.</translation></message>
   <message><source>Keep Samsa open</source>
@@ -24745,8 +25767,12 @@
     <translation>Nächster Tab</translation></message>
   <message><source>No tab has been closed</source>
     <translation>Es wurde kein Tab geschlossen</translation></message>
+  <message><source>Open a topic first</source>
+    <translation>Öffnen Sie zuerst ein Topic</translation></message>
   <message><source>Open this page in a new tab</source>
     <translation>Diese Seite in einem neuen Tab öffnen</translation></message>
+  <message><source>Pin</source>
+    <translation>Anheften</translation></message>
   <message><source>Preferences…</source>
     <translation>Einstellungen…</translation></message>
   <message><source>Previous sub-tab</source>
@@ -24797,6 +25823,8 @@
     <translation>Mit Beispieldaten ausprobieren</translation></message>
   <message><source>Unknown cluster</source>
     <translation>Unbekannter Cluster</translation></message>
+  <message><source>Unpin</source>
+    <translation>Lösen</translation></message>
   <message><source>a link to this page</source>
     <translation>ein Link zu dieser Seite</translation></message>
   <message><source>limited access: this login may not see everything</source>
@@ -24806,20 +25834,26 @@
 </context>
 <context>
   <name>ui::shell::Palette</name>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
+  <message><source>A topic, a group, a command or an ID</source>
+    <translation>Ein Topic, eine Gruppe, ein Befehl oder eine ID</translation></message>
   <message><source>Do</source>
     <translation>Befehl</translation></message>
   <message><source>Enter</source>
     <translation>Eingabe</translation></message>
   <message><source>Esc</source>
     <translation>Esc</translation></message>
-  <message><source>Go to anything or run a command</source>
-    <translation>Zu etwas springen oder einen Befehl ausführen</translation></message>
+  <message><source>Find anything</source>
+    <translation>Alles finden</translation></message>
   <message><source>Link</source>
     <translation>Link</translation></message>
   <message><source>No results</source>
     <translation>Keine Treffer</translation></message>
   <message><source>Results</source>
     <translation>Treffer</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
   <message><source>close</source>
     <translation>schließen</translation></message>
   <message><source>commands only</source>
@@ -24875,32 +25909,28 @@
 </context>
 <context>
   <name>ui::shell::Sidebar</name>
+  <message><source>%1 (pinned)</source>
+    <translation>%1 (angeheftet)</translation></message>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
-  <message><source>Add cluster</source>
-    <translation>Neuer Cluster</translation></message>
+  <message numerus="yes"><source>%n problem(s)</source>
+    <translation><numerusform>%n Problem</numerusform><numerusform>%n Probleme</numerusform></translation></message>
   <message><source>Add one to begin</source>
     <translation>Fügen Sie einen hinzu</translation></message>
   <message><source>Choose one</source>
     <translation>Wählen Sie einen</translation></message>
-  <message><source>Cluster</source>
-    <translation>Cluster</translation></message>
-  <message><source>Clusters</source>
-    <translation>Cluster</translation></message>
-  <message><source>Data</source>
-    <translation>Daten</translation></message>
-  <message><source>Lab</source>
-    <translation>Labor</translation></message>
   <message><source>Manage %1</source>
     <translation>%1 verwalten</translation></message>
   <message><source>No cluster</source>
     <translation>Kein Cluster</translation></message>
-  <message><source>Other clusters</source>
-    <translation>Andere Cluster</translation></message>
-  <message><source>Pipelines</source>
-    <translation>Pipelines</translation></message>
+  <message><source>Pages and topics</source>
+    <translation>Seiten und Topics</translation></message>
+  <message><source>Pin</source>
+    <translation>Anheften</translation></message>
   <message><source>Switch cluster</source>
     <translation>Cluster wechseln</translation></message>
+  <message><source>Unpin</source>
+    <translation>Lösen</translation></message>
 </context>
 <context>
   <name>ui::shell::StatusBar</name>
@@ -25017,14 +26047,8 @@
     <translation>Eine gespeicherte Abfrage öffnen oder diese speichern</translation></message>
   <message><source>Open the message</source>
     <translation>Nachricht öffnen</translation></message>
-  <message><source>Query</source>
-    <translation>Abfrage</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>Um %1 in %2 ausgeführt</translation></message>
-  <message><source>Replay all…</source>
-    <translation>Alle erneut senden…</translation></message>
-  <message><source>Replay selected…</source>
-    <translation>Auswahl erneut senden…</translation></message>
   <message><source>Run</source>
     <translation>Ausführen</translation></message>
   <message><source>Run a query first</source>
@@ -25047,10 +26071,16 @@
     <translation>Diese Abfrage speichern…</translation></message>
   <message><source>Saved queries</source>
     <translation>Gespeicherte Abfragen</translation></message>
+  <message><source>Search all topics for one ID</source>
+    <translation>Alle Topics nach einer ID durchsuchen</translation></message>
   <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
     <translation>Wählen Sie eine Zeile mit den Spalten partition und offset, und mit topic, falls die Abfrage mehrere liest</translation></message>
   <message><source>Select rows that have the columns partition and offset</source>
     <translation>Wählen Sie Zeilen mit den Spalten partition und offset aus</translation></message>
+  <message><source>Send all again…</source>
+    <translation>Alle erneut senden…</translation></message>
+  <message><source>Send selected again…</source>
+    <translation>Auswahl erneut senden…</translation></message>
   <message><source>Send the messages of all shown rows again</source>
     <translation>Die Nachrichten aller gezeigten Zeilen erneut senden</translation></message>
   <message><source>Send the messages of the selected rows again</source>
@@ -25069,6 +26099,8 @@
     <translation>Die Abfrage ist fehlgeschlagen</translation></message>
   <message><source>The rows were removed</source>
     <translation>Die Zeilen wurden entfernt</translation></message>
+  <message><source>Trace an ID</source>
+    <translation>ID verfolgen</translation></message>
   <message><source>Write a query first</source>
     <translation>Schreiben Sie zuerst eine Abfrage</translation></message>
   <message><source>running</source>
@@ -25078,12 +26110,8 @@
   <name>ui::sql::TracePage</name>
   <message><source>All topics, or shop.*</source>
     <translation>Alle Topics oder shop.*</translation></message>
-  <message><source>Also follow</source>
+  <message><source>Also trace</source>
     <translation>Auch verfolgen</translation></message>
-  <message><source>Follow</source>
-    <translation>Verfolgen</translation></message>
-  <message><source>Follow an ID through your topics</source>
-    <translation>Eine ID durch Ihre Topics verfolgen</translation></message>
   <message><source>Groups are shown as of %1.</source>
     <translation>Die Gruppen zeigen den Stand von %1.</translation></message>
   <message><source>ID</source>
@@ -25108,8 +26136,8 @@
     <translation>Stoppen</translation></message>
   <message><source>Such as 2 h ago</source>
     <translation>z. B. vor 2 h</translation></message>
-  <message><source>The ID could not be followed</source>
-    <translation>Die ID ließ sich nicht verfolgen</translation></message>
+  <message><source>The ID could not be traced</source>
+    <translation>Die ID konnte nicht verfolgt werden</translation></message>
   <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>
     <translation>Die ID kommt nur in längeren Wörtern vor. Suchen Sie sie als Text unter Nachrichten.</translation></message>
   <message><source>The timeline is incomplete: %1.</source>
@@ -25122,6 +26150,8 @@
     <translation>Durchsuchte Topics: %1 von %2.</translation></message>
   <message><source>Trace</source>
     <translation>Verfolgung</translation></message>
+  <message><source>Trace an ID through your topics</source>
+    <translation>Eine ID durch Ihre Topics verfolgen</translation></message>
   <message><source>searching</source>
     <translation>Suche läuft</translation></message>
 </context>
@@ -25141,8 +26171,8 @@
     <translation>Löschen, was die Datei nicht aufführt</translation></message>
   <message><source>Drift</source>
     <translation>Abweichungen</translation></message>
-  <message><source>Like --prune, it affects only the kinds and prefixes that the file and the scope cover.</source>
-    <translation>Wie --prune betrifft dies nur die Arten und Präfixe, die Datei und Geltungsbereich abdecken.</translation></message>
+  <message><source>It affects only the kinds and prefixes that the file and the scope cover.</source>
+    <translation>Das betrifft nur die Arten und Präfixe, die die Datei und der Geltungsbereich abdecken.</translation></message>
   <message><source>Mistakes in the file</source>
     <translation>Fehler in der Datei</translation></message>
   <message><source>No drift</source>
@@ -25244,111 +26274,78 @@
     <translation>Verwenden Sie nur Buchstaben, Ziffern, „.“, „_“ und „-“.</translation></message>
 </context>
 <context>
-  <name>ui::topics::CompactionCard</name>
-  <message><source>%1 expired</source>
-    <translation>%1 abgelaufen</translation></message>
-  <message><source>%1 is empty</source>
-    <translation>%1 ist leer</translation></message>
-  <message numerus="yes"><source>%1 message(s) analyzed, %2 read</source>
-    <translation><numerusform>%1 Nachricht analysiert, %2 gelesen</numerusform><numerusform>%1 Nachrichten analysiert, %2 gelesen</numerusform></translation></message>
-  <message><source>%1 read, %2 of the offsets</source>
-    <translation>%1 gelesen, %2 der Offsets</translation></message>
-  <message numerus="yes"><source>%n partition(s) will be cleaned immediately.</source>
-    <translation><numerusform>%n Partition wird sofort bereinigt.</numerusform><numerusform>%n Partitionen werden sofort bereinigt.</numerusform></translation></message>
-  <message><source>An analysis is already running</source>
-    <translation>Es läuft bereits eine Analyse</translation></message>
-  <message><source>Analysis progress</source>
-    <translation>Fortschritt der Analyse</translation></message>
-  <message><source>Analyze</source>
-    <translation>Analysieren</translation></message>
-  <message><source>Analyze again</source>
-    <translation>Erneut analysieren</translation></message>
-  <message><source>Analyzed %1.</source>
-    <translation>Analysiert: %1.</translation></message>
+  <name>ui::topics::CleanupChoices</name>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
+  <message><source>Both</source>
+    <translation>Beides</translation></message>
+  <message><source>Compact within</source>
+    <translation>Kompaktieren binnen</translation></message>
+  <message><source>Delete after</source>
+    <translation>Löschen nach</translation></message>
+  <message><source>Delete old messages</source>
+    <translation>Alte Nachrichten löschen</translation></message>
+  <message><source>Keep old values at least</source>
+    <translation>Alte Werte mindestens behalten</translation></message>
+  <message><source>Keep the latest for each key</source>
+    <translation>Neueste je Key behalten</translation></message>
+  <message><source>Keep tombstones for</source>
+    <translation>Tombstones behalten für</translation></message>
+  <message><source>Or when a partition exceeds</source>
+    <translation>Oder ab Partitionsgröße</translation></message>
+  <message><source>also called compaction</source>
+    <translation>auch Compaction genannt</translation></message>
+  <message><source>by age or by size</source>
+    <translation>nach Alter oder Größe</translation></message>
+  <message><source>in use now</source>
+    <translation>derzeit aktiv</translation></message>
+  <message><source>the latest for each key, until it is too old</source>
+    <translation>die neueste je Key, bis sie zu alt ist</translation></message>
+</context>
+<context>
+  <name>ui::topics::CleanupEffect</name>
+  <message><source>%1 are freed</source>
+    <translation>%1 werden frei</translation></message>
+  <message><source>%1 stay</source>
+    <translation>%1 bleiben</translation></message>
+  <message numerus="yes"><source>%Ln message(s) read for the preview at %1</source>
+    <translation><numerusform>%Ln Nachricht um %1 für die Vorschau gelesen</numerusform><numerusform>%Ln Nachrichten um %1 für die Vorschau gelesen</numerusform></translation></message>
   <message><source>Apply or discard the edited settings first</source>
     <translation>Wenden Sie die bearbeiteten Einstellungen zuerst an, oder verwerfen Sie sie</translation></message>
-  <message numerus="yes"><source>Cleaned immediately: partition(s) %1.</source>
-    <translation><numerusform>Sofort bereinigt: Partition %1.</numerusform><numerusform>Sofort bereinigt: Partitionen %1.</numerusform></translation></message>
   <message><source>Compact now</source>
     <translation>Jetzt kompaktieren</translation></message>
-  <message><source>Could not analyze %1</source>
-    <translation>%1 konnte nicht analysiert werden</translation></message>
-  <message><source>Freed by a regular cleaning</source>
-    <translation>Frei durch reguläre Bereinigung</translation></message>
-  <message><source>From the analysis of the whole topic: %1</source>
-    <translation>Aus der Analyse des ganzen Topics: %1</translation></message>
-  <message><source>Kafka does not report segment boundaries or how far the cleaner got, so both are estimated; </source>
-    <translation>Kafka meldet weder Segmentgrenzen noch den Stand des Cleaners, daher ist beides geschätzt; </translation></message>
-  <message><source>Keys with old values</source>
-    <translation>Keys mit alten Werten</translation></message>
-  <message><source>Messages have been removed since this analysis, so it is out of date.</source>
-    <translation>Seit dieser Analyse wurden Nachrichten entfernt, sie ist daher veraltet.</translation></message>
-  <message><source>Next cleaning</source>
-    <translation>Nächste Bereinigung</translation></message>
-  <message><source>Next cleaning without the changes</source>
-    <translation>Nächste Bereinigung ohne die Änderungen</translation></message>
-  <message><source>No analysis is running</source>
-    <translation>Es läuft keine Analyse</translation></message>
-  <message><source>Not analyzed yet</source>
-    <translation>Noch nicht analysiert</translation></message>
-  <message><source>Read the topic once and estimate what compaction would remove. Nothing is changed.</source>
-    <translation>Das Topic einmal lesen und schätzen, was die Compaction entfernen würde. Nichts wird geändert.</translation></message>
-  <message><source>Reading the keys of %1</source>
-    <translation>Die Keys von %1 werden gelesen</translation></message>
-  <message><source>Roll the topic's segments and clean them without waiting for the cleaner</source>
-    <translation>Die Segmente des Topics abschließen und bereinigen, ohne auf den Cleaner zu warten</translation></message>
-  <message><source>Samsa reads the whole topic (%1) once, in the background, to see what would be removed.</source>
-    <translation>Samsa liest das ganze Topic (%1) einmal im Hintergrund, um zu ermitteln, was entfernt würde.</translation></message>
-  <message><source>Samsa reads the whole topic once, in the background, to see what would be removed. The topic's size is unknown.</source>
-    <translation>Samsa liest das ganze Topic einmal im Hintergrund, um zu ermitteln, was entfernt würde. Die Größe des Topics ist unbekannt.</translation></message>
-  <message><source>Segments and the clean part are read from the brokers' files; </source>
-    <translation>Segmente und der bereinigte Teil werden aus den Dateien der Broker gelesen; </translation></message>
-  <message><source>Some messages could not be read: %1.</source>
-    <translation>Einige Nachrichten konnten nicht gelesen werden: %1.</translation></message>
-  <message><source>Stop</source>
-    <translation>Stoppen</translation></message>
-  <message><source>Stop the analysis</source>
-    <translation>Analyse stoppen</translation></message>
+  <message><source>Compaction is off</source>
+    <translation>Die Compaction ist aus</translation></message>
+  <message><source>Messages have been removed since the topic was read, so this is out of date.</source>
+    <translation>Seit dem Lesen des Topics wurden Nachrichten entfernt, daher ist dies veraltet.</translation></message>
+  <message><source>Read a sample</source>
+    <translation>Stichprobe lesen</translation></message>
+  <message><source>Read again</source>
+    <translation>Erneut lesen</translation></message>
+  <message><source>Read all %1</source>
+    <translation>Alle %1 lesen</translation></message>
+  <message><source>Read all of it</source>
+    <translation>Alles lesen</translation></message>
+  <message><source>Read the topic to show what cleanup removes. Nothing is changed.</source>
+    <translation>Liest das Topic, um zu zeigen, was die Bereinigung entfernt. Es wird nichts geändert.</translation></message>
+  <message><source>Reading the topic: %1 so far.</source>
+    <translation>Das Topic wird gelesen: bisher %1.</translation></message>
+  <message><source>Reading the topic…</source>
+    <translation>Das Topic wird gelesen…</translation></message>
+  <message><source>Roll the topic's segments and compact them without waiting</source>
+    <translation>Die Segmente des Topics abschließen und ohne Wartezeit kompaktieren</translation></message>
+  <message><source>Samsa can read up to %1 of the topic to show what cleanup removes.</source>
+    <translation>Samsa kann bis zu %1 des Topics lesen, um zu zeigen, was die Bereinigung entfernt.</translation></message>
+  <message><source>Stop reading</source>
+    <translation>Lesen beenden</translation></message>
+  <message><source>Stop reading the topic for the preview</source>
+    <translation>Das Topic nicht weiter für die Vorschau lesen</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>Der Cluster ist nicht verbunden</translation></message>
-  <message><source>The topic's cleanup.policy does not include compact</source>
-    <translation>Die cleanup.policy des Topics enthält nicht compact</translation></message>
-  <message><source>There are too many keys to hold in memory, so their number is estimated from a sample.</source>
-    <translation>Es sind zu viele Keys für den Arbeitsspeicher, daher wird ihre Anzahl aus einer Stichprobe geschätzt.</translation></message>
-  <message><source>There is nothing to clean yet.</source>
-    <translation>Es gibt noch nichts zu bereinigen.</translation></message>
-  <message><source>Times assume the current write rate.</source>
-    <translation>Die Zeiten gehen von der aktuellen Schreibrate aus.</translation></message>
-  <message><source>Tombstones</source>
-    <translation>Tombstones</translation></message>
-  <message><source>What compaction removes</source>
-    <translation>Was die Compaction entfernt</translation></message>
-  <message><source>What compaction removes, by partition</source>
-    <translation>Was die Compaction entfernt, nach Partition</translation></message>
-  <message><source>active segment, not cleaned</source>
-    <translation>aktives Segment, nicht bereinigt</translation></message>
-  <message><source>clean</source>
-    <translation>bereinigt</translation></message>
-  <message><source>dirty, stays</source>
-    <translation>unbereinigt, bleibt</translation></message>
-  <message><source>keys and sizes are exact.</source>
-    <translation>Keys und Größen sind exakt.</translation></message>
-  <message><source>of %1</source>
-    <translation>von %1</translation></message>
-  <message><source>of %1; %2 once segments roll</source>
-    <translation>von %1; %2 nach dem Segmentwechsel</translation></message>
-  <message><source>too recent</source>
-    <translation>zu neu</translation></message>
-  <message><source>unknown</source>
-    <translation>unbekannt</translation></message>
-  <message><source>with Kafka's defaults; the topic's settings are not known</source>
-    <translation>mit Kafkas Standardwerten; die Einstellungen des Topics sind nicht bekannt</translation></message>
-  <message><source>with the current settings</source>
-    <translation>mit den aktuellen Einstellungen</translation></message>
-  <message><source>with the edited settings below; nothing has been changed yet</source>
-    <translation>mit den unten bearbeiteten Einstellungen; noch wurde nichts geändert</translation></message>
-  <message><source>would be removed</source>
-    <translation>würde entfernt</translation></message>
+  <message><source>The topic is being read</source>
+    <translation>Das Topic wird gerade gelesen</translation></message>
+  <message><source>The topic is not being read</source>
+    <translation>Das Topic wird gerade nicht gelesen</translation></message>
 </context>
 <context>
   <name>ui::topics::ConsumersPage</name>
@@ -25387,12 +26384,18 @@
     <translation>7 Tage</translation></message>
   <message><source>A topic with this name already exists.</source>
     <translation>Ein Topic mit diesem Namen existiert bereits.</translation></message>
+  <message><source>Both: the latest for each key, until it is too old</source>
+    <translation>Beides: die neueste je Key, bis sie zu alt ist</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
-  <message><source>Cleanup policy</source>
-    <translation>Cleanup-Policy</translation></message>
+  <message><source>Cleanup</source>
+    <translation>Bereinigung</translation></message>
   <message><source>Create topic</source>
     <translation>Topic erstellen</translation></message>
+  <message><source>Delete old messages</source>
+    <translation>Alte Nachrichten löschen</translation></message>
+  <message><source>Keep the latest for each key</source>
+    <translation>Neueste je Key behalten</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
   <message><source>On %1.</source>
@@ -25405,16 +26408,39 @@
     <translation>Retention</translation></message>
   <message><source>cluster default</source>
     <translation>Cluster-Standard</translation></message>
-  <message><source>compact</source>
-    <translation>compact</translation></message>
-  <message><source>compact, delete</source>
-    <translation>compact, delete</translation></message>
-  <message><source>delete</source>
-    <translation>delete</translation></message>
   <message><source>forever</source>
     <translation>unbegrenzt</translation></message>
   <message><source>orders</source>
     <translation>orders</translation></message>
+</context>
+<context>
+  <name>ui::topics::KeyExample</name>
+  <message><source>%1 more</source>
+    <translation>%1 weitere</translation></message>
+  <message numerus="yes"><source>%Ln value(s) in partition %1</source>
+    <translation><numerusform>%Ln Wert in Partition %1</numerusform><numerusform>%Ln Werte in Partition %1</numerusform></translation></message>
+  <message><source>Another key</source>
+    <translation>Anderer Key</translation></message>
+  <message><source>Offset</source>
+    <translation>Offset</translation></message>
+  <message><source>One key</source>
+    <translation>Ein Key</translation></message>
+  <message><source>Result</source>
+    <translation>Ergebnis</translation></message>
+  <message><source>Time</source>
+    <translation>Zeit</translation></message>
+  <message><source>Value</source>
+    <translation>Wert</translation></message>
+  <message><source>Values of one key</source>
+    <translation>Werte eines Keys</translation></message>
+  <message><source>latest</source>
+    <translation>neuester</translation></message>
+  <message><source>removed</source>
+    <translation>entfernt</translation></message>
+  <message><source>stays</source>
+    <translation>bleibt</translation></message>
+  <message><source>tombstone</source>
+    <translation>Tombstone</translation></message>
 </context>
 <context>
   <name>ui::topics::PartitionsPage</name>
@@ -25525,30 +26551,34 @@
   <name>ui::topics::TopicSettingsPage</name>
   <message numerus="yes"><source>%n unapplied change(s)</source>
     <translation><numerusform>%n offene Änderung</numerusform><numerusform>%n offene Änderungen</numerusform></translation></message>
-  <message><source>Apply…</source>
-    <translation>Anwenden…</translation></message>
-  <message><source>Compaction</source>
-    <translation>Compaction</translation></message>
+  <message><source>Cleanup</source>
+    <translation>Bereinigung</translation></message>
+  <message><source>Compaction is off until you apply this.</source>
+    <translation>Die Compaction ist aus, bis Sie dies anwenden.</translation></message>
+  <message><source>Compaction is off.</source>
+    <translation>Die Compaction ist aus.</translation></message>
+  <message><source>Compaction is on.</source>
+    <translation>Die Compaction ist an.</translation></message>
   <message><source>Discard</source>
     <translation>Verwerfen</translation></message>
   <message><source>No settings were edited</source>
     <translation>Keine Einstellung wurde bearbeitet</translation></message>
+  <message><source>Nothing changes until you apply this.</source>
+    <translation>Nichts ändert sich, bis Sie dies anwenden.</translation></message>
+  <message numerus="yes"><source>Review %n change(s)…</source>
+    <translation><numerusform>%n Änderung prüfen…</numerusform><numerusform>%n Änderungen prüfen…</numerusform></translation></message>
+  <message><source>Review changes…</source>
+    <translation>Änderungen prüfen…</translation></message>
   <message><source>Review the plan and apply the new values</source>
     <translation>Den Plan prüfen und die neuen Werte anwenden</translation></message>
-  <message><source>Show or hide what the log cleaner removes</source>
-    <translation>Ein- oder ausblenden, was der Log Cleaner entfernt</translation></message>
   <message><source>The topic is not available</source>
     <translation>Das Topic ist nicht verfügbar</translation></message>
   <message><source>Topic %1.</source>
     <translation>Topic %1.</translation></message>
   <message><source>Undo all edits on this page</source>
     <translation>Alle Bearbeitungen auf dieser Seite zurücknehmen</translation></message>
-  <message><source>compact, delete</source>
-    <translation>compact, delete</translation></message>
-  <message><source>compacted</source>
-    <translation>kompaktiert</translation></message>
-  <message><source>deleted by age or size</source>
-    <translation>nach Alter oder Größe gelöscht</translation></message>
+  <message><source>what Kafka keeps of this topic</source>
+    <translation>was Kafka von diesem Topic behält</translation></message>
 </context>
 <context>
   <name>ui::topics::TopicsPage</name>
@@ -25558,28 +26588,30 @@
     <translation>%1 belegt</translation></message>
   <message><source>%1, not counting replicas</source>
     <translation>%1, ohne Replikate</translation></message>
-  <message numerus="yes"><source>%Ln favorite(s)</source>
-    <translation><numerusform>%Ln Favorit</numerusform><numerusform>%Ln Favoriten</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s)</source>
     <translation><numerusform>%Ln Partition</numerusform><numerusform>%Ln Partitionen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
     <translation><numerusform>%Ln Partition wird verschoben</numerusform><numerusform>%Ln Partitionen werden verschoben</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln pinned</source>
+    <translation><numerusform>%Ln angeheftet</numerusform><numerusform>%Ln angeheftet</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
     <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) not visible</source>
     <translation><numerusform>%Ln Topic nicht sichtbar</numerusform><numerusform>%Ln Topics nicht sichtbar</numerusform></translation></message>
   <message><source>Add partitions</source>
     <translation>Partitionen hinzufügen</translation></message>
-  <message><source>Add the selected topics to your favorites, or remove them</source>
-    <translation>Die ausgewählten Topics zu den Favoriten hinzufügen oder daraus entfernen</translation></message>
   <message><source>Browse the topics by how their names begin</source>
     <translation>Die Topics nach dem Anfang ihrer Namen durchblättern</translation></message>
   <message><source>Change a setting</source>
     <translation>Einstellung ändern</translation></message>
+  <message><source>Choose between retention and compaction, and see what each removes</source>
+    <translation>Zwischen Retention und Compaction wählen und sehen, was sie jeweils entfernen</translation></message>
+  <message><source>Cleanup</source>
+    <translation>Bereinigung</translation></message>
+  <message><source>Cleanup and settings</source>
+    <translation>Bereinigung und Einstellungen</translation></message>
   <message><source>Clone topic</source>
     <translation>Topic klonen</translation></message>
-  <message><source>Compaction</source>
-    <translation>Compaction</translation></message>
   <message><source>Consumers</source>
     <translation>Consumer</translation></message>
   <message><source>Copy as Flink SQL</source>
@@ -25594,8 +26626,6 @@
     <translation>Topic erstellen</translation></message>
   <message><source>Delete topic</source>
     <translation>Topic löschen</translation></message>
-  <message><source>Favorite</source>
-    <translation>Favorit</translation></message>
   <message><source>Filter topics</source>
     <translation>Topics filtern</translation></message>
   <message><source>Group by prefix</source>
@@ -25604,6 +26634,8 @@
     <translation>Ihre internen Topics ausblenden</translation></message>
   <message><source>Internal topics</source>
     <translation>Interne Topics</translation></message>
+  <message><source>Keep the selected topics in the sidebar, or stop doing so</source>
+    <translation>Die ausgewählten Topics in der Seitenleiste anheften oder davon lösen</translation></message>
   <message><source>Loading the topics of %1</source>
     <translation>Topics von %1 werden geladen</translation></message>
   <message><source>Messages</source>
@@ -25622,6 +26654,8 @@
     <translation>Anwendung öffnen</translation></message>
   <message><source>Partitions</source>
     <translation>Partitionen</translation></message>
+  <message><source>Pin</source>
+    <translation>Anheften</translation></message>
   <message><source>Prefixes</source>
     <translation>Präfixe</translation></message>
   <message><source>Purge all messages</source>
@@ -25634,8 +26668,6 @@
     <translation>Aktualisieren</translation></message>
   <message><source>Reload the topics</source>
     <translation>Die Topics neu laden</translation></message>
-  <message><source>See what the log cleaner removes, and try other settings</source>
-    <translation>Sehen, was der Log Cleaner entfernt, und andere Einstellungen ausprobieren</translation></message>
   <message><source>Select a topic first</source>
     <translation>Wählen Sie zuerst ein Topic aus</translation></message>
   <message><source>Settings</source>
@@ -25680,6 +26712,11 @@
     <translation>Kopieren</translation></message>
 </context>
 <context>
+  <name>ui::widgets::Dialog</name>
+  <message><source>Back</source>
+    <translation>Zurück</translation></message>
+</context>
+<context>
   <name>ui::widgets::NoticeBar</name>
   <message><source>Close</source>
     <translation>Schließen</translation></message>
@@ -25692,39 +26729,31 @@
     <translation>Kopieren</translation></message>
 </context>
 <context>
-  <name>ui::widgets::PlanDialog</name>
-  <message numerus="yes"><source>(%n more)</source>
-    <translation><numerusform>(%n weitere)</numerusform><numerusform>(%n weitere)</numerusform></translation></message>
+  <name>ui::widgets::PlanBody</name>
   <message><source>After</source>
-    <translation>Danach</translation></message>
-  <message><source>Audit log</source>
-    <translation>Audit-Log</translation></message>
-  <message><source>Cancel</source>
-    <translation>Abbrechen</translation></message>
-  <message><source>Checked again before applying: %1</source>
-    <translation>Wird vor dem Anwenden erneut geprüft: %1</translation></message>
+    <translation>Nachher</translation></message>
+  <message><source>Before</source>
+    <translation>Vorher</translation></message>
+  <message><source>Checked again before applying</source>
+    <translation>Vor dem Anwenden erneut geprüft</translation></message>
+  <message><source>Collapsed</source>
+    <translation>Eingeklappt</translation></message>
   <message><source>Command-line equivalent</source>
     <translation>Entsprechender Befehl</translation></message>
+  <message><source>Details</source>
+    <translation>Details</translation></message>
+  <message><source>Expanded</source>
+    <translation>Ausgeklappt</translation></message>
   <message><source>New</source>
     <translation>Neu</translation></message>
-  <message><source>Nothing has been changed yet.</source>
-    <translation>Noch wurde nichts geändert.</translation></message>
-  <message><source>Nothing was changed.</source>
-    <translation>Es wurde nichts geändert.</translation></message>
-  <message><source>Now</source>
-    <translation>Jetzt</translation></message>
-  <message><source>On %1. Nothing has been changed yet.</source>
-    <translation>Auf %1. Noch wurde nichts geändert.</translation></message>
-  <message numerus="yes"><source>The list continues below with %n more line(s).</source>
-    <translation><numerusform>Die Liste geht unten mit %n weiteren Zeile weiter.</numerusform><numerusform>Die Liste geht unten mit %n weiteren Zeilen weiter.</numerusform></translation></message>
-  <message><source>Type “%1” to confirm.</source>
-    <translation>Geben Sie zur Bestätigung „%1“ ein.</translation></message>
-  <message><source>Unlock…</source>
-    <translation>Entsperren…</translation></message>
+  <message numerus="yes"><source>The list continues under Details with %n more line(s).</source>
+    <translation><numerusform>Die Liste geht unter „Details“ mit %n weiteren Zeile weiter.</numerusform><numerusform>Die Liste geht unter „Details“ mit %n weiteren Zeilen weiter.</numerusform></translation></message>
   <message><source>What</source>
     <translation>Was</translation></message>
-  <message><source>Will be recorded in the audit log.</source>
-    <translation>Wird im Audit-Log festgehalten.</translation></message>
+  <message><source>Who else is affected</source>
+    <translation>Wer sonst betroffen ist</translation></message>
+  <message><source>Who is affected</source>
+    <translation>Wer betroffen ist</translation></message>
   <message><source>With Kafka's tools</source>
     <translation>Mit Kafkas Werkzeugen</translation></message>
   <message><source>With curl</source>
@@ -25733,8 +26762,25 @@
     <translation>Mit dem Befehl samsa</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
+  <message><source>deleted</source>
+    <translation>gelöscht</translation></message>
   <message><source>removed</source>
     <translation>entfernt</translation></message>
+</context>
+<context>
+  <name>ui::widgets::PlanDialog</name>
+  <message><source>Cancel</source>
+    <translation>Abbrechen</translation></message>
+  <message><source>Nothing has been changed yet.</source>
+    <translation>Noch wurde nichts geändert.</translation></message>
+  <message><source>Nothing was changed.</source>
+    <translation>Es wurde nichts geändert.</translation></message>
+  <message><source>Production</source>
+    <translation>Produktion</translation></message>
+  <message><source>Type “%1” to confirm.</source>
+    <translation>Geben Sie zur Bestätigung „%1“ ein.</translation></message>
+  <message><source>Unlock…</source>
+    <translation>Entsperren…</translation></message>
 </context>
 <context>
   <name>ui::widgets::StateView</name>
@@ -25771,7 +26817,16 @@
     <translation>Tabulatorgetrennter Text</translation></message>
 </context>
 <context>
+  <name>widgets::PlanBody</name>
+  <message numerus="yes"><source>Keep a copy for %n day(s)</source>
+    <translation><numerusform>Kopie %n Tag aufbewahren</numerusform><numerusform>Kopie %n Tage aufbewahren</numerusform></translation></message>
+  <message><source>only in your copy</source>
+    <translation>nur in Ihrer Kopie</translation></message>
+</context>
+<context>
   <name>widgets::PlanDialog</name>
+  <message><source>The change will be recorded in the audit log, under History.</source>
+    <translation>Die Änderung wird im Audit-Log unter „Verlauf“ festgehalten.</translation></message>
   <message><source>This is a preview: %1 is read-only until you unlock it.</source>
     <translation>Dies ist eine Vorschau: %1 ist schreibgeschützt, bis Sie den Cluster entsperren.</translation></message>
 </context>

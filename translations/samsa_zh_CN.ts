@@ -36,12 +36,6 @@
     <translation><numerusform>%1 及另外 %n 个</numerusform></translation></message>
   <message><source>%1 can log in</source>
     <translation>%1 可以登录</translation></message>
-  <message><source>%1 can log in with %2. Grant access with ACLs.</source>
-    <translation>%1 可以通过 %2 登录。请通过 ACL 授予访问权限。</translation></message>
-  <message><source>%1 can log in. Grant access with ACLs.</source>
-    <translation>%1 可以登录。请通过 ACL 授予访问权限。</translation></message>
-  <message><source>%1 can no longer log in with %2. Open connections stay open.</source>
-    <translation>%1 将无法再通过 %2 登录。已建立的连接保持不变。</translation></message>
   <message><source>%1 can still log in with the old password through %2. Change it there, too.</source>
     <translation>%1 仍可通过 %2 使用旧密码登录。请一并更改。</translation></message>
   <message><source>%1 deletes only whole users; leave out the mechanism</source>
@@ -52,8 +46,14 @@
     <translation>%1，来自 %2</translation></message>
   <message><source>%1 gets %2 %3.</source><comment>principal, operations, on what</comment>
     <translation>%1 获得%3 的 %2 权限。</translation></message>
+  <message><source>%1 has just got a login</source>
+    <translation>%1 刚刚获得了登录身份</translation></message>
   <message><source>%1 has no such ACL</source>
     <translation>%1 没有这样的 ACL</translation></message>
+  <message><source>%1 has only its own ACLs. Read also covers every consumer group, and write every transactional ID.</source>
+    <translation>%1 只有自己的 ACL。读取权限还涵盖所有消费者组，写入权限还涵盖所有事务 ID。</translation></message>
+  <message><source>%1 is a super user, so the new login may do everything.</source>
+    <translation>%1 是超级用户，因此新的登录身份可执行所有操作。</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 尚未列出</translation></message>
   <message><source>%1 iterations</source>
@@ -62,6 +62,8 @@
     <translation>%1 失去%3 的 %2 权限。</translation></message>
   <message><source>%1 manages these users and chooses their mechanisms.</source>
     <translation>这些用户由 %1 管理，其机制也由它选择。</translation></message>
+  <message><source>%1 on %2</source><comment>operation, resource</comment>
+    <translation>对 %2 的 %1</translation></message>
   <message><source>%1 on %2</source><comment>principal, resource</comment>
     <translation>%1 对 %2</translation></message>
   <message><source>%1 principals</source>
@@ -70,6 +72,24 @@
     <translation>%1 会重置该用户的所有凭据，因此使用其证书登录的客户端需要新证书。</translation></message>
   <message><source>%1 still exists</source>
     <translation>%1 仍然存在</translation></message>
+  <message><source>%1 will be able to log in with %2.</source>
+    <translation>%1 将可以使用 %2 登录。</translation></message>
+  <message><source>%1 will be able to log in.</source>
+    <translation>%1 将可以登录。</translation></message>
+  <message><source>%1 will be allowed to read %2 as the group %3.</source>
+    <translation>%1 将可以通过组 %3 读取 %2。</translation></message>
+  <message><source>%1 will be allowed to write to %2, and to read it as the group %3.</source>
+    <translation>%1 将可以写入 %2，并通过组 %3 读取。</translation></message>
+  <message><source>%1 will be allowed to write to %2.</source>
+    <translation>%1 将可以写入 %2。</translation></message>
+  <message><source>%1 will get more access, but not enough to use %2.</source>
+    <translation>%1 将获得更多权限，但仍不足以使用 %2。</translation></message>
+  <message><source>%1 will no longer be able to log in with %2.</source>
+    <translation>%1 将无法再使用 %2 登录。</translation></message>
+  <message><source>%1 will no longer be able to log in.</source>
+    <translation>%1 将无法再登录。</translation></message>
+  <message><source>%1 will still be refused, because a denial wins. Delete or narrow this ACL: %2.</source>
+    <translation>%1 仍会被拒绝，因为拒绝规则优先。请删除此 ACL 或缩小其范围：%2。</translation></message>
   <message><source>%1%2 is allowed by the ACL: %3.</source><comment>operation, from where, rule</comment>
     <translation>%1%2 由以下 ACL 允许：%3。</translation></message>
   <message><source>%1%2 is denied by the ACL: %3.</source><comment>operation, from where, rule</comment>
@@ -82,8 +102,12 @@
     <translation>%1，新密码</translation></message>
   <message><source>%1, but not %2</source>
     <translation>%1，但不包括 %2</translation></message>
+  <message><source>%1, but not from %2</source>
+    <translation>%1，但来自 %2 时除外</translation></message>
   <message><source>%1: %2</source><comment>operation, principals</comment>
     <translation>%1：%2</translation></message>
+  <message><source>%1: %2 (%3)</source><comment>step, verdict, reason</comment>
+    <translation>%1：%2（%3）</translation></message>
   <message numerus="yes"><source>%n ACL(s) added</source>
     <translation><numerusform>已添加 %n 条 ACL</numerusform></translation></message>
   <message numerus="yes"><source>%n ACL(s) deleted</source>
@@ -102,8 +126,16 @@
     <translation>--idempotent 仅用于生产者的预设</translation></message>
   <message><source>1 ACL</source>
     <translation>1 条 ACL</translation></message>
+  <message><source>A consumer also needs Read on its group. The ACLs allow that for %1.</source>
+    <translation>消费者还需要对其组的 Read 权限。ACL 已允许以下组：%1。</translation></message>
+  <message><source>A star is a wildcard only on its own. To match the beginning of names, use a prefix without it.</source>
+    <translation>星号只有单独使用时才是通配符。要匹配名称的开头，请使用不带星号的前缀。</translation></message>
+  <message><source>A super user needs no ACL.</source>
+    <translation>超级用户不需要 ACL。</translation></message>
   <message><source>ACLs</source>
     <translation>ACL</translation></message>
+  <message><source>ACLs decide what the user may do.</source>
+    <translation>该用户可执行的操作由 ACL 决定。</translation></message>
   <message><source>Access</source>
     <translation>访问权限</translation></message>
   <message><source>Add ACL</source>
@@ -128,10 +160,14 @@
     <translation>已添加用户 %1</translation></message>
   <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the audit log.</source>
     <translation>Aiven 和 OVHcloud 自行生成密码，其他情况下由 Samsa 生成。密码只输出一次，既不保存，也不写入审计日志。</translation></message>
+  <message><source>All other clients</source>
+    <translation>所有其他客户端</translation></message>
   <message><source>Allow</source>
     <translation>允许</translation></message>
   <message><source>Can be undone.</source>
     <translation>可以撤销。</translation></message>
+  <message><source>Can be undone. That also deletes the login.</source>
+    <translation>可以撤销。撤销时也会删除该登录身份。</translation></message>
   <message><source>Cannot be undone: Kafka does not reveal the old password.</source>
     <translation>无法撤销：Kafka 不会透露旧密码。</translation></message>
   <message><source>Cannot be undone: Kafka does not reveal the password. The user's ACLs are kept.</source>
@@ -150,8 +186,14 @@
     <translation>更改用户</translation></message>
   <message><source>Changed the password of %1</source>
     <translation>已更改 %1 的密码</translation></message>
+  <message><source>Check access</source>
+    <translation>检查访问权限</translation></message>
   <message><source>Check who may do what</source>
     <translation>检查谁可以做什么</translation></message>
+  <message><source>Commit offsets</source>
+    <translation>提交偏移量</translation></message>
+  <message><source>Create login and give access</source>
+    <translation>创建登录身份并授权</translation></message>
   <message><source>Deciding ACL</source>
     <translation>起决定作用的 ACL</translation></message>
   <message numerus="yes"><source>Delete %n user(s)</source>
@@ -180,6 +222,8 @@
     <translation>已删除用户 %1</translation></message>
   <message><source>Deny</source>
     <translation>拒绝</translation></message>
+  <message><source>Each topic needs an ACL of its own.</source>
+    <translation>每个主题都需要单独的 ACL。</translation></message>
   <message><source>Edit ACL</source>
     <translation>编辑 ACL</translation></message>
   <message><source>Edit ACL of %1</source>
@@ -188,6 +232,18 @@
     <translation>已编辑 %1 的 ACL</translation></message>
   <message><source>Except from</source>
     <translation>例外来源</translation></message>
+  <message><source>Find the topic's partitions</source>
+    <translation>查找主题的分区</translation></message>
+  <message><source>Gains access.</source>
+    <translation>获得访问权限。</translation></message>
+  <message><source>Gave %1 access to %2</source>
+    <translation>已授权 %1 访问 %2</translation></message>
+  <message><source>Gave %1 part of the access to %2</source>
+    <translation>已授予 %1 对 %2 的部分访问权限</translation></message>
+  <message><source>Give %1 access to %2</source>
+    <translation>授权 %1 访问 %2</translation></message>
+  <message><source>Give access</source>
+    <translation>授权</translation></message>
   <message><source>Grant</source>
     <translation>授权</translation></message>
   <message><source>Host</source>
@@ -196,6 +252,8 @@
     <translation>密码的哈希次数。</translation></message>
   <message><source>Iterations</source>
     <translation>迭代次数</translation></message>
+  <message><source>Join the group</source>
+    <translation>加入组</translation></message>
   <message><source>Kafka accepts between %1 and %2 iterations</source>
     <translation>Kafka 接受的迭代次数为 %1 到 %2</translation></message>
   <message><source>List ACLs</source>
@@ -204,12 +262,20 @@
     <translation>列出 SCRAM 用户</translation></message>
   <message><source>List only the ACLs for this principal.</source>
     <translation>仅列出此主体的 ACL。</translation></message>
+  <message><source>Log in</source>
+    <translation>登录</translation></message>
+  <message><source>Login of %1</source>
+    <translation>%1 的登录身份</translation></message>
+  <message><source>Loses access.</source>
+    <translation>失去访问权限。</translation></message>
   <message><source>Mechanism</source>
     <translation>机制</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
-  <message><source>New logins as %1 with %2 need the new password. Open connections stay open.</source>
-    <translation>此后以 %1 通过 %2 登录需要新密码。已建立的连接保持不变。</translation></message>
+  <message><source>New logins as %1 will need the new credentials.</source>
+    <translation>此后以 %1 登录需要使用新凭据。</translation></message>
+  <message><source>New logins as %1 with %2 will need the new password.</source>
+    <translation>此后以 %1 通过 %2 登录需要使用新密码。</translation></message>
   <message><source>No ACL allows %1 %2 on %3%4, so it is denied unless that is a super user.</source><comment>principal, operation, resource, from where</comment>
     <translation>没有 ACL 允许 %1 对 %3%4 执行 %2，因此除非它是超级用户，否则会被拒绝。</translation></message>
   <message><source>No ACL allows it.</source>
@@ -222,6 +288,10 @@
     <translation>未找到 ACL。</translation></message>
   <message><source>No existing resource matches %1.</source>
     <translation>没有现有资源与 %1 匹配。</translation></message>
+  <message><source>No topic can be named “%1”, so this ACL will match nothing.</source>
+    <translation>主题不能命名为“%1”，因此此 ACL 不会匹配任何内容。</translation></message>
+  <message><source>No topic name can begin with “%1”, so this ACL will match nothing.</source>
+    <translation>主题名称不能以“%1”开头，因此此 ACL 不会匹配任何内容。</translation></message>
   <message><source>Nobody's access changes.</source>
     <translation>没有人的访问权限会改变。</translation></message>
   <message numerus="yes"><source>Not checked for %n principal(s): too many names match.</source>
@@ -232,20 +302,34 @@
     <translation>%1 自有的一条 ACL 仍授予此权限：%2</translation></message>
   <message><source>Only a super user, or another user who may change ACLs, can undo this.</source>
     <translation>只有超级用户或其他有权更改 ACL 的用户才能撤销此操作。</translation></message>
+  <message><source>Open connections stay open.</source>
+    <translation>已建立的连接保持不变。</translation></message>
   <message><source>Operation</source>
     <translation>操作</translation></message>
+  <message><source>Other ACLs already name %1, and they apply to the new login too.</source>
+    <translation>已有其他 ACL 指定了 %1，它们同样适用于新的登录身份。</translation></message>
   <message><source>Pattern</source>
     <translation>模式</translation></message>
   <message><source>Permission</source>
     <translation>权限</translation></message>
   <message><source>Principal</source>
     <translation>主体</translation></message>
+  <message><source>Read messages</source>
+    <translation>读取消息</translation></message>
+  <message><source>Read on a topic is not enough for a consumer in a group: it also needs Read on its group, and the ACLs let %1 join none.</source>
+    <translation>对组内的消费者而言，仅有主题的 Read 权限还不够：还需要对其组的 Read 权限，而 ACL 不允许 %1 加入任何组。</translation></message>
   <message><source>Remove ACLs</source>
     <translation>移除 ACL</translation></message>
   <message><source>Remove the principal's ACLs on all resources, including those that deny.</source>
     <translation>移除该主体在所有资源上的 ACL，包括拒绝类 ACL。</translation></message>
   <message><source>Resource</source>
     <translation>资源</translation></message>
+  <message><source>Samsa could not list the users: %1</source>
+    <translation>Samsa 无法列出用户：%1</translation></message>
+  <message><source>Show ACLs</source>
+    <translation>显示 ACL</translation></message>
+  <message><source>Show user</source>
+    <translation>显示用户</translation></message>
   <message><source>Super users have full access too. The brokers do not report who they are: see super.users in their configuration files.</source>
     <translation>超级用户也拥有完全访问权限。Broker 不报告超级用户是谁：请查看其配置文件中的 super.users。</translation></message>
   <message><source>Super users have full access, whatever the ACLs say: %1.</source>
@@ -260,18 +344,30 @@
     <translation>客户端发起连接的 IP 地址。</translation></message>
   <message><source>The SASL mechanism.</source>
     <translation>SASL 机制。</translation></message>
+  <message><source>The brokers do not say whether they accept SCRAM.</source>
+    <translation>Broker 未说明是否接受 SCRAM。</translation></message>
   <message><source>The change may affect more than is listed, because %1.</source>
     <translation>此更改的影响可能超出所列范围。原因：%1。</translation></message>
+  <message><source>The cluster does not accept SCRAM, so its logins are kept elsewhere.</source>
+    <translation>该集群不接受 SCRAM，其登录身份由别处管理。</translation></message>
+  <message><source>The cluster has no SCRAM login for %1. Add one, unless the user logs in another way.</source>
+    <translation>集群中没有 %1 的 SCRAM 登录身份。除非该用户以其他方式登录，否则请添加一个。</translation></message>
   <message><source>The cluster has no SCRAM users.</source>
     <translation>集群没有 SCRAM 用户。</translation></message>
   <message><source>The cluster has no authorizer, so everyone may do everything.</source>
     <translation>集群没有授权器，因此所有人都可以执行任何操作。</translation></message>
+  <message><source>The existing login</source>
+    <translation>现有的登录身份</translation></message>
   <message><source>The first list includes what %1's own ACLs grant.</source>
     <translation>第一个列表包含 %1 自有 ACL 授予的权限。</translation></message>
   <message><source>The generated password is shown once. Samsa does not store it.</source>
     <translation>生成的密码只显示一次。Samsa 不会保存它。</translation></message>
+  <message><source>The name begins or ends with a space.</source>
+    <translation>名称以空格开头或结尾。</translation></message>
   <message><source>The names are prefixes. Without this, the name * stands for all.</source>
     <translation>名称为前缀。否则，名称 * 表示全部。</translation></message>
+  <message><source>The new login</source>
+    <translation>新的登录身份</translation></message>
   <message><source>The new password.</source>
     <translation>新密码。</translation></message>
   <message><source>The operation on each of the resources.</source>
@@ -298,6 +394,8 @@
     <translation>资源为此事务 ID。</translation></message>
   <message><source>The resource is this user, for whom tokens are created.</source>
     <translation>资源为此用户，即为其创建令牌的用户。</translation></message>
+  <message><source>The user has to log in another way.</source>
+    <translation>该用户必须以其他方式登录。</translation></message>
   <message><source>The user's name.</source>
     <translation>用户的名称。</translation></message>
   <message><source>The users to delete.</source>
@@ -310,10 +408,26 @@
     <translation>没有超级用户。</translation></message>
   <message><source>There are none.</source>
     <translation>无。</translation></message>
+  <message><source>There is no topic %1, or this login may not describe it. The ACLs will not let %2 create it.</source>
+    <translation>主题 %1 不存在，或当前登录身份无权描述它。这些 ACL 不允许 %2 创建它。</translation></message>
+  <message><source>They lose access to %1.</source>
+    <translation>它们将失去对 %1 的访问权限。</translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
     <translation>这是 %1 的第一条 ACL。若 Broker 以 allow.everyone.if.no.acl.found=true 运行，其他所有人都将失去访问权限。</translation></message>
+  <message><source>This is the first ACL for %1. The brokers allow everyone only where no ACL exists, so everyone else loses access, except super users.</source>
+    <translation>这是 %1 的第一条 ACL。Broker 只在没有 ACL 时允许所有人访问，因此除超级用户外，其他人都将失去访问权限。</translation></message>
+  <message><source>This principal does not log in with a password.</source>
+    <translation>此主体不使用密码登录。</translation></message>
+  <message><source>This will change what %1 may do.</source>
+    <translation>这将改变 %1 可执行的操作。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
+  <message><source>Topic names have up to 249 letters, digits, dots, underscores and hyphens.</source>
+    <translation>主题名称最多由 249 个字母、数字、点、下划线和连字符组成。</translation></message>
+  <message><source>Use idempotence</source>
+    <translation>使用幂等性</translation></message>
+  <message><source>Use transactions</source>
+    <translation>使用事务</translation></message>
   <message><source>User</source>
     <translation>用户</translation></message>
   <message><source>Users</source>
@@ -332,18 +446,24 @@
     <translation>用于生产者预设：包含 Kafka 2.8 之前版本要求的 IdempotentWrite。</translation></message>
   <message><source>Without --operation or --preset, it removes the principal's ACLs on the resource for every operation.</source>
     <translation>未指定 --operation 或 --preset 时，将移除该主体在此资源上所有操作的 ACL。</translation></message>
+  <message><source>Write messages</source>
+    <translation>写入消息</translation></message>
   <message><source>You are connected as %1 and would lose permission to change ACLs, unless that is a super user.</source>
     <translation>您当前以 %1 连接；除非该用户是超级用户，否则将失去更改 ACL 的权限。</translation></message>
   <message><source>You are connected as %1. Edit this connection afterwards: its next login needs the new password.</source>
     <translation>您当前以 %1 连接。之后请编辑此连接：下次登录需要新密码。</translation></message>
   <message><source>You are connected as %1. This connection may not be able to log in again.</source>
     <translation>您当前以 %1 连接。此连接可能无法再次登录。</translation></message>
+  <message><source>a consumer needs a group</source>
+    <translation>消费者需要一个组</translation></message>
   <message><source>a new password and certificate</source>
     <translation>新的密码和证书</translation></message>
   <message><source>a preset allows its own operations, so leave out --operation and --deny</source>
     <translation>预设自带允许的操作，请去掉 --operation 和 --deny</translation></message>
   <message><source>a principal is a type and a name: User:alice</source>
     <translation>主体由类型和名称组成：User:alice</translation></message>
+  <message><source>a star would cover all names; to allow that much, write single ACLs</source>
+    <translation>星号会涵盖所有名称；如需如此大的权限，请逐条编写 ACL</translation></message>
   <message><source>a user needs a name</source>
     <translation>用户需要名称</translation></message>
   <message><source>all these ACLs already exist</source>
@@ -362,6 +482,8 @@
     <translation>检查访问权限</translation></message>
   <message><source>choose --operation or --preset</source>
     <translation>请选择 --operation 或 --preset</translation></message>
+  <message><source>choose reading, writing or both</source>
+    <translation>请选择读取、写入或两者</translation></message>
   <message><source>decides %1</source>
     <translation>决定 %1</translation></message>
   <message><source>delete user %1</source>
@@ -370,12 +492,16 @@
     <translation>拒绝</translation></message>
   <message><source>either name a resource, such as --topic orders, or use --all</source>
     <translation>请指定资源（例如 --topic orders），或使用 --all</translation></message>
+  <message><source>enter a user and a topic</source>
+    <translation>请输入用户和主题</translation></message>
   <message><source>every %1</source>
     <translation>所有 %1</translation></message>
   <message><source>everyone</source>
     <translation>所有人</translation></message>
   <message><source>exact</source>
     <translation>精确</translation></message>
+  <message><source>give access</source>
+    <translation>授权</translation></message>
   <message><source>it no longer exists: %1</source>
     <translation>已不存在：%1</translation></message>
   <message><source>matches no group</source>
@@ -388,14 +514,22 @@
     <translation>请指定资源，例如 --topic orders</translation></message>
   <message><source>name one resource, such as --topic orders</source>
     <translation>请指定一个资源，例如 --topic orders</translation></message>
+  <message><source>no ACL</source>
+    <translation>无 ACL</translation></message>
   <message><source>no ACL allows it</source>
     <translation>没有 ACL 允许</translation></message>
+  <message><source>no ACL or login is missing</source>
+    <translation>不缺少任何 ACL 或登录身份</translation></message>
   <message><source>no ACL was specified</source>
     <translation>未指定 ACL</translation></message>
+  <message><source>no login</source>
+    <translation>无登录身份</translation></message>
   <message><source>no mechanism was specified</source>
     <translation>未指定机制</translation></message>
   <message><source>nobody</source>
     <translation>无人</translation></message>
+  <message><source>not known</source>
+    <translation>未知</translation></message>
   <message><source>on %1 %2</source><comment>Topic, names</comment>
     <translation>对 %1 %2</translation></message>
   <message><source>on the cluster</source>
@@ -412,6 +546,8 @@
     <translation>前缀</translation></message>
   <message><source>set the password of %1</source>
     <translation>设置 %1 的密码</translation></message>
+  <message><source>the ACLs were added, but the login could not be created: %1</source>
+    <translation>已添加 ACL，但无法创建登录身份：%1</translation></message>
   <message><source>the brokers do not report their super users</source>
     <translation>Broker 不报告其超级用户</translation></message>
   <message><source>the brokers may allow everyone where no ACL exists</source>
@@ -445,8 +581,10 @@
     <translation>%1 不显示用户</translation></message>
   <message><source>%1 has no authorizer</source>
     <translation>%1 没有授权器</translation></message>
-  <message><source>Anyone who can connect has full access. To use ACLs, set authorizer.class.name on the brokers, or start a local cluster with “Secure”.</source>
-    <translation>任何能连接的人都拥有完全访问权限。要使用 ACL，请在 Broker 上设置 authorizer.class.name，或启动本地集群时选择“安全”。</translation></message>
+  <message><source>Anyone who can connect has full access. To use ACLs, add three settings to every broker and controller, and restart them one at a time. Clients keep their access to a topic until it gets its first ACL.</source>
+    <translation>任何能连接的人都拥有完全访问权限。要使用 ACL，请为每个 Broker 和控制器添加三项配置，并逐个重启。在主题获得第一条 ACL 之前，客户端仍可访问它。</translation></message>
+  <message><source>Anyone who can connect has full access. Turn on ACLs to give users their own logins and permissions.</source>
+    <translation>任何能连接的人都拥有完全访问权限。启用 ACL 即可为用户分配各自的登录身份和权限。</translation></message>
   <message><source>As of %1. Could not refresh: %2</source>
     <translation>截至 %1。无法刷新：%2</translation></message>
   <message><source>Could not load the ACLs</source>
@@ -457,12 +595,18 @@
     <translation>正在加载 %1 的 ACL</translation></message>
   <message><source>Loading the users of %1</source>
     <translation>正在加载 %1 的用户</translation></message>
+  <message><source>Name the principals of the brokers, the controllers and the administrators.</source>
+    <translation>请填写 Broker、控制器和管理员的主体。</translation></message>
+  <message><source>Remove this once every client has its ACLs.</source>
+    <translation>所有客户端都有 ACL 后，请删除此项。</translation></message>
   <message><source>Samsa reads ACLs and users only over PLAIN, SCRAM or client certificates. Connect with one of these, or use Kafka's tools.</source>
     <translation>Samsa 仅能通过 PLAIN、SCRAM 或客户端证书读取 ACL 和用户。请使用其中一种方式连接，或使用 Kafka 的工具。</translation></message>
   <message><source>This needs the Alter permission on the cluster. Connect as a user who has it.</source>
     <translation>这需要集群的 Alter 权限。请以具有该权限的用户连接。</translation></message>
   <message><source>This needs the Describe permission on the cluster. Connect as a user who has it.</source>
     <translation>这需要集群的 Describe 权限。请以具有该权限的用户连接。</translation></message>
+  <message><source>With ZooKeeper, use kafka.security.authorizer.AclAuthorizer.</source>
+    <translation>使用 ZooKeeper 时，请改用 kafka.security.authorizer.AclAuthorizer。</translation></message>
   <message><source>You are not allowed to see the ACLs</source>
     <translation>您无权查看 ACL</translation></message>
   <message><source>You are not allowed to see the users</source>
@@ -500,6 +644,12 @@
     <translation><numerusform>%1 中有 %Ln 个分区低于 min.insync.replicas</numerusform></translation></message>
   <message numerus="yes"><source>%Ln under-replicated partition(s) in %1</source>
     <translation><numerusform>%1 中有 %Ln 个分区副本不足</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will change.</source>
+    <translation><numerusform>将更改 %n 条告警规则。</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will not notify you until the silence ends.</source>
+    <translation><numerusform>静默结束前，%n 条告警规则将不再发出通知。</numerusform></translation></message>
+  <message numerus="yes"><source>%n alert rule(s) will notify you again.</source>
+    <translation><numerusform>%n 条告警规则将恢复通知。</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n 条规则</numerusform></translation></message>
   <message><source>A count, a percentage of a disk, the days left of a certificate, the hours of a backup, or a lag in messages or as a time such as 5min.</source>
@@ -514,6 +664,10 @@
     <translation>告警</translation></message>
   <message><source>Alerts are then shown only on the desktop.</source>
     <translation>此后告警仅在桌面上显示。</translation></message>
+  <message><source>Alerts of %1 will be posted to the webhook.</source>
+    <translation>%1 的告警将发送到 Webhook。</translation></message>
+  <message><source>Alerts of %1 will no longer be posted to a webhook.</source>
+    <translation>%1 的告警将不再发送到 Webhook。</translation></message>
   <message><source>All brokers are up</source>
     <translation>所有 Broker 均在线</translation></message>
   <message><source>All replicas are in sync</source>
@@ -901,6 +1055,10 @@
     <translation>%1 仍在列表中</translation></message>
   <message><source>%1 of %2 topics were deleted, and then %3 failed: %4. Reset the application again before you start it</source>
     <translation>%2 个主题中已删除 %1 个，随后 %3 失败：%4。请在启动前再次重置应用</translation></message>
+  <message><source>%1 will permanently lose its state, and start over.</source>
+    <translation>%1 将永久丢失其状态，并从头开始。</translation></message>
+  <message><source>%1 will read its input from the beginning.</source>
+    <translation>%1 将从头读取其输入。</translation></message>
   <message numerus="yes"><source>%Ln producer(s)</source>
     <translation><numerusform>%Ln 个生产者</numerusform></translation></message>
   <message numerus="yes"><source>%Ln recent message(s) in another format will fail to decode.</source>
@@ -959,6 +1117,8 @@
     <translation>需要 %1。</translation></message>
   <message><source>No application was found.</source>
     <translation>未找到应用。</translation></message>
+  <message><source>Open application</source>
+    <translation>打开应用</translation></message>
   <message><source>Output topics are not changed, so their consumers get the results again.</source>
     <translation>输出主题不会更改，因此其消费者会再次收到结果。</translation></message>
   <message><source>Partitions</source>
@@ -1123,14 +1283,14 @@
     <translation>已释放 %1</translation></message>
   <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
     <translation>%1 将获得脱敏字段的原始值，审计日志会记录此操作。</translation></message>
-  <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point with --point.</source>
-    <translation>%1 在 %2 之后收到了旧消息（例如来自撤销或恢复），因此部分消息可能重复。如需避免，请用 --point 选择单个备份点。</translation></message>
+  <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
+    <translation>%1 在 %2 之后收到过旧消息（例如来自撤销或恢复），因此部分消息可能重复。要避免这种情况，请选择一个备份点（--point）。</translation></message>
   <message><source>%1 has an open transaction, so what follows its start is left for the next backup.</source>
     <translation>%1 有未结束的事务，因此该事务开始之后的内容留待下次备份。</translation></message>
   <message><source>%1 has lost messages that were saved, so it is saved from its start. Earlier points still hold them.</source>
     <translation>%1 丢失了已备份的消息，因此将从头备份。较早的备份点仍保存着这些消息。</translation></message>
-  <message><source>%1 has masking rules that do not cover %2 here; add such rules, or choose --show-originals</source>
-    <translation>%1 有脱敏规则，但这些规则在此处不适用于 %2；请添加相应规则，或选择 --show-originals</translation></message>
+  <message><source>%1 has masking rules that do not cover %2 here; add such rules, or restore the originals (--show-originals)</source>
+    <translation>%1 有脱敏规则，但在此处未涵盖 %2；请添加此类规则，或恢复原始数据（--show-originals）</translation></message>
   <message><source>%1 has masking rules, so its originals cannot be saved here</source>
     <translation>%1 有脱敏规则，因此无法在此处备份其原始值</translation></message>
   <message><source>%1 has more partitions than the backup. Each message keeps its partition, so new messages with the same key may go to another one.</source>
@@ -1155,8 +1315,8 @@
     <translation>增加 %1</translation></message>
   <message><source>%1 no longer exists, so only earlier points hold it.</source>
     <translation>%1 已不存在，因此只有较早的备份点包含该主题。</translation></message>
-  <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, add --point %2.</source>
-    <translation>%1 之后被重新创建或丢失了消息，此处使用较早的主题。如需较晚的主题，请添加 --point %2。</translation></message>
+  <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, choose the point %2 (--point).</source>
+    <translation>%1 后来被重新创建或丢失了消息，此处使用较早的主题。如需较晚的主题，请选择备份点 %2（--point）。</translation></message>
   <message><source>%1 was created again while it was being saved</source>
     <translation>%1 在备份期间被重新创建</translation></message>
   <message><source>%1 was deleted and created again, so it is saved from its start. Earlier points still hold the old topic.</source>
@@ -1173,14 +1333,18 @@
     <translation>%1；请更改导致拒绝的主题配置，然后重新运行恢复</translation></message>
   <message><source>%1; check the AWS credentials and what they may do</source>
     <translation>%1；请检查 AWS 凭据及其权限</translation></message>
-  <message><source>%1; choose another point with --point</source>
-    <translation>%1；请用 --point 选择其他备份点</translation></message>
+  <message><source>%1; choose another point (--point)</source>
+    <translation>%1；请选择其他备份点（--point）</translation></message>
   <message><source>%1; continue with: samsa %2</source>
     <translation>%1；要继续，请运行：samsa %2</translation></message>
   <message numerus="yes"><source>%n damaged file(s)</source>
     <translation><numerusform>%n 个损坏的文件</numerusform></translation></message>
   <message numerus="yes"><source>%n more version(s)</source>
     <translation><numerusform>增加 %n 个版本</numerusform></translation></message>
+  <message numerus="yes"><source>%n point(s) will be permanently removed from the backup.</source>
+    <translation><numerusform>将从备份中永久移除 %n 个备份点。</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) will be saved to %1.</source>
+    <translation><numerusform>将把 %n 个主题保存到 %1。</numerusform></translation></message>
   <message><source>'samsa backup status' does not list this place</source>
     <translation>“samsa backup status”未列出此位置</translation></message>
   <message><source>A copy of the messages is kept on this computer first.</source>
@@ -1191,6 +1355,10 @@
     <translation>文件夹或 s3://BUCKET/PREFIX。如果不是 Amazon 的服务，请加上 ?endpoint=URL。</translation></message>
   <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
     <translation>之后的一次备份正在运行或已中断。再次运行即可继续。</translation></message>
+  <message><source>ACLs</source>
+    <translation>ACL</translation></message>
+  <message><source>Add to existing messages</source>
+    <translation>追加到现有消息之后</translation></message>
   <message><source>Add to the end of a topic that already has messages.</source>
     <translation>追加到已有消息的主题末尾。</translation></message>
   <message><source>Afterwards, only the copy has these messages.</source>
@@ -1205,16 +1373,26 @@
     <translation>备份主题</translation></message>
   <message><source>Backed up to %1</source>
     <translation>已备份到 %1</translation></message>
+  <message><source>Backup point</source>
+    <translation>备份点</translation></message>
   <message><source>Backups</source>
     <translation>备份</translation></message>
+  <message><source>Brokers</source>
+    <translation>Broker</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>无法撤销。</translation></message>
   <message><source>Cannot be undone. If it is interrupted, the same command continues it.</source>
     <translation>无法撤销。如果中断，运行同一命令即可继续。</translation></message>
   <message><source>Cluster</source>
     <translation>集群</translation></message>
+  <message><source>Cluster name</source>
+    <translation>集群名称</translation></message>
   <message><source>Content</source>
     <translation>内容</translation></message>
+  <message><source>Copy, then apply</source>
+    <translation>先复制再应用</translation></message>
+  <message><source>Copy, then delete</source>
+    <translation>先复制再删除</translation></message>
   <message><source>Damage</source>
     <translation>损坏情况</translation></message>
   <message><source>Data files</source>
@@ -1225,16 +1403,16 @@
     <translation>在过期前删除保留的数据拷贝</translation></message>
   <message><source>Deleted the copy</source>
     <translation>已删除数据拷贝</translation></message>
-  <message><source>Earlier points may have others; choose one with --point or --until.</source>
-    <translation>较早的备份点可能包含其他消息；请用 --point 或 --until 选择。</translation></message>
+  <message><source>Earlier points may have others; choose a point (--point) or a time (--until).</source>
+    <translation>更早的备份点可能包含其他内容；请选择备份点（--point）或时间（--until）。</translation></message>
   <message><source>Expires</source>
     <translation>过期时间</translation></message>
-  <message><source>FROM=TO. Restore a topic under another name.</source>
-    <translation>FROM=TO。以其他名称恢复主题。</translation></message>
   <message><source>Few or none of the saved messages of %1 are from before the time that you chose.</source>
     <translation>%1 的已备份消息中，很少或没有消息早于所选时间。</translation></message>
   <message><source>File</source>
     <translation>文件</translation></message>
+  <message><source>Folder or bucket</source>
+    <translation>文件夹或存储桶</translation></message>
   <message numerus="yes"><source>For %n day(s), undo brings back the messages, the settings and the positions of groups.</source>
     <translation><numerusform>%n 天内可通过撤销找回消息、配置和各组的消费位置。</numerusform></translation></message>
   <message><source>Forget a backup</source>
@@ -1245,6 +1423,10 @@
     <translation>可用空间：%1。</translation></message>
   <message numerus="yes"><source>Frees %1, and keeps %n point(s).</source>
     <translation><numerusform>释放 %1，保留 %n 个备份点。</numerusform></translation></message>
+  <message><source>Give new topics a setting instead of the saved one, as in retention.ms=-1.</source>
+    <translation>为新主题指定配置以取代已保存的配置，例如 retention.ms=-1。</translation></message>
+  <message><source>Groups</source>
+    <translation>组</translation></message>
   <message><source>If you keep a copy of the messages first (--keep-copy), undo can bring them back.</source>
     <translation>如果先保留消息的数据拷贝（--keep-copy），即可通过撤销找回这些消息。</translation></message>
   <message><source>It also removes the files that no other point needs. The newest point always stays.</source>
@@ -1269,30 +1451,44 @@
     <translation>大小未知。</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka 在此主题中保存自身的状态</translation></message>
+  <message><source>Keep a copy</source>
+    <translation>保留数据拷贝</translation></message>
   <message><source>Keep at least so many of the newest points.</source>
     <translation>至少保留这么多个最新的备份点。</translation></message>
   <message><source>Kept</source>
     <translation>创建时间</translation></message>
   <message><source>Last backup</source>
     <translation>上次备份</translation></message>
+  <message><source>Last run</source>
+    <translation>上次运行</translation></message>
   <message><source>Last verified</source>
     <translation>上次校验</translation></message>
-  <message><source>Leave out groups, acls or schemas. Without schemas, messages keep their schema IDs.</source>
-    <translation>跳过 groups、acls 或 schemas。跳过 Schema 时，消息保留原有的 Schema ID。</translation></message>
+  <message><source>Leave out</source>
+    <translation>排除</translation></message>
+  <message><source>Leave out groups, ACLs or schemas. Without schemas, messages keep their schema IDs.</source>
+    <translation>排除组、ACL 或 Schema。排除 Schema 时，消息保留原有的 Schema ID。</translation></message>
   <message><source>Leave out messages whose timestamp is after this time.</source>
     <translation>跳过时间戳晚于此时间的消息。</translation></message>
   <message><source>List the kept copies of deleted messages</source>
     <translation>列出为已删除消息保留的数据拷贝</translation></message>
   <message><source>List the points in time of a backup</source>
     <translation>列出备份中的各个备份点</translation></message>
+  <message><source>Make a full backup</source>
+    <translation>创建完整备份</translation></message>
+  <message><source>Mask the saved messages</source>
+    <translation>对保存的消息脱敏</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
   <message><source>Messages keep their partitions, order and timestamps, and groups continue at the same message. If it is interrupted, run it again: no message is stored twice.</source>
     <translation>消息的分区、顺序和时间戳保持不变，各组从同一条消息继续消费。如果中断，请再次运行：消息不会重复存储。</translation></message>
+  <message numerus="yes"><source>Messages of %n topic(s) will be deleted.</source>
+    <translation><numerusform>将删除 %n 个主题的消息。</numerusform></translation></message>
+  <message><source>Messages up to</source>
+    <translation>消息截止时间</translation></message>
   <message><source>More topics may match, because %1.</source>
     <translation>可能还有更多匹配的主题。原因：%1。</translation></message>
-  <message><source>NAME=VALUE. Give new topics this setting instead of the saved one.</source>
-    <translation>NAME=VALUE。新主题使用此配置，而非备份中的配置。</translation></message>
+  <message><source>New names</source>
+    <translation>新名称</translation></message>
   <message><source>No backup has been completed here yet.</source>
     <translation>此处尚无已完成的备份。</translation></message>
   <message><source>No backup of this cluster was made on this computer.</source>
@@ -1315,24 +1511,36 @@
     <translation>集群不会有任何变化。旧备份点可通过清理移除。</translation></message>
   <message><source>Older messages of %1 may be only in these points.</source>
     <translation>%1 的较早消息可能只存在于这些备份点中。</translation></message>
+  <message><source>Older than</source>
+    <translation>早于</translation></message>
   <message><source>Open</source>
     <translation>打开</translation></message>
   <message><source>Open a backup</source>
     <translation>打开备份</translation></message>
   <message><source>Open a backup as a local cluster</source>
     <translation>将备份作为本地集群打开</translation></message>
+  <message><source>Open backups</source>
+    <translation>打开备份</translation></message>
   <message><source>Open the backup as the local cluster %1</source>
     <translation>将备份作为本地集群 %1 打开</translation></message>
+  <message><source>Open topics</source>
+    <translation>打开主题</translation></message>
   <message><source>OpenSSL could not encrypt it</source>
     <translation>OpenSSL 无法将其加密</translation></message>
   <message><source>Opened the backup as %1</source>
     <translation>已将备份作为 %1 打开</translation></message>
+  <message><source>Passphrase</source>
+    <translation>口令</translation></message>
   <message><source>Place</source>
     <translation>位置</translation></message>
   <message><source>Point</source>
     <translation>备份点</translation></message>
   <message><source>Points</source>
     <translation>备份点</translation></message>
+  <message><source>Points to keep</source>
+    <translation>保留的备份点数</translation></message>
+  <message><source>Port</source>
+    <translation>端口</translation></message>
   <message><source>Problem</source>
     <translation>问题</translation></message>
   <message><source>Prune a backup</source>
@@ -1359,6 +1567,10 @@
     <translation><numerusform>恢复 %n 个主题</numerusform></translation></message>
   <message><source>Restore a backup</source>
     <translation>恢复备份</translation></message>
+  <message><source>Restore a topic under another name, as in orders=orders-restored.</source>
+    <translation>以其他名称恢复主题，例如 orders=orders-restored。</translation></message>
+  <message><source>Restore the originals</source>
+    <translation>恢复原始数据</translation></message>
   <message><source>Restore the originals of masked fields although no rule covers them here. The audit log records that.</source>
     <translation>即使此处没有适用的规则，也恢复脱敏字段的原始值。审计日志会记录此操作。</translation></message>
   <message><source>Restore topics from a backup</source>
@@ -1367,24 +1579,30 @@
     <translation>已恢复 %1</translation></message>
   <message><source>Retention will delete restored messages of %1, because its %2 is %3.</source>
     <translation>保留策略将删除 %1 中恢复的消息，因为其 %2 为 %3。</translation></message>
+  <message><source>Samsa will stop watching this backup, and keep its files.</source>
+    <translation>Samsa 将不再监视此备份，但会保留其文件。</translation></message>
   <message><source>Save everything again, and not only what is new.</source>
     <translation>重新备份全部内容，而不只是新增内容。</translation></message>
   <message><source>Save the messages that this deletes on this computer first, so that undo can bring them back.</source>
     <translation>先将要删除的消息保存到此计算机，以便通过撤销找回。</translation></message>
+  <message><source>Save the originals</source>
+    <translation>保存原始数据</translation></message>
   <message><source>Save the originals of masked topics. The audit log records that.</source>
     <translation>备份脱敏主题的原始值。审计日志会记录此操作。</translation></message>
   <message><source>Saves committed messages with their settings, schemas, groups and ACLs. Running it again adds only what is new. It also works on a locked cluster.</source>
     <translation>备份已提交的消息及其配置、Schema、组和 ACL。再次运行时只添加新增内容。也适用于已锁定的集群。</translation></message>
   <message><source>Saves their settings, schemas, groups and ACLs too. The cluster is only read.</source>
     <translation>同时备份其配置、Schema、组和 ACL。对集群只进行读取。</translation></message>
+  <message><source>Schemas</source>
+    <translation>Schema</translation></message>
+  <message><source>Settings</source>
+    <translation>配置</translation></message>
   <message><source>Show the progress and the age of a cluster's backups</source>
     <translation>显示集群备份的进度和距今时长</translation></message>
   <message><source>Size</source>
     <translation>大小</translation></message>
   <message><source>Starts a new cluster with the saved offsets, groups and schemas.</source>
     <translation>使用备份的偏移量、组和 Schema 启动一个新集群。</translation></message>
-  <message><source>State</source>
-    <translation>状态</translation></message>
   <message><source>Stop watching a place to which you no longer back up</source>
     <translation>停止监视不再用于备份的位置</translation></message>
   <message><source>Take only these topics, such as orders, pay*.</source>
@@ -1411,6 +1629,10 @@
     <translation>该集群具有备份中的偏移量、组和 Schema ID，占用 %1。</translation></message>
   <message><source>The copy holds the originals of %1, which the audit log records.</source>
     <translation>数据拷贝包含 %1 的原始值，审计日志会记录此操作。</translation></message>
+  <message><source>The copy stays on this computer, and is not encrypted.</source>
+    <translation>数据拷贝保存在本机，且未加密。</translation></message>
+  <message><source>The copy will be permanently deleted.</source>
+    <translation>数据拷贝将被永久删除。</translation></message>
   <message><source>The copy's place, or "newest".</source>
     <translation>数据拷贝的位置，或“newest”。</translation></message>
   <message><source>The file %1 is missing or damaged, so %2 is saved from its start.</source>
@@ -1425,8 +1647,14 @@
     <translation>清单 %1 已损坏，已被忽略。</translation></message>
   <message><source>The messages get the IDs that their schemas have in this registry.</source>
     <translation>消息将改用其 Schema 在此 Schema Registry 中的 ID。</translation></message>
+  <message><source>The messages of %1 will be restored from the backup.</source>
+    <translation>将从备份恢复 %1 的消息。</translation></message>
+  <message><source>The messages of %1 will be restored from your copy.</source>
+    <translation>将从数据拷贝恢复 %1 的消息。</translation></message>
   <message><source>The name of the new cluster.</source>
     <translation>新集群的名称。</translation></message>
+  <message><source>The new local cluster %1 will start with the content of the backup.</source>
+    <translation>新的本地集群 %1 将以备份的内容启动。</translation></message>
   <message><source>The next backup on this computer saves the topics with damaged files again. On another computer, that needs --full.</source>
     <translation>此计算机上的下次备份会重新备份文件有损坏的主题。在其他计算机上则需要使用 --full。</translation></message>
   <message><source>The next backup to this place lists it again.</source>
@@ -1457,10 +1685,10 @@
     <translation>这些主题在此备份点之前已被删除，只有明确指定名称才会选取：%1。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
+  <message><source>To keep them, give the new topic the setting %1=-1 (--set).</source>
+    <translation>要保留它们，请为新主题设置 %1=-1（--set）。</translation></message>
   <message><source>To keep them, raise that setting first.</source>
     <translation>要保留这些消息，请先调高该配置。</translation></message>
-  <message><source>To keep them, restore with --set %1=-1.</source>
-    <translation>要保留这些消息，请在恢复时使用 --set %1=-1。</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
   <message><source>Undo can no longer bring these messages back.</source>
@@ -1475,6 +1703,8 @@
     <translation>恢复期间，%1 会保留所有生产者的时间戳，而不是自行设置。</translation></message>
   <message><source>Whole messages</source>
     <translation>完好的消息</translation></message>
+  <message numerus="yes"><source>You can undo this for %n day(s).</source>
+    <translation><numerusform>%n 天内可以撤销。</numerusform></translation></message>
   <message><source>a backup is either masked or has the originals</source>
     <translation>备份要么脱敏，要么包含原始值，只能二选一</translation></message>
   <message><source>a bucket's address takes only endpoint, region and profile</source>
@@ -1493,14 +1723,12 @@
     <translation>未结束的事务导致 %1 的部分消息无法进入数据拷贝</translation></message>
   <message><source>another process is working on %1</source>
     <translation>另一个进程正在处理 %1</translation></message>
-  <message><source>another producer has begun to write to it; stop that, or restore with --append</source>
-    <translation>另一个生产者已开始写入该主题；请将其停止，或使用 --append 恢复</translation></message>
+  <message><source>another producer has begun to write to it; stop that, or add to its end (--append)</source>
+    <translation>另一个生产者已开始写入；请停止它，或追加到末尾（--append）</translation></message>
   <message><source>another restore to it is unfinished; continue it with %1, or give it up by deleting the topic or the file %2</source>
     <translation>该主题还有另一次恢复尚未完成；请用 %1 继续，或删除该主题或文件 %2 以放弃那次恢复</translation></message>
   <message><source>cannot be read</source>
     <translation>无法读取</translation></message>
-  <message><source>complete</source>
-    <translation>完整</translation></message>
   <message><source>copy from %1</source>
     <translation>%1 的数据拷贝</translation></message>
   <message><source>damaged</source>
@@ -1515,18 +1743,22 @@
     <translation>请指定文件夹或 s3://BUCKET/PREFIX</translation></message>
   <message><source>give a number from %1 to %2</source>
     <translation>请指定 %1 到 %2 之间的数字</translation></message>
-  <message><source>give the number of points to keep, at least 1, or a time with --before</source>
-    <translation>请指定要保留的备份点数量（至少为 1），或用 --before 指定时间</translation></message>
+  <message><source>give the number of points to keep, at least 1, or a time (--before)</source>
+    <translation>请指定要保留的备份点数（至少 1 个）或时间（--before）</translation></message>
   <message><source>has gaps</source>
     <translation>有缺漏</translation></message>
+  <message><source>intact</source>
+    <translation>完好</translation></message>
+  <message><source>intact; the newest point is not verified</source>
+    <translation>完好；最新的备份点未校验</translation></message>
   <message><source>interrupted</source>
     <translation>已中断</translation></message>
-  <message><source>it already has messages; restore it under another name with --rename, or add to its end with --append</source>
-    <translation>该主题已有消息；请用 --rename 以其他名称恢复，或用 --append 追加到其末尾</translation></message>
+  <message><source>it already has messages; restore it under another name (--rename), or add to its end (--append)</source>
+    <translation>其中已有消息；请以其他名称恢复（--rename），或追加到末尾（--append）</translation></message>
   <message><source>it applies only to new topics, and %1 exists</source>
     <translation>仅适用于新主题，而 %1 已存在</translation></message>
-  <message><source>it has %1, but the backup has %2; add partitions, or restore %3 with --rename</source>
-    <translation>该主题有 %1，而备份有 %2；请添加分区，或使用 --rename 恢复 %3</translation></message>
+  <message><source>it has %1, but the backup has %2; add partitions, or restore it from %3 under another name (--rename)</source>
+    <translation>它有 %1，而备份有 %2；请添加分区，或从 %3 以其他名称恢复（--rename）</translation></message>
   <message><source>it has lost messages that were restored; delete it, and restore it again</source>
     <translation>该主题丢失了已恢复的消息；请将其删除后重新恢复</translation></message>
   <message><source>it holds backups of another cluster, %1 with the ID %2; choose a new place</source>
@@ -1549,12 +1781,12 @@
     <translation>未能读到该主题的末尾</translation></message>
   <message><source>it was stopped; run it again to continue</source>
     <translation>操作已停止；再次运行即可继续</translation></message>
-  <message><source>its backup has schemas, but this cluster has no schema registry; add one, or keep the messages' schema IDs with --skip schemas</source>
-    <translation>其备份包含 Schema，但此集群没有 Schema Registry；请添加一个，或用 --skip schemas 保留消息原有的 Schema ID</translation></message>
+  <message><source>its backup has schemas, but this cluster has no schema registry; add one, or leave out the schemas to keep the messages' schema IDs (--skip schemas)</source>
+    <translation>其备份含有 Schema，但此集群没有 Schema Registry；请添加一个，或排除 Schema 以保留消息的 Schema ID（--skip schemas）</translation></message>
   <message><source>its backups are not masked as this one would be; choose a new place</source>
     <translation>此位置中备份的脱敏方式与本次不同；请选择新的位置</translation></message>
-  <message><source>masking rules apply to %1; choose --masked for a masked backup, or --show-originals for one with the original data</source>
-    <translation>%1 适用脱敏规则；请选择 --masked 创建脱敏备份，或选择 --show-originals 创建包含原始数据的备份</translation></message>
+  <message><source>masking rules apply to %1; choose a masked backup (--masked), or one with the original data (--show-originals)</source>
+    <translation>%1 适用脱敏规则；请选择脱敏备份（--masked）或含原始数据的备份（--show-originals）</translation></message>
   <message><source>missing</source>
     <translation>缺失</translation></message>
   <message><source>never</source>
@@ -1591,6 +1823,8 @@
     <translation>正在备份，%1</translation></message>
   <message><source>subject %1</source>
     <translation>Subject %1</translation></message>
+  <message><source>succeeded</source>
+    <translation>成功</translation></message>
   <message><source>the batch at offset %1</source>
     <translation>偏移量 %1 处的批次</translation></message>
   <message><source>the cluster lists no partitions for it</source>
@@ -1611,8 +1845,8 @@
     <translation>口令错误</translation></message>
   <message><source>the position of a restore cannot be read from %1</source>
     <translation>无法从 %1 读取恢复进度</translation></message>
-  <message><source>the topics have the messages of this point, or got them from an earlier restore. To restore them again, use --rename.</source>
-    <translation>这些主题已有此备份点的消息，或已在之前的恢复中获得它们。如需再次恢复，请使用 --rename。</translation></message>
+  <message><source>the topics have the messages of this point, or got them from an earlier restore. To restore them again, choose another name (--rename).</source>
+    <translation>这些主题已有此备份点的消息，或已通过先前的恢复获得。要再次恢复，请选择其他名称（--rename）。</translation></message>
   <message><source>there is no backup here: %1 is missing</source>
     <translation>此处没有备份：缺少 %1</translation></message>
   <message><source>there is no such copy; 'samsa backup copies' lists them</source>
@@ -1627,10 +1861,6 @@
     <translation>最多 %1</translation></message>
   <message><source>up to %1 more</source>
     <translation>最多增加 %1</translation></message>
-  <message><source>whole</source>
-    <translation>完好</translation></message>
-  <message><source>whole; the newest point is not verified</source>
-    <translation>完好，最新备份点未校验</translation></message>
   <message><source>write FROM=TO, such as orders=orders-restored</source>
     <translation>请写成 FROM=TO，例如 orders=orders-restored</translation></message>
 </context>
@@ -1692,9 +1922,40 @@
     <translation>在此计算机上创建</translation></message>
 </context>
 <context>
+  <name>CardText</name>
+  <message><source>%1, partition %2: offset %3</source>
+    <translation>%1，分区 %2：偏移量 %3</translation></message>
+  <message><source>%1, partition %2: offsets %3 to %4</source>
+    <translation>%1，分区 %2：偏移量 %3 至 %4</translation></message>
+  <message numerus="yes"><source>%Ln message(s) arrived in %1.</source>
+    <translation><numerusform>%Ln 条消息已到达 %1。</numerusform></translation></message>
+  <message><source>A group counts as having read a message once it has committed an offset past it. That does not show whether it failed on it again.</source>
+    <translation>组提交的偏移量越过某条消息后，即视为已读取。这并不能说明处理是否再次失败。</translation></message>
+  <message><source>No group reads %1.</source>
+    <translation>没有组读取 %1。</translation></message>
+  <message><source>Nothing can be sent like this.</source>
+    <translation>按当前设置无法发送任何消息。</translation></message>
+  <message><source>Samsa did not note their offsets, so it cannot say who has read them. The topic's Consumers tab shows how far each group is.</source>
+    <translation>Samsa 未记录它们的偏移量，因此无法判断谁已读取。主题的“消费者”标签页显示了各组的进度。</translation></message>
+  <message><source>Samsa does not know yet which groups have read this topic.</source>
+    <translation>Samsa 尚不知道哪些组读取过此主题。</translation></message>
+  <message><source>Some groups may be missing, because %1.</source>
+    <translation>可能缺少部分组，原因：%1。</translation></message>
+  <message><source>The cluster does not list this group.</source>
+    <translation>集群未列出此组。</translation></message>
+  <message><source>The message arrived in %1, partition %2, at offset %3.</source>
+    <translation>消息已到达 %1 的分区 %2，偏移量为 %3。</translation></message>
+  <message><source>Who has read it</source>
+    <translation>谁已读取</translation></message>
+  <message><source>Who has read them</source>
+    <translation>谁已读取</translation></message>
+</context>
+<context>
   <name>Changes</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> 及另外 %n 个</numerusform></translation></message>
+  <message><source>%1 (on the command line, name it with --registry)</source>
+    <translation>%1（在命令行中用 --registry 指定）</translation></message>
   <message><source>%1 This applies to each of %2.</source>
     <translation>%1 这适用于 %2 中的每一项。</translation></message>
   <message><source>%1 has changed</source>
@@ -1721,8 +1982,10 @@
     <translation>%1：%2</translation></message>
   <message><source>%1: accepted, but the cluster does not show it yet</source>
     <translation>%1：已接受，但集群尚未显示</translation></message>
-  <message><source>%1; on the command line, name it with --registry</source>
-    <translation>%1；在命令行中请用 --registry 指定</translation></message>
+  <message numerus="yes"><source>%n change(s) will be applied, and data will be lost.</source>
+    <translation><numerusform>将应用 %n 项更改，并会丢失数据。</numerusform></translation></message>
+  <message numerus="yes"><source>%n change(s) will be applied.</source>
+    <translation><numerusform>将应用 %n 项更改。</numerusform></translation></message>
   <message numerus="yes"><source>%n more</source>
     <translation><numerusform>另外 %n 项</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s)</source>
@@ -1931,6 +2194,8 @@
 </context>
 <context>
   <name>ClientSettings</name>
+  <message><source>Add the settings with which this user logs in. Samsa does not know them.</source>
+    <translation>请补充此用户登录所用的配置。Samsa 不知道这些配置。</translation></message>
   <message><source>Client library</source>
     <translation>客户端库</translation></message>
   <message><source>Client settings</source>
@@ -1943,10 +2208,14 @@
     <translation>复制</translation></message>
   <message><source>Java</source>
     <translation>Java</translation></message>
+  <message><source>No listener of this cluster accepts SCRAM logins, so these settings cannot work yet.</source>
+    <translation>此集群没有接受 SCRAM 登录的监听器，因此这些配置暂时无法使用。</translation></message>
   <message><source>Samsa does not store the user's password. Put it in place of %1.</source>
     <translation>Samsa 不保存该用户的密码。请用密码替换 %1。</translation></message>
-  <message><source>This connection does not use SASL. Replace the servers with those of a SASL listener.</source>
-    <translation>此连接未使用 SASL。请将服务器替换为 SASL 监听器的地址。</translation></message>
+  <message><source>These are the servers of Samsa's own connection. If they do not accept SCRAM logins, replace them with those of a listener that does.</source>
+    <translation>这些是 Samsa 自身连接所用的服务器。如果它们不接受 SCRAM 登录，请换成接受 SCRAM 的监听器的地址。</translation></message>
+  <message><source>They contain the new password. Copy them now: Samsa does not store it or show it again.</source>
+    <translation>其中含有新密码。请立即复制：Samsa 不会保存，也不会再次显示。</translation></message>
   <message><source>librdkafka, kcat</source>
     <translation>librdkafka、kcat</translation></message>
   <message><source>the client settings</source>
@@ -2006,6 +2275,8 @@
     <translation>远程</translation></message>
   <message><source>Remote, %1</source>
     <translation>远程，%1</translation></message>
+  <message><source>being rewound</source>
+    <translation>正在回退</translation></message>
   <message><source>connected</source>
     <translation>已连接</translation></message>
   <message><source>connecting</source>
@@ -2014,6 +2285,8 @@
     <translation>未连接</translation></message>
   <message><source>not responding</source>
     <translation>无响应</translation></message>
+  <message><source>paused for a snapshot</source>
+    <translation>因快照而暂停</translation></message>
   <message><source>production</source>
     <translation>生产环境</translation></message>
   <message><source>stopped</source>
@@ -2056,58 +2329,98 @@
 </context>
 <context>
   <name>Compaction</name>
-  <message><source>%1 active, never cleaned</source>
-    <translation>%1 活动中，从不清理</translation></message>
-  <message><source>%1 clean</source>
-    <translation>%1 已清理</translation></message>
-  <message><source>%1 dirty, kept</source>
-    <translation>%1 待清理，保留</translation></message>
-  <message><source>%1 to drop</source>
-    <translation>%1 将丢弃</translation></message>
-  <message><source>%1 too new</source>
-    <translation>%1 太新</translation></message>
-  <message><source>At the write rate since the last compaction, it will take more than a year.</source>
-    <translation>按上次压实以来的写入速率，需要一年以上。</translation></message>
-  <message><source>By then a message in a closed segment will be older than max.compaction.lag.ms.</source>
-    <translation>届时已关闭日志段中将有消息的存在时间超过 max.compaction.lag.ms。</translation></message>
-  <message><source>By then enough closed segments will be dirty, at the write rate since the last compaction.</source>
-    <translation>按上次压实以来的写入速率，届时将有足够多已关闭的日志段待清理。</translation></message>
-  <message><source>By then its oldest segment will be older than retention.ms.</source>
-    <translation>届时最旧日志段的存在时间将超过 retention.ms。</translation></message>
+  <message><source>%1 become %2</source>
+    <translation>%1将变为 %2</translation></message>
+  <message><source>%1 become about %2</source>
+    <translation>%1将变为约 %2</translation></message>
+  <message><source>%1, even the latest of a key.</source>
+    <translation>%1，即使是某个键的最新消息。</translation></message>
+  <message><source>A compacted topic refuses messages without a key.</source>
+    <translation>压实主题会拒绝没有键的消息。</translation></message>
+  <message><source>A key that ends with a tombstone disappears later.</source>
+    <translation>以墓碑消息结尾的键稍后会消失。</translation></message>
+  <message><source>A sample of %1 becomes about %2</source>
+    <translation>%1的样本将变为约 %2</translation></message>
+  <message><source>Compaction and retention are counted separately, so a message may be in both figures.</source>
+    <translation>压实和保留分别统计，因此一条消息可能同时计入两者。</translation></message>
   <message><source>Compaction can finish as soon as new messages make the active segments roll and enough of the log is dirty.</source>
     <translation>一旦新消息触发活动日志段滚动，且待清理的日志足够多，压实即可完成。</translation></message>
   <message><source>Compaction finishes %1 at the earliest, once the active segments have rolled. Segments roll only while messages arrive.</source>
     <translation>活动日志段滚动后，压实最早于 %1 完成。日志段仅在有消息到达时才会滚动。</translation></message>
+  <message><source>Compaction has nothing to remove</source>
+    <translation>压实没有可移除的内容</translation></message>
+  <message><source>Compaction is off, so old values stay, too.</source>
+    <translation>压实已关闭，因此旧值也会保留。</translation></message>
+  <message><source>Compaction is off. Add --set cleanup.policy=compact to see what it would remove.</source>
+    <translation>压实已关闭。添加 --set cleanup.policy=compact 可查看它会移除什么。</translation></message>
+  <message><source>Compaction removes %1 for good.</source>
+    <translation>压实将永久移除 %1。</translation></message>
+  <message><source>Compaction removes about %1 for good.</source>
+    <translation>压实将永久移除约 %1。</translation></message>
+  <message><source>Compaction removes all but the latest message of each key for good. The rest of the topic may lose a larger share.</source>
+    <translation>压实只保留每个键的最新消息，其余将被永久移除。主题其余部分被移除的比例可能更大。</translation></message>
+  <message><source>Compaction will be off, so old values stay, too.</source>
+    <translation>压实将被关闭，因此旧值也会保留。</translation></message>
+  <message><source>Each key has only one message so far.</source>
+    <translation>目前每个键只有一条消息。</translation></message>
   <message><source>Estimate what compaction removes from a topic, and when</source>
     <translation>估算压实会从主题中移除什么以及何时移除</translation></message>
   <message><source>Estimate with this setting, given as NAME=VALUE, without applying it.</source>
     <translation>按此配置（NAME=VALUE）估算，但不应用它。</translation></message>
-  <message><source>It is due now: the log cleaner will process it in one of its next runs.</source>
-    <translation>现已到期：日志清理器将在接下来的某一轮中处理它。</translation></message>
+  <message><source>Every message has a key. A compacted topic refuses messages without one.</source>
+    <translation>每条消息都有键。压实主题会拒绝没有键的消息。</translation></message>
+  <message><source>Every message is kept</source>
+    <translation>保留所有消息</translation></message>
+  <message><source>How many messages retention deletes now is not known from this sample.</source>
+    <translation>无法从此样本得知保留策略现在会删除多少消息。</translation></message>
   <message><source>It reads the whole topic once, and changes nothing.</source>
     <translation>会完整读取主题一次，不做任何更改。</translation></message>
+  <message><source>Kafka does not report its segments, so the time is an estimate.</source>
+    <translation>Kafka 不报告其日志段，因此该时间为估计值。</translation></message>
   <message><source>Kafka does not report segment boundaries or how far the cleaner got, so both are estimated. Times assume the current write rate.</source>
     <translation>Kafka 不报告日志段边界和清理器的进度，因此两者均为估算。时间按当前写入速率推算。</translation></message>
+  <message><source>Messages are deleted after %1</source>
+    <translation>消息在 %1后删除</translation></message>
+  <message><source>Messages are deleted after %1, or when a partition exceeds %2</source>
+    <translation>消息在 %1后或分区超过 %2 时删除</translation></message>
+  <message><source>Messages are deleted when a partition exceeds %1</source>
+    <translation>分区超过 %1 时删除消息</translation></message>
   <message><source>Messages in the active segments are removed only after a new message makes those segments roll.</source>
     <translation>活动日志段中的消息要等新消息触发这些日志段滚动后才会移除。</translation></message>
-  <message><source>Nothing now; this much of the current data at the next cleanup.</source>
-    <translation>现在不会移除；下次清理时会从当前数据中移除这么多。</translation></message>
+  <message><source>Messages of aborted transactions were counted like the others.</source>
+    <translation>已中止事务的消息与其他消息一并统计。</translation></message>
+  <message><source>No key with several messages was found.</source>
+    <translation>未找到有多条消息的键。</translation></message>
+  <message><source>Not all of the topic was read: %1.</source>
+    <translation>未读完整个主题：%1。</translation></message>
   <message><source>Nothing was changed: samsa topic set applies settings.</source>
     <translation>未做任何更改：请用 samsa topic set 应用配置。</translation></message>
-  <message><source>The active segment rolls only on a write after segment.ms or beyond segment.bytes. Nothing is being written.</source>
-    <translation>活动日志段仅在超过 segment.ms 或 segment.bytes 后有写入时才会滚动。当前没有写入。</translation></message>
-  <message><source>The log cleaner compacts the topic in its next rounds.</source>
-    <translation>日志清理器将在接下来的几轮中压实该主题。</translation></message>
+  <message><source>Retention deletes about %1 for good at the brokers' next check.</source>
+    <translation>保留策略将在 Broker 下次检查时永久删除约 %1。</translation></message>
+  <message><source>Retention deletes nothing now, and the oldest messages %1.</source>
+    <translation>保留策略现在不会删除任何内容，最早的消息将在 %1删除。</translation></message>
+  <message><source>Retention deletes nothing now.</source>
+    <translation>保留策略现在不会删除任何内容。</translation></message>
+  <message><source>Samsa found %1 without a key. Compaction removes such messages, and a compacted topic refuses new ones.</source>
+    <translation>Samsa 发现 %1没有键。压实会移除此类消息，压实主题也会拒绝新的此类消息。</translation></message>
+  <message><source>Set max.compaction.lag.ms to limit that wait.</source>
+    <translation>设置 max.compaction.lag.ms 可限制这段等待时间。</translation></message>
+  <message><source>The latest message of each key stays</source>
+    <translation>保留每个键的最新消息</translation></message>
   <message><source>The log cleaner removes about %1 in its next rounds.</source>
     <translation>日志清理器将在接下来的几轮中移除约 %1。</translation></message>
-  <message><source>The topic is not compacted. Add --set cleanup.policy=compact to see what that would remove.</source>
-    <translation>该主题未启用压实。添加 --set cleanup.policy=compact 可查看压实会移除哪些内容。</translation></message>
+  <message><source>The log cleaner starts on this in its next round, usually within a minute.</source>
+    <translation>日志清理器将在下一轮开始处理，通常在一分钟内。</translation></message>
+  <message><source>The topic has no messages.</source>
+    <translation>该主题没有消息。</translation></message>
+  <message><source>The topic has so many keys that only a sample of them was counted.</source>
+    <translation>该主题的键太多，因此只统计了其中的样本。</translation></message>
   <message><source>The topic.</source>
     <translation>主题。</translation></message>
   <message><source>There are too many keys to hold in memory, so their number is estimated from a sample.</source>
     <translation>键太多，无法全部放入内存，因此其数量根据样本估算。</translation></message>
-  <message><source>These settings remove nothing.</source>
-    <translation>这些配置不会移除任何内容。</translation></message>
+  <message><source>Turning it on would remove %1.</source>
+    <translation>启用后将移除 %1。</translation></message>
   <message><source>about %1 of %2 (%3)</source>
     <translation>%2 中的约 %1（%3）</translation></message>
   <message><source>after a write</source>
@@ -2116,8 +2429,6 @@
     <translation>分析 %1</translation></message>
   <message><source>at least %1 of the first %2 (%3)</source>
     <translation>前 %2 中的至少 %1（%3）</translation></message>
-  <message><source>clean part estimated</source>
-    <translation>已清理部分为估算</translation></message>
   <message><source>in %1</source>
     <translation>%1后</translation></message>
   <message><source>never</source>
@@ -2134,10 +2445,6 @@
     <translation>分区 %1 没有 Leader</translation></message>
   <message><source>read %1</source>
     <translation>读取 %1</translation></message>
-  <message><source>read from its files</source>
-    <translation>读取自其文件</translation></message>
-  <message><source>segments estimated</source>
-    <translation>日志段为估算</translation></message>
 </context>
 <context>
   <name>CompareDialog</name>
@@ -2564,8 +2871,8 @@
     <translation>键的第 %1 行：%2</translation></message>
   <message><source>line %1 of the value: %2</source>
     <translation>值的第 %1 行：%2</translation></message>
-  <message><source>message %1 does not fit the schema; to see why, plan the same with --skip %2</source>
-    <translation>第 %1 条消息不符合 Schema；要查看原因，请加上 --skip %2 再次生成计划</translation></message>
+  <message><source>message %1 does not fit the schema (to see why, plan the same with --skip %2)</source>
+    <translation>消息 %1 不符合 Schema（要查看原因，请用 --skip %2 生成同样的计划）</translation></message>
   <message><source>message %1: %2</source>
     <translation>消息 %1：%2</translation></message>
   <message><source>messages</source>
@@ -2654,6 +2961,8 @@
     <translation>%1 已有这些配置</translation></message>
   <message><source>%1 already logs at %2</source>
     <translation>%1 的日志级别已是 %2</translation></message>
+  <message><source>%1 and all its tasks will restart.</source>
+    <translation>%1 及其所有任务将重启。</translation></message>
   <message><source>%1 did not stop in time, so its offsets were not changed.</source>
     <translation>%1 未能及时停止，因此其偏移量未更改。</translation></message>
   <message><source>%1 does not answer like Kafka Connect 2.3 or later. Check the address, including its path.</source>
@@ -2702,6 +3011,22 @@
     <translation>%1 已跳过 %2</translation></message>
   <message><source>%1 so far</source>
     <translation>目前为 %1</translation></message>
+  <message><source>%1 will be paused.</source>
+    <translation>%1 将被暂停。</translation></message>
+  <message><source>%1 will be resumed.</source>
+    <translation>%1 将恢复运行。</translation></message>
+  <message><source>%1 will continue from the new offsets.</source>
+    <translation>%1 将从新的偏移量继续。</translation></message>
+  <message><source>%1 will forget its offsets, and start over.</source>
+    <translation>%1 将丢弃其偏移量，并从头开始。</translation></message>
+  <message><source>%1 will log at the level %2.</source>
+    <translation>%1 将以 %2 级别记录日志。</translation></message>
+  <message><source>%1 will skip %2, and continue after it.</source>
+    <translation>%1 将跳过 %2，并从其后继续。</translation></message>
+  <message><source>%1 will skip %2, and the uncommitted messages before it.</source>
+    <translation>%1 将跳过 %2 及其之前未提交的消息。</translation></message>
+  <message><source>%1 will stop, and move no data until it is resumed.</source>
+    <translation>%1 将停止，恢复之前不再传输数据。</translation></message>
   <message numerus="yes"><source>%1, %2 of %n task(s) running</source>
     <translation><numerusform>%1，%n 个任务中有 %2 个在运行</numerusform></translation></message>
   <message><source>%1-%2 has no message at offset %3 that the sink has yet to read.</source>
@@ -2710,12 +3035,22 @@
     <translation>%2 %1 可能仍处于停止状态，请恢复它。</translation></message>
   <message numerus="yes"><source>%Ln earlier message(s), from offset %1 on, would be skipped too.</source>
     <translation><numerusform>从偏移量 %1 起的 %Ln 条更早消息也会被跳过。</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be deleted.</source>
+    <translation><numerusform>将删除 %n 个连接器。</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be paused.</source>
+    <translation><numerusform>将暂停 %n 个连接器。</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will be resumed.</source>
+    <translation><numerusform>将恢复 %n 个连接器。</numerusform></translation></message>
+  <message numerus="yes"><source>%n connector(s) will stop, and move no data until resumed.</source>
+    <translation><numerusform>%n 个连接器将停止，恢复之前不再传输数据。</numerusform></translation></message>
   <message numerus="yes"><source>%n more error(s)</source>
     <translation><numerusform>另有 %n 个错误</numerusform></translation></message>
   <message numerus="yes"><source>%n more partition(s) change as well.</source>
     <translation><numerusform>另有 %n 个分区也会更改。</numerusform></translation></message>
   <message numerus="yes"><source>%n more partition(s) have such a message.</source>
     <translation><numerusform>另有 %n 个分区存在此类消息。</numerusform></translation></message>
+  <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
+    <translation><numerusform>将更改 %1 的 %n 项配置。</numerusform></translation></message>
   <message><source>A Java package or class, or root.</source>
     <translation>Java 包或类，或 root。</translation></message>
   <message><source>A connector named %1 exists already. Edit it, or choose another name.</source>
@@ -2966,6 +3301,8 @@
     <translation>只有作出响应的 Worker 使用此级别，直到其重启。</translation></message>
   <message><source>Only workers of Kafka 3.5 or later show a connector's offsets.</source>
     <translation>只有 Kafka 3.5 及以上版本的 Worker 会显示连接器的偏移量。</translation></message>
+  <message><source>Open connector</source>
+    <translation>打开连接器</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Pause</source>
@@ -3116,8 +3453,12 @@
     <translation>任务</translation></message>
   <message><source>Task %1 has failed. A source has no message in Kafka to examine.</source>
     <translation>任务 %1 已失败。Source 在 Kafka 中没有可检查的消息。</translation></message>
+  <message><source>Task %2 of %1 will restart.</source>
+    <translation>%1 的任务 %2 将重启。</translation></message>
   <message><source>Tasks</source>
     <translation>任务</translation></message>
+  <message numerus="yes"><source>Tasks of %n connector(s) will restart.</source>
+    <translation><numerusform>%n 个连接器的任务将重启。</numerusform></translation></message>
   <message><source>The Connect cluster %1 has no connector named %2.</source>
     <translation>Connect 集群 %1 没有名为 %2 的连接器。</translation></message>
   <message><source>The Connect cluster %1 has no plugin named %2.</source>
@@ -3130,6 +3471,10 @@
     <translation>JSON 第 %1 行无效：%2。</translation></message>
   <message><source>The address of Kafka Connect must start with https:// or http://</source>
     <translation>Kafka Connect 的地址必须以 https:// 或 http:// 开头</translation></message>
+  <message><source>The connector %1 will be created.</source>
+    <translation>将创建连接器 %1。</translation></message>
+  <message><source>The connector %1 will be deleted.</source>
+    <translation>将删除连接器 %1。</translation></message>
   <message><source>The connector and its tasks restart with the new settings.</source>
     <translation>连接器及其任务将以新配置重启。</translation></message>
   <message><source>The connector continues from its offsets.</source>
@@ -3160,6 +3505,8 @@
     <translation>连接器将停止传输数据。其主题会保留。</translation></message>
   <message><source>The exit code is 3 if one does not answer, or works for another Kafka cluster.</source>
     <translation>如有集群无响应或服务于其他 Kafka 集群，退出码为 3。</translation></message>
+  <message><source>The failed tasks of %1 will restart.</source>
+    <translation>%1 的失败任务将重启。</translation></message>
   <message><source>The file contains no settings.</source>
     <translation>文件中没有配置。</translation></message>
   <message><source>The level must be one of %1.</source>
@@ -3264,20 +3611,20 @@
     <translation>这将更改 Connect 集群 %1。</translation></message>
   <message><source>This connection has no Connect cluster %1. It has: %2</source>
     <translation>此连接没有 Connect 集群 %1。现有：%2</translation></message>
-  <message><source>This connection has no Connect cluster. Add one to the connection, or give its address with --connect URL.</source>
-    <translation>此连接没有 Connect 集群。请为连接添加一个，或用 --connect URL 指定其地址。</translation></message>
-  <message><source>This connection has several Connect clusters. Choose one with --connect: %1</source>
-    <translation>此连接有多个 Connect 集群。请用 --connect 选择一个：%1</translation></message>
+  <message><source>This connection has no Connect cluster. Add one to the connection (or give its address with --connect URL).</source>
+    <translation>此连接没有 Connect 集群。请为连接添加一个（或用 --connect URL 指定其地址）。</translation></message>
+  <message><source>This connection has several Connect clusters. Choose one (--connect): %1</source>
+    <translation>此连接有多个 Connect 集群。请选择一个（--connect）：%1</translation></message>
   <message><source>This may be a good message. %1</source>
     <translation>这可能是一条正常消息。%1</translation></message>
   <message><source>This message is probably the cause, but the trace does not name it. %1</source>
     <translation>此消息很可能是原因，但堆栈跟踪未指明它。%1</translation></message>
-  <message><source>To have them delivered first, set consumer.override.max.poll.records=1 and skip when the sink has failed again. To skip them as well, add --with-earlier.</source>
-    <translation>若要先投递这些消息，请设置 consumer.override.max.poll.records=1，待 Sink 再次失败后再跳过。若要一并跳过，请加上 --with-earlier。</translation></message>
+  <message><source>To have them delivered first, set consumer.override.max.poll.records=1 and skip when the sink has failed again. You can also skip them (--with-earlier).</source>
+    <translation>要先投递它们，请设置 consumer.override.max.poll.records=1，待 Sink 再次失败后再跳过。也可以一并跳过它们（--with-earlier）。</translation></message>
   <message><source>To set such messages aside in future, set errors.tolerance=all and errors.deadletterqueue.topic.name.</source>
     <translation>若要今后将此类消息另行存放，请设置 errors.tolerance=all 和 errors.deadletterqueue.topic.name。</translation></message>
-  <message><source>To skip a message anyway, name it with --topic, --partition and --offset.</source>
-    <translation>如仍要跳过消息，请用 --topic、--partition 和 --offset 指定。</translation></message>
+  <message><source>To skip a message anyway, name its topic, partition and offset (--topic, --partition and --offset).</source>
+    <translation>如仍要跳过消息，请指定其主题、分区和偏移量（--topic、--partition 和 --offset）。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Topics</source>
@@ -3834,6 +4181,8 @@
     <translation>运行中</translation></message>
   <message><source>Samsa still asks the context %1 what Strimzi manages (kubernetes.context).</source>
     <translation>Samsa 仍会向上下文 %1 查询 Strimzi 管理的内容（kubernetes.context）。</translation></message>
+  <message><source>Samsa will use these addresses for the services of %1.</source>
+    <translation>Samsa 将使用这些地址访问 %1 的服务。</translation></message>
   <message><source>Samsa's librdkafka was built without %1</source>
     <translation>Samsa 的 librdkafka 构建时未包含 %1</translation></message>
   <message><source>Save a connection</source>
@@ -3902,6 +4251,14 @@
     <translation>集群保持锁定，但此连接不再将其标记为生产环境。</translation></message>
   <message><source>The cluster's ID could not be saved: %1</source>
     <translation>无法保存集群的 ID：%1</translation></message>
+  <message><source>The connection %1 will be marked as %2.</source>
+    <translation>连接 %1 将被标记为%2。</translation></message>
+  <message><source>The connection %1 will be removed from this computer.</source>
+    <translation>将从本机移除连接 %1。</translation></message>
+  <message><source>The connection %1 will be saved on this computer.</source>
+    <translation>将在本机保存连接 %1。</translation></message>
+  <message><source>The connection %1 will use the new settings.</source>
+    <translation>连接 %1 将使用新配置。</translation></message>
   <message><source>The connection then locks what the new settings lead to, and no longer what the old ones led to.</source>
     <translation>此后该连接将锁定新配置指向的目标，而不再锁定旧配置指向的目标。</translation></message>
   <message><source>The login that is saved for %1 will be sent to the new address.</source>
@@ -4100,8 +4457,6 @@
 </context>
 <context>
   <name>ConnectorsPage</name>
-  <message numerus="yes"><source>%n connector(s) failed</source>
-    <translation><numerusform>%n 个连接器失败</numerusform></translation></message>
   <message><source>Connect</source>
     <translation>Connect</translation></message>
   <message><source>Connector</source>
@@ -4351,6 +4706,8 @@
     <translation>%1，经由 %2</translation></message>
   <message><source>%1; or create a key with --login %2</source>
     <translation>%1；或用 --login %2 创建密钥</translation></message>
+  <message numerus="yes"><source>%n API key(s) will be created in Confluent Cloud, and saved with the connection %1.</source>
+    <translation><numerusform>将在 Confluent Cloud 中创建 %n 个 API 密钥，并随连接 %1 保存。</numerusform></translation></message>
   <message><source>A client certificate for MSK, in PEM.</source>
     <translation>用于 MSK 的客户端证书，PEM 格式。</translation></message>
   <message><source>API address</source>
@@ -4567,6 +4924,8 @@
     <translation>新的 API 密钥 %1 未被使用；请在 Confluent Cloud 中删除。</translation></message>
   <message><source>The new API key %1 was deleted again.</source>
     <translation>新的 API 密钥 %1 已被删除。</translation></message>
+  <message><source>The new login will replace the old one of %1.</source>
+    <translation>新的登录身份将取代 %1 原有的登录身份。</translation></message>
   <message><source>The old login is not kept. Sign in with it again to restore it.</source>
     <translation>旧的登录身份不会保留。如需恢复，请用它重新登录。</translation></message>
   <message><source>The projects that could be read have no Kafka cluster.</source>
@@ -6246,10 +6605,10 @@
     <translation>压实将永久移除每个键除最新一条以外的所有消息。其数量未知。</translation></message>
   <message><source>Compaction will remove %1 with either settings, and no sooner with the new ones.</source>
     <translation>无论哪种配置，压实都会移除 %1，新配置不会使其提前。</translation></message>
-  <message><source>The estimate covers only a part of the topic (%1). The Compaction page and samsa topic compaction read all of it.</source>
-    <translation>此估算只涵盖主题的一部分（%1）。“压实”页面和 samsa topic compaction 会读取全部内容。</translation></message>
-  <message><source>The topic holds %1 without a key. A compacted topic rejects such messages, and the cleaner removes existing ones.</source>
-    <translation>该主题中有 %1没有键。启用压实的主题会拒绝此类消息，清理器也会移除已有的此类消息。</translation></message>
+  <message><source>The estimate covers only a part of the topic (%1). The topic's Settings page and samsa topic compaction can read all of it.</source>
+    <translation>该估计只涵盖主题的一部分（%1）。主题的“配置”页面和 samsa topic compaction 可以读取全部内容。</translation></message>
+  <message><source>The topic holds %1 without a key. A compacted topic refuses such messages, and the cleaner removes existing ones.</source>
+    <translation>主题中有 %1没有键。压实主题会拒绝此类消息，清理器会移除已有的此类消息。</translation></message>
 </context>
 <context>
   <name>EventLog</name>
@@ -6495,6 +6854,19 @@
   <name>FieldTally</name>
   <message><source>rare and long values are not counted</source>
     <translation>罕见值和过长的值未计入</translation></message>
+</context>
+<context>
+  <name>FindAnything</name>
+  <message><source>%1 · production</source>
+    <translation>%1 · 生产环境</translation></message>
+  <message><source>Group</source>
+    <translation>组</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>Trace</source>
+    <translation>追踪</translation></message>
+  <message><source>Trace the ID %1 through all topics</source>
+    <translation>在所有主题中追踪 ID %1</translation></message>
 </context>
 <context>
   <name>Flow</name>
@@ -6975,6 +7347,8 @@
     <translation>跳过 %1</translation></message>
   <message><source>%1 still exists</source>
     <translation>%1 仍然存在</translation></message>
+  <message><source>%1 will continue from the new offsets.</source>
+    <translation>%1 将从新的偏移量继续。</translation></message>
   <message><source>%1, about %2 to go</source>
     <translation>%1，大约还需 %2</translation></message>
   <message><source>%1, since %2</source>
@@ -6983,6 +7357,8 @@
     <translation>%1，保持平稳</translation></message>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
+  <message numerus="yes"><source>%n group(s) will be deleted, and lose their positions.</source>
+    <translation><numerusform>将删除 %n 个组，其消费位置将丢失。</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) as planned</source>
     <translation><numerusform>%n 个分区符合计划</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
@@ -7097,6 +7473,8 @@
     <translation>其消费者刚刚停止。</translation></message>
   <message><source>Its members have no partitions.</source>
     <translation>其成员没有分区。</translation></message>
+  <message><source>Its members may pause while the group rebalances.</source>
+    <translation>组再均衡期间，其成员可能会暂停。</translation></message>
   <message><source>Its offsets expired, or its topics were deleted.</source>
     <translation>其偏移量已过期，或其主题已被删除。</translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
@@ -7121,6 +7499,8 @@
     <translation>%1 的部分消息在该组读取之前已被删除。</translation></message>
   <message><source>Move by this many offsets. A negative number moves back.</source>
     <translation>移动指定数量的偏移量。负数表示后退。</translation></message>
+  <message><source>Name</source>
+    <translation>名称</translation></message>
   <message><source>Nearly caught up.</source>
     <translation>即将追上。</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
@@ -7199,6 +7579,10 @@
     <translation>%1 的消费者已有 %2没有进展；%3</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
     <translation>该组的消费者不加入组就提交（如 Flink 的消费者），Samsa 无法检查它们是否正在运行。请先停止它们，否则其下一次提交会覆盖此更改。</translation></message>
+  <message><source>The group %1 will be created.</source>
+    <translation>将创建组 %1。</translation></message>
+  <message><source>The group %1 will be deleted, and lose its position in every topic.</source>
+    <translation>将删除组 %1，它在所有主题中的消费位置都将丢失。</translation></message>
   <message><source>The group could not be read completely: %1</source>
     <translation>无法完整读取该组：%1</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
@@ -7233,6 +7617,8 @@
     <translation>%1 的积压已有 %2未下降：从 %3 变为 %4</translation></message>
   <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
     <translation><numerusform>另有 %n 个组的积压不精确。</numerusform></translation></message>
+  <message><source>The member will leave %1, and its partitions will be assigned again.</source>
+    <translation>该成员将离开 %1，其分区将重新分配。</translation></message>
   <message><source>The member's ID, its instance ID, or a client ID that no other member has.</source>
     <translation>成员的 ID、其实例 ID，或其他成员都没有的客户端 ID。</translation></message>
   <message><source>The name of the new group.</source>
@@ -7255,6 +7641,8 @@
     <translation>此登录身份可以看到该组的所有偏移量。</translation></message>
   <message><source>To undo it, delete the group.</source>
     <translation>如需撤销，请删除该组。</translation></message>
+  <message><source>Topics</source>
+    <translation>主题</translation></message>
   <message><source>Topology</source>
     <translation>拓扑</translation></message>
   <message><source>Type</source>
@@ -7389,8 +7777,8 @@
     <translation>该组不存在；请选择一个主题，以创建带有该主题偏移量的组</translation></message>
   <message><source>there is no topic %1</source>
     <translation>没有主题 %1</translation></message>
-  <message><source>this cluster creates a group when its first consumer joins; to create it earlier, name its topics with --topic</source>
-    <translation>此集群在第一个消费者加入时创建组；如需提前创建，请用 --topic 指定其主题</translation></message>
+  <message><source>this cluster creates a group when its first consumer joins; to create it earlier, name its topics (--topic)</source>
+    <translation>此集群会在第一个消费者加入时创建组；要提前创建，请指定其主题（--topic）</translation></message>
   <message><source>this login no longer sees the same topics</source>
     <translation>此登录身份看到的主题已发生变化</translation></message>
   <message><source>unknown</source>
@@ -7414,6 +7802,43 @@
     <translation>此集群未报告 KRaft 仲裁</translation></message>
   <message><source>this login may not describe the cluster</source>
     <translation>此登录身份没有集群的 Describe 权限</translation></message>
+</context>
+<context>
+  <name>Help</name>
+  <message><source>About Samsa</source>
+    <translation>关于 Samsa</translation></message>
+  <message><source>Close</source>
+    <translation>关闭</translation></message>
+  <message><source>Find a message</source>
+    <translation>查找消息</translation></message>
+  <message><source>Find anything takes a topic, a group, a command, an ID or a Kafka term such as “compact”.</source>
+    <translation>“全局查找”接受主题、组、命令、ID 或“compact”之类的 Kafka 术语。</translation></message>
+  <message><source>Help</source>
+    <translation>帮助</translation></message>
+  <message><source>Let an application read or write</source>
+    <translation>允许应用读取或写入</translation></message>
+  <message><source>Open Consumers, and then its group.</source>
+    <translation>打开“消费者”，再打开它所在的组。</translation></message>
+  <message><source>Open History and select the change.</source>
+    <translation>打开“历史”并选中该更改。</translation></message>
+  <message><source>Open its topic and search. To search all topics, type its ID into Find anything.</source>
+    <translation>打开其主题并搜索。要搜索所有主题，请在“全局查找”中输入其 ID。</translation></message>
+  <message><source>Open the topic and choose Give access.</source>
+    <translation>打开主题并选择“授权”。</translation></message>
+  <message><source>Open the topic, and then Dead letters.</source>
+    <translation>打开主题，再打开“死信”。</translation></message>
+  <message><source>Open the topic, and then Settings.</source>
+    <translation>打开主题，再打开“配置”。</translation></message>
+  <message><source>Samsa %1 is a workbench for Apache Kafka, and runs on Qt %2. It is free software under the GNU General Public License, version 3 or later, and comes with no warranty.</source>
+    <translation>Samsa %1 是 Apache Kafka 的工作台，基于 Qt %2 运行。它是依据 GNU 通用公共许可证第 3 版或更高版本发布的自由软件，不提供任何担保。</translation></message>
+  <message><source>See why a consumer is behind</source>
+    <translation>查看消费者为何落后</translation></message>
+  <message><source>Send a failed message again</source>
+    <translation>重新发送失败的消息</translation></message>
+  <message><source>Set retention or compaction</source>
+    <translation>设置保留或压实</translation></message>
+  <message><source>Undo a change</source>
+    <translation>撤销更改</translation></message>
 </context>
 <context>
   <name>InterruptedReplays</name>
@@ -7488,8 +7913,8 @@
     <translation>查询</translation></message>
   <message><source>Query</source>
     <translation>查询</translation></message>
-  <message><source>RUN SCRIPT works only in ksqlDB's own shell. Paste the script, or use --file</source>
-    <translation>RUN SCRIPT 只能在 ksqlDB 自己的 shell 中使用。请粘贴脚本，或使用 --file</translation></message>
+  <message><source>RUN SCRIPT works only in ksqlDB's own shell. Paste the script (or use --file)</source>
+    <translation>RUN SCRIPT 只能在 ksqlDB 自带的 Shell 中使用。请粘贴脚本（或使用 --file）</translation></message>
   <message numerus="yes"><source>Ran %n ksqlDB statement(s)</source>
     <translation><numerusform>已运行 %n 条 ksqlDB 语句</numerusform></translation></message>
   <message><source>Reads</source>
@@ -7578,6 +8003,8 @@
     <translation>位于 %1 的 ksqlDB</translation></message>
   <message><source>ksqlDB soft-deletes the subject %1 in its schema registry.</source>
     <translation>ksqlDB 会在其 Schema Registry 中软删除 Subject %1。</translation></message>
+  <message numerus="yes"><source>ksqlDB will run %n statement(s).</source>
+    <translation><numerusform>ksqlDB 将执行 %n 条语句。</numerusform></translation></message>
   <message><source>line %1</source>
     <translation>第 %1 行</translation></message>
   <message><source>outside of quotes, the value of a variable must be a name or a literal</source>
@@ -7598,8 +8025,8 @@
     <translation>SHOW %1 的响应中没有列表</translation></message>
   <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked</source>
     <translation>集群有脱敏规则，而 ksqlDB 的行无法脱敏</translation></message>
-  <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked. Add --show-originals to see them; the audit log records that</source>
-    <translation>集群有脱敏规则，而 ksqlDB 的行无法脱敏。添加 --show-originals 即可查看；审计日志会记录此操作</translation></message>
+  <message><source>the cluster has masking rules, and ksqlDB's rows cannot be masked. Show the originals to see them (--show-originals); the audit log records that</source>
+    <translation>集群有脱敏规则，而 ksqlDB 的行无法脱敏。要查看它们，请显示原始数据（--show-originals）；审计日志会记录此操作</translation></message>
   <message><source>the comment is not closed</source>
     <translation>注释未闭合</translation></message>
   <message><source>the connection names no ksqlDB server</source>
@@ -7814,10 +8241,10 @@
     <translation>监听器 %1 还没有地址。请等待集群就绪，或选择内部监听器。</translation></message>
   <message><source>The listener %1 needs a login (%2). Add one to the connection.</source>
     <translation>监听器 %1 需要登录（%2）。请为连接添加登录身份。</translation></message>
-  <message><source>The listener %1 needs a login (%2). Give it with --file, or choose one of these users with --user: %3.</source>
-    <translation>监听器 %1 需要登录（%2）。请用 --file 提供，或用 --user 选择以下用户之一：%3。</translation></message>
-  <message><source>The listener %1 needs a login (%2). Name a user with --user, or give the login with --file.</source>
-    <translation>监听器 %1 需要登录（%2）。请用 --user 指定用户，或用 --file 提供登录身份。</translation></message>
+  <message><source>The listener %1 needs a login (%2). Give it (--file), or choose one of these users (--user): %3.</source>
+    <translation>监听器 %1 需要登录身份（%2）。请提供登录身份（--file），或选择以下用户之一（--user）：%3。</translation></message>
+  <message><source>The listener %1 needs a login (%2). Name a user (--user), or give the login (--file).</source>
+    <translation>监听器 %1 需要登录身份（%2）。请指定用户（--user），或提供登录身份（--file）。</translation></message>
   <message><source>The listener. The default is an internal one, with TLS if there is one.</source>
     <translation>监听器。默认为内部监听器，优先使用带 TLS 的。</translation></message>
   <message><source>The name of the new connection. The default is the cluster's.</source>
@@ -7873,6 +8300,10 @@
     <translation>%1 没有响应</translation></message>
   <message><source>%1 ms</source>
     <translation>%1 毫秒</translation></message>
+  <message><source>%1 will be compacted now.</source>
+    <translation>将立即压实 %1。</translation></message>
+  <message><source>%1 will go back to the snapshot %2.</source>
+    <translation>%1 将回退到快照 %2。</translation></message>
   <message><source>%1, taken %2</source>
     <translation>%1，创建于 %2</translation></message>
   <message><source>'%1' is not a whole number</source>
@@ -7901,6 +8332,8 @@
     <translation>让本地集群的数据老化</translation></message>
   <message><source>Aged the data by %1</source>
     <translation>数据已老化 %1</translation></message>
+  <message><source>All faults will end.</source>
+    <translation>所有故障都将结束。</translation></message>
   <message><source>At most this many.</source>
     <translation>最多显示的数量。</translation></message>
   <message><source>Batches</source>
@@ -7915,6 +8348,8 @@
     <translation>已引发故障</translation></message>
   <message><source>Change how the cluster fails</source>
     <translation>更改集群的故障行为</translation></message>
+  <message><source>Check-up</source>
+    <translation>体检</translation></message>
   <message><source>Client</source>
     <translation>客户端</translation></message>
   <message><source>Clients</source>
@@ -7963,6 +8398,8 @@
     <translation>故障行为同 Apache Kafka</translation></message>
   <message><source>Fault</source>
     <translation>故障</translation></message>
+  <message><source>Fault %1 will end.</source>
+    <translation>故障 %1 将结束。</translation></message>
   <message><source>Faults</source>
     <translation>故障</translation></message>
   <message><source>Faults that a correct application survives follow each other.</source>
@@ -7972,8 +8409,6 @@
   <message><source>File</source>
     <translation>文件</translation></message>
   <message><source>Finding</source>
-    <translation>检查结果</translation></message>
-  <message><source>Findings</source>
     <translation>检查结果</translation></message>
   <message><source>First offset</source>
     <translation>首个偏移量</translation></message>
@@ -8075,6 +8510,8 @@
     <translation>生产者</translation></message>
   <message><source>Program</source>
     <translation>程序</translation></message>
+  <message><source>Random faults will disturb the cluster.</source>
+    <translation>随机故障将干扰集群。</translation></message>
   <message><source>Reads</source>
     <translation>读取</translation></message>
   <message><source>Record</source>
@@ -8183,6 +8620,16 @@
     <translation>集群的故障行为现在与 Apache Kafka 相同</translation></message>
   <message><source>The cluster now recovers quickly</source>
     <translation>集群现在会快速恢复</translation></message>
+  <message><source>The cluster will be saved as the snapshot %1.</source>
+    <translation>集群将保存为快照 %1。</translation></message>
+  <message><source>The cluster will get this fault: %1.</source>
+    <translation>集群将出现此故障：%1。</translation></message>
+  <message><source>The cluster will recover quickly from a failure.</source>
+    <translation>集群将快速从故障中恢复。</translation></message>
+  <message><source>The cluster will take as long as Apache Kafka to recover from a failure.</source>
+    <translation>集群从故障中恢复的时间将与 Apache Kafka 相同。</translation></message>
+  <message><source>The cluster will treat its data as %1 older.</source>
+    <translation>集群将视其数据已老化 %1。</translation></message>
   <message><source>The fault, as 'samsa cluster faults' lists it.</source>
     <translation>故障，与“samsa cluster faults”列出的一致。</translation></message>
   <message><source>The first offset to show.</source>
@@ -8191,14 +8638,20 @@
     <translation>分叉会获得自己的端口，并一直运行到被停止。</translation></message>
   <message><source>The name of the new cluster.</source>
     <translation>新集群的名称。</translation></message>
+  <message><source>The new cluster %1 will start from the snapshot %2.</source>
+    <translation>新集群 %1 将从快照 %2 启动。</translation></message>
   <message><source>The partition.</source>
     <translation>分区。</translation></message>
   <message><source>The running script stops.</source>
     <translation>正在运行的脚本将停止。</translation></message>
   <message><source>The same seed gives the same schedule.</source>
     <translation>相同的种子产生相同的时间表。</translation></message>
+  <message><source>The script will cause faults in the cluster.</source>
+    <translation>该脚本将在集群中引发故障。</translation></message>
   <message><source>The segments have no batches.</source>
     <translation>这些日志段中没有批次。</translation></message>
+  <message><source>The snapshot %1 will be permanently deleted.</source>
+    <translation>快照 %1 将被永久删除。</translation></message>
   <message><source>The snapshot's name.</source>
     <translation>快照的名称。</translation></message>
   <message><source>The snapshot. NAME@TAG names the cluster and its snapshot at once.</source>
@@ -8394,12 +8847,18 @@
     <translation>%1 的数据仍然存在</translation></message>
   <message><source>%1 was deleted or reset, and holds other data now</source>
     <translation>%1 已被删除或重置，现在包含的是其他数据</translation></message>
+  <message><source>%1 will restart with the new settings.</source>
+    <translation>%1 将使用新配置重启。</translation></message>
+  <message><source>%1 will use the new settings when it starts.</source>
+    <translation>%1 将在启动时使用新配置。</translation></message>
   <message numerus="yes"><source>%n setting(s)</source>
     <translation><numerusform>%n 项配置</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s) will be permanently deleted (messages: up to %1).</source>
     <translation><numerusform>%n 个主题将被永久删除（消息：最多 %1）。</numerusform></translation></message>
   <message><source>Add broker</source>
     <translation>添加 Broker</translation></message>
+  <message><source>All data of %1 will be permanently deleted.</source>
+    <translation>%1 的所有数据将被永久删除。</translation></message>
   <message><source>All its topics and messages will be permanently deleted.</source>
     <translation>其所有主题和消息将被永久删除。</translation></message>
   <message><source>Cannot be undone.</source>
@@ -8412,6 +8871,8 @@
     <translation>更改配置</translation></message>
   <message><source>Change the settings of %1</source>
     <translation>更改 %1 的配置</translation></message>
+  <message><source>Clients</source>
+    <translation>客户端</translation></message>
   <message><source>Connected now: %1.</source>
     <translation>当前已连接：%1。</translation></message>
   <message><source>Delete</source>
@@ -8470,8 +8931,12 @@
     <translation>已启动 Broker %1</translation></message>
   <message><source>Stop or start broker</source>
     <translation>停止或启动 Broker</translation></message>
+  <message><source>The cluster %1 and all its data will be permanently deleted.</source>
+    <translation>集群 %1 及其所有数据将被永久删除。</translation></message>
   <message><source>The cluster is stopped and started again.</source>
     <translation>集群将停止并重新启动。</translation></message>
+  <message><source>They are disconnected until the cluster is back.</source>
+    <translation>集群恢复之前，它们将断开连接。</translation></message>
   <message><source>Updated the settings of %1</source>
     <translation>已更新 %1 的配置</translation></message>
   <message><source>Upgrade cluster</source>
@@ -8536,8 +9001,6 @@
     <translation>"replicas" 必须是 Broker ID 列表</translation></message>
   <message><source>"samsa broker disks" lists the directories.</source>
     <translation>“samsa broker disks”可列出目录。</translation></message>
-  <message><source>"samsa partition throttle --remove" also removes it.</source>
-    <translation>“samsa partition throttle --remove”也可将其移除。</translation></message>
   <message><source>"topic" must be the name of a topic</source>
     <translation>"topic" 必须是主题的名称</translation></message>
   <message><source>"version" must be 1</source>
@@ -8568,8 +9031,8 @@
     <translation>出 %1，入 %2</translation></message>
   <message><source>%1 still moving</source>
     <translation>%1 仍在迁移</translation></message>
-  <message><source>%1 still moving; wait with "samsa partition moves --wait"</source>
-    <translation>%1 仍在迁移；请用“samsa partition moves --wait”等待</translation></message>
+  <message><source>%1 still moving; wait for the end (samsa partition moves --wait)</source>
+    <translation>%1仍在迁移；请等待迁移结束（samsa partition moves --wait）</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
   <message><source>%1 will span fewer racks.</source>
@@ -8584,10 +9047,16 @@
     <translation>%1；请使用对所有主题都有 Describe 权限的登录身份，或指定要迁移的主题</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
     <translation><numerusform>%Ln 个迁移未开始</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) will stop moving.</source>
+    <translation><numerusform>%Ln 个分区将停止迁移。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
     <translation><numerusform>%Ln 个副本</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln replica(s) will move to another log directory of broker %1.</source>
+    <translation><numerusform>%Ln 个副本将迁移到 Broker %1 的另一个日志目录。</numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
     <translation><numerusform>%n 个新 Leader</numerusform></translation></message>
+  <message numerus="yes"><source>%n quota(s) will change.</source>
+    <translation><numerusform>将更改 %n 项配额。</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
     <translation><numerusform>%n 个主题</numerusform></translation></message>
   <message><source>--start-offset must be a whole number.</source>
@@ -8648,6 +9117,8 @@
     <translation>Broker</translation></message>
   <message><source>Brokers down</source>
     <translation>宕机的 Broker</translation></message>
+  <message><source>Brokers slow these clients down when they exceed a limit.</source>
+    <translation>这些客户端超出限额时，Broker 会对其限流。</translation></message>
   <message><source>Brokers that are down keep their throttle until it is removed again.</source>
     <translation>宕机的 Broker 会保留其限流，直到再次移除。</translation></message>
   <message><source>By every broker that responded</source>
@@ -8710,6 +9181,8 @@
     <translation>请先迁空并停止该 Broker。</translation></message>
   <message><source>Each broker applies the limits separately, and slows down clients that exceed them.</source>
     <translation>每个 Broker 分别应用这些限额，并对超出的客户端降速。</translation></message>
+  <message><source>Each broker will copy moving partitions at up to %1.</source>
+    <translation>每个 Broker 将以最高 %1 的速度复制迁移中的分区。</translation></message>
   <message><source>Effective quotas</source>
     <translation>生效的配额</translation></message>
   <message><source>Elect leaders</source>
@@ -8734,6 +9207,8 @@
     <translation>请输入整数。</translation></message>
   <message><source>Epoch</source>
     <translation>纪元</translation></message>
+  <message><source>Every throttle on replication will be removed.</source>
+    <translation>将移除所有复制限流。</translation></message>
   <message><source>Feature</source>
     <translation>特性</translation></message>
   <message><source>Features</source>
@@ -8742,6 +9217,8 @@
     <translation>拉取</translation></message>
   <message><source>Fewer replicas than min.insync.replicas, so producers with acks=all may fail: %1.</source>
     <translation>副本数少于 min.insync.replicas，因此使用 acks=all 的生产者可能会失败：%1。</translation></message>
+  <message><source>File</source>
+    <translation>文件</translation></message>
   <message><source>Free</source>
     <translation>可用</translation></message>
   <message><source>From</source>
@@ -8906,6 +9383,10 @@
     <translation>仅限没有可响应 Leader 的分区。</translation></message>
   <message><source>Only what Samsa set is removed. Other throttles stay, and rates that Samsa replaced are restored.</source>
     <translation>只移除 Samsa 设置的内容。其他限流保持不变，被 Samsa 替换的速率将恢复。</translation></message>
+  <message><source>Open brokers</source>
+    <translation>打开 Broker</translation></message>
+  <message><source>Open quotas</source>
+    <translation>打开配额</translation></message>
   <message><source>Open transactions</source>
     <translation>未结束的事务</translation></message>
   <message><source>Other moves are running, and keep their throttle: %1.</source>
@@ -8970,12 +9451,16 @@
     <translation>已移除 Samsa 的限流</translation></message>
   <message><source>Removed the throttle</source>
     <translation>已移除限流</translation></message>
+  <message><source>Replace a lower throttle</source>
+    <translation>替换更低的限流值</translation></message>
   <message><source>Replace a lower throttle that is already set. This speeds up other moves, too.</source>
     <translation>替换已设置的更低限流。这也会加快其他迁移。</translation></message>
   <message><source>Replicas</source>
     <translation>副本</translation></message>
   <message><source>Replicas out of sync</source>
     <translation>未同步的副本</translation></message>
+  <message><source>Replicas that are out of sync will lead %1, and messages may be lost.</source>
+    <translation>未同步的副本将成为 %1 的 Leader，消息可能丢失。</translation></message>
   <message><source>Request time</source>
     <translation>请求时间</translation></message>
   <message><source>Role</source>
@@ -9056,6 +9541,8 @@
     <translation>客户端的 IP 地址。</translation></message>
   <message><source>The client's user. The default is ANONYMOUS.</source>
     <translation>客户端的用户。默认为 ANONYMOUS。</translation></message>
+  <message><source>The cluster will forget broker %1.</source>
+    <translation>集群将注销 Broker %1。</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
     <translation>Leader 和副本的数量可能偏低。原因：%1。</translation></message>
   <message><source>The directory's path on the broker. The default is the other directory with the most free space.</source>
@@ -9066,6 +9553,8 @@
     <translation>每个列表中的第一个 Broker 是首选 Leader。列表变长或变短会改变分区的副本因子。</translation></message>
   <message><source>The first offset of the hanging transaction, if there are several.</source>
     <translation>悬挂事务的第一个偏移量（有多个时使用）。</translation></message>
+  <message><source>The limits of %1 will change.</source>
+    <translation>将更改 %1 的限额。</translation></message>
   <message><source>The most that each broker copies per second, or "none".</source>
     <translation>每个 Broker 每秒最多复制的量，或“none”。</translation></message>
   <message><source>The moves did not end in time. They continue.</source>
@@ -9078,8 +9567,12 @@
     <translation>每个分区新的副本数。</translation></message>
   <message><source>The new rate for the running moves, per broker, such as 10MB/s.</source>
     <translation>进行中的迁移的新速率（每个 Broker），例如 10MB/s。</translation></message>
+  <message><source>The open transaction of %1 will be aborted.</source>
+    <translation>将中止 %1 未完成的事务。</translation></message>
   <message><source>The partition of a hanging transaction, such as orders-3.</source>
     <translation>悬挂事务所在的分区，例如 orders-3。</translation></message>
+  <message><source>The preferred replicas will lead %1.</source>
+    <translation>首选副本将成为 %1 的 Leader。</translation></message>
   <message><source>The quorum could not be checked because %1.</source>
     <translation>无法检查仲裁。原因：%1。</translation></message>
   <message><source>The quorum is lost because %1.</source>
@@ -9094,14 +9587,20 @@
     <translation>该速率适用于所有进行中的迁移，无论由谁发起：%1。</translation></message>
   <message><source>The reassignment, as JSON.</source>
     <translation>JSON 格式的重分配方案。</translation></message>
+  <message numerus="yes"><source>The replicas of %Ln partition(s) will move.</source>
+    <translation><numerusform>将迁移 %Ln 个分区的副本。</numerusform></translation></message>
   <message><source>The throttle does not limit copies between the directories of one broker.</source>
     <translation>限流不限制同一 Broker 的目录之间的复制。</translation></message>
+  <message><source>The throttle that Samsa set will be removed.</source>
+    <translation>将移除 Samsa 设置的限流。</translation></message>
   <message><source>The tolerance must be between 1 and 100 percent.</source>
     <translation>容差必须介于 1% 和 100% 之间。</translation></message>
   <message><source>The topics to change.</source>
     <translation>要更改的主题。</translation></message>
   <message><source>The topics to list. The default is all.</source>
     <translation>要列出的主题。默认为全部。</translation></message>
+  <message><source>The transaction that hangs on %1 will be aborted.</source>
+    <translation>将中止悬挂在 %1 上的事务。</translation></message>
   <message><source>The transactional ID.</source>
     <translation>事务 ID。</translation></message>
   <message><source>The user that the quota applies to.</source>
@@ -9118,6 +9617,8 @@
     <translation>这是默认配额：它适用于所有没有更具体配额的对象，包括 Samsa。</translation></message>
   <message><source>This plan may leave out some topics because %1.</source>
     <translation>此计划可能遗漏部分主题。原因：%1。</translation></message>
+  <message><source>Throttle</source>
+    <translation>限流</translation></message>
   <message><source>Throttles</source>
     <translation>限流</translation></message>
   <message><source>Time left</source>
@@ -9128,7 +9629,11 @@
     <translation>到</translation></message>
   <message><source>To cancel a move between log directories, move the replica to where it is.</source>
     <translation>要取消日志目录之间的迁移，请将副本迁移到它当前所在的位置。</translation></message>
+  <message><source>Tolerance</source>
+    <translation>容差</translation></message>
   <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>Topics</source>
     <translation>主题</translation></message>
   <message><source>Total</source>
     <translation>总计</translation></message>
@@ -9180,6 +9685,8 @@
     <translation>有多个筛选条件时，列出符合其中任一条件的分区。</translation></message>
   <message><source>Without a throttle, copying may slow down producers and consumers.</source>
     <translation>不限流时，复制可能会拖慢生产者和消费者。</translation></message>
+  <message><source>You can also remove it yourself (samsa partition throttle --remove).</source>
+    <translation>也可以自行移除（samsa partition throttle --remove）。</translation></message>
   <message><source>a move is just being started; wait for it to end</source>
     <translation>有迁移正在启动；请等待其结束</translation></message>
   <message><source>a transaction coordinator is offline</source>
@@ -9286,8 +9793,8 @@
     <translation>它现在没有悬挂</translation></message>
   <message><source>it is running; move its partitions off and stop it first</source>
     <translation>它正在运行；请先迁出其分区并将其停止</translation></message>
-  <message><source>it is the whole output of --generate; keep only the JSON that was proposed</source>
-    <translation>这是 --generate 的完整输出；请只保留建议的 JSON</translation></message>
+  <message><source>it is the whole output of kafka-reassign-partitions.sh (--generate); keep only the JSON that was proposed</source>
+    <translation>这是 kafka-reassign-partitions.sh（--generate）的完整输出；请只保留建议的 JSON</translation></message>
   <message><source>it may still be in progress; wait until its last message is older than transaction.max.timeout.ms</source>
     <translation>它可能仍在进行；请等到其最后一条消息的时间超过 transaction.max.timeout.ms</translation></message>
   <message><source>it needs a list "partitions" with at least one entry</source>
@@ -9400,8 +9907,8 @@
     <translation>副本因子必须介于 1 和 %1（在线 Broker 的数量）之间</translation></message>
   <message><source>the stored goal is unknown</source>
     <translation>存储的目标未知</translation></message>
-  <message><source>there are several; choose one with --start-offset</source>
-    <translation>有多个；请用 --start-offset 选择其一</translation></message>
+  <message><source>there are several; choose one (--start-offset)</source>
+    <translation>存在多个；请选择一个（--start-offset）</translation></message>
   <message><source>there is no partition %1</source>
     <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such broker</source>
@@ -9647,6 +10154,10 @@
     <translation>在按 %1 读取的键中，Samsa 无法确切找到要脱敏的字段。</translation></message>
   <message><source>Samsa cannot find the masked fields for certain in a value that reads as %1.</source>
     <translation>在按 %1 读取的值中，Samsa 无法确切找到要脱敏的字段。</translation></message>
+  <message><source>Samsa will apply the new masking rules to %1.</source>
+    <translation>Samsa 将对 %1 应用新的脱敏规则。</translation></message>
+  <message><source>Samsa will stop masking %1.</source>
+    <translation>Samsa 将不再对 %1 脱敏。</translation></message>
   <message><source>Saved with</source>
     <translation>保存于</translation></message>
   <message><source>Stop masking</source>
@@ -9770,6 +10281,10 @@
     <translation>重新读取 %1</translation></message>
   <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login may not see them, or it is not the source.</source>
     <translation>%1 未显示该组在 %2 中的偏移量，因此那里的检查点可能已过时。可能是偏移量已被删除、此登录身份无权查看，或它并非源集群。</translation></message>
+  <message><source>%1 will be able to continue on %2.</source>
+    <translation>%1 将可以在 %2 上继续。</translation></message>
+  <message><source>%1 will continue on %2, after what it has read on the standby.</source>
+    <translation>%1 将在 %2 上从备用集群中已读取的位置之后继续。</translation></message>
   <message><source>%1, version %2</source>
     <translation>%1，版本 %2</translation></message>
   <message><source>(cluster)</source>
@@ -9784,6 +10299,8 @@
     <translation>故障转移后</translation></message>
   <message><source>Afterwards, start the group's consumers on %1, subscribed to %2.</source>
     <translation>之后，请在 %1 上启动该组的消费者，并订阅 %2。</translation></message>
+  <message><source>Alias</source>
+    <translation>别名</translation></message>
   <message><source>Also replace later offsets that the group already has on this cluster.</source>
     <translation>同时替换该组在本集群上已有的更靠后的偏移量。</translation></message>
   <message><source>Another topic that the group reads. Without a checkpoint, the group starts at its beginning.</source>
@@ -9960,6 +10477,8 @@
     <translation>源</translation></message>
   <message><source>Source offset</source>
     <translation>源偏移量</translation></message>
+  <message><source>Standby</source>
+    <translation>备用集群</translation></message>
   <message><source>Start the reverse mirror, which brings home what was written on %1: %2</source>
     <translation>启动反向镜像，将在 %1 上写入的内容带回原集群：%2</translation></message>
   <message><source>State</source>
@@ -10032,8 +10551,8 @@
     <translation>本集群未显示任何 MirrorMaker 复制流。</translation></message>
   <message numerus="yes"><source>This leaves out %n partition(s), because %1.</source>
     <translation><numerusform>其中不含 %n 个分区，原因：%1。</numerusform></translation></message>
-  <message><source>To see which topics are missing on the target, name %1's saved connection or local cluster with --other.</source>
-    <translation>要查看目标集群缺少哪些主题，请用 --other 指定 %1 的已保存连接或本地集群。</translation></message>
+  <message><source>To see which topics are missing on the target, name %1's saved connection or local cluster (--other).</source>
+    <translation>要查看目标上缺少哪些主题，请指定 %1 的已保存连接或本地集群（--other）。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Topics</source>
@@ -10233,59 +10752,6 @@
     <translation>分区</translation></message>
 </context>
 <context>
-  <name>OperationForm</name>
-  <message><source>Alias</source>
-    <translation>别名</translation></message>
-  <message><source>Append</source>
-    <translation>追加</translation></message>
-  <message><source>Assignment</source>
-    <translation>分配</translation></message>
-  <message><source>Before</source>
-    <translation>早于</translation></message>
-  <message><source>Brokers</source>
-    <translation>Broker 数</translation></message>
-  <message><source>File</source>
-    <translation>文件</translation></message>
-  <message><source>Full</source>
-    <translation>全量</translation></message>
-  <message><source>Group</source>
-    <translation>组</translation></message>
-  <message><source>Keep</source>
-    <translation>保留数量</translation></message>
-  <message><source>Masked</source>
-    <translation>脱敏</translation></message>
-  <message><source>Name</source>
-    <translation>名称</translation></message>
-  <message><source>Passphrase</source>
-    <translation>口令</translation></message>
-  <message><source>Place</source>
-    <translation>位置</translation></message>
-  <message><source>Point</source>
-    <translation>备份点</translation></message>
-  <message><source>Port</source>
-    <translation>端口</translation></message>
-  <message><source>Rename</source>
-    <translation>重命名</translation></message>
-  <message><source>Replace throttle</source>
-    <translation>替换限流</translation></message>
-  <message><source>Set</source>
-    <translation>配置</translation></message>
-  <message><source>Show originals</source>
-    <translation>显示原始值</translation></message>
-  <message><source>Skip</source>
-    <translation>跳过</translation></message>
-  <message><source>Standby</source>
-    <translation>备用集群</translation></message>
-  <message><source>Throttle</source>
-    <translation>限流</translation></message>
-  <message><source>Tolerance</source>
-    <translation>容差</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
-  <message><source>Until</source>
-    <translation>截至</translation></message>
-</context>
-<context>
   <name>Operations</name>
   <message><source>"%1" is neither true nor false</source>
     <translation>“%1”既不是 true 也不是 false</translation></message>
@@ -10412,88 +10878,250 @@
   <name>Overview</name>
   <message><source>%1 %2</source>
     <translation>%2%1</translation></message>
-  <message><source>%1 is catching up</source>
-    <translation>%1 正在追赶</translation></message>
-  <message><source>%1 is falling behind</source>
-    <translation>%1 正越来越落后</translation></message>
-  <message><source>%1 is keeping up</source>
-    <translation>%1 跟得上</translation></message>
-  <message><source>%1 is stalled</source>
-    <translation>%1 已停滞</translation></message>
-  <message><source>%1 is still behind</source>
-    <translation>%1 仍然落后</translation></message>
-  <message><source>%1 is stopped</source>
-    <translation>%1 已停止</translation></message>
+  <message><source>%1 alerts are firing, among them %2.</source>
+    <translation>%1 个告警正在触发，其中包括 %2。</translation></message>
+  <message><source>%1 at risk</source>
+    <translation>%1 个有风险</translation></message>
+  <message><source>%1 behind</source>
+    <translation>%1 个落后</translation></message>
+  <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
+    <translation>%1 个连接器已失败或有失败的任务，其中包括 %2。</translation></message>
+  <message><source>%1 dead-letter topics hold messages, and %2 has the most: %3.</source>
+    <translation>%1 个死信主题中有消息，其中 %2 最多：%3。</translation></message>
+  <message><source>%1 down</source>
+    <translation>%1 个宕机</translation></message>
+  <message><source>%1 failed</source>
+    <translation>%1 个失败</translation></message>
+  <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
+    <translation>%1 个组已停滞，其中 %2 落后最多。</translation></message>
+  <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
+    <translation>%1 个组已停止读取，其中 %2 落后最多。</translation></message>
+  <message><source>%1 groups were rewound, and %2 is furthest behind.</source>
+    <translation>%1 个组已回退，其中 %2 落后最多。</translation></message>
+  <message numerus="yes"><source>%1 has stopped reading %2 and is %3 message(s) behind.</source>
+    <translation><numerusform>%1 已停止读取 %2，落后 %3 条消息。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
+    <translation><numerusform>%1 中有 %2 条死信尚未重新发送。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is stuck in %2 partitions and is %3 message(s) behind.</source>
+    <translation><numerusform>%1 卡在 %2 个分区上，落后 %3 条消息。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is stuck in partition %2 of %3 and is %4 message(s) behind.</source>
+    <translation><numerusform>%1 卡在 %3 的分区 %2 上，落后 %4 条消息。</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>刚刚%1</translation></message>
-  <message><source>%1 was rewound</source>
-    <translation>%1 已回退</translation></message>
-  <message><source>%1, every partition has a leader</source>
-    <translation>%1，每个分区都有 Leader</translation></message>
-  <message numerus="yes"><source>%n broker(s) down</source>
-    <translation><numerusform>%n 个 Broker 已宕机</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) not responding</source>
-    <translation><numerusform>%n 个 Broker 无响应</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) paused</source>
-    <translation><numerusform>%n 个 Broker 已暂停</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) starting</source>
-    <translation><numerusform>%n 个 Broker 启动中</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s) stopping</source>
-    <translation><numerusform>%n 个 Broker 停止中</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
+    <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚未重新发送。</numerusform></translation></message>
+  <message><source>%1 not in sync</source>
+    <translation>%1 个未同步</translation></message>
+  <message><source>%1 of %2 up</source>
+    <translation>%1/%2 在线</translation></message>
+  <message><source>%1 offline</source>
+    <translation>%1 个离线</translation></message>
+  <message><source>%1 paused</source>
+    <translation>%1 个已暂停</translation></message>
+  <message numerus="yes"><source>%1 reads more slowly than messages arrive, and is %2 message(s) behind.</source>
+    <translation><numerusform>%1 的读取速度低于消息到达的速度，落后 %2 条消息。</numerusform></translation></message>
+  <message><source>%1 rewound</source>
+    <translation>%1 个已回退</translation></message>
+  <message><source>%1 stalled</source>
+    <translation>%1 个停滞</translation></message>
+  <message><source>%1 stopped</source>
+    <translation>%1 个已停止</translation></message>
+  <message><source>%1 went back in %2 and gets those messages again.</source>
+    <translation>%1 在 %2 中发生了回退，将再次收到这些消息。</translation></message>
+  <message numerus="yes"><source>%1; %Ln problem(s)</source>
+    <translation><numerusform>%1；%Ln 个问题</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln alert(s)</source>
+    <translation><numerusform>%Ln 个告警</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln backup(s)</source>
+    <translation><numerusform>%Ln 个备份</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln consumer group(s)</source>
+    <translation><numerusform>%Ln 个消费者组</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s), all replicas in sync</source>
     <translation><numerusform>%n 个 Broker，所有副本已同步</numerusform></translation></message>
-  <message numerus="yes"><source>%n group(s)</source>
-    <translation><numerusform>%n 个组</numerusform></translation></message>
-  <message numerus="yes"><source>%n group(s). Not enough data yet to tell whether they are keeping up.</source>
-    <translation><numerusform>%n 个组。数据尚不足以判断是否跟得上。</numerusform></translation></message>
-  <message numerus="yes"><source>%n partition(s) have %1 of %2 replicas</source>
-    <translation><numerusform>%n 个分区有 %1/%2 个副本</numerusform></translation></message>
-  <message numerus="yes"><source>%n replica(s) behind</source>
-    <translation><numerusform>%n 个副本落后</numerusform></translation></message>
-  <message><source>1 partition has %1 of %2 replicas</source>
-    <translation>1 个分区有 %1/%2 个副本</translation></message>
-  <message numerus="yes"><source>; %n more group(s) behind</source>
-    <translation><numerusform>；另有 %n 个组落后</numerusform></translation></message>
+  <message><source>A backup is overdue: %1.</source>
+    <translation>有备份已逾期：%1。</translation></message>
+  <message><source>Alert</source>
+    <translation>告警</translation></message>
+  <message><source>Backup</source>
+    <translation>备份</translation></message>
+  <message><source>Backup overdue</source>
+    <translation>备份逾期</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
+  <message><source>Broker %1 does not respond.</source>
+    <translation>Broker %1 无响应。</translation></message>
+  <message><source>Broker %1 is down, but every partition has a leader.</source>
+    <translation>Broker %1 已宕机，但每个分区都有 Leader。</translation></message>
+  <message><source>Broker %1 is down.</source>
+    <translation>Broker %1 已宕机。</translation></message>
+  <message><source>Broker %1 is paused.</source>
+    <translation>Broker %1 已暂停。</translation></message>
+  <message><source>Broker %1 reports lost messages: %2</source>
+    <translation>Broker %1 报告消息丢失：%2</translation></message>
+  <message><source>Broker down</source>
+    <translation>Broker 宕机</translation></message>
+  <message><source>Brokers %1 are down, but every partition has a leader.</source>
+    <translation>Broker %1 已宕机，但每个分区都有 Leader。</translation></message>
+  <message><source>Brokers %1 are down.</source>
+    <translation>Broker %1 已宕机。</translation></message>
+  <message><source>Brokers %1 are paused.</source>
+    <translation>Broker %1 已暂停。</translation></message>
+  <message><source>Brokers %1 do not respond.</source>
+    <translation>Broker %1 无响应。</translation></message>
   <message><source>Close</source>
     <translation>关闭</translation></message>
   <message><source>Collecting data…</source>
     <translation>正在收集数据…</translation></message>
+  <message><source>Connector failed</source>
+    <translation>连接器失败</translation></message>
   <message><source>Copy</source>
     <translation>复制</translation></message>
+  <message><source>Dead letters</source>
+    <translation>死信</translation></message>
   <message><source>From</source>
     <translation>从</translation></message>
+  <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
+    <translation>Samsa 连接时它已在运行。Kafka 不报告其启动时间。</translation></message>
+  <message><source>Kafka Connect could not be read, so connectors may have failed unnoticed.</source>
+    <translation>无法读取 Kafka Connect，因此可能有连接器已失败而未被发现。</translation></message>
+  <message><source>Lag growing</source>
+    <translation>积压增长</translation></message>
+  <message><source>Messages lost</source>
+    <translation>消息丢失</translation></message>
+  <message><source>No answer</source>
+    <translation>无响应</translation></message>
   <message><source>No consumer groups are known, but %1.</source>
     <translation>没有已知的消费者组，但%1。</translation></message>
   <message><source>No consumer groups are visible to this login.</source>
     <translation>此登录身份看不到任何消费者组。</translation></message>
   <message><source>No consumer groups in this cluster.</source>
     <translation>此集群中没有消费者组。</translation></message>
-  <message><source>No known group reads a topic.</source>
-    <translation>没有已知的组在读取主题。</translation></message>
+  <message><source>No quorum</source>
+    <translation>无仲裁</translation></message>
+  <message><source>No topics are visible to this login.</source>
+    <translation>此登录身份看不到任何主题。</translation></message>
+  <message><source>No traffic at the moment.</source>
+    <translation>当前没有流量。</translation></message>
+  <message numerus="yes"><source>Nobody can read or write %1 partition(s), because no leader answers.</source>
+    <translation><numerusform>%1 个分区无法读写，因为没有 Leader 响应。</numerusform></translation></message>
+  <message><source>Not responding</source>
+    <translation>无响应</translation></message>
+  <message><source>Offline</source>
+    <translation>离线</translation></message>
+  <message><source>Only internal topics have traffic at the moment.</source>
+    <translation>目前只有内部主题有流量。</translation></message>
+  <message><source>Open dead letters</source>
+    <translation>打开死信</translation></message>
+  <message><source>Open the lab</source>
+    <translation>打开实验室</translation></message>
+  <message><source>Paused</source>
+    <translation>已暂停</translation></message>
+  <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
+    <translation><numerusform>使用 acks=all 的生产者无法写入 %1 个分区，因为已同步的副本太少。</numerusform></translation></message>
+  <message><source>Registry down</source>
+    <translation>Registry 宕机</translation></message>
+  <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
+    <translation><numerusform>%1 个分区中有副本未同步。</numerusform></translation></message>
+  <message><source>Resume broker %1</source>
+    <translation>恢复 Broker %1</translation></message>
+  <message><source>Rewound</source>
+    <translation>已回退</translation></message>
+  <message><source>Samsa has not seen enough commits</source>
+    <translation>Samsa 观察到的提交还不够多</translation></message>
+  <message><source>Samsa holds the cluster for a snapshot or a rewind.</source>
+    <translation>Samsa 因快照或回退而暂停了集群。</translation></message>
+  <message><source>See the error</source>
+    <translation>查看错误</translation></message>
+  <message><source>See why</source>
+    <translation>查看原因</translation></message>
+  <message><source>Show alerts</source>
+    <translation>显示告警</translation></message>
+  <message><source>Show backups</source>
+    <translation>显示备份</translation></message>
+  <message><source>Show brokers</source>
+    <translation>显示 Broker</translation></message>
+  <message><source>Show connectors</source>
+    <translation>显示连接器</translation></message>
+  <message><source>Show groups</source>
+    <translation>显示组</translation></message>
+  <message><source>Show schemas</source>
+    <translation>显示 Schema</translation></message>
+  <message><source>Show the log</source>
+    <translation>显示日志</translation></message>
+  <message><source>Show topics</source>
+    <translation>显示主题</translation></message>
+  <message><source>Stalled</source>
+    <translation>停滞</translation></message>
+  <message><source>Start broker %1</source>
+    <translation>启动 Broker %1</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
+  <message><source>Stopped</source>
+    <translation>已停止</translation></message>
+  <message><source>Task failed</source>
+    <translation>任务失败</translation></message>
+  <message><source>The alert %1 is firing: %2.</source>
+    <translation>告警 %1 正在触发：%2。</translation></message>
+  <message><source>The backup in %1 has damaged files.</source>
+    <translation>%1 中的备份有损坏的文件。</translation></message>
+  <message><source>The backup in %1 is missing.</source>
+    <translation>%1 中的备份不存在。</translation></message>
+  <message><source>The backups in %1 places have failed or are incomplete.</source>
+    <translation>%1 个位置的备份失败或不完整。</translation></message>
+  <message><source>The cluster does not answer, so what you see may be out of date.</source>
+    <translation>集群无响应，因此显示的内容可能已过时。</translation></message>
+  <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
+    <translation>集群没有形成仲裁，无法选举 Leader，原因：%1。</translation></message>
+  <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
+    <translation><numerusform>集群没有形成仲裁，需再启动 %n 个 Broker 才能选举 Leader。</numerusform></translation></message>
+  <message><source>The cluster is being rewound.</source>
+    <translation>集群正在回退。</translation></message>
+  <message><source>The cluster is paused while Samsa takes a snapshot.</source>
+    <translation>Samsa 正在创建快照，集群已暂停。</translation></message>
+  <message><source>The connector %1 has failed.</source>
+    <translation>连接器 %1 已失败。</translation></message>
+  <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
+    <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
+  <message><source>The lag of %1 groups is growing, and %2 is furthest behind.</source>
+    <translation>%1 个组的积压正在增长，其中 %2 落后最多。</translation></message>
+  <message><source>The last backup to %1 failed.</source>
+    <translation>上次备份到 %1 失败。</translation></message>
+  <message><source>The last backup to %1 has gaps.</source>
+    <translation>上次到 %1 的备份有缺漏。</translation></message>
   <message><source>The log is empty.</source>
     <translation>日志为空。</translation></message>
   <message><source>The quorum is not checked because %1.</source>
     <translation>未检查仲裁，原因：%1。</translation></message>
-  <message><source>There may be other groups because %1.</source>
-    <translation>可能还有其他组，原因：%1。</translation></message>
+  <message><source>The schema registry is down and restarts automatically; its log is %1.</source>
+    <translation>Schema Registry 已宕机，将自动重启；其日志为 %1。</translation></message>
+  <message><source>The topics that this login can see have no traffic at the moment.</source>
+    <translation>当前登录身份可见的主题目前没有流量。</translation></message>
   <message><source>This login cannot see the whole lag.</source>
     <translation>此登录身份看不到完整的积压。</translation></message>
   <message><source>To</source>
     <translation>到</translation></message>
-  <message><source>all brokers down</source>
-    <translation>所有 Broker 已宕机</translation></message>
-  <message><source>all groups keeping up</source>
-    <translation>所有组都跟得上</translation></message>
-  <message><source>broker %1 not responding</source>
-    <translation>Broker %1 无响应</translation></message>
-  <message><source>broker health unknown</source>
-    <translation>Broker 状况未知</translation></message>
-  <message><source>brokers %1 not responding</source>
-    <translation>Broker %1 无响应</translation></message>
+  <message><source>Traffic is unknown while partition leaders do not answer.</source>
+    <translation>分区 Leader 无响应时流量未知。</translation></message>
+  <message><source>Traffic is unknown while there is no connection.</source>
+    <translation>未连接时流量未知。</translation></message>
+  <message><source>Under min ISR</source>
+    <translation>低于最小 ISR</translation></message>
+  <message><source>Under-replicated</source>
+    <translation>副本不足</translation></message>
+  <message><source>alerts</source>
+    <translation>告警</translation></message>
+  <message><source>backup overdue</source>
+    <translation>备份逾期</translation></message>
+  <message><source>backups</source>
+    <translation>备份</translation></message>
+  <message><source>brokers</source>
+    <translation>Broker</translation></message>
+  <message><source>connectors</source>
+    <translation>连接器</translation></message>
+  <message><source>consumer groups</source>
+    <translation>消费者组</translation></message>
+  <message><source>dead letters</source>
+    <translation>死信</translation></message>
   <message><source>died</source>
     <translation>意外退出</translation></message>
   <message><source>down</source>
@@ -10502,24 +11130,20 @@
     <translation>加入中</translation></message>
   <message><source>killed</source>
     <translation>已强制终止</translation></message>
-  <message><source>lag unknown</source>
-    <translation>积压未知</translation></message>
   <message numerus="yes"><source>leads %n partition(s)</source>
     <translation><numerusform>是 %n 个分区的 Leader</numerusform></translation></message>
-  <message><source>limited access: topics may be hidden</source>
-    <translation>访问受限：可能有主题不可见</translation></message>
-  <message><source>min ISR unknown</source>
-    <translation>最小 ISR 未知</translation></message>
+  <message><source>no answer</source>
+    <translation>无响应</translation></message>
+  <message><source>no quorum</source>
+    <translation>无仲裁</translation></message>
   <message><source>not known</source>
     <translation>未知</translation></message>
   <message><source>not responding</source>
     <translation>无响应</translation></message>
-  <message><source>partition health unknown</source>
-    <translation>分区状况未知</translation></message>
+  <message><source>partitions</source>
+    <translation>分区</translation></message>
   <message><source>paused</source>
     <translation>已暂停</translation></message>
-  <message><source>quorum leader</source>
-    <translation>仲裁 Leader</translation></message>
   <message><source>starting</source>
     <translation>启动中</translation></message>
   <message><source>state unknown</source>
@@ -10532,8 +11156,14 @@
     <translation>Broker 没有响应</translation></message>
   <message><source>the cluster has no quorum</source>
     <translation>集群没有仲裁</translation></message>
-  <message><source>visible groups keeping up</source>
-    <translation>可见的组都跟得上</translation></message>
+  <message><source>topics that this login cannot see</source>
+    <translation>当前登录身份不可见的主题</translation></message>
+  <message><source>up</source>
+    <translation>在线</translation></message>
+  <message><source>up for %1</source>
+    <translation>已在线 %1</translation></message>
+  <message numerus="yes"><source>up, %Ln replica(s) behind</source>
+    <translation><numerusform>在线，%Ln 个副本落后</numerusform></translation></message>
 </context>
 <context>
   <name>PageCommands</name>
@@ -10714,8 +11344,8 @@
     <translation>流入字节</translation></message>
   <message><source>Bytes out</source>
     <translation>流出字节</translation></message>
-  <message><source>Check the selector, and that Prometheus scrapes the brokers or samsa watch --metrics.</source>
-    <translation>请检查选择器，并确认 Prometheus 正在抓取 Broker 或 samsa watch --metrics。</translation></message>
+  <message><source>Check the selector, and that Prometheus scrapes the brokers or Samsa's own metrics (samsa watch --metrics).</source>
+    <translation>请检查选择器，并确认 Prometheus 正在抓取 Broker 或 Samsa 自身的指标（samsa watch --metrics）。</translation></message>
   <message><source>Exporter</source>
     <translation>Exporter</translation></message>
   <message><source>Fetch latency (p99)</source>
@@ -10816,8 +11446,8 @@
     <translation>要显示的内容。</translation></message>
   <message><source>expected a number from 1 to %1</source>
     <translation>应为 1 到 %1 之间的数字</translation></message>
-  <message><source>no Prometheus server is set; give --prometheus-url to 'samsa connection edit', or for a local cluster to 'samsa connection set-services'</source>
-    <translation>未设置 Prometheus 服务器；请向 'samsa connection edit' 传入 --prometheus-url，本地集群则使用 'samsa connection set-services'</translation></message>
+  <message><source>no Prometheus server is set; add one to the connection (give --prometheus-url to 'samsa connection edit', or for a local cluster to 'samsa connection set-services')</source>
+    <translation>未设置 Prometheus 服务器；请为连接添加一个（向 'samsa connection edit' 传入 --prometheus-url，本地集群则传给 'samsa connection set-services'）</translation></message>
   <message><source>not every broker reported all the time</source>
     <translation>并非每个 Broker 都一直在上报</translation></message>
   <message><source>say what it names with --by topic or --by broker</source>
@@ -11220,10 +11850,16 @@
 </context>
 <context>
   <name>QueryText</name>
+  <message><source>Beyond retention</source>
+    <translation>超出保留期</translation></message>
+  <message><source>Compactable now</source>
+    <translation>当前可压实</translation></message>
   <message><source>Compacted in the end</source>
     <translation>最终压实</translation></message>
-  <message><source>Freed in the end</source>
-    <translation>最终释放</translation></message>
+  <message><source>Freed by compaction</source>
+    <translation>压实释放</translation></message>
+  <message><source>Freed by retention</source>
+    <translation>保留策略释放</translation></message>
   <message><source>Freed now</source>
     <translation>现可释放</translation></message>
   <message><source>Keys</source>
@@ -11232,6 +11868,10 @@
     <translation>消息</translation></message>
   <message><source>Next cleanup</source>
     <translation>下次清理</translation></message>
+  <message><source>Next compaction</source>
+    <translation>下次压实</translation></message>
+  <message><source>Next deletion</source>
+    <translation>下次删除</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Removable now</source>
@@ -11272,6 +11912,12 @@
     <translation>%1：已删除版本 %2</translation></message>
   <message><source>%1: version %2</source>
     <translation>%1：版本 %2</translation></message>
+  <message numerus="yes"><source>%n deleted version(s) of %1 will be restored.</source>
+    <translation><numerusform>将恢复 %1 的 %n 个已删除版本。</numerusform></translation></message>
+  <message numerus="yes"><source>%n version(s) of %1 will be deleted.</source>
+    <translation><numerusform>将删除 %1 的 %n 个版本。</numerusform></translation></message>
+  <message numerus="yes"><source>%n version(s) of %1 will be permanently deleted.</source>
+    <translation><numerusform>将永久删除 %1 的 %n 个版本。</numerusform></translation></message>
   <message><source>--contract takes a JSON object with metadata, ruleSet or both</source>
     <translation>--contract 应为包含 metadata、ruleSet 或两者的 JSON 对象</translation></message>
   <message><source>--reference takes NAME=SUBJECT:VERSION, but got '%1'</source>
@@ -11334,6 +11980,8 @@
     <translation>无法与 Schema Registry %1 建立安全连接：%2。请检查证书。</translation></message>
   <message><source>No subject was found.</source>
     <translation>未找到 Subject。</translation></message>
+  <message><source>Open schema</source>
+    <translation>打开 Schema</translation></message>
   <message><source>Permanently delete</source>
     <translation>永久删除</translation></message>
   <message><source>Permanently delete schemas of %1</source>
@@ -11384,6 +12032,8 @@
     <translation>Subject</translation></message>
   <message><source>Text</source>
     <translation>文本</translation></message>
+  <message><source>The compatibility of %1 will be %2.</source>
+    <translation>%1 的兼容性将设为 %2。</translation></message>
   <message><source>The file with the schema.</source>
     <translation>包含 Schema 的文件。</translation></message>
   <message><source>The level says which earlier versions a new version must be compatible with.</source>
@@ -11418,6 +12068,8 @@
     <translation>Schema Registry %1 拒绝了登录（HTTP %2）。请检查连接中的凭据。</translation></message>
   <message><source>The schema registry did not answer in time.</source>
     <translation>Schema Registry 未及时响应。</translation></message>
+  <message><source>The schema will become version %2 of %1.</source>
+    <translation>该 Schema 将成为 %1 的版本 %2。</translation></message>
   <message><source>The schema's format. By default it is recognized from the text.</source>
     <translation>Schema 的格式。默认根据文本识别。</translation></message>
   <message><source>The subject is not named after a topic that this login can see, so any topic may use it.</source>
@@ -11537,6 +12189,8 @@
     <translation>%1（%2 条消息）</translation></message>
   <message><source>%1 (%2 messages)</source>
     <translation>%1（%2 条消息）</translation></message>
+  <message><source>%1 and %2</source>
+    <translation>%1 和 %2</translation></message>
   <message><source>%1 arrived, %2</source>
     <translation>已送达 %1，%2</translation></message>
   <message><source>%1 at %2</source>
@@ -11585,6 +12239,8 @@
     <translation>%1 可能包含个人数据。只会从中移除其重复的已脱敏值。</translation></message>
   <message><source>%1 may write a tombstone as an empty value. Empty values are sent as they are and delete no key.</source>
     <translation>%1 可能把墓碑消息写成空值。空值会原样发送，不会删除任何键。</translation></message>
+  <message><source>%1 message</source>
+    <translation>%1 条消息</translation></message>
   <message><source>%1 message came from %2, which no longer exists.</source>
     <translation>%1 条消息来自 %2，而它已不存在。</translation></message>
   <message><source>%1 message has no partition and is partitioned by key.</source>
@@ -11617,6 +12273,14 @@
     <translation>%1 拒绝超过 %2 的旧消息（message.timestamp.before.max.ms）。</translation></message>
   <message><source>%1 was deleted and created again since the replay began. Start a new replay with a new name (--id), or forget this one in Running tasks</source>
     <translation>自重放开始以来，%1 已被删除并重新创建。请用新名称（--id）开始新的重放，或在“运行中的任务”中放弃此重放</translation></message>
+  <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
+    <translation>%1将重新发送到 %2，%3 将再次收到它。</translation></message>
+  <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
+    <translation>%1将重新发送到 %2，%3 将再次收到它们。</translation></message>
+  <message><source>%1 will be sent to %2 again.</source>
+    <translation>%1将重新发送到 %2。</translation></message>
+  <message><source>%1 will be sent to %2 on %3.</source>
+    <translation>%1将发送到 %3 上的 %2。</translation></message>
   <message><source>%1, %2</source>
     <translation>%1，%2</translation></message>
   <message><source>%1, %2 version %3, schema ID %4, %5</source>
@@ -11641,8 +12305,8 @@
     <translation>%1，版本 %2 至 %3</translation></message>
   <message><source>%1. If the target does not support transactions, replay without them.</source>
     <translation>%1。如果目标不支持事务，请在不使用事务的情况下重放。</translation></message>
-  <message><source>%1. To send each line as it is, use --lines (in the window: Read as)</source>
-    <translation>%1。要原样发送每一行，请使用 --lines（窗口中为“读取方式”）</translation></message>
+  <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
+    <translation>%1。要原样发送每一行，请按行读取文件（--lines）</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1：%2。</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
@@ -11687,6 +12351,10 @@
     <translation>此重放由旧版 Samsa 开始，其选定的偏移量将保持不变。在时间戳乱序之处，可能会遗漏时间范围内的消息或包含其他消息。</translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>偏移量不能为负数。</translation></message>
+  <message><source>At most %1 message</source>
+    <translation>最多 %1 条消息</translation></message>
+  <message><source>At most %1 messages</source>
+    <translation>最多 %1 条消息</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>无法撤销。</translation></message>
   <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
@@ -11705,10 +12373,18 @@
     <translation>将 %1 复制到 %2</translation></message>
   <message><source>Copy the schemas and rewrite the IDs (--copy-schemas), or keep the IDs as they are (--keep-schema-ids).</source>
     <translation>请复制 Schema 并改写 ID（--copy-schemas），或保持 ID 不变（--keep-schema-ids）。</translation></message>
-  <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, use --values (in the window: Read as).</source>
-    <translation>没有键或分区的条目会作为完整消息读取，因此只有其 value 字段会成为值。要发送全部字段，请使用 --values（窗口中为“读取方式”）。</translation></message>
+  <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, read the entries as values (--values).</source>
+    <translation>没有键或分区的条目会按完整消息读取，因此只有其 value 字段成为值。要发送所有字段，请将条目按值读取（--values）。</translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>请改用 samsa search、kcat -J 或该工具的 JSON 输出来导出</translation></message>
+  <message><source>Failed on it, and gets it again.</source>
+    <translation>曾处理失败，将再次收到它。</translation></message>
+  <message><source>Failed on some of them, and gets all that are in its topics again.</source>
+    <translation>曾对其中部分消息处理失败，将再次收到其主题中的所有这些消息。</translation></message>
+  <message><source>Failed on them, and gets them again.</source>
+    <translation>曾处理失败，将再次收到它们。</translation></message>
+  <message><source>Groups</source>
+    <translation>组</translation></message>
   <message><source>Headers must be JSON, or NAME=VALUE separated by semicolons.</source>
     <translation>消息头必须是 JSON，或以分号分隔的 NAME=VALUE。</translation></message>
   <message><source>IDs are sent unchanged, so its consumers cannot decode these messages.</source>
@@ -11733,8 +12409,8 @@
     <translation>将不限速继续。开始此重放的旧版 Samsa 未记录是否限速。</translation></message>
   <message><source>It differs from the console consumer's other lines, probably because a message contains a line break or a tab. %1.</source>
     <translation>它与控制台消费者的其他行不同，可能是因为消息中含有换行符或制表符。%1。</translation></message>
-  <message><source>It has been sent back before. Sending it again creates a duplicate.</source>
-    <translation>该消息曾被发回。再次发送会产生重复消息。</translation></message>
+  <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
+    <translation>该消息已重新发送过。再次发送会产生重复。</translation></message>
   <message><source>It has no value because rpk ran with --meta-only.</source>
     <translation>它没有值，因为 rpk 运行时带有 --meta-only。</translation></message>
   <message><source>It has no “value”; null writes a tombstone.</source>
@@ -11753,8 +12429,8 @@
     <translation>这不是有效的 JSON。</translation></message>
   <message><source>It is not valid JSON: %1.</source>
     <translation>这不是有效的 JSON：%1。</translation></message>
-  <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or use --values to send the whole object as a value.</source>
-    <translation>这看起来是导出的消息，但 Samsa 不认识其字段“%1”。请删除该字段，或使用 --values 将整个对象作为值发送。</translation></message>
+  <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
+    <translation>这看起来像导出的消息，但 Samsa 不认识其字段“%1”。请删除该字段，或将整个对象按值读取（--values）。</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>此前曾中断：最多 %1 条消息可能送达了两次。</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -11799,6 +12475,8 @@
     <translation>没有值的消息将作为墓碑消息发送。%1 也可能略去了空值。</translation></message>
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>没有字段“%1”的消息将不带键发送。请检查拼写。</translation></message>
+  <message><source>No group reads %1.</source>
+    <translation>没有组读取 %1。</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
     <translation>没有已知的分区器能解释抽样的 %1 个键；%2 匹配 %3 个。</translation></message>
   <message><source>No message arrived.</source>
@@ -11811,20 +12489,24 @@
     <translation>所选的 %2 个偏移量中只有 %1 个会被发送。其余的是已中止的消息或没有消息。</translation></message>
   <message><source>Only the first %1 schema IDs were checked.</source>
     <translation>只检查了前 %1 个 Schema ID。</translation></message>
+  <message><source>Open %1</source>
+    <translation>打开 %1</translation></message>
+  <message><source>Other groups</source>
+    <translation>其他组</translation></message>
+  <message><source>Reads %1, and gets these messages a second time.</source>
+    <translation>读取 %1，将再次收到这些消息。</translation></message>
+  <message><source>Reads %1, and gets these messages.</source>
+    <translation>读取 %1，将收到这些消息。</translation></message>
+  <message><source>Reads %1, and gets this message a second time.</source>
+    <translation>读取 %1，将再次收到此消息。</translation></message>
+  <message><source>Reads %1, and gets this message.</source>
+    <translation>读取 %1，将收到此消息。</translation></message>
   <message><source>Redpanda Console decoded it (%1), so the original bytes are not in the file. %2</source>
     <translation>Redpanda Console 已将其解码（%1），因此文件中没有原始字节。%2</translation></message>
   <message><source>Redpanda Console has not saved all of its bytes. %1</source>
     <translation>Redpanda Console 未保存其全部字节。%1</translation></message>
   <message><source>Redpanda Console has reformatted some JSON, which changes spacing and can change large numbers. For the exact bytes, save the messages with “Include raw data”.</source>
     <translation>Redpanda Console 重新格式化了部分 JSON，这会改变空白，还可能改变大数。如需精确的字节，请勾选“Include raw data”保存消息。</translation></message>
-  <message><source>Replay</source>
-    <translation>重放</translation></message>
-  <message><source>Replay %1 to %2</source>
-    <translation>将 %1 重放到 %2</translation></message>
-  <message><source>Replay or import</source>
-    <translation>重放或导入</translation></message>
-  <message><source>Replayed %1 to %2</source>
-    <translation>已将 %1 重放到 %2</translation></message>
   <message><source>Row %1 is taken as the header, although it has numbers.</source>
     <translation>第 %1 行虽含数字，仍被视为表头。</translation></message>
   <message><source>Row %1 is taken as the header, and the text above it is not sent.</source>
@@ -11845,6 +12527,8 @@
     <translation>Samsa 无法检查 %1 是否有 Schema：目标没有已知的 Schema Registry，也未找到可供比较的消息。</translation></message>
   <message><source>Samsa could not check which partitioner placed the keys of %1, because it could not read the topic: %2</source>
     <translation>Samsa 无法读取该主题，因此无法检查 %1 的键是由哪个分区器分配的：%2</translation></message>
+  <message><source>Samsa could not list them: %1.</source>
+    <translation>Samsa 无法列出它们：%1。</translation></message>
   <message><source>Samsa could not read a sample of the messages, so their schemas and the partitions of their keys were not checked.</source>
     <translation>Samsa 无法读取消息样本，因此未检查其 Schema 和键所在的分区。</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
@@ -11873,20 +12557,26 @@
     <translation>正在搜索：%1 / 最多 %2</translation></message>
   <message><source>Send a null value, which deletes the key in a compacted topic.</source>
     <translation>发送 null 值，这会在启用压实的主题中删除该键。</translation></message>
-  <message><source>Send back</source>
-    <translation>发回</translation></message>
-  <message><source>Send back messages from %1</source>
-    <translation>发回 %1 中的消息</translation></message>
+  <message><source>Send again</source>
+    <translation>重新发送</translation></message>
+  <message><source>Send again or import</source>
+    <translation>重新发送或导入</translation></message>
   <message><source>Send message</source>
     <translation>发送消息</translation></message>
   <message><source>Send message to %1</source>
     <translation>发送消息到 %1</translation></message>
+  <message><source>Send messages from %1 again</source>
+    <translation>重新发送 %1 中的消息</translation></message>
+  <message><source>Send messages from %1 again, to %2</source>
+    <translation>将 %1 中的消息重新发送到 %2</translation></message>
   <message><source>Send one message</source>
     <translation>发送一条消息</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
-  <message><source>Sent back messages from %1</source>
-    <translation>已发回 %1 中的消息</translation></message>
+  <message><source>Sent messages from %1 again</source>
+    <translation>已重新发送 %1 中的消息</translation></message>
+  <message><source>Sent messages from %1 again, to %2</source>
+    <translation>已将 %1 中的消息重新发送到 %2</translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
     <translation>部分消息头包含逗号，而控制台消费者也用逗号分隔消息头。请检查拆分是否正确。</translation></message>
   <message><source>Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own interface. Samsa cannot copy those schemas, so the IDs stay unchanged.</source>
@@ -11953,12 +12643,14 @@
     <translation>分区 %1、偏移量 %2 处的消息无法脱敏。%3</translation></message>
   <message><source>The message at partition %1, offset %2 has schema ID %3, which the source's registry does not know and which means another schema on the target.</source>
     <translation>分区 %1、偏移量 %2 处的消息带有 Schema ID %3，源端的 Registry 不认识该 ID，而它在目标上表示另一个 Schema。</translation></message>
+  <message><source>The message is withheld, because it could not be masked.</source>
+    <translation>该消息无法脱敏，因此不予显示。</translation></message>
   <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
     <translation>消息的时间戳，例如 2026-11-26T14:00。未指定时使用当前时间。</translation></message>
   <message><source>The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no schema registry for the target, so it could not check what they mean there.</source>
     <translation>这些消息似乎带有 Schema ID，ID 将按原样发送。目标没有已知的 Schema Registry，因此 Samsa 无法检查它们在目标上的含义。</translation></message>
-  <message><source>The messages carry schema IDs, but Samsa knows no schema registry for the source. Add it to the connection, or name it with --registry.</source>
-    <translation>消息带有 Schema ID，但 Samsa 不知道源的 Schema Registry。请将其添加到连接中，或用 --registry 指定。</translation></message>
+  <message><source>The messages carry schema IDs, but Samsa knows no schema registry for the source. Add it to the connection (or name it with --registry).</source>
+    <translation>消息带有 Schema ID，但 Samsa 不知道源的 Schema Registry。请将其添加到连接（或用 --registry 指定）。</translation></message>
   <message><source>The newest keys in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the key.</source>
     <translation>%1 中最新的键是二进制的：数字，或带 Schema 的短键。文本与它们不匹配，请为键选择 Subject 或 base64。</translation></message>
   <message><source>The newest messages in %1 were written with a schema.</source>
@@ -11999,8 +12691,8 @@
     <translation><numerusform>目标无法开始第一个事务：事务日志需要 %1 个副本（transaction.state.log.replication.factor），但运行中的 Broker 只有 %n 个。除非不使用事务，否则重放会等待更多 Broker。</numerusform></translation></message>
   <message><source>The target does not support transactions: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>目标不支持事务：崩溃后最多可能有 %1 条消息重复到达，但不会丢失。</translation></message>
-  <message><source>The target has no schema registry. Add one to its connection, or start the local cluster with --registry.</source>
-    <translation>目标没有 Schema Registry。请为其连接添加一个，或使用 --registry 启动本地集群。</translation></message>
+  <message><source>The target has no schema registry. Add one to its connection, or start the local cluster with a registry (--registry).</source>
+    <translation>目标没有 Schema Registry。请为其连接添加一个，或在启动本地集群时启用 Registry（--registry）。</translation></message>
   <message><source>The target's consumers will read schema ID %1 as %2. Samsa could not compare that with the registry that the messages were written with.</source>
     <translation>目标的消费者会将 Schema ID %1 读作 %2。Samsa 无法将其与写入这些消息时所用的 Registry 进行比较。</translation></message>
   <message><source>The target's limits on the age of messages were checked on a sample. Timestamps can be in any order, so other messages may be older or newer.</source>
@@ -12021,8 +12713,10 @@
     <translation>值不符合 %1：%2</translation></message>
   <message><source>The value, as text.</source>
     <translation>值（文本）。</translation></message>
-  <message><source>These messages are masked, and %1 is protected. To send it substitutes in place of real values, add --allow-masked.</source>
-    <translation>这些消息已脱敏，而 %1 受保护。若要向其发送替代值而非真实值，请添加 --allow-masked。</translation></message>
+  <message><source>There may be more, because %1.</source>
+    <translation>可能还有更多，原因：%1。</translation></message>
+  <message><source>These messages are masked, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
+    <translation>这些消息已脱敏，而 %1 受保护。请允许它接收替代值而非真实值（--allow-masked）。</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
@@ -12035,18 +12729,18 @@
     <translation>为避免这种情况，请同时复制 Schema（--copy-schemas）。</translation></message>
   <message><source>To encode them, choose a subject (--encode).</source>
     <translation>如需编码，请选择 Subject（--encode）。</translation></message>
+  <message><source>To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's client properties.</source>
+    <translation>要与之保持一致，请选择该分区器（--partitioner %1），或在目标的客户端属性中设置 partitioner=%2。</translation></message>
   <message><source>To follow it, set partitioner=%1 in the target's client properties.</source>
     <translation>如需沿用，请在目标的客户端属性中设置 partitioner=%1。</translation></message>
-  <message><source>To follow it, use --partitioner %1, or set partitioner=%2 in the target's client properties.</source>
-    <translation>如需沿用，请使用 --partitioner %1，或在目标的客户端属性中设置 partitioner=%2。</translation></message>
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>要保留分区，%1 需要 %2；现有 %3。</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>如仍要使用这些 ID 发送消息，请保留 ID（--keep-schema-ids）。</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>“%2”的编码“%1”未知。请使用 base64，或省略此项。</translation></message>
-  <message><source>Up to %1 of these messages had already been sent back by %2 (replay %3): they will be duplicated.</source>
-    <translation>这些消息中最多有 %1 条已在 %2 之前发回（重放 %3）：它们将重复。</translation></message>
+  <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
+    <translation>截至 %2，这些消息中最多 %1 条已重新发送过（重放 %3）：它们将会重复。</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
     <translation>这些消息中最多有 %1 条已在 %3 之前发送到 %2（重放 %4）：它们将重复。</translation></message>
   <message><source>Values without a schema ID, such as plain text or JSON, would be sent as they are, and its consumers may fail on them.</source>
@@ -12325,12 +13019,14 @@
     <translation>备份中没有此项</translation></message>
   <message><source>the brokers did not answer in time</source>
     <translation>Broker 未及时响应</translation></message>
-  <message><source>the connection has no schema registry; add one to it, or use --registry</source>
-    <translation>该连接没有 Schema Registry；请添加一个，或使用 --registry</translation></message>
+  <message><source>the brokers did not return these messages</source>
+    <translation>Broker 未返回这些消息</translation></message>
+  <message><source>the connection has no schema registry; add one to it (or use --registry)</source>
+    <translation>该连接没有 Schema Registry；请为其添加一个（或使用 --registry）</translation></message>
   <message><source>the content of messages is not stored, so it must be entered again</source>
     <translation>消息内容不会保存，因此必须重新输入</translation></message>
-  <message><source>the field “%1” holds a list of exported messages: import that list alone (jq .%1), or use --values to send the whole object as one value</source>
-    <translation>字段“%1”包含导出消息的列表：请单独导入该列表（jq .%1），或使用 --values 将整个对象作为一个值发送</translation></message>
+  <message><source>the field “%1” holds a list of exported messages: import that list alone (jq .%1), or read the whole object as one value (--values)</source>
+    <translation>字段“%1”含有导出消息的列表：请单独导入该列表（jq .%1），或将整个对象作为一个值读取（--values）</translation></message>
   <message><source>the file contains no messages</source>
     <translation>文件中没有消息</translation></message>
   <message><source>the file has changed since the import began: start a new one</source>
@@ -12341,6 +13037,10 @@
     <translation>过滤器</translation></message>
   <message><source>the key of a header</source>
     <translation>消息头的键</translation></message>
+  <message><source>the messages were not read</source>
+    <translation>消息未被读取</translation></message>
+  <message><source>the offsets of %1 cannot be read</source>
+    <translation>无法读取 %1 的偏移量</translation></message>
   <message><source>the original ones</source>
     <translation>保持原样</translation></message>
   <message><source>the schema registry has no subject %1, so choose a subject</source>
@@ -12385,8 +13085,8 @@
     <translation>这看起来是消费者的输出，值之间夹杂着偏移量或状态行。%1</translation></message>
   <message><source>this looks like a table, but row %1 does not name its columns. Add a header line, such as key,value with the file's separator</source>
     <translation>这看起来是表格，但第 %1 行没有给出列名。请添加表头行，例如 key,value（使用该文件的分隔符）</translation></message>
-  <message><source>this looks like exported messages, but Samsa cannot place the column “%1”. Remove the column, or use --values to send each row as a JSON object</source>
-    <translation>这看起来是导出的消息，但 Samsa 无法识别列“%1”。请删除该列，或使用 --values 将每行作为 JSON 对象发送</translation></message>
+  <message><source>this looks like exported messages, but Samsa cannot place the column “%1”. Remove the column, or send each row as a JSON object by reading it as a value (--values)</source>
+    <translation>这看起来像导出的消息，但 Samsa 无法识别列“%1”。请删除该列，或将每行按值读取，作为 JSON 对象发送（--values）</translation></message>
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
     <translation>这看起来是 kafkactl 的 YAML 或 kaf 的文本输出。请改用 kafkactl -o json 或 kaf --output json-each-row 导出</translation></message>
   <message><source>this name belongs to another replay, from %1 to %2: choose a new name</source>
@@ -12437,6 +13137,87 @@
     <translation>“timestamp”早于 1970 年。</translation></message>
   <message><source>“timestamp” must be a number of milliseconds since 1970, or a time like 2026-01-31T14:05:00Z.</source>
     <translation>“timestamp”必须是自 1970 年起的毫秒数，或形如 2026-01-31T14:05:00Z 的时间。</translation></message>
+</context>
+<context>
+  <name>ReplayCard</name>
+  <message numerus="yes"><source>%Ln duplicate(s) by %1 will be left out.</source>
+    <translation><numerusform>将排除按 %1 判定的 %Ln 条重复消息。</numerusform></translation></message>
+  <message><source>About %1 match, judging by the first ones.</source>
+    <translation>根据最先读取的消息估计，约 %1 条匹配。</translation></message>
+  <message><source>About %1 will be sent.</source>
+    <translation>将发送约 %1。</translation></message>
+  <message><source>Duplicates by %1 will be left out.</source>
+    <translation>将排除按 %1 判定的重复消息。</translation></message>
+  <message><source>Equal values get equal pseudonyms, so joins still work.</source>
+    <translation>相同的值得到相同的假名，因此关联查询仍然有效。</translation></message>
+  <message><source>Error headers</source>
+    <translation>错误消息头</translation></message>
+  <message><source>Every message will be changed: %1</source>
+    <translation>每条消息都将被修改：%1</translation></message>
+  <message><source>Has not read it yet.</source>
+    <translation>尚未读取。</translation></message>
+  <message><source>Has not read them yet.</source>
+    <translation>尚未读取。</translation></message>
+  <message><source>Has read it.</source>
+    <translation>已读取。</translation></message>
+  <message><source>Has read some of them.</source>
+    <translation>已读取其中一部分。</translation></message>
+  <message><source>Has read them.</source>
+    <translation>已读取。</translation></message>
+  <message><source>Headers</source>
+    <translation>消息头</translation></message>
+  <message><source>If masking fails, the copy stops.</source>
+    <translation>如果脱敏失败，复制将停止。</translation></message>
+  <message numerus="yes"><source>It continues after %Ln message(s) that arrived earlier.</source>
+    <translation><numerusform>将从先前已到达的 %Ln 条消息之后继续。</numerusform></translation></message>
+  <message><source>It has no members.</source>
+    <translation>该组没有成员。</translation></message>
+  <message><source>It will take about %1.</source>
+    <translation>大约需要 %1。</translation></message>
+  <message><source>Its offsets cannot be read: %1</source>
+    <translation>无法读取其偏移量：%1</translation></message>
+  <message><source>Message</source>
+    <translation>消息</translation></message>
+  <message><source>Messages</source>
+    <translation>消息</translation></message>
+  <message><source>Nothing changes on the source. The copy will be recorded in both clusters’ audit logs.</source>
+    <translation>源不会有任何更改。此次复制将记入两个集群的审计日志。</translation></message>
+  <message><source>Only committed messages are read, and no group's offsets move.</source>
+    <translation>只读取已提交的消息，任何组的偏移量都不会移动。</translation></message>
+  <message><source>Partitions: %1.</source>
+    <translation>分区：%1。</translation></message>
+  <message><source>Schema IDs are rewritten.</source>
+    <translation>Schema ID 将被改写。</translation></message>
+  <message><source>The change will be recorded in the audit log.</source>
+    <translation>此更改将记入审计日志。</translation></message>
+  <message><source>The messages that you tried are left out.</source>
+    <translation>不包含已试发的消息。</translation></message>
+  <message><source>The messages will be encoded: %1</source>
+    <translation>消息将被编码：%1</translation></message>
+  <message><source>These schemas will be registered: %1.</source>
+    <translation>将注册以下 Schema：%1。</translation></message>
+  <message><source>Timestamps</source>
+    <translation>时间戳</translation></message>
+  <message><source>Up to %1 messages are searched first.</source>
+    <translation>将先搜索最多 %1 条消息。</translation></message>
+  <message><source>also at its end</source>
+    <translation>其末尾也有</translation></message>
+  <message><source>also in %1</source>
+    <translation>%1 中也有</translation></message>
+  <message><source>in %1</source>
+    <translation>在 %1 中</translation></message>
+  <message><source>left out</source>
+    <translation>已排除</translation></message>
+  <message><source>on both clusters</source>
+    <translation>两个集群上都有</translation></message>
+  <message><source>only those that name a schema</source>
+    <translation>仅限指明 Schema 的</translation></message>
+  <message><source>original</source>
+    <translation>原始</translation></message>
+  <message><source>present</source>
+    <translation>存在</translation></message>
+  <message><source>the time of sending</source>
+    <translation>发送时间</translation></message>
 </context>
 <context>
   <name>ReplayEdits</name>
@@ -14039,6 +14820,8 @@
     <translation>仅限以此开头的名称：主题、Subject 和连接器的名称，ACL 的资源，以及配额的用户和客户端 ID。</translation></message>
   <message><source>Only this kind.</source>
     <translation>仅限此类别。</translation></message>
+  <message><source>Open schema</source>
+    <translation>打开 Schema</translation></message>
   <message><source>Quota of %1</source>
     <translation>%1 的配额</translation></message>
   <message><source>Quotas</source>
@@ -14089,6 +14872,10 @@
     <translation>集群中没有此 ID 的运行中 Broker。</translation></message>
   <message numerus="yes"><source>The cluster has only %n running broker(s).</source>
     <translation><numerusform>集群只有 %n 个运行中的 Broker。</numerusform></translation></message>
+  <message><source>The cluster will get what the file declares, and data will be lost: %1.</source>
+    <translation>集群将采用文件声明的内容，并会丢失数据：%1。</translation></message>
+  <message><source>The cluster will get what the file declares: %1.</source>
+    <translation>集群将采用文件声明的内容：%1。</translation></message>
   <message><source>The config of %1 needs connector.class.</source>
     <translation>%1 的 config 需要 connector.class。</translation></message>
   <message><source>The connection has no Connect cluster of this name.</source>
@@ -14127,6 +14914,8 @@
     <translation>只有在应用前面的步骤之后，Registry 才能检查其新版本。</translation></message>
   <message><source>The registry does not list all of its subjects.</source>
     <translation>Schema Registry 未列出全部 Subject。</translation></message>
+  <message><source>The schema will become version %2 of %1.</source>
+    <translation>该 Schema 将成为 %1 的版本 %2。</translation></message>
   <message><source>The secret differs.</source>
     <translation>机密信息不同。</translation></message>
   <message><source>The settings of these brokers could not be read: %1 (%2).</source>
@@ -14453,10 +15242,14 @@
   <name>StatusText</name>
   <message><source>%1 has no quorum.</source>
     <translation>%1 没有仲裁。</translation></message>
+  <message><source>%1 is being rewound.</source>
+    <translation>%1 正在回退。</translation></message>
   <message><source>%1 is not connected.</source>
     <translation>%1 未连接。</translation></message>
   <message><source>%1 is not ready.</source>
     <translation>%1 尚未就绪。</translation></message>
+  <message><source>%1 is paused while Samsa takes a snapshot.</source>
+    <translation>Samsa 正在创建快照，%1 已暂停。</translation></message>
   <message><source>%1 is stopped.</source>
     <translation>%1 已停止。</translation></message>
   <message><source>%1 needs a password.</source>
@@ -14589,6 +15382,16 @@
     <translation>找回消息</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
+  <message><source>Broker %1 will answer again.</source>
+    <translation>Broker %1 将恢复响应。</translation></message>
+  <message><source>Broker %1 will restart.</source>
+    <translation>Broker %1 将重启。</translation></message>
+  <message><source>Broker %1 will start.</source>
+    <translation>Broker %1 将启动。</translation></message>
+  <message><source>Broker %1 will stop answering.</source>
+    <translation>Broker %1 将停止响应。</translation></message>
+  <message><source>Broker %1 will stop at once.</source>
+    <translation>Broker %1 将立即停止。</translation></message>
   <message><source>Brokers</source>
     <translation>Broker</translation></message>
   <message><source>Cannot be undone.</source>
@@ -14643,8 +15446,12 @@
     <translation>实例</translation></message>
   <message><source>Internal</source>
     <translation>内部</translation></message>
+  <message><source>It has no members.</source>
+    <translation>该组没有成员。</translation></message>
   <message><source>It is not known what would be lost.</source>
     <translation>无法确定会丢失什么。</translation></message>
+  <message numerus="yes"><source>It is running, with %n member(s).</source>
+    <translation><numerusform>该组正在运行，有 %n 个成员。</numerusform></translation></message>
   <message><source>Kafka cluster</source>
     <translation>Kafka 集群</translation></message>
   <message><source>Keep a copy</source>
@@ -14713,6 +15520,10 @@
     <translation>偏移量</translation></message>
   <message><source>Offsets</source>
     <translation>偏移量</translation></message>
+  <message><source>Open group</source>
+    <translation>打开组</translation></message>
+  <message><source>Open topic</source>
+    <translation>打开主题</translation></message>
   <message><source>Out of sync</source>
     <translation>未同步</translation></message>
   <message><source>Partition</source>
@@ -14737,6 +15548,8 @@
     <translation>副本</translation></message>
   <message><source>Resume it.</source>
     <translation>将其恢复即可。</translation></message>
+  <message><source>Samsa could not find out whether it is running.</source>
+    <translation>Samsa 无法确定该组是否正在运行。</translation></message>
   <message><source>Search only this namespace. The default is all that your role may list.</source>
     <translation>只搜索此命名空间。默认搜索您的角色有权列出的全部命名空间。</translation></message>
   <message><source>Secret</source>
@@ -14961,18 +15774,38 @@
     <translation>%1 条消息</translation></message>
   <message><source>%1 of %2</source>
     <translation>%1 / %2</translation></message>
+  <message><source>%1 of %2, during the purge</source>
+    <translation>清除消息期间 %2 的 %1</translation></message>
   <message><source>%1 replicas need as many brokers, but the cluster has %2 up</source>
     <translation>%1 个副本需要同样多的 Broker，但集群只有 %2 个在运行</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
+  <message><source>%1 unset</source>
+    <translation>%1 未设置</translation></message>
+  <message><source>%1 will be deleted.</source>
+    <translation>将删除 %1。</translation></message>
   <message><source>%1 will be permanently deleted.</source>
     <translation>%1 将被永久删除。</translation></message>
+  <message><source>%1 will have %2, and cannot go back to fewer.</source>
+    <translation>%1 将有 %2，且之后无法减少。</translation></message>
+  <message><source>%1, and %2</source>
+    <translation>%1，并且%2</translation></message>
   <message><source>%1, first offset</source>
     <translation>%1，首个偏移量</translation></message>
+  <message><source>%1; the topic has its settings back</source>
+    <translation>%1；主题的配置已还原</translation></message>
+  <message numerus="yes"><source>%n group(s)</source>
+    <translation><numerusform>%n 个组</numerusform></translation></message>
+  <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
+    <translation><numerusform>将更改 %1 的 %n 项配置。</numerusform></translation></message>
+  <message numerus="yes"><source>%n topic(s) and their messages will be permanently deleted.</source>
+    <translation><numerusform>将永久删除 %n 个主题及其消息。</numerusform></translation></message>
   <message><source>1 group reads it: %1</source>
     <translation>有 1 个组在读取：%1</translation></message>
   <message><source>1 message</source>
     <translation>1 条消息</translation></message>
+  <message><source>1 message will be deleted.</source>
+    <translation>将删除 1 条消息。</translation></message>
   <message><source>1 message will be permanently deleted.</source>
     <translation>1 条消息将被永久删除。</translation></message>
   <message><source>A broker's ID, or "all" for the settings that all brokers share.</source>
@@ -14981,6 +15814,8 @@
     <translation>Broker 的 ID，或“all”。</translation></message>
   <message><source>A setting as NAME=VALUE. Durations and sizes take units, as in retention.ms=7d.</source>
     <translation>NAME=VALUE 形式的配置。时长和大小可带单位，例如 retention.ms=7d。</translation></message>
+  <message><source>ACLs and schemas that name the topic are not deleted.</source>
+    <translation>涉及该主题的 ACL 和 Schema 不会被删除。</translation></message>
   <message><source>Add message counts and sizes, and list the largest topic first.</source>
     <translation>附加消息数和大小，并将最大的主题排在最前。</translation></message>
   <message><source>Add partitions</source>
@@ -14991,10 +15826,8 @@
     <translation>为主题添加分区</translation></message>
   <message><source>Added %1 to %2</source>
     <translation>已为 %2 添加 %1</translation></message>
-  <message><source>All its messages will be permanently deleted. Only %1 could be counted, because %2.</source>
-    <translation>其所有消息将被永久删除。只统计到 %1，原因：%2。</translation></message>
-  <message><source>All its messages will be permanently deleted. They could not be counted, because %1.</source>
-    <translation>其所有消息将被永久删除。无法统计其数量，原因：%1。</translation></message>
+  <message><source>All its messages will be permanently deleted.</source>
+    <translation>其所有消息将被永久删除。</translation></message>
   <message><source>At least %1 groups read it: %2</source>
     <translation>至少有 %1 个组在读取：%2</translation></message>
   <message><source>Broker %1 could not be asked, so its settings may differ: %2</source>
@@ -15027,6 +15860,8 @@
     <translation>更改主题的配置</translation></message>
   <message><source>Changed settings of %1</source>
     <translation>已更改 %1 的配置</translation></message>
+  <message><source>Committed offsets</source>
+    <translation>已提交的偏移量</translation></message>
   <message><source>Compaction will permanently remove all but the newest message of each key in %1. The amount was not estimated.</source>
     <translation>压实将永久移除 %1 中每个键除最新消息外的所有消息。未估算数量。</translation></message>
   <message><source>Compaction will permanently remove all but the newest message of each key. The amount could not be estimated: %1</source>
@@ -15067,6 +15902,8 @@
     <translation>此处未列出的组也可能在读取，原因：%1。</translation></message>
   <message><source>How many offsets only remote storage has</source>
     <translation>仅存在于远程存储的偏移量数量</translation></message>
+  <message><source>How much it has read is unknown.</source>
+    <translation>其读取进度未知。</translation></message>
   <message><source>Include Kafka's own topics, such as __consumer_offsets.</source>
     <translation>包含 Kafka 自身的主题，例如 __consumer_offsets。</translation></message>
   <message><source>Include the settings that have Kafka's default value.</source>
@@ -15075,16 +15912,24 @@
     <translation>内部</translation></message>
   <message><source>It contains no messages.</source>
     <translation>其中没有消息。</translation></message>
+  <message><source>It has read everything.</source>
+    <translation>已读完所有消息。</translation></message>
   <message><source>It has received messages in the last ten minutes, so a producer may still write to it.</source>
     <translation>最近十分钟内收到过消息，可能仍有生产者在写入。</translation></message>
+  <message><source>It has up to %1 left to read.</source>
+    <translation>最多还有 %1未读取。</translation></message>
+  <message><source>It misses the removed messages that it has not read yet.</source>
+    <translation>将错过尚未读取就被移除的消息。</translation></message>
   <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
     <translation>Kafka 按整个日志段删除，因此消息会保留到所在日志段的其余部分也超出限制为止。</translation></message>
+  <message><source>Kafka does not purge a topic that is only compacted, so Samsa changes its policy for a moment and then restores it. Retention deletes nothing meanwhile.</source>
+    <translation>Kafka 不会清除仅压实的主题，因此 Samsa 会暂时更改其策略，随后还原。在此期间保留策略不会删除任何内容。</translation></message>
   <message><source>Kafka itself keeps its state in this topic.</source>
     <translation>Kafka 在此主题中保存自身的状态。</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka 在此主题中保存自身的状态</translation></message>
-  <message><source>Kafka only purges topics whose cleanup.policy includes delete</source>
-    <translation>Kafka 只能清除 cleanup.policy 包含 delete 的主题中的消息</translation></message>
+  <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot change that safely for a moment on %1</source>
+    <translation>Kafka 只清除 cleanup.policy 包含 delete 的主题，而 Samsa 无法在 %1 上安全地临时更改该配置</translation></message>
   <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
     <translation>除非 remote.log.delete.on.disable 为 true（这会删除远程消息），否则 Kafka 会拒绝。要保留这些消息，请改为设置 remote.log.copy.disable。</translation></message>
   <message><source>Kafka refuses this: %1 must not exceed %2.</source>
@@ -15093,6 +15938,18 @@
     <translation>Kafka 会拒绝：使用分层存储的主题不能压实。</translation></message>
   <message><source>Kafka refuses this: without copying, %1 must equal %2 or be -2.</source>
     <translation>Kafka 会拒绝：不复制时，%1 必须等于 %2 或为 -2。</translation></message>
+  <message><source>Kafka will delete messages by age or size, and compaction will be off.</source>
+    <translation>Kafka 将按时间或大小删除消息，压实将被关闭。</translation></message>
+  <message><source>Kafka will keep the latest message of each key, however old it is.</source>
+    <translation>Kafka 将保留每个键的最新消息，无论它有多旧。</translation></message>
+  <message><source>Kafka will keep the latest message of each key, until retention deletes it.</source>
+    <translation>Kafka 将保留每个键的最新消息，直到保留策略将其删除。</translation></message>
+  <message><source>Kafka will neither delete nor compact messages.</source>
+    <translation>Kafka 将既不删除也不压实消息。</translation></message>
+  <message><source>Kafka will refuse messages without a key.</source>
+    <translation>Kafka 将拒绝没有键的消息。</translation></message>
+  <message><source>Kafka will refuse messages without a key. The topic holds none.</source>
+    <translation>Kafka 将拒绝没有键的消息。该主题中没有此类消息。</translation></message>
   <message><source>Keep everything from the first message at or after this time, such as '2 h ago'.</source>
     <translation>保留从此时间或之后的第一条消息起的全部内容，例如“2 小时前”。</translation></message>
   <message><source>Keeps everything from the first message at or after %1.</source>
@@ -15109,6 +15966,8 @@
     <translation>本地大小</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
+  <message><source>Messages beyond the new limit will be deleted. They could not be counted, because %1.</source>
+    <translation>超出新限制的消息将被删除。无法统计其数量，原因：%1。</translation></message>
   <message><source>Messages beyond the new limit will be permanently deleted. They could not be counted, because %1.</source>
     <translation>超出新限制的消息将被永久删除。无法统计其数量，原因：%1。</translation></message>
   <message><source>Messages in %1 may be permanently deleted. This login cannot read the settings there.</source>
@@ -15117,14 +15976,20 @@
     <translation>其他主题中的消息可能被永久删除。无法统计其数量，原因：%1。</translation></message>
   <message><source>Messages may be permanently deleted. They could not be counted: %1</source>
     <translation>消息可能被永久删除。无法统计其数量：%1</translation></message>
+  <message numerus="yes"><source>Messages of %n topic(s) will be permanently deleted.</source>
+    <translation><numerusform>将永久删除 %n 个主题的消息。</numerusform></translation></message>
   <message><source>Messages that arrive before you confirm are deleted, too.</source>
     <translation>确认之前到达的消息也会被删除。</translation></message>
+  <message><source>More groups than those listed may read it.</source>
+    <translation>除所列的组外，可能还有其他组读取它。</translation></message>
   <message><source>More may be deleted, which could not be counted because %1.</source>
     <translation>可能还会删除更多消息，但无法统计，原因：%1。</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
   <message><source>New messages may go to a different partition than older ones with the same key, so their order is no longer guaranteed.</source>
     <translation>新消息可能与键相同的旧消息进入不同分区，因此不再保证其顺序。</translation></message>
+  <message><source>No message has a timestamp in the last ten minutes.</source>
+    <translation>没有时间戳在最近十分钟内的消息。</translation></message>
   <message><source>No message is beyond the new limit now. Messages that exceed it later are permanently deleted.</source>
     <translation>目前没有消息超出新的限制。以后超出限制的消息将被永久删除。</translation></message>
   <message><source>No message is beyond the new limit now. The first ones reach it in %1, and are permanently deleted after that.</source>
@@ -15141,18 +16006,26 @@
     <translation>仅存在于远程存储的偏移量</translation></message>
   <message><source>Older versions of a key are removed sooner. What compaction has removed cannot be restored.</source>
     <translation>键的旧版本会更早移除。压实移除的内容无法恢复。</translation></message>
+  <message><source>Only %1 could be counted, because %2.</source>
+    <translation>只能统计到 %1，原因：%2。</translation></message>
   <message><source>Only closed segments are uploaded and then removed locally, so segment.bytes and segment.ms decide how much stays on the brokers.</source>
     <translation>只有已关闭的日志段才会上传并随后从本地移除，因此 segment.bytes 和 segment.ms 决定 Broker 上保留多少数据。</translation></message>
   <message><source>Only remote</source>
     <translation>仅远程</translation></message>
   <message><source>Only topics whose name contains this text, or matches it if it has * or ?.</source>
     <translation>仅限名称包含此文本的主题；文本含 * 或 ? 时按通配符匹配。</translation></message>
+  <message><source>Open partitions</source>
+    <translation>打开分区</translation></message>
+  <message><source>Open settings</source>
+    <translation>打开配置</translation></message>
   <message><source>PARTITION:OFFSET. Delete the messages before this offset, or all with PARTITION:end. Other partitions stay as they are.</source>
     <translation>PARTITION:OFFSET。删除此偏移量之前的消息；PARTITION:end 表示全部删除。其他分区保持不变。</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Partitions</source>
     <translation>分区</translation></message>
+  <message><source>Producers</source>
+    <translation>生产者</translation></message>
   <message><source>Producers with acks=all fail while fewer than %1 replicas are in sync.</source>
     <translation>已同步的副本少于 %1 个时，使用 acks=all 的生产者会失败。</translation></message>
   <message><source>Purge %1</source>
@@ -15171,8 +16044,12 @@
     <translation>将 Broker 的配置重置为默认值</translation></message>
   <message><source>Reset settings of topics to their defaults</source>
     <translation>将主题的配置重置为默认值</translation></message>
+  <message><source>Retention and compaction are counted separately, so a message may be in both figures.</source>
+    <translation>保留和压实分别统计，因此一条消息可能同时计入两者。</translation></message>
   <message><source>Retention has no effect, because cleanup.policy does not include delete.</source>
     <translation>cleanup.policy 不包含 delete，因此保留配置不起作用。</translation></message>
+  <message><source>Samsa could not find out whether they still write to it.</source>
+    <translation>Samsa 无法确定它们是否仍在写入。</translation></message>
   <message><source>Settings as NAME=VALUE.</source>
     <translation>NAME=VALUE 形式的配置。</translation></message>
   <message><source>Settings that differ between the brokers have no value here, or are left out. Name a broker to see them.</source>
@@ -15195,10 +16072,18 @@
     <translation>未指定的分区数、副本因子和配置取自此主题。</translation></message>
   <message><source>The brokers need remote.log.storage.system.enable=true.</source>
     <translation>Broker 需要 remote.log.storage.system.enable=true。</translation></message>
+  <message><source>The brokers' default will decide which messages are kept.</source>
+    <translation>将由 Broker 的默认值决定保留哪些消息。</translation></message>
+  <message><source>The cleanup.policy of %1 is compact.</source>
+    <translation>%1 的 cleanup.policy 为 compact。</translation></message>
   <message><source>The default of %1 could not be read. If it keeps less, messages will be permanently deleted.</source>
     <translation>无法读取 %1 的默认值。如果默认值保留得更少，消息将被永久删除。</translation></message>
+  <message><source>The empty topic %1 will be created.</source>
+    <translation>将创建空主题 %1。</translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
+  <message><source>The login needs the AlterConfigs operation on the topic. If Samsa is interrupted, the topic may keep the settings of the purge; they delete nothing.</source>
+    <translation>登录身份需要对该主题的 AlterConfigs 操作权限。如果 Samsa 被中断，主题可能保留清除期间的配置；这些配置不会删除任何内容。</translation></message>
   <message><source>The messages that are only in remote storage will be permanently deleted.</source>
     <translation>仅存在于远程存储中的消息将被永久删除。</translation></message>
   <message><source>The name of the new topic.</source>
@@ -15215,10 +16100,26 @@
     <translation>副本因子。未指定时由 Broker 决定。</translation></message>
   <message><source>The schema registry keeps its schemas in this topic. Without them, messages that were written with a schema can no longer be decoded.</source>
     <translation>Schema Registry 将其 Schema 保存在此主题中。没有它们，使用 Schema 写入的消息将无法再解码。</translation></message>
+  <message><source>The setting %1 of %2 will be %3.</source>
+    <translation>%2 的配置 %1 将设为 %3。</translation></message>
+  <message><source>The setting %1 of %2 will change.</source>
+    <translation>将更改 %2 的配置 %1。</translation></message>
   <message><source>The settings could not be read.</source>
     <translation>无法读取配置。</translation></message>
+  <message><source>The settings of %1 do not have to change.</source>
+    <translation>%1 的配置无需更改。</translation></message>
   <message><source>The settings that were set on the topic come first. Sizes count one replica.</source>
     <translation>在主题上设置的配置排在前面。大小按一个副本统计。</translation></message>
+  <message><source>The topic and all its messages will be deleted.</source>
+    <translation>该主题及其所有消息将被删除。</translation></message>
+  <message><source>The topic and all its messages will be permanently deleted.</source>
+    <translation>该主题及其所有消息将被永久删除。</translation></message>
+  <message><source>The topic and up to %1 will be deleted.</source>
+    <translation>该主题及最多 %1将被删除。</translation></message>
+  <message><source>The topic and up to %1 will be permanently deleted.</source>
+    <translation>该主题及最多 %1将被永久删除。</translation></message>
+  <message><source>The topic will be permanently deleted.</source>
+    <translation>该主题将被永久删除。</translation></message>
   <message><source>The topic, or several with commas between them.</source>
     <translation>主题；多个主题用逗号分隔。</translation></message>
   <message><source>The topic.</source>
@@ -15233,10 +16134,10 @@
     <translation>没有主题。</translation></message>
   <message><source>These figures cover every partition of the topics that have a replica on broker %1.</source>
     <translation>这些数字涵盖在 Broker %1 上有副本的主题的所有分区。</translation></message>
+  <message><source>They could not be counted, because %1.</source>
+    <translation>无法统计其数量，原因：%1。</translation></message>
   <message><source>This applies to every topic that has no value of its own.</source>
     <translation>这适用于所有未单独设置该值的主题。</translation></message>
-  <message><source>This changes what is kept: compaction keeps only the newest message per key, and deletion removes messages by age and size.</source>
-    <translation>这会改变保留的内容：压实只保留每个键的最新消息，删除则按时间和大小移除消息。</translation></message>
   <message><source>This controls when partitions are compacted, not what is kept. What compaction has removed cannot be restored.</source>
     <translation>这控制分区何时压实，而不是保留哪些内容。压实移除的内容无法恢复。</translation></message>
   <message><source>This has no effect while remote.storage.enable is false.</source>
@@ -15263,10 +16164,14 @@
     <translation>撤销会恢复之前的值，但不会找回已移除的消息。</translation></message>
   <message><source>Undo restores the previous values.</source>
     <translation>撤销会恢复之前的值。</translation></message>
-  <message><source>Up to %1 are beyond the new limit and will be permanently deleted.</source>
-    <translation>最多 %1 超出新的限制，将被永久删除。</translation></message>
+  <message><source>Up to %1 are beyond the new retention limit and will be deleted.</source>
+    <translation>最多 %1超出新的保留限制，将被删除。</translation></message>
+  <message><source>Up to %1 are beyond the new retention limit and will be permanently deleted.</source>
+    <translation>最多 %1超出新的保留限制，将被永久删除。</translation></message>
   <message><source>Up to %1 messages will be permanently deleted.</source>
     <translation>最多 %1 条消息将被永久删除。</translation></message>
+  <message><source>Up to %1 will be deleted.</source>
+    <translation>将删除最多 %1。</translation></message>
   <message><source>Uploaded up to</source>
     <translation>已上传至</translation></message>
   <message><source>What compaction will remove, and when, could not be estimated: %1</source>
@@ -15275,8 +16180,8 @@
     <translation>是否会删除消息尚不清楚：%1</translation></message>
   <message><source>With a single replica, losing one broker loses messages.</source>
     <translation>只有一个副本时，失去一个 Broker 就会丢失消息。</translation></message>
-  <message><source>Without options, it deletes all messages. Settings, committed offsets and messages that arrive after the plan was made are kept.</source>
-    <translation>不带选项时删除所有消息。配置、已提交的偏移量以及计划生成后到达的消息会保留。</translation></message>
+  <message><source>Without options, it deletes all messages. Settings, committed offsets and messages that arrive after the plan was made are kept. A topic that is only compacted gets another policy during the purge, without retention limits.</source>
+    <translation>不带选项时将删除所有消息。配置、已提交的偏移量以及生成计划后到达的消息会保留。仅压实的主题在清除期间会改用另一种没有保留限制的策略。</translation></message>
   <message><source>a name is missing</source>
     <translation>缺少名称</translation></message>
   <message><source>a topic cannot be called %1</source>
@@ -15293,6 +16198,8 @@
     <translation>为 %1 添加分区</translation></message>
   <message><source>all brokers</source>
     <translation>所有 Broker</translation></message>
+  <message numerus="yes"><source>at least %n group(s)</source>
+    <translation><numerusform>至少 %n 个组</numerusform></translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>change settings</source>
@@ -15337,8 +16244,12 @@
     <translation>没有 Broker 报告某个分区的大小</translation></message>
   <message><source>no leader</source>
     <translation>无 Leader</translation></message>
+  <message><source>no message was deleted, because cleanup.policy could not be changed for the purge (%1)</source>
+    <translation>未删除任何消息，因为无法为清除而更改 cleanup.policy（%1）</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
+  <message><source>not all messages could be deleted (%1)</source>
+    <translation>未能删除所有消息（%1）</translation></message>
   <message><source>nothing yet</source>
     <translation>暂无</translation></message>
   <message><source>partition %1 could not be read (%2)</source>
@@ -15373,14 +16284,20 @@
     <translation>Broker 不识别配置 %1</translation></message>
   <message><source>the broker's default</source>
     <translation>Broker 的默认值</translation></message>
+  <message><source>the cleanup.policy of %1 has changed</source>
+    <translation>%1 的 cleanup.policy 已更改</translation></message>
   <message><source>the messages in %1 can be counted now</source>
     <translation>%1 中的消息现在可以统计了</translation></message>
+  <message><source>the messages were deleted, but %1</source>
+    <translation>消息已删除，但%1</translation></message>
   <message><source>the partition count is %1 and can only be increased</source>
     <translation>分区数为 %1，只能增加</translation></message>
   <message><source>the record does not say whose settings</source>
     <translation>记录未说明是谁的配置</translation></message>
   <message><source>the setting is given twice</source>
     <translation>该配置指定了两次</translation></message>
+  <message><source>the settings could not be restored (%1), so %2 may still have %3. That deletes nothing. Change them back in this order: %4</source>
+    <translation>无法还原配置（%1），因此 %2 可能仍为 %3。这不会删除任何内容。请按以下顺序改回：%4</translation></message>
   <message><source>the time must not be before 1970</source>
     <translation>时间不能早于 1970 年</translation></message>
   <message><source>the timestamps could not be read (%1)</source>
@@ -15395,6 +16312,10 @@
     <translation>该主题不存在，或当前登录身份无权查看</translation></message>
   <message><source>this value is a secret, so it cannot be an argument: write %1=VALUE into a file and pass it with --secrets-file</source>
     <translation>此值是机密，不能作为参数：请将 %1=VALUE 写入文件，并用 --secrets-file 传入</translation></message>
+  <message><source>unknown</source>
+    <translation>未知</translation></message>
+  <message><source>up to %1</source>
+    <translation>最多 %1</translation></message>
   <message><source>write PARTITION:OFFSET, for example 0:1500 or 0:end</source>
     <translation>请写成 PARTITION:OFFSET，例如 0:1500 或 0:end</translation></message>
   <message><source>write each setting as NAME=VALUE, for example retention.ms=2h</source>
@@ -15849,12 +16770,12 @@
     <translation>放弃</translation></message>
   <message><source>Import %1 into %2</source>
     <translation>将 %1 导入 %2</translation></message>
-  <message><source>Replay %1 on %2 to %3 on %4</source>
-    <translation>将 %2 上的 %1 重放到 %4 上的 %3</translation></message>
-  <message><source>Replay %1 to %2</source>
-    <translation>将 %1 重放到 %2</translation></message>
-  <message><source>Send messages of %1 back</source>
-    <translation>将 %1 的消息发回</translation></message>
+  <message><source>Send messages from %1 again</source>
+    <translation>重新发送 %1 中的消息</translation></message>
+  <message><source>Send messages from %1 again, to %2</source>
+    <translation>将 %1 中的消息重新发送到 %2</translation></message>
+  <message><source>Send messages from %1 on %2 again, to %3 on %4</source>
+    <translation>将 %2 上 %1 中的消息重新发送到 %4 上的 %3</translation></message>
   <message><source>Show</source>
     <translation>显示</translation></message>
   <message><source>Start</source>
@@ -15884,6 +16805,8 @@
     <translation>%1 已停止；数据已保留</translation></message>
   <message><source>%1 now has a schema registry. Its connection is already set up to use it.</source>
     <translation>%1 现在有了 Schema Registry。其连接已配置为使用它。</translation></message>
+  <message><source>%1 runs Apache Kafka, or has its own settings for listeners or security. Set authorizer.class.name in its cluster settings.</source>
+    <translation>%1 运行的是 Apache Kafka，或有自己的监听器或安全配置。请在其集群配置中设置 authorizer.class.name。</translation></message>
   <message><source>%1 will keep running after Samsa closes</source>
     <translation>%1 将在 Samsa 关闭后保持运行</translation></message>
   <message><source>%1 will start with a schema registry next time</source>
@@ -15892,6 +16815,8 @@
     <translation>添加 Broker</translation></message>
   <message><source>Added a broker to %1</source>
     <translation>已为 %1 添加一个 Broker</translation></message>
+  <message><source>Adds an address for logins, where ACLs are enforced. The usual address stays open to everyone</source>
+    <translation>添加一个用于登录并执行 ACL 的地址。常用地址仍对所有人开放</translation></message>
   <message><source>Also deletes all its data</source>
     <translation>同时删除其所有数据</translation></message>
   <message><source>Ask before stopping a cluster</source>
@@ -15926,6 +16851,8 @@
     <translation>用于 Avro、Protobuf 和 JSON Schema；此后随集群一起启动</translation></message>
   <message><source>It already has one: %1</source>
     <translation>已有一个：%1</translation></message>
+  <message><source>It already takes logins</source>
+    <translation>该集群已接受登录</translation></message>
   <message><source>It has no schema registry</source>
     <translation>没有 Schema Registry</translation></message>
   <message><source>It is already running</source>
@@ -15982,6 +16909,8 @@
     <translation>Java 客户端和 Kafka 工具的连接配置</translation></message>
   <message><source>This is not a local cluster</source>
     <translation>这不是本地集群</translation></message>
+  <message><source>Turn on ACLs…</source>
+    <translation>启用 ACL…</translation></message>
   <message><source>Updated the settings of %1</source>
     <translation>已更新 %1 的配置</translation></message>
   <message><source>Upgrade to this version's levels; metadata.version cannot be lowered again</source>
@@ -16011,31 +16940,102 @@
     <translation>%1：%2</translation></message>
 </context>
 <context>
+  <name>app::desktop::Sample</name>
+  <message><source>%1 of %2</source>
+    <translation>%1 / %2</translation></message>
+  <message><source>Could not start the local cluster %1: %2</source>
+    <translation>无法启动本地集群 %1：%2</translation></message>
+  <message><source>Find one order</source>
+    <translation>查找一个订单</translation></message>
+  <message><source>Give someone read access</source>
+    <translation>授予读取权限</translation></message>
+  <message><source>Pause sample data</source>
+    <translation>暂停示例数据</translation></message>
+  <message><source>Resume sample data</source>
+    <translation>恢复示例数据</translation></message>
+  <message><source>Sample stories</source>
+    <translation>示例场景</translation></message>
+  <message><source>See why a group is behind</source>
+    <translation>查看组为何落后</translation></message>
+  <message><source>Send a failed message again</source>
+    <translation>重新发送失败的消息</translation></message>
+  <message><source>Start sample data</source>
+    <translation>启动示例数据</translation></message>
+  <message><source>Starting the local cluster %1</source>
+    <translation>正在启动本地集群 %1</translation></message>
+  <message><source>Stopped producing sample data. %1</source>
+    <translation>已停止生成示例数据。%1</translation></message>
+  <message><source>This cluster is not the sample</source>
+    <translation>此集群不是示例集群</translation></message>
+  <message><source>Try again</source>
+    <translation>重试</translation></message>
+  <message><source>Turn on compaction</source>
+    <translation>启用压实</translation></message>
+  <message><source>While it is paused, the shop writes nothing, and its consumers stay in their groups</source>
+    <translation>暂停期间，商店不写入任何内容，其消费者仍留在各自的组中</translation></message>
+  <message><source>and see everywhere it went</source>
+    <translation>并查看它经过的所有地方</translation></message>
+  <message><source>and see first what it removes</source>
+    <translation>并先查看它会移除什么</translation></message>
+  <message><source>and where it is stuck</source>
+    <translation>以及卡在哪里</translation></message>
+  <message><source>from the dead letters</source>
+    <translation>从死信中</translation></message>
+  <message><source>in one sentence</source>
+    <translation>只需一句话</translation></message>
+</context>
+<context>
   <name>app::desktop::SchemaDrop</name>
   <message><source>Open a cluster first, then drop the schema file.</source>
     <translation>请先打开集群，再拖入 Schema 文件。</translation></message>
 </context>
 <context>
   <name>app::desktop::WelcomePage</name>
-  <message><source>No clusters yet</source>
-    <translation>还没有集群</translation></message>
-  <message><source>Or connect to an existing cluster.</source>
-    <translation>或连接到现有集群。</translation></message>
-  <message><source>Or start a new one.</source>
-    <translation>或启动一个新集群。</translation></message>
-  <message><source>Select a cluster</source>
-    <translation>选择一个集群</translation></message>
-  <message><source>Start a local cluster of three brokers in about a second. Nothing else needs to be installed.</source>
-    <translation>约一秒即可启动包含三个 Broker 的本地集群。无需安装其他任何软件。</translation></message>
-  <message><source>Welcome</source>
-    <translation>欢迎</translation></message>
+  <message><source>A production cluster starts locked, so that nothing is changed by accident.</source>
+    <translation>生产环境集群初始为锁定状态，以免误改。</translation></message>
+  <message><source>A small shop with live orders, on this computer. It has five stories to follow.</source>
+    <translation>本机上的一家小商店，订单实时产生，有五个场景可供体验。</translation></message>
+  <message><source>A workbench for Apache Kafka. Where would you like to begin?</source>
+    <translation>Apache Kafka 的工作台。您想从哪里开始？</translation></message>
+  <message><source>Brokers</source>
+    <translation>Broker</translation></message>
+  <message><source>Brokers on this computer, for your own application. There is nothing to install.</source>
+    <translation>在本机运行 Broker，供您自己的应用使用。无需安装任何东西。</translation></message>
+  <message><source>Choose a file…</source>
+    <translation>选择文件…</translation></message>
+  <message><source>Connect to a cluster</source>
+    <translation>连接到集群</translation></message>
+  <message><source>Connect…</source>
+    <translation>连接…</translation></message>
+  <message><source>More settings…</source>
+    <translation>更多配置…</translation></message>
+  <message><source>Name</source>
+    <translation>名称</translation></message>
+  <message><source>Paste what you have. Samsa fills in the form and tests the connection.</source>
+    <translation>粘贴手头的信息，Samsa 会填写表单并测试连接。</translation></message>
+  <message><source>Schema registry</source>
+    <translation>Schema Registry</translation></message>
+  <message><source>Start an empty cluster</source>
+    <translation>启动空集群</translation></message>
+  <message><source>Start the cluster</source>
+    <translation>启动集群</translation></message>
+  <message><source>Start the sample</source>
+    <translation>启动示例</translation></message>
+  <message><source>TLS, users and ACLs</source>
+    <translation>TLS、用户和 ACL</translation></message>
+  <message><source>This is production</source>
+    <translation>这是生产环境</translation></message>
+  <message><source>Try the sample</source>
+    <translation>试用示例</translation></message>
+  <message><source>Welcome to Samsa</source>
+    <translation>欢迎使用 Samsa</translation></message>
+  <message><source>You can add the others later, from the cluster switcher.</source>
+    <translation>其余的可以稍后在集群切换器中添加。</translation></message>
 </context>
 <context>
   <name>app::desktop::Window</name>
   <message><source>%1 is running</source>
     <translation>%1 正在运行</translation></message>
-  <message><source>%1 · production</source>
-    <translation>%1 · 生产环境</translation></message>
   <message><source>Cannot save chart history: %1</source>
     <translation>无法保存图表历史：%1</translation></message>
   <message><source>Clear recent searches</source>
@@ -16048,16 +17048,10 @@
     <translation>连接到此集群，或立即重试</translation></message>
   <message><source>Could not remove the throttle on %1: %2</source>
     <translation>无法移除 %1 上的限流：%2</translation></message>
-  <message><source>Could not start the local cluster %1: %2</source>
-    <translation>无法启动本地集群 %1：%2</translation></message>
   <message><source>Disconnect</source>
     <translation>断开连接</translation></message>
-  <message><source>Follow the ID %1 through all topics</source>
-    <translation>在所有主题中追踪 ID %1</translation></message>
   <message><source>Forgets them now instead of when the window closes</source>
     <translation>立即清除，而不是等到窗口关闭</translation></message>
-  <message><source>Group</source>
-    <translation>组</translation></message>
   <message><source>If you quit, replication stays throttled until Samsa runs again and can remove the throttle.</source>
     <translation>如果退出，副本复制将保持限流，直到 Samsa 再次运行并能移除限流。</translation></message>
   <message><source>It is connected</source>
@@ -16072,16 +17066,6 @@
     <translation>仍有限流，是否退出？</translation></message>
   <message><source>Show</source>
     <translation>显示</translation></message>
-  <message><source>Starting the local cluster %1</source>
-    <translation>正在启动本地集群 %1</translation></message>
-  <message><source>Stopped producing sample data. %1</source>
-    <translation>已停止生成示例数据。%1</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
-  <message><source>Trace</source>
-    <translation>追踪</translation></message>
-  <message><source>Try again</source>
-    <translation>重试</translation></message>
 </context>
 <context>
   <name>models</name>
@@ -16888,6 +17872,10 @@
     <translation>sasl.enabled.mechanisms 必须为监听器 %1 指定一种机制。</translation></message>
   <message><source>settings of all brokers cannot be changed with this kind of login</source>
     <translation>使用此登录方式无法更改所有 Broker 的配置</translation></message>
+  <message><source>some groups have no coordinator that answers</source>
+    <translation>部分组没有能响应的协调器</translation></message>
+  <message><source>some groups may not be visible to this login</source>
+    <translation>部分组对此登录身份可能不可见</translation></message>
   <message><source>some partitions have no leader</source>
     <translation>部分分区没有 Leader</translation></message>
   <message><source>specify after the address how remote clients reach this machine, because they cannot connect to %1: a name such as host.docker.internal</source>
@@ -17388,47 +18376,8 @@
 </context>
 <context>
   <name>models::compaction::CompactionAnalysis</name>
-  <message><source>Measure %1</source>
-    <translation>测量 %1</translation></message>
-</context>
-<context>
-  <name>models::compaction::ForecastTableModel</name>
-  <message><source>%1 at the next cleanup</source>
-    <translation>下次清理时 %1</translation></message>
-  <message><source>%1 now</source>
-    <translation>现在 %1</translation></message>
-  <message><source>Clean up to offset</source>
-    <translation>已清理至偏移量</translation></message>
-  <message><source>Contents</source>
-    <translation>内容</translation></message>
-  <message><source>Dirty</source>
-    <translation>未清理</translation></message>
-  <message><source>Messages removed</source>
-    <translation>移除的消息</translation></message>
-  <message><source>Next cleanup</source>
-    <translation>下次清理</translation></message>
-  <message><source>Next deadline</source>
-    <translation>下个期限</translation></message>
-  <message><source>Not cleaned from offset</source>
-    <translation>自此偏移量起不清理</translation></message>
-  <message><source>Partition</source>
-    <translation>分区</translation></message>
-  <message><source>Removed</source>
-    <translation>将移除</translation></message>
-  <message><source>Size</source>
-    <translation>大小</translation></message>
-  <message><source>Source</source>
-    <translation>来源</translation></message>
-  <message><source>Tombstones</source>
-    <translation>墓碑消息</translation></message>
-  <message><source>What the log cleaner would remove if it ran now, or else at the next cleanup</source>
-    <translation>日志清理器若现在运行将移除的内容，否则为下次清理时移除的内容</translation></message>
-  <message><source>in %1</source>
-    <translation>%1 后</translation></message>
-  <message><source>nothing</source>
-    <translation>无</translation></message>
-  <message><source>partition %1</source>
-    <translation>分区 %1</translation></message>
+  <message><source>Read the keys of %1</source>
+    <translation>读取 %1 的键</translation></message>
 </context>
 <context>
   <name>models::groups::GroupMemberTableModel</name>
@@ -17753,8 +18702,8 @@
     <translation>访问控制</translation></message>
   <message><source>Add ACL</source>
     <translation>添加 ACL</translation></message>
-  <message><source>Allow or deny an operation, or add what a producer or consumer needs</source>
-    <translation>允许或拒绝某个操作，或添加生产者、消费者所需的权限</translation></message>
+  <message><source>Allow or deny single operations</source>
+    <translation>允许或拒绝单个操作</translation></message>
   <message><source>By principal</source>
     <translation>按主体</translation></message>
   <message><source>By resource</source>
@@ -17765,6 +18714,8 @@
     <translation>检查此访问权限</translation></message>
   <message><source>Check what a principal may do</source>
     <translation>检查主体可执行的操作</translation></message>
+  <message><source>Copy the broker settings</source>
+    <translation>复制 Broker 配置</translation></message>
   <message><source>Delete ACL</source>
     <translation>删除 ACL</translation></message>
   <message><source>Deleting the selected ACL would not change anyone's access.</source>
@@ -17779,6 +18730,10 @@
     <translation>导出</translation></message>
   <message><source>Filter the list</source>
     <translation>筛选列表</translation></message>
+  <message><source>Give access…</source>
+    <translation>授权…</translation></message>
+  <message><source>Let a user read or write a topic, and create its login if needed</source>
+    <translation>允许用户读取或写入主题，并在需要时创建其登录身份</translation></message>
   <message><source>List</source>
     <translation>列表</translation></message>
   <message><source>List only ACLs for this principal and resource</source>
@@ -17841,6 +18796,89 @@
     <translation>来自 %1</translation></message>
   <message><source>no authorizer</source>
     <translation>无授权器</translation></message>
+  <message><source>the broker settings</source>
+    <translation>Broker 配置</translation></message>
+</context>
+<context>
+  <name>ui::access::GrantDialog</name>
+  <message numerus="yes"><source>%n ACL(s) will be added</source>
+    <translation><numerusform>将添加 %n 条 ACL</numerusform></translation></message>
+  <message><source>Access</source>
+    <translation>访问权限</translation></message>
+  <message><source>After</source>
+    <translation>之后</translation></message>
+  <message><source>Allowed operation</source>
+    <translation>允许的操作</translation></message>
+  <message><source>Because of</source>
+    <translation>原因</translation></message>
+  <message><source>Cancel</source>
+    <translation>取消</translation></message>
+  <message><source>Checking…</source>
+    <translation>正在检查…</translation></message>
+  <message><source>Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. Nothing is changed until you agree.</source>
+    <translation>请选择用户或输入新名称，再选择主题。Samsa 随后会显示缺少什么。确认之前不会有任何更改。</translation></message>
+  <message><source>Create login and give access</source>
+    <translation>创建登录身份并授权</translation></message>
+  <message><source>Give access</source>
+    <translation>授权</translation></message>
+  <message><source>Group</source>
+    <translation>组</translation></message>
+  <message><source>If the client can log in, it can do the whole job</source>
+    <translation>只要客户端能登录，就能完成所有步骤</translation></message>
+  <message><source>Let %1 %2 %3</source><comment>user, read or write, topic</comment>
+    <translation>允许 %1 %2 %3</translation></message>
+  <message><source>Name</source>
+    <translation>名称</translation></message>
+  <message><source>Now</source>
+    <translation>当前</translation></message>
+  <message><source>On %1.</source>
+    <translation>在 %1 上。</translation></message>
+  <message><source>Principal</source>
+    <translation>主体</translation></message>
+  <message><source>Resource</source>
+    <translation>资源</translation></message>
+  <message><source>Show client settings</source>
+    <translation>显示客户端配置</translation></message>
+  <message><source>Show the plan</source>
+    <translation>显示计划</translation></message>
+  <message><source>Step</source>
+    <translation>步骤</translation></message>
+  <message><source>The client can already do the whole job</source>
+    <translation>客户端已经能完成所有步骤</translation></message>
+  <message><source>The client still cannot do the whole job</source>
+    <translation>客户端仍无法完成所有步骤</translation></message>
+  <message><source>Then the client can do the whole job</source>
+    <translation>之后客户端就能完成所有步骤</translation></message>
+  <message><source>This user has no login yet. Create one, with a generated password.</source>
+    <translation>此用户还没有登录身份。创建一个，并自动生成密码。</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>Transactional ID</source>
+    <translation>事务 ID</translation></message>
+  <message><source>User</source>
+    <translation>用户</translation></message>
+  <message><source>Write single ACLs…</source>
+    <translation>逐条编写 ACL…</translation></message>
+  <message><source>You can undo this. Next, you get the settings for the client.</source>
+    <translation>此操作可以撤销。下一步将显示客户端配置。</translation></message>
+  <message><source>as the group %1</source>
+    <translation>使用组 %1</translation></message>
+  <message><source>group</source>
+    <translation>组</translation></message>
+  <message><source>optional</source>
+    <translation>可选</translation></message>
+  <message><source>read</source>
+    <translation>读取</translation></message>
+  <message><source>read and write</source>
+    <translation>读写</translation></message>
+  <message><source>topic</source>
+    <translation>主题</translation></message>
+  <message><source>user</source>
+    <translation>用户</translation></message>
+  <message><source>with the transactional ID %1</source>
+    <translation>使用事务 ID %1</translation></message>
+  <message><source>write to</source>
+    <translation>写入</translation></message>
 </context>
 <context>
   <name>ui::access::PatternField</name>
@@ -17896,8 +18934,6 @@
   <name>ui::access::RuleDialog</name>
   <message><source>Add ACL</source>
     <translation>添加 ACL</translation></message>
-  <message><source>Administrator: everything</source>
-    <translation>管理员：全部权限</translation></message>
   <message><source>Allow</source>
     <translation>允许</translation></message>
   <message><source>Allow or deny</source>
@@ -17906,8 +18942,6 @@
     <translation>取消</translation></message>
   <message><source>Choose at least one operation.</source>
     <translation>请至少选择一个操作。</translation></message>
-  <message><source>Consumer: read a topic in a group</source>
-    <translation>消费者：在组中读取主题</translation></message>
   <message><source>Deny</source>
     <translation>拒绝</translation></message>
   <message><source>Edit ACL</source>
@@ -17918,8 +18952,6 @@
     <translation>请输入主体。User:* 表示所有人。</translation></message>
   <message><source>From host</source>
     <translation>来源主机</translation></message>
-  <message><source>Group</source>
-    <translation>组</translation></message>
   <message><source>Host</source>
     <translation>主机</translation></message>
   <message><source>Name</source>
@@ -17936,38 +18968,22 @@
     <translation>权限</translation></message>
   <message><source>Principal</source>
     <translation>主体</translation></message>
-  <message><source>Producer: write to a topic</source>
-    <translation>生产者：写入主题</translation></message>
-  <message><source>Purpose</source>
-    <translation>用途</translation></message>
   <message><source>Resource</source>
     <translation>资源</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
-  <message><source>Single ACLs</source>
-    <translation>单条 ACL</translation></message>
   <message><source>This ACL already exists.</source>
     <translation>此 ACL 已存在。</translation></message>
   <message><source>This matches only names that start with “*”. For all names choose “all names”.</source>
     <translation>这只匹配以“*”开头的名称。要匹配全部名称，请选择“所有名称”。</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
-  <message><source>Transactional id</source>
-    <translation>事务 ID</translation></message>
-  <message><source>Transactional producer</source>
-    <translation>事务生产者</translation></message>
   <message><source>User:name, or User:* for everyone</source>
     <translation>User:名称，或用 User:* 表示所有人</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
   <message><source>any, or an address like 10.1.2.3</source>
     <translation>任意，或形如 10.1.2.3 的地址</translation></message>
-  <message><source>billing</source>
-    <translation>billing</translation></message>
   <message><source>orders</source>
     <translation>orders</translation></message>
-  <message><source>orders-writer</source>
-    <translation>orders-writer</translation></message>
 </context>
 <context>
   <name>ui::access::UserDialog</name>
@@ -18018,6 +19034,8 @@
     <translation>访问控制</translation></message>
   <message><source>Add user</source>
     <translation>添加用户</translation></message>
+  <message><source>Asking the brokers for their listeners</source>
+    <translation>正在向 Broker 查询监听器</translation></message>
   <message><source>Change password</source>
     <translation>更改密码</translation></message>
   <message><source>Change the selected user's password</source>
@@ -18090,8 +19108,6 @@
     <translation>%1 个未知</translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n 条规则</numerusform></translation></message>
-  <message><source>Activity</source>
-    <translation>活动</translation></message>
   <message><source>Add recommended rules</source>
     <translation>添加推荐规则</translation></message>
   <message><source>Add rule</source>
@@ -18338,8 +19354,6 @@
     <translation>应用</translation></message>
   <message><source>Filter applications</source>
     <translation>筛选应用</translation></message>
-  <message><source>Groups</source>
-    <translation>组</translation></message>
   <message><source>It uses no transactions</source>
     <translation>它不使用事务</translation></message>
   <message><source>No Kafka Streams or Flink application was found.</source>
@@ -18389,8 +19403,6 @@
     <translation>%2 上的 %1</translation></message>
   <message numerus="yes"><source>%n change(s)</source>
     <translation><numerusform>%n 项变更</numerusform></translation></message>
-  <message><source>Activity</source>
-    <translation>活动</translation></message>
   <message><source>All changes</source>
     <translation>所有变更</translation></message>
   <message><source>All clusters</source>
@@ -18421,6 +19433,8 @@
     <translation>导出…</translation></message>
   <message><source>Filter changes</source>
     <translation>筛选变更</translation></message>
+  <message><source>History</source>
+    <translation>历史</translation></message>
   <message><source>JSON</source>
     <translation>JSON</translation></message>
   <message><source>Kind of change</source>
@@ -18543,8 +19557,6 @@
     <translation>正在应用…</translation></message>
   <message><source>It may have been partly applied.</source>
     <translation>可能已部分应用。</translation></message>
-  <message><source>Keep a copy first</source>
-    <translation>先保留数据拷贝</translation></message>
   <message><source>Not undone: %1.</source>
     <translation>未撤销：%1。</translation></message>
   <message><source>Nothing was changed, because %1.</source>
@@ -18570,6 +19582,8 @@
     <translation>%1 大于 %2</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
+  <message><source>Choose: %1</source>
+    <translation>选择：%1</translation></message>
   <message><source>Choose…</source>
     <translation>选择…</translation></message>
   <message><source>Enter the addresses of the servers that you run beside this cluster. To remove one, empty its field.</source>
@@ -18586,6 +19600,8 @@
     <translation>正在生成计划…</translation></message>
   <message><source>Prometheus</source>
     <translation>Prometheus</translation></message>
+  <message><source>Samsa found none on this cluster.</source>
+    <translation>Samsa 在此集群上未找到任何项。</translation></message>
   <message><source>Services for %1</source>
     <translation>%1 的服务</translation></message>
   <message><source>Show</source>
@@ -18654,16 +19670,14 @@
 </context>
 <context>
   <name>ui::changes::SettingsEditor</name>
-  <message numerus="yes"><source>%n change(s)</source>
-    <translation><numerusform>%n 项变更</numerusform></translation></message>
   <message><source>Add to plan</source>
     <translation>加入计划</translation></message>
-  <message><source>Audit log</source>
-    <translation>审计日志</translation></message>
+  <message><source>All settings</source>
+    <translation>所有配置</translation></message>
   <message><source>Change…</source>
     <translation>更改…</translation></message>
-  <message><source>Double-click a setting to edit it. Nothing changes until you apply.</source>
-    <translation>双击配置即可编辑。应用之前不会有任何更改。</translation></message>
+  <message><source>Double-click a setting to edit it.</source>
+    <translation>双击配置即可编辑。</translation></message>
   <message><source>Filter settings</source>
     <translation>筛选配置</translation></message>
   <message><source>Loading the settings</source>
@@ -18672,10 +19686,6 @@
     <translation>没有符合筛选条件的配置。</translation></message>
   <message><source>No settings were edited</source>
     <translation>未编辑任何配置</translation></message>
-  <message><source>Plan</source>
-    <translation>计划</translation></message>
-  <message><source>Preparing the plan…</source>
-    <translation>正在准备计划…</translation></message>
   <message><source>Reset to default</source>
     <translation>恢复默认值</translation></message>
   <message><source>Settings</source>
@@ -18684,8 +19694,6 @@
     <translation>无法读取配置</translation></message>
   <message><source>Undo edit</source>
     <translation>撤销编辑</translation></message>
-  <message><source>Will be recorded in the audit log with the previous values.</source>
-    <translation>将连同原值一起记入审计日志。</translation></message>
 </context>
 <context>
   <name>ui::charts::ChartLegend</name>
@@ -18751,12 +19759,16 @@
     <translation>%2 上的 %1，分区 %3，偏移量 %4</translation></message>
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1，分区 %2，偏移量 %3</translation></message>
+  <message><source>Allow a value of zero bytes. For a tombstone, choose Null as the value's format.</source>
+    <translation>允许零字节的值。如需墓碑消息，请将值的格式选为 Null。</translation></message>
   <message><source>Begin again with the seed's first message</source>
     <translation>从该种子的第一条消息重新开始</translation></message>
   <message><source>Choose a subject first.</source>
     <translation>请先选择 Subject。</translation></message>
   <message><source>Choose another seed for the random values</source>
     <translation>为随机值换一个种子</translation></message>
+  <message><source>Choose the topic to send to.</source>
+    <translation>请选择要发送到的主题。</translation></message>
   <message><source>Clear</source>
     <translation>清空</translation></message>
   <message><source>Clear the history…</source>
@@ -18803,8 +19815,12 @@
     <translation>转到问题</translation></message>
   <message><source>Indent the JSON</source>
     <translation>缩进 JSON</translation></message>
+  <message><source>It was sent again at %1. Sending it once more creates a duplicate.</source>
+    <translation>该消息已于 %1 重新发送。再次发送会产生重复。</translation></message>
   <message><source>Keep this draft under a name</source>
     <translation>为此草稿命名并保存</translation></message>
+  <message><source>Leave it empty</source>
+    <translation>留空</translation></message>
   <message><source>Loading the topics of %1</source>
     <translation>正在加载 %1 的主题</translation></message>
   <message><source>Messages that have arrived stay in the topic</source>
@@ -18863,10 +19879,10 @@
     <translation>向主题发送下一条消息</translation></message>
   <message><source>Send to %1</source>
     <translation>发送到 %1</translation></message>
+  <message><source>Send…</source>
+    <translation>发送…</translation></message>
   <message><source>Sent %1</source>
     <translation>已发送 %1</translation></message>
-  <message><source>Sent back at %1. Sending it again creates a duplicate.</source>
-    <translation>已于 %1 发回。再次发送会产生重复消息。</translation></message>
   <message><source>Show as a command</source>
     <translation>显示为命令</translation></message>
   <message><source>Shuffle</source>
@@ -18915,6 +19931,8 @@
     <translation>重试</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
+  <message><source>Write a value to send.</source>
+    <translation>请输入要发送的值。</translation></message>
   <message><source>Your changes cannot be listed. %1</source>
     <translation>无法列出所做的更改。%1</translation></message>
   <message><source>Your draft for %1 is kept in this tab.</source>
@@ -19693,10 +20711,12 @@
     <translation>密码保存在保险库中。</translation></message>
   <message><source>Paste</source>
     <translation>粘贴</translation></message>
-  <message><source>Paste anything: servers, a client.properties, a kcat or librdkafka configuration, a connection string. Or fill in the form.</source>
-    <translation>可粘贴任意内容：服务器、client.properties、kcat 或 librdkafka 配置、连接字符串。也可以直接填写表单。</translation></message>
+  <message><source>Paste what you have, or fill in the form.</source>
+    <translation>粘贴手头的信息，或填写表单。</translation></message>
   <message><source>Remove…</source>
     <translation>移除…</translation></message>
+  <message><source>Samsa has filled in the form. Paste again to replace it.</source>
+    <translation>Samsa 已填写表单。再次粘贴即可替换。</translation></message>
   <message><source>Samsa has filled in the settings. Check the name and the access, and then connect.</source>
     <translation>Samsa 已填好配置。请检查名称和访问权限，然后连接。</translation></message>
   <message><source>Save</source>
@@ -20004,6 +21024,17 @@
     <translation>没有密钥环，保险库也无法读取，因此无法保存密钥。</translation></message>
 </context>
 <context>
+  <name>ui::connections::PasteBox</name>
+  <message><source>%1 cannot be read as a file of client settings.</source>
+    <translation>无法将 %1 作为客户端配置文件读取。</translation></message>
+  <message><source>Client settings</source>
+    <translation>客户端配置</translation></message>
+  <message><source>Paste anything</source>
+    <translation>粘贴任意内容</translation></message>
+  <message><source>Paste anything: an address, a client.properties file, a connection string or Heroku's variables. You can also drop a file here.</source>
+    <translation>可粘贴任意内容：地址、client.properties 文件、连接字符串或 Heroku 的变量。也可以将文件拖放到此处。</translation></message>
+</context>
+<context>
   <name>ui::connections::PemField</name>
   <message><source>Certificates and keys (*.pem *.crt *.cer *.key);;All files (*)</source>
     <translation>证书和密钥 (*.pem *.crt *.cer *.key);;所有文件 (*)</translation></message>
@@ -20080,6 +21111,8 @@
     <translation>%1 用户</translation></message>
   <message><source>Add a Connect cluster</source>
     <translation>添加 Connect 集群</translation></message>
+  <message><source>Add a schema registry or other service</source>
+    <translation>添加 Schema Registry 或其他服务</translation></message>
   <message><source>Adds the brokers' own metrics, and their history, to the charts.</source>
     <translation>在图表中加入 Broker 自身的指标及其历史。</translation></message>
   <message><source>Connect</source>
@@ -20164,6 +21197,8 @@
     <translation>测试连接，但不保存</translation></message>
   <message><source>The settings have changed since the test.</source>
     <translation>测试之后配置已更改。</translation></message>
+  <message><source>Turn on TLS</source>
+    <translation>启用 TLS</translation></message>
 </context>
 <context>
   <name>ui::connections::UnlockDialog</name>
@@ -20243,12 +21278,12 @@
     <translation><numerusform>%1 条死信</numerusform></translation></message>
   <message numerus="yes"><source>%1 other message(s)</source>
     <translation><numerusform>%1 条其他消息</numerusform></translation></message>
-  <message><source>%1 sent back</source>
-    <translation>%1 条已发回</translation></message>
+  <message><source>%1 sent again</source>
+    <translation>%1 条已重新发送</translation></message>
   <message><source>%1 withheld</source>
     <translation>%1 条不予显示</translation></message>
-  <message><source>All of these have been sent back. Select any you want to send again.</source>
-    <translation>这些消息均已发回。请选择要再次发送的消息。</translation></message>
+  <message><source>All of these have been sent again. Select any that you want to send once more.</source>
+    <translation>这些消息都已重新发送。如需再发一次，请选中相应消息。</translation></message>
   <message><source>Connecting to %1</source>
     <translation>正在连接 %1</translation></message>
   <message><source>Copy stack trace</source>
@@ -20261,8 +21296,8 @@
     <translation>死信</translation></message>
   <message><source>Edit as a draft</source>
     <translation>作为草稿编辑</translation></message>
-  <message><source>Edit this message and send it back to its original topic</source>
-    <translation>编辑此消息并发回其原主题</translation></message>
+  <message><source>Edit this message and send it to its original topic again</source>
+    <translation>编辑此消息并重新发送到其原主题</translation></message>
   <message><source>Failed messages</source>
     <translation>失败的消息</translation></message>
   <message><source>Filter by key or error</source>
@@ -20309,12 +21344,12 @@
     <translation>请只选择一条消息</translation></message>
   <message><source>Select a single message first</source>
     <translation>请先选择一条消息</translation></message>
-  <message><source>Send %1 back</source>
-    <translation>发回 %1</translation></message>
-  <message><source>Send back</source>
-    <translation>发回</translation></message>
-  <message><source>Send the selected messages back to their original topic and partition, unchanged or edited</source>
-    <translation>将所选消息原样或编辑后发回其原主题和分区</translation></message>
+  <message><source>Send %1 again…</source>
+    <translation>重新发送 %1 条…</translation></message>
+  <message><source>Send again…</source>
+    <translation>重新发送…</translation></message>
+  <message><source>Send the selected messages to their original topic and partition again, unchanged or edited</source>
+    <translation>将所选消息原样或编辑后重新发送到其原主题和分区</translation></message>
   <message><source>Show message</source>
     <translation>显示消息</translation></message>
   <message><source>Show the message with all its fields, and compare it with others</source>
@@ -20329,8 +21364,8 @@
     <translation>无法读取消息</translation></message>
   <message><source>The whole topic is already covered</source>
     <translation>已覆盖整个主题</translation></message>
-  <message><source>There are no messages to send back</source>
-    <translation>没有可发回的消息</translation></message>
+  <message><source>There are no messages to send again</source>
+    <translation>没有可重新发送的消息</translation></message>
   <message><source>There is no stack trace</source>
     <translation>没有堆栈跟踪</translation></message>
   <message><source>These are the dead letters in %1.</source>
@@ -20360,8 +21395,8 @@
     <translation>消息</translation></message>
   <message><source>Original topic</source>
     <translation>原主题</translation></message>
-  <message><source>Sent back</source>
-    <translation>已发回</translation></message>
+  <message><source>Sent again</source>
+    <translation>已重新发送</translation></message>
   <message><source>The consumer group or connector that could not process the messages</source>
     <translation>未能处理这些消息的消费者组或连接器</translation></message>
   <message><source>What went wrong</source>
@@ -20418,8 +21453,8 @@
     <translation>消息</translation></message>
   <message><source>Partition and offset in the original topic</source>
     <translation>在原主题中的分区和偏移量</translation></message>
-  <message><source>Sent back</source>
-    <translation>已发回</translation></message>
+  <message><source>Sent again</source>
+    <translation>已重新发送</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
 </context>
@@ -20455,12 +21490,16 @@
     <translation>适应宽度</translation></message>
   <message><source>Flow</source>
     <translation>数据流</translation></message>
+  <message><source>Flow as a list</source>
+    <translation>数据流列表</translation></message>
   <message><source>Flow of %1 at %2. Rates are messages per second.</source>
     <translation>%1 在 %2 的数据流。速率单位为条/秒。</translation></message>
   <message><source>Go to the consumer group of the selection</source>
     <translation>转到所选项的消费者组</translation></message>
   <message><source>Go to the page of the selection</source>
     <translation>转到所选项的页面</translation></message>
+  <message><source>How to show it</source>
+    <translation>显示方式</translation></message>
   <message><source>Internal topics are hidden</source>
     <translation>内部主题已隐藏</translation></message>
   <message><source>List</source>
@@ -20611,12 +21650,12 @@
     <translation><numerusform>%Ln 个成员</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
     <translation>第一个消费者加入或提交偏移量后，组就会出现。</translation></message>
-  <message><source>All groups</source>
-    <translation>所有消费者组</translation></message>
   <message><source>Change where this group continues reading. You see the plan first.</source>
     <translation>更改此组继续读取的位置。会先显示计划。</translation></message>
   <message><source>Consumer groups</source>
     <translation>消费者组</translation></message>
+  <message><source>Consumers</source>
+    <translation>消费者</translation></message>
   <message><source>Could not save the lag alert: %1</source>
     <translation>无法保存积压告警：%1</translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
@@ -21043,12 +22082,10 @@
     <translation>客户端</translation></message>
   <message><source>Evidence</source>
     <translation>证据</translation></message>
-  <message><source>Experiments</source>
-    <translation>实验</translation></message>
   <message><source>Finding</source>
     <translation>检查结果</translation></message>
-  <message><source>Findings</source>
-    <translation>检查结果</translation></message>
+  <message><source>Lab</source>
+    <translation>实验室</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
   <message><source>Nothing found since %1.</source>
@@ -21212,6 +22249,8 @@
     <translation>保存集群当前的数据，以便回退或分叉</translation></message>
   <message><source>Keeps the messages, offsets, schemas and ACLs of %1 as they are now. Its brokers stand still for a moment.</source>
     <translation>保存 %1 当前的消息、偏移量、Schema 和 ACL。其 Broker 会短暂停顿。</translation></message>
+  <message><source>Lab</source>
+    <translation>实验室</translation></message>
   <message><source>Live</source>
     <translation>实时</translation></message>
   <message><source>Loading…</source>
@@ -21260,10 +22299,10 @@
     <translation>显示</translation></message>
   <message><source>Show all</source>
     <translation>显示全部</translation></message>
-  <message><source>Show all findings</source>
-    <translation>显示所有检查结果</translation></message>
   <message><source>Show the plan</source>
     <translation>显示计划</translation></message>
+  <message><source>Show the whole check-up</source>
+    <translation>显示完整体检</translation></message>
   <message><source>Snapshots</source>
     <translation>快照</translation></message>
   <message><source>Starts a new local cluster from this snapshot, on ports of its own. %1 does not change.</source>
@@ -21349,6 +22388,8 @@
     <translation>故障</translation></message>
   <message><source>Fence a producer</source>
     <translation>隔离生产者</translation></message>
+  <message><source>Fewer options</source>
+    <translation>收起选项</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Hold a request</source>
@@ -21369,6 +22410,8 @@
     <translation>丢失未复制的消息</translation></message>
   <message><source>Member</source>
     <translation>成员</translation></message>
+  <message><source>More options</source>
+    <translation>更多选项</translation></message>
   <message><source>Move a group's coordinator</source>
     <translation>迁移组的协调器</translation></message>
   <message><source>Move a partition's leader</source>
@@ -21395,6 +22438,8 @@
     <translation>请求</translation></message>
   <message><source>Restart a broker</source>
     <translation>重启 Broker</translation></message>
+  <message><source>Samsa recovers faster than Apache Kafka, which can hide a client's mistake. With this, it is as slow and as strict as Kafka while the fault lasts.</source>
+    <translation>Samsa 的恢复速度比 Apache Kafka 快，这可能掩盖客户端的错误。启用后，故障期间它会与 Kafka 一样慢、一样严格。</translation></message>
   <message><source>Seed</source>
     <translation>种子</translation></message>
   <message><source>Show the choices</source>
@@ -21578,14 +22623,14 @@
     <translation>无法打开 %1：%2。</translation></message>
   <message><source>Edit what fired</source>
     <translation>编辑已触发的内容</translation></message>
-  <message><source>Experiments</source>
-    <translation>实验</translation></message>
   <message><source>Fails over as slowly as Kafka, stops on a full disk, and hides nothing from clients. Run chaos turns it on while it plays.</source>
     <translation>故障转移与 Kafka 一样慢，磁盘写满时停止，且不对客户端隐藏任何情况。“运行混沌测试”期间会自动开启。</translation></message>
   <message><source>Fault scripts</source>
     <translation>故障脚本</translation></message>
   <message><source>Fault scripts (*.faults);;All files (*)</source>
     <translation>故障脚本 (*.faults);;所有文件 (*)</translation></message>
+  <message><source>Lab</source>
+    <translation>实验室</translation></message>
   <message><source>Like Kafka</source>
     <translation>模拟 Kafka</translation></message>
   <message><source>Loading…</source>
@@ -21957,8 +23002,6 @@
     <translation>错误</translation></message>
   <message><source>Failed disk</source>
     <translation>磁盘故障</translation></message>
-  <message><source>Findings may be missing.</source>
-    <translation>检查结果可能不全。</translation></message>
   <message><source>Full disk</source>
     <translation>磁盘已满</translation></message>
   <message><source>Limited to %1</source>
@@ -21973,6 +23016,8 @@
     <translation>响应丢失</translation></message>
   <message><source>Slow disk</source>
     <translation>磁盘缓慢</translation></message>
+  <message><source>The check-up may have missed something.</source>
+    <translation>体检可能有所遗漏。</translation></message>
   <message><source>Unknown</source>
     <translation>未知</translation></message>
   <message><source>Warning</source>
@@ -22131,6 +23176,8 @@
     <translation>取消所选迁移</translation></message>
   <message><source>Choose the brokers of partitions by hand</source>
     <translation>手动选择分区所在的 Broker</translation></message>
+  <message><source>Cluster</source>
+    <translation>集群</translation></message>
   <message><source>Controllers</source>
     <translation>控制器</translation></message>
   <message><source>Details</source>
@@ -22271,8 +23318,6 @@
     <translation>丢弃其消息，使 read_committed 消费者可以继续</translation></message>
   <message><source>Filter by ID or topic</source>
     <translation>按 ID 或主题筛选</translation></message>
-  <message><source>Groups</source>
-    <translation>组</translation></message>
   <message><source>Hide its producers</source>
     <translation>隐藏其生产者</translation></message>
   <message><source>ID or topic</source>
@@ -22381,14 +23426,14 @@
     <translation>按此字段计数</translation></message>
   <message><source>Find this value</source>
     <translation>查找此值</translation></message>
-  <message><source>Follow this value</source>
-    <translation>追踪此值</translation></message>
   <message><source>Mask this field…</source>
     <translation>对此字段脱敏…</translation></message>
   <message><source>Remove column</source>
     <translation>移除列</translation></message>
   <message><source>Show in full</source>
     <translation>完整显示</translation></message>
+  <message><source>Trace this value</source>
+    <translation>追踪此值</translation></message>
 </context>
 <context>
   <name>ui::messages::FieldTree</name>
@@ -22682,10 +23727,6 @@
     <translation>在所选消息中查找文本；再次执行可转到下一处</translation></message>
   <message><source>Find this field's value</source>
     <translation>查找此字段的值</translation></message>
-  <message><source>Follow a customer or an order through several topics</source>
-    <translation>跨多个主题追踪某个客户或订单</translation></message>
-  <message><source>Follow this value</source>
-    <translation>追踪此值</translation></message>
   <message><source>Go to the newest message</source>
     <translation>转到最新消息</translation></message>
   <message><source>Hide originals</source>
@@ -22736,7 +23777,7 @@
     <translation>还没有主题</translation></message>
   <message><source>One of the two is no longer loaded. Select it again.</source>
     <translation>其中一条消息已不在加载范围内。请重新选择。</translation></message>
-  <message><source>Only a text or a number can be followed.</source>
+  <message><source>Only a text or a number can be traced.</source>
     <translation>只能追踪文本或数字。</translation></message>
   <message><source>Only after a case-sensitive text search</source>
     <translation>仅在区分大小写的文本搜索之后可用</translation></message>
@@ -22772,14 +23813,6 @@
     <translation>刷新</translation></message>
   <message><source>Remove the text, the time range and other topics, and browse the topic</source>
     <translation>移除文本、时间范围和其他主题，然后浏览此主题</translation></message>
-  <message><source>Replay %1…</source>
-    <translation>重放 %1 条…</translation></message>
-  <message><source>Replay all %1 results…</source>
-    <translation>重放全部 %1 条结果…</translation></message>
-  <message><source>Replay only the message that the inspector shows</source>
-    <translation>仅重放检查器中显示的消息</translation></message>
-  <message><source>Replay…</source>
-    <translation>重放…</translation></message>
   <message><source>Run a saved search, or save this one</source>
     <translation>运行已保存的搜索，或保存当前搜索</translation></message>
   <message><source>Run the query</source>
@@ -22808,6 +23841,8 @@
     <translation>作为条件搜索</translation></message>
   <message><source>Search by text, regular expression or condition</source>
     <translation>按文本、正则表达式或条件搜索</translation></message>
+  <message><source>Search for a customer or an order in several topics</source>
+    <translation>在多个主题中搜索客户或订单</translation></message>
   <message><source>Search for messages in which the selected field has the same value</source>
     <translation>搜索所选字段取值相同的消息</translation></message>
   <message><source>Search in %1</source>
@@ -22834,8 +23869,16 @@
     <translation>请只选择两条消息</translation></message>
   <message><source>Select the message to compare with %1, in any topic, and press Compare again.</source>
     <translation>在任意主题中选择要与 %1 比较的消息，然后再次点击“比较”。</translation></message>
+  <message><source>Send %1 again…</source>
+    <translation>重新发送 %1 条…</translation></message>
   <message><source>Send a message</source>
     <translation>发送消息</translation></message>
+  <message><source>Send again…</source>
+    <translation>重新发送…</translation></message>
+  <message><source>Send all %1 results again…</source>
+    <translation>重新发送全部 %1 条结果…</translation></message>
+  <message><source>Send only the message that the inspector shows again</source>
+    <translation>只重新发送检查器中显示的消息</translation></message>
   <message><source>Send the selected messages, or all search results, to any topic, unchanged or edited</source>
     <translation>将所选消息或全部搜索结果原样或修改后发送到任意主题</translation></message>
   <message><source>Send this message again…</source>
@@ -22854,8 +23897,8 @@
     <translation>显示此主题的脱敏字段，直到离开此主题或此标签页。审计日志会记录此操作。</translation></message>
   <message><source>Show two selected messages side by side, or compare this one with the next you pick, in any topic or cluster</source>
     <translation>并排显示两条所选消息，或将此消息与接下来在任意主题或集群中选择的消息比较</translation></message>
-  <message><source>Show why these messages failed, repair them and send them back</source>
-    <translation>查看这些消息失败的原因，修复后发回</translation></message>
+  <message><source>Show why these messages failed, repair them and send them again</source>
+    <translation>查看这些消息失败的原因，修复后重新发送</translation></message>
   <message><source>Showing %1.</source>
     <translation>正在显示 %1。</translation></message>
   <message><source>Skip</source>
@@ -22910,6 +23953,8 @@
     <translation>此搜索将读取远程存储</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
+  <message><source>Trace this value</source>
+    <translation>追踪此值</translation></message>
   <message><source>Use a schema file</source>
     <translation>使用 Schema 文件</translation></message>
   <message><source>Use for</source>
@@ -23190,37 +24235,54 @@
     <translation>各组可在目标上继续消费的位置</translation></message>
 </context>
 <context>
-  <name>ui::overview::BrokerCard</name>
-  <message><source>%1 behind</source>
-    <translation>%1 个落后</translation></message>
-  <message><source>%1, %2 behind</source>
-    <translation>%1，%2 个落后</translation></message>
-  <message><source>%1, leads %2, %3 on disk</source>
-    <translation>%1，担任 %2 的 Leader，磁盘占用 %3</translation></message>
-  <message numerus="yes"><source>%Ln partition(s)</source>
-    <translation><numerusform>%Ln 个分区</numerusform></translation></message>
+  <name>ui::overview::AttentionCard</name>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln 个问题</numerusform></translation></message>
+  <message><source>Needs attention</source>
+    <translation>需要关注</translation></message>
+  <message><source>No problems found so far</source>
+    <translation>目前未发现问题</translation></message>
+  <message><source>Not checked: %1</source>
+    <translation>未检查：%1</translation></message>
+  <message><source>Nothing needs attention</source>
+    <translation>没有需要关注的问题</translation></message>
+  <message><source>Show all %1</source>
+    <translation>显示全部 %1 个</translation></message>
+  <message><source>Show fewer</source>
+    <translation>收起</translation></message>
+  <message><source>since %1</source>
+    <translation>自 %1 起</translation></message>
+</context>
+<context>
+  <name>ui::overview::BrokersCard</name>
+  <message><source>Address</source>
+    <translation>地址</translation></message>
+  <message><source>Broker</source>
+    <translation>Broker</translation></message>
   <message><source>Broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>Broker %1 log</source>
     <translation>Broker %1 的日志</translation></message>
-  <message><source>In</source>
-    <translation>流入</translation></message>
-  <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
-    <translation>Samsa 连接时它已在运行。Kafka 不报告其启动时间。</translation></message>
+  <message><source>Brokers</source>
+    <translation>Broker</translation></message>
+  <message><source>Bytes in</source>
+    <translation>流入字节</translation></message>
+  <message><source>Commands</source>
+    <translation>命令</translation></message>
+  <message><source>It is running</source>
+    <translation>正在运行</translation></message>
   <message><source>Kill</source>
     <translation>强制终止</translation></message>
   <message><source>Kill broker %1</source>
     <translation>强制终止 Broker %1</translation></message>
-  <message><source>Last log lines</source>
-    <translation>最近的日志</translation></message>
-  <message><source>Last log lines of broker %1</source>
-    <translation>Broker %1 最近的日志</translation></message>
-  <message><source>Leads</source>
-    <translation>Leader 分区</translation></message>
+  <message><source>Leaders</source>
+    <translation>Leader 数</translation></message>
   <message><source>Log</source>
     <translation>日志</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
+  <message><source>No broker has answered yet.</source>
+    <translation>尚无 Broker 响应。</translation></message>
   <message><source>On disk</source>
     <translation>磁盘占用</translation></message>
   <message><source>Pause</source>
@@ -23237,16 +24299,22 @@
     <translation>恢复</translation></message>
   <message><source>Resume broker %1</source>
     <translation>恢复 Broker %1</translation></message>
+  <message><source>Role</source>
+    <translation>角色</translation></message>
   <message><source>Start</source>
     <translation>启动</translation></message>
   <message><source>Start broker %1</source>
     <translation>启动 Broker %1</translation></message>
-  <message><source>Up</source>
-    <translation>运行时长</translation></message>
-  <message><source>not known</source>
-    <translation>未知</translation></message>
-  <message><source>up</source>
-    <translation>运行中</translation></message>
+  <message><source>State</source>
+    <translation>状态</translation></message>
+  <message><source>The broker is down</source>
+    <translation>Broker 未运行</translation></message>
+  <message><source>The broker is not paused</source>
+    <translation>Broker 未暂停</translation></message>
+  <message><source>The broker is paused</source>
+    <translation>Broker 已暂停</translation></message>
+  <message><source>quorum leader</source>
+    <translation>仲裁 Leader</translation></message>
 </context>
 <context>
   <name>ui::overview::ChartRow</name>
@@ -23272,14 +24340,6 @@
     <translation>未连接时积压未知。</translation></message>
   <message><source>Messages per second</source>
     <translation>每秒消息数</translation></message>
-  <message><source>No topics are visible to this login.</source>
-    <translation>此登录身份看不到任何主题。</translation></message>
-  <message><source>No traffic at the moment.</source>
-    <translation>当前没有流量。</translation></message>
-  <message><source>Traffic is unknown while partition leaders do not answer.</source>
-    <translation>分区 Leader 无响应时流量未知。</translation></message>
-  <message><source>Traffic is unknown while there is no connection.</source>
-    <translation>未连接时流量未知。</translation></message>
   <message><source>What the chart shows</source>
     <translation>图表显示的内容</translation></message>
   <message><source>broker %1</source>
@@ -23288,8 +24348,6 @@
     <translation>按 Broker</translation></message>
   <message><source>by topic</source>
     <translation>按主题</translation></message>
-  <message><source>lag unknown</source>
-    <translation>积压未知</translation></message>
   <message numerus="yes"><source>not drawn: %n idle group(s) with lag, up to %1 for %2</source>
     <translation><numerusform>未绘制：%n 个有积压的空闲组，最高为 %2 的 %1</numerusform></translation></message>
   <message><source>whole cluster</source>
@@ -23303,8 +24361,8 @@
     <translation>连接以来没有事件。</translation></message>
   <message><source>Only %1</source>
     <translation>仅 %1</translation></message>
-  <message><source>What happened</source>
-    <translation>事件</translation></message>
+  <message><source>Recent events</source>
+    <translation>最近事件</translation></message>
   <message><source>brokers</source>
     <translation>Broker</translation></message>
   <message><source>elections</source>
@@ -23369,36 +24427,28 @@
     <translation>立即结束其进程，如同 kill -9</translation></message>
   <message><source>Freeze its process until you resume it</source>
     <translation>冻结其进程，直到恢复</translation></message>
-  <message><source>It %1. It restarts automatically. Log: %2</source>
-    <translation>状态：%1。它会自动重启。日志：%2</translation></message>
   <message><source>It is already stopped</source>
     <translation>它已停止</translation></message>
   <message><source>It is running</source>
     <translation>正在运行</translation></message>
   <message><source>Its data is kept in %1.</source>
     <translation>其数据保存在 %1。</translation></message>
-  <message><source>Kill broker %1</source>
-    <translation>强制终止 Broker %1</translation></message>
   <message><source>Kill the broker</source>
     <translation>强制终止 Broker</translation></message>
   <message><source>Let its process continue</source>
     <translation>让其进程继续运行</translation></message>
+  <message><source>Now</source>
+    <translation>当前</translation></message>
   <message><source>Overview</source>
     <translation>概览</translation></message>
-  <message><source>Pause broker %1</source>
-    <translation>暂停 Broker %1</translation></message>
   <message><source>Pause the broker</source>
     <translation>暂停 Broker</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Reload everything from the cluster</source>
     <translation>从集群重新加载全部内容</translation></message>
-  <message><source>Restart broker %1</source>
-    <translation>重启 Broker %1</translation></message>
   <message><source>Restart the broker</source>
     <translation>重启 Broker</translation></message>
-  <message><source>Resume broker %1</source>
-    <translation>恢复 Broker %1</translation></message>
   <message><source>Resume the broker</source>
     <translation>恢复 Broker</translation></message>
   <message><source>Samsa's engine</source>
@@ -23417,8 +24467,6 @@
     <translation>启动</translation></message>
   <message><source>Start a broker that is down</source>
     <translation>启动已停止的 Broker</translation></message>
-  <message><source>Start broker %1</source>
-    <translation>启动 Broker %1</translation></message>
   <message><source>Start cluster</source>
     <translation>启动集群</translation></message>
   <message><source>Start the broker</source>
@@ -23431,36 +24479,26 @@
     <translation>已停止 %1。其数据会保留。</translation></message>
   <message><source>TLS, users and ACLs</source>
     <translation>TLS、用户和 ACL</translation></message>
-  <message><source>The broker is down</source>
-    <translation>Broker 未运行</translation></message>
-  <message><source>The broker is not paused</source>
-    <translation>Broker 未暂停</translation></message>
-  <message><source>The broker is paused</source>
-    <translation>Broker 已暂停</translation></message>
   <message><source>This machine has no cluster with that name any more.</source>
     <translation>本机已没有该名称的集群。</translation></message>
   <message><source>and %1 more</source>
     <translation>另有 %1 个</translation></message>
-  <message><source>broker %1 reports lost messages</source>
-    <translation>Broker %1 报告消息丢失</translation></message>
   <message><source>cluster id %1</source>
     <translation>集群 ID %1</translation></message>
   <message><source>connecting</source>
     <translation>连接中</translation></message>
   <message><source>data in %1</source>
     <translation>数据位于 %1</translation></message>
+  <message><source>limited access: topics may be hidden</source>
+    <translation>访问受限：可能有主题不可见</translation></message>
   <message><source>no answer since %1</source>
     <translation>自 %1 起无响应</translation></message>
   <message><source>not connected</source>
     <translation>未连接</translation></message>
   <message><source>password locked</source>
     <translation>密码已锁定</translation></message>
-  <message><source>schema registry</source>
-    <translation>Schema Registry</translation></message>
-  <message><source>schema registry down</source>
-    <translation>Schema Registry 已宕机</translation></message>
-  <message><source>schema registry starting</source>
-    <translation>Schema Registry 启动中</translation></message>
+  <message><source>schema registry at %1</source>
+    <translation>Schema Registry 位于 %1</translation></message>
   <message><source>starting</source>
     <translation>启动中</translation></message>
   <message><source>stopped</source>
@@ -23655,14 +24693,12 @@
     <translation>脱敏</translation></message>
   <message><source>Masking: %1</source>
     <translation>脱敏：%1</translation></message>
+  <message><source>Messages</source>
+    <translation>消息</translation></message>
   <message><source>Open or delete a saved copy</source>
     <translation>打开或删除已保存的复制任务</translation></message>
   <message><source>Partitioner</source>
     <translation>分区器</translation></message>
-  <message><source>Replay</source>
-    <translation>重放</translation></message>
-  <message><source>Replay %1</source>
-    <translation>重放 %1</translation></message>
   <message><source>Samsa cannot open its database</source>
     <translation>Samsa 无法打开其数据库</translation></message>
   <message><source>Save template</source>
@@ -23671,6 +24707,10 @@
     <translation>已保存模板 %1</translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
+  <message><source>Send again</source>
+    <translation>重新发送</translation></message>
+  <message><source>Send again from %1</source>
+    <translation>从 %1 重新发送</translation></message>
   <message><source>Send each message to the topic and partition where it failed, without its error headers</source>
     <translation>将每条消息发送到其失败时所在的主题和分区，不带错误消息头</translation></message>
   <message><source>Several topics can only be copied to another cluster. Choose one as the target.</source>
@@ -23956,6 +24996,27 @@
     <translation>已移除</translation></message>
 </context>
 <context>
+  <name>ui::replay::MessagesSection</name>
+  <message><source>Failed in %1: %2</source>
+    <translation>在 %1 中失败：%2</translation></message>
+  <message><source>Failed: %1</source>
+    <translation>失败：%1</translation></message>
+  <message><source>Key %1</source>
+    <translation>键 %1</translation></message>
+  <message><source>No key</source>
+    <translation>无键</translation></message>
+  <message><source>Reading…</source>
+    <translation>正在读取…</translation></message>
+  <message><source>The first of these offsets hold no committed message.</source>
+    <translation>这些偏移量的开头部分没有已提交的消息。</translation></message>
+  <message><source>These are the first %1.</source>
+    <translation>以上是前 %1 条。</translation></message>
+  <message><source>Value of the message</source>
+    <translation>消息的值</translation></message>
+  <message><source>partition %1, offset %2</source>
+    <translation>分区 %1，偏移量 %2</translation></message>
+</context>
+<context>
   <name>ui::replay::PartitionerField</name>
   <message><source>/s</source>
     <translation>/秒</translation></message>
@@ -23978,83 +25039,27 @@
 </context>
 <context>
   <name>ui::replay::PlanCard</name>
-  <message numerus="yes"><source>%1 message(s)</source>
-    <translation><numerusform>%1 条消息</numerusform></translation></message>
-  <message><source>%1 on %2</source>
-    <translation>%2 上的 %1</translation></message>
-  <message numerus="yes"><source>%Ln duplicate(s) by %1 left out</source>
-    <translation><numerusform>按 %1 略过 %Ln 条重复消息</numerusform></translation></message>
-  <message numerus="yes"><source>At most %1 message(s)</source>
-    <translation><numerusform>最多 %1 条消息</numerusform></translation></message>
-  <message><source>Before anything is written.</source>
-    <translation>在写入任何内容之前。</translation></message>
-  <message><source>Change every message</source>
-    <translation>修改每条消息</translation></message>
-  <message><source>Committed messages only. No group offsets move.</source>
-    <translation>仅已提交的消息。不会移动任何组的偏移量。</translation></message>
-  <message numerus="yes"><source>Continues after %1 message(s) that arrived earlier.</source>
-    <translation><numerusform>从此前已送达的 %1 条消息之后继续。</numerusform></translation></message>
-  <message><source>Create %1 on %2</source>
-    <translation>在 %2 上创建 %1</translation></message>
-  <message><source>Duplicates by %1 will be left out</source>
-    <translation>将按 %1 略过重复消息</translation></message>
-  <message><source>Encode</source>
-    <translation>编码</translation></message>
-  <message><source>Equal values get equal pseudonyms, so joins still work.</source>
-    <translation>相同的值得到相同的假名，因此关联查询仍然有效。</translation></message>
-  <message><source>From</source>
-    <translation>从</translation></message>
-  <message><source>Headers are dropped, except those that name a schema.</source>
-    <translation>除指明 Schema 的消息头外，其余消息头将被丢弃。</translation></message>
-  <message><source>If masking fails, the copy stops.</source>
-    <translation>如果脱敏失败，复制将停止。</translation></message>
-  <message numerus="yes"><source>Mask %n field(s)</source>
-    <translation><numerusform>脱敏 %n 个字段</numerusform></translation></message>
-  <message><source>Nothing changes on %1.</source>
-    <translation>%1 上不会有任何更改。</translation></message>
-  <message><source>Partitions: %1.</source>
-    <translation>分区：%1。</translation></message>
   <message><source>Plan</source>
     <translation>计划</translation></message>
-  <message><source>Read from %1</source>
-    <translation>从 %1 读取</translation></message>
-  <message numerus="yes"><source>Register %n schema(s) on %1</source>
-    <translation><numerusform>在 %1 上注册 %n 个 Schema</numerusform></translation></message>
-  <message><source>Schema IDs are rewritten.</source>
-    <translation>Schema ID 将被改写。</translation></message>
-  <message><source>The error headers are left out, and the dead letters stay.</source>
-    <translation>不包含错误消息头，死信会保留。</translation></message>
-  <message><source>The messages that you tried are left out.</source>
-    <translation>不包含已试发的消息。</translation></message>
-  <message><source>Timestamps are the time of sending.</source>
-    <translation>时间戳为发送时间。</translation></message>
-  <message><source>To</source>
-    <translation>到</translation></message>
-  <message><source>Up to %1 messages are searched first.</source>
-    <translation>将先搜索最多 %1 条消息。</translation></message>
-  <message><source>Will be recorded in both clusters’ audit logs.</source>
-    <translation>将记入两个集群的审计日志。</translation></message>
-  <message><source>Will be recorded in the audit log.</source>
-    <translation>将记入审计日志。</translation></message>
-  <message><source>Write to %1</source>
-    <translation>写入 %1</translation></message>
-  <message><source>about %1</source>
-    <translation>约 %1</translation></message>
-  <message><source>about %1 match, judging by the first ones</source>
-    <translation>根据最前面的消息估计，约 %1 条匹配</translation></message>
+  <message><source>Result</source>
+    <translation>结果</translation></message>
+  <message><source>updates as groups read</source>
+    <translation>随各组的读取而更新</translation></message>
   <message><source>updates as you type</source>
     <translation>随输入更新</translation></message>
 </context>
 <context>
   <name>ui::replay::ReplayPage</name>
-  <message><source>%1 again…</source>
-    <translation>再次%1…</translation></message>
   <message><source>%1 is not connected.</source>
     <translation>%1 未连接。</translation></message>
+  <message><source>%1 once more…</source>
+    <translation>再次%1…</translation></message>
   <message><source>Apply the plan that is shown</source>
     <translation>应用显示的计划</translation></message>
   <message><source>As a command</source>
     <translation>作为命令</translation></message>
+  <message><source>Back to the plan</source>
+    <translation>返回计划</translation></message>
   <message><source>Close</source>
     <translation>关闭</translation></message>
   <message><source>Continue</source>
@@ -24075,8 +25080,14 @@
     <translation>正在运行</translation></message>
   <message><source>It keeps running if you close this tab.</source>
     <translation>关闭此标签页后仍会继续运行。</translation></message>
+  <message><source>Last run</source>
+    <translation>上次运行</translation></message>
   <message><source>Make the plan again, with the messages that have arrived since</source>
     <translation>重新生成计划，纳入此后到达的消息</translation></message>
+  <message><source>Open the topic</source>
+    <translation>打开主题</translation></message>
+  <message><source>Open the topic where the messages arrived</source>
+    <translation>打开消息到达的主题</translation></message>
   <message><source>Pause</source>
     <translation>暂停</translation></message>
   <message><source>Pause after the current batch. Press again to continue.</source>
@@ -24085,20 +25096,16 @@
     <translation>计划已是最新。</translation></message>
   <message><source>Plan is up to date. Nothing has been written yet.</source>
     <translation>计划已是最新。尚未写入任何内容。</translation></message>
+  <message><source>Plan the same once more. Nothing is sent yet.</source>
+    <translation>再次生成同样的计划。暂不发送任何消息。</translation></message>
   <message><source>Plan without transactions. No message is lost, but after a crash some may arrive twice.</source>
     <translation>不使用事务制定计划。不会丢失消息，但崩溃后部分消息可能重复送达。</translation></message>
+  <message><source>Progress</source>
+    <translation>进度</translation></message>
   <message><source>Read the whole range to count the messages that match</source>
     <translation>读取整个范围以统计匹配的消息</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
-  <message><source>Replay</source>
-    <translation>重放</translation></message>
-  <message><source>Replay %1</source>
-    <translation>重放 %1</translation></message>
-  <message><source>Replay progress</source>
-    <translation>重放进度</translation></message>
-  <message><source>Result</source>
-    <translation>结果</translation></message>
   <message><source>Samsa cannot open its database, so it could not resume what it sends.</source>
     <translation>Samsa 无法打开其数据库，因此发送中断后将无法续传。</translation></message>
   <message><source>Save the offsets</source>
@@ -24109,14 +25116,20 @@
     <translation>已保存 %1</translation></message>
   <message><source>Send</source>
     <translation>发送</translation></message>
-  <message><source>Send %1 back</source>
-    <translation>发回 %1</translation></message>
+  <message><source>Send %1</source>
+    <translation>发送 %1</translation></message>
+  <message><source>Send %1 to %2</source>
+    <translation>发送 %1 到 %2</translation></message>
   <message><source>Send only the first messages of each topic. The rest can follow without them.</source>
     <translation>仅发送每个主题最前面的消息。之后发送其余消息时不会重复发送它们。</translation></message>
   <message><source>Send without transactions</source>
     <translation>不使用事务发送</translation></message>
   <message><source>Show as a command</source>
     <translation>显示为命令</translation></message>
+  <message><source>Show the first message</source>
+    <translation>显示第一条消息</translation></message>
+  <message><source>Show the message</source>
+    <translation>显示消息</translation></message>
   <message><source>Stop</source>
     <translation>停止</translation></message>
   <message><source>Stop after the current batch. The same form continues from there.</source>
@@ -24129,8 +25142,8 @@
     <translation>正在更新计划</translation></message>
   <message><source>The samsa command that does the same</source>
     <translation>等效的 samsa 命令</translation></message>
-  <message><source>There are no more messages than that</source>
-    <translation>消息总数不超过该数量</translation></message>
+  <message><source>These messages have been sent</source>
+    <translation>这些消息已发送</translation></message>
   <message><source>Try %1 first</source>
     <translation>先试发 %1 条</translation></message>
   <message><source>Updating the plan…</source>
@@ -24457,6 +25470,11 @@
     <translation>所有 Broker 的配置</translation></message>
 </context>
 <context>
+  <name>ui::shell</name>
+  <message><source>Welcome</source>
+    <translation>欢迎</translation></message>
+</context>
+<context>
   <name>ui::shell::DesktopNotifier</name>
   <message><source>Show</source>
     <translation>显示</translation></message>
@@ -24683,6 +25701,10 @@
     <translation>标签页(&amp;T)</translation></message>
   <message><source>&amp;View</source>
     <translation>视图(&amp;V)</translation></message>
+  <message><source>A pinned topic stays in the sidebar</source>
+    <translation>固定的主题会一直显示在侧边栏中</translation></message>
+  <message><source>About Samsa</source>
+    <translation>关于 Samsa</translation></message>
   <message><source>Add a connection</source>
     <translation>添加连接</translation></message>
   <message><source>All commands</source>
@@ -24707,6 +25729,8 @@
     <translation>复制链接</translation></message>
   <message><source>Copy link to this page</source>
     <translation>复制此页面的链接</translation></message>
+  <message><source>Find anything</source>
+    <translation>全局查找</translation></message>
   <message><source>Focus the page</source>
     <translation>聚焦页面</translation></message>
   <message><source>Focus the sidebar</source>
@@ -24717,12 +25741,10 @@
     <translation>全屏</translation></message>
   <message><source>Go</source>
     <translation>转到</translation></message>
-  <message><source>Go to</source>
-    <translation>转到</translation></message>
   <message><source>Go to %1</source>
     <translation>转到 %1</translation></message>
-  <message><source>Go to anything or run a command</source>
-    <translation>转到任意位置或运行命令</translation></message>
+  <message><source>Help</source>
+    <translation>帮助</translation></message>
   <message><source>It was removed, or its connection could not be read. The tab keeps its state until you close it.</source>
     <translation>集群已被移除，或无法读取其连接。标签页会保留状态，直到被关闭。</translation></message>
   <message><source>Keep Samsa open</source>
@@ -24745,8 +25767,12 @@
     <translation>下一个标签页</translation></message>
   <message><source>No tab has been closed</source>
     <translation>没有已关闭的标签页</translation></message>
+  <message><source>Open a topic first</source>
+    <translation>请先打开一个主题</translation></message>
   <message><source>Open this page in a new tab</source>
     <translation>在新标签页中打开此页面</translation></message>
+  <message><source>Pin</source>
+    <translation>固定</translation></message>
   <message><source>Preferences…</source>
     <translation>首选项…</translation></message>
   <message><source>Previous sub-tab</source>
@@ -24797,6 +25823,8 @@
     <translation>用示例数据试用</translation></message>
   <message><source>Unknown cluster</source>
     <translation>未知集群</translation></message>
+  <message><source>Unpin</source>
+    <translation>取消固定</translation></message>
   <message><source>a link to this page</source>
     <translation>此页面的链接</translation></message>
   <message><source>limited access: this login may not see everything</source>
@@ -24806,20 +25834,26 @@
 </context>
 <context>
   <name>ui::shell::Palette</name>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
+  <message><source>A topic, a group, a command or an ID</source>
+    <translation>主题、组、命令或 ID</translation></message>
   <message><source>Do</source>
     <translation>执行</translation></message>
   <message><source>Enter</source>
     <translation>Enter</translation></message>
   <message><source>Esc</source>
     <translation>Esc</translation></message>
-  <message><source>Go to anything or run a command</source>
-    <translation>转到任意位置或运行命令</translation></message>
+  <message><source>Find anything</source>
+    <translation>全局查找</translation></message>
   <message><source>Link</source>
     <translation>链接</translation></message>
   <message><source>No results</source>
     <translation>没有结果</translation></message>
   <message><source>Results</source>
     <translation>结果</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
   <message><source>close</source>
     <translation>关闭</translation></message>
   <message><source>commands only</source>
@@ -24875,32 +25909,28 @@
 </context>
 <context>
   <name>ui::shell::Sidebar</name>
+  <message><source>%1 (pinned)</source>
+    <translation>%1（已固定）</translation></message>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
-  <message><source>Add cluster</source>
-    <translation>添加集群</translation></message>
+  <message numerus="yes"><source>%n problem(s)</source>
+    <translation><numerusform>%n 个问题</numerusform></translation></message>
   <message><source>Add one to begin</source>
     <translation>添加一个以开始</translation></message>
   <message><source>Choose one</source>
     <translation>请选择一个</translation></message>
-  <message><source>Cluster</source>
-    <translation>集群</translation></message>
-  <message><source>Clusters</source>
-    <translation>集群</translation></message>
-  <message><source>Data</source>
-    <translation>数据</translation></message>
-  <message><source>Lab</source>
-    <translation>实验室</translation></message>
   <message><source>Manage %1</source>
     <translation>管理 %1</translation></message>
   <message><source>No cluster</source>
     <translation>没有集群</translation></message>
-  <message><source>Other clusters</source>
-    <translation>其他集群</translation></message>
-  <message><source>Pipelines</source>
-    <translation>管道</translation></message>
+  <message><source>Pages and topics</source>
+    <translation>页面和主题</translation></message>
+  <message><source>Pin</source>
+    <translation>固定</translation></message>
   <message><source>Switch cluster</source>
     <translation>切换集群</translation></message>
+  <message><source>Unpin</source>
+    <translation>取消固定</translation></message>
 </context>
 <context>
   <name>ui::shell::StatusBar</name>
@@ -25017,14 +26047,8 @@
     <translation>打开已保存的查询，或保存当前查询</translation></message>
   <message><source>Open the message</source>
     <translation>打开消息</translation></message>
-  <message><source>Query</source>
-    <translation>查询</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>于 %1 运行，用时 %2</translation></message>
-  <message><source>Replay all…</source>
-    <translation>全部重放…</translation></message>
-  <message><source>Replay selected…</source>
-    <translation>重放所选…</translation></message>
   <message><source>Run</source>
     <translation>运行</translation></message>
   <message><source>Run a query first</source>
@@ -25047,10 +26071,16 @@
     <translation>保存此查询…</translation></message>
   <message><source>Saved queries</source>
     <translation>已保存的查询</translation></message>
+  <message><source>Search all topics for one ID</source>
+    <translation>在所有主题中搜索一个 ID</translation></message>
   <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
     <translation>请选择含有 partition 和 offset 列的行；若查询读取多个主题，还需要 topic 列</translation></message>
   <message><source>Select rows that have the columns partition and offset</source>
     <translation>请选择含有 partition 和 offset 列的行</translation></message>
+  <message><source>Send all again…</source>
+    <translation>全部重新发送…</translation></message>
+  <message><source>Send selected again…</source>
+    <translation>重新发送所选…</translation></message>
   <message><source>Send the messages of all shown rows again</source>
     <translation>重新发送所有显示行的消息</translation></message>
   <message><source>Send the messages of the selected rows again</source>
@@ -25069,6 +26099,8 @@
     <translation>查询失败</translation></message>
   <message><source>The rows were removed</source>
     <translation>这些行已被移除</translation></message>
+  <message><source>Trace an ID</source>
+    <translation>追踪 ID</translation></message>
   <message><source>Write a query first</source>
     <translation>请先编写查询</translation></message>
   <message><source>running</source>
@@ -25078,12 +26110,8 @@
   <name>ui::sql::TracePage</name>
   <message><source>All topics, or shop.*</source>
     <translation>所有主题，或 shop.*</translation></message>
-  <message><source>Also follow</source>
+  <message><source>Also trace</source>
     <translation>同时追踪</translation></message>
-  <message><source>Follow</source>
-    <translation>追踪</translation></message>
-  <message><source>Follow an ID through your topics</source>
-    <translation>在各个主题中追踪一个 ID</translation></message>
   <message><source>Groups are shown as of %1.</source>
     <translation>各组显示的是 %1 时的状态。</translation></message>
   <message><source>ID</source>
@@ -25108,7 +26136,7 @@
     <translation>停止</translation></message>
   <message><source>Such as 2 h ago</source>
     <translation>例如 2 小时前</translation></message>
-  <message><source>The ID could not be followed</source>
+  <message><source>The ID could not be traced</source>
     <translation>无法追踪该 ID</translation></message>
   <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>
     <translation>该 ID 只出现在更长的词中。请在“消息”中将其作为文本搜索。</translation></message>
@@ -25122,6 +26150,8 @@
     <translation>已搜索的主题：%1 / %2。</translation></message>
   <message><source>Trace</source>
     <translation>追踪</translation></message>
+  <message><source>Trace an ID through your topics</source>
+    <translation>在各主题中追踪 ID</translation></message>
   <message><source>searching</source>
     <translation>搜索中</translation></message>
 </context>
@@ -25141,8 +26171,8 @@
     <translation>删除文件中未列出的内容</translation></message>
   <message><source>Drift</source>
     <translation>漂移</translation></message>
-  <message><source>Like --prune, it affects only the kinds and prefixes that the file and the scope cover.</source>
-    <translation>与 --prune 一样，仅影响文件和范围所涵盖的类型和前缀。</translation></message>
+  <message><source>It affects only the kinds and prefixes that the file and the scope cover.</source>
+    <translation>只影响文件和范围所涵盖的类型和前缀。</translation></message>
   <message><source>Mistakes in the file</source>
     <translation>文件中的错误</translation></message>
   <message><source>No drift</source>
@@ -25244,111 +26274,78 @@
     <translation>只能使用字母、数字、“.”、“_”和“-”。</translation></message>
 </context>
 <context>
-  <name>ui::topics::CompactionCard</name>
-  <message><source>%1 expired</source>
-    <translation>%1 个已过期</translation></message>
-  <message><source>%1 is empty</source>
-    <translation>%1 已清空</translation></message>
-  <message numerus="yes"><source>%1 message(s) analyzed, %2 read</source>
-    <translation><numerusform>已分析 %1 条消息，读取 %2</numerusform></translation></message>
-  <message><source>%1 read, %2 of the offsets</source>
-    <translation>已读取 %1，占偏移量的 %2</translation></message>
-  <message numerus="yes"><source>%n partition(s) will be cleaned immediately.</source>
-    <translation><numerusform>%n 个分区将被立即清理。</numerusform></translation></message>
-  <message><source>An analysis is already running</source>
-    <translation>已有分析正在进行</translation></message>
-  <message><source>Analysis progress</source>
-    <translation>分析进度</translation></message>
-  <message><source>Analyze</source>
-    <translation>分析</translation></message>
-  <message><source>Analyze again</source>
-    <translation>重新分析</translation></message>
-  <message><source>Analyzed %1.</source>
-    <translation>已分析：%1。</translation></message>
+  <name>ui::topics::CleanupChoices</name>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
+  <message><source>Both</source>
+    <translation>两者</translation></message>
+  <message><source>Compact within</source>
+    <translation>最迟压实时间</translation></message>
+  <message><source>Delete after</source>
+    <translation>保留时长</translation></message>
+  <message><source>Delete old messages</source>
+    <translation>删除旧消息</translation></message>
+  <message><source>Keep old values at least</source>
+    <translation>旧值至少保留</translation></message>
+  <message><source>Keep the latest for each key</source>
+    <translation>保留每个键的最新消息</translation></message>
+  <message><source>Keep tombstones for</source>
+    <translation>墓碑消息保留时长</translation></message>
+  <message><source>Or when a partition exceeds</source>
+    <translation>或分区大小超过</translation></message>
+  <message><source>also called compaction</source>
+    <translation>也称为压实</translation></message>
+  <message><source>by age or by size</source>
+    <translation>按时间或大小</translation></message>
+  <message><source>in use now</source>
+    <translation>当前使用</translation></message>
+  <message><source>the latest for each key, until it is too old</source>
+    <translation>保留每个键的最新消息，直到过期</translation></message>
+</context>
+<context>
+  <name>ui::topics::CleanupEffect</name>
+  <message><source>%1 are freed</source>
+    <translation>释放 %1</translation></message>
+  <message><source>%1 stay</source>
+    <translation>保留 %1</translation></message>
+  <message numerus="yes"><source>%Ln message(s) read for the preview at %1</source>
+    <translation><numerusform>已于 %1 读取 %Ln 条消息用于预览</numerusform></translation></message>
   <message><source>Apply or discard the edited settings first</source>
     <translation>请先应用或放弃已编辑的配置</translation></message>
-  <message numerus="yes"><source>Cleaned immediately: partition(s) %1.</source>
-    <translation><numerusform>立即清理：分区 %1。</numerusform></translation></message>
   <message><source>Compact now</source>
     <translation>立即压实</translation></message>
-  <message><source>Could not analyze %1</source>
-    <translation>无法分析 %1</translation></message>
-  <message><source>Freed by a regular cleaning</source>
-    <translation>常规清理可释放</translation></message>
-  <message><source>From the analysis of the whole topic: %1</source>
-    <translation>来自对整个主题的分析：%1</translation></message>
-  <message><source>Kafka does not report segment boundaries or how far the cleaner got, so both are estimated; </source>
-    <translation>Kafka 不报告日志段边界和清理器的进度，因此两者均为估算；</translation></message>
-  <message><source>Keys with old values</source>
-    <translation>有旧值的键</translation></message>
-  <message><source>Messages have been removed since this analysis, so it is out of date.</source>
-    <translation>此次分析之后有消息被移除，因此结果已过时。</translation></message>
-  <message><source>Next cleaning</source>
-    <translation>下次清理</translation></message>
-  <message><source>Next cleaning without the changes</source>
-    <translation>不做更改时的下次清理</translation></message>
-  <message><source>No analysis is running</source>
-    <translation>没有正在进行的分析</translation></message>
-  <message><source>Not analyzed yet</source>
-    <translation>尚未分析</translation></message>
-  <message><source>Read the topic once and estimate what compaction would remove. Nothing is changed.</source>
-    <translation>读取一遍主题，估算压实会移除的内容。不会做任何更改。</translation></message>
-  <message><source>Reading the keys of %1</source>
-    <translation>正在读取 %1 的键</translation></message>
-  <message><source>Roll the topic's segments and clean them without waiting for the cleaner</source>
-    <translation>滚动主题的日志段并清理，无需等待清理器</translation></message>
-  <message><source>Samsa reads the whole topic (%1) once, in the background, to see what would be removed.</source>
-    <translation>Samsa 会在后台完整读取一遍主题（%1），以确定哪些内容将被移除。</translation></message>
-  <message><source>Samsa reads the whole topic once, in the background, to see what would be removed. The topic's size is unknown.</source>
-    <translation>Samsa 会在后台完整读取一遍主题，以确定哪些内容将被移除。主题大小未知。</translation></message>
-  <message><source>Segments and the clean part are read from the brokers' files; </source>
-    <translation>日志段和已清理部分读取自 Broker 的文件；</translation></message>
-  <message><source>Some messages could not be read: %1.</source>
-    <translation>部分消息无法读取：%1。</translation></message>
-  <message><source>Stop</source>
-    <translation>停止</translation></message>
-  <message><source>Stop the analysis</source>
-    <translation>停止分析</translation></message>
+  <message><source>Compaction is off</source>
+    <translation>压实已关闭</translation></message>
+  <message><source>Messages have been removed since the topic was read, so this is out of date.</source>
+    <translation>读取主题之后已有消息被移除，因此此结果已过时。</translation></message>
+  <message><source>Read a sample</source>
+    <translation>读取样本</translation></message>
+  <message><source>Read again</source>
+    <translation>重新读取</translation></message>
+  <message><source>Read all %1</source>
+    <translation>读取全部 %1</translation></message>
+  <message><source>Read all of it</source>
+    <translation>读取全部</translation></message>
+  <message><source>Read the topic to show what cleanup removes. Nothing is changed.</source>
+    <translation>读取主题以显示清理会移除什么。不会有任何更改。</translation></message>
+  <message><source>Reading the topic: %1 so far.</source>
+    <translation>正在读取主题：已读取 %1。</translation></message>
+  <message><source>Reading the topic…</source>
+    <translation>正在读取主题…</translation></message>
+  <message><source>Roll the topic's segments and compact them without waiting</source>
+    <translation>滚动主题的日志段并立即压实</translation></message>
+  <message><source>Samsa can read up to %1 of the topic to show what cleanup removes.</source>
+    <translation>Samsa 可以读取该主题最多 %1 的数据，以显示清理会移除什么。</translation></message>
+  <message><source>Stop reading</source>
+    <translation>停止读取</translation></message>
+  <message><source>Stop reading the topic for the preview</source>
+    <translation>停止为预览读取主题</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>集群未连接</translation></message>
-  <message><source>The topic's cleanup.policy does not include compact</source>
-    <translation>主题的 cleanup.policy 不包含 compact</translation></message>
-  <message><source>There are too many keys to hold in memory, so their number is estimated from a sample.</source>
-    <translation>键太多，无法全部放入内存，因此其数量根据样本估算。</translation></message>
-  <message><source>There is nothing to clean yet.</source>
-    <translation>目前没有可清理的内容。</translation></message>
-  <message><source>Times assume the current write rate.</source>
-    <translation>时间按当前写入速率估算。</translation></message>
-  <message><source>Tombstones</source>
-    <translation>墓碑消息</translation></message>
-  <message><source>What compaction removes</source>
-    <translation>压实会移除什么</translation></message>
-  <message><source>What compaction removes, by partition</source>
-    <translation>各分区中压实会移除的内容</translation></message>
-  <message><source>active segment, not cleaned</source>
-    <translation>活动日志段，不清理</translation></message>
-  <message><source>clean</source>
-    <translation>已清理</translation></message>
-  <message><source>dirty, stays</source>
-    <translation>未清理，保留</translation></message>
-  <message><source>keys and sizes are exact.</source>
-    <translation>键和大小是精确的。</translation></message>
-  <message><source>of %1</source>
-    <translation>共 %1</translation></message>
-  <message><source>of %1; %2 once segments roll</source>
-    <translation>共 %1；日志段滚动后为 %2</translation></message>
-  <message><source>too recent</source>
-    <translation>过新</translation></message>
-  <message><source>unknown</source>
-    <translation>未知</translation></message>
-  <message><source>with Kafka's defaults; the topic's settings are not known</source>
-    <translation>按 Kafka 的默认值；主题的配置未知</translation></message>
-  <message><source>with the current settings</source>
-    <translation>按当前配置</translation></message>
-  <message><source>with the edited settings below; nothing has been changed yet</source>
-    <translation>按下方编辑后的配置；尚未做任何更改</translation></message>
-  <message><source>would be removed</source>
-    <translation>将被移除</translation></message>
+  <message><source>The topic is being read</source>
+    <translation>正在读取主题</translation></message>
+  <message><source>The topic is not being read</source>
+    <translation>当前未在读取主题</translation></message>
 </context>
 <context>
   <name>ui::topics::ConsumersPage</name>
@@ -25387,12 +26384,18 @@
     <translation>7 天</translation></message>
   <message><source>A topic with this name already exists.</source>
     <translation>已存在同名主题。</translation></message>
+  <message><source>Both: the latest for each key, until it is too old</source>
+    <translation>两者：保留每个键的最新消息，直到过期</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
-  <message><source>Cleanup policy</source>
-    <translation>清理策略</translation></message>
+  <message><source>Cleanup</source>
+    <translation>清理</translation></message>
   <message><source>Create topic</source>
     <translation>创建主题</translation></message>
+  <message><source>Delete old messages</source>
+    <translation>删除旧消息</translation></message>
+  <message><source>Keep the latest for each key</source>
+    <translation>保留每个键的最新消息</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
   <message><source>On %1.</source>
@@ -25405,16 +26408,39 @@
     <translation>保留时间</translation></message>
   <message><source>cluster default</source>
     <translation>集群默认值</translation></message>
-  <message><source>compact</source>
-    <translation>compact</translation></message>
-  <message><source>compact, delete</source>
-    <translation>compact, delete</translation></message>
-  <message><source>delete</source>
-    <translation>delete</translation></message>
   <message><source>forever</source>
     <translation>永久</translation></message>
   <message><source>orders</source>
     <translation>orders</translation></message>
+</context>
+<context>
+  <name>ui::topics::KeyExample</name>
+  <message><source>%1 more</source>
+    <translation>另有 %1 个</translation></message>
+  <message numerus="yes"><source>%Ln value(s) in partition %1</source>
+    <translation><numerusform>分区 %1 中有 %Ln 个值</numerusform></translation></message>
+  <message><source>Another key</source>
+    <translation>换一个键</translation></message>
+  <message><source>Offset</source>
+    <translation>偏移量</translation></message>
+  <message><source>One key</source>
+    <translation>一个键</translation></message>
+  <message><source>Result</source>
+    <translation>结果</translation></message>
+  <message><source>Time</source>
+    <translation>时间</translation></message>
+  <message><source>Value</source>
+    <translation>值</translation></message>
+  <message><source>Values of one key</source>
+    <translation>一个键的各个值</translation></message>
+  <message><source>latest</source>
+    <translation>最新</translation></message>
+  <message><source>removed</source>
+    <translation>已移除</translation></message>
+  <message><source>stays</source>
+    <translation>保留</translation></message>
+  <message><source>tombstone</source>
+    <translation>墓碑消息</translation></message>
 </context>
 <context>
   <name>ui::topics::PartitionsPage</name>
@@ -25525,30 +26551,34 @@
   <name>ui::topics::TopicSettingsPage</name>
   <message numerus="yes"><source>%n unapplied change(s)</source>
     <translation><numerusform>%n 项更改未应用</numerusform></translation></message>
-  <message><source>Apply…</source>
-    <translation>应用…</translation></message>
-  <message><source>Compaction</source>
-    <translation>压实</translation></message>
+  <message><source>Cleanup</source>
+    <translation>清理</translation></message>
+  <message><source>Compaction is off until you apply this.</source>
+    <translation>应用之前，压实保持关闭。</translation></message>
+  <message><source>Compaction is off.</source>
+    <translation>压实已关闭。</translation></message>
+  <message><source>Compaction is on.</source>
+    <translation>压实已启用。</translation></message>
   <message><source>Discard</source>
     <translation>放弃</translation></message>
   <message><source>No settings were edited</source>
     <translation>未编辑任何配置</translation></message>
+  <message><source>Nothing changes until you apply this.</source>
+    <translation>应用之前不会有任何更改。</translation></message>
+  <message numerus="yes"><source>Review %n change(s)…</source>
+    <translation><numerusform>查看 %n 项更改…</numerusform></translation></message>
+  <message><source>Review changes…</source>
+    <translation>查看更改…</translation></message>
   <message><source>Review the plan and apply the new values</source>
     <translation>查看计划并应用新值</translation></message>
-  <message><source>Show or hide what the log cleaner removes</source>
-    <translation>显示或隐藏日志清理器会移除的内容</translation></message>
   <message><source>The topic is not available</source>
     <translation>主题不可用</translation></message>
   <message><source>Topic %1.</source>
     <translation>主题 %1。</translation></message>
   <message><source>Undo all edits on this page</source>
     <translation>撤销此页面上的所有编辑</translation></message>
-  <message><source>compact, delete</source>
-    <translation>compact, delete</translation></message>
-  <message><source>compacted</source>
-    <translation>启用压实</translation></message>
-  <message><source>deleted by age or size</source>
-    <translation>按时间或大小删除</translation></message>
+  <message><source>what Kafka keeps of this topic</source>
+    <translation>Kafka 保留此主题的哪些内容</translation></message>
 </context>
 <context>
   <name>ui::topics::TopicsPage</name>
@@ -25558,28 +26588,30 @@
     <translation>磁盘占用 %1</translation></message>
   <message><source>%1, not counting replicas</source>
     <translation>%1，不计副本</translation></message>
-  <message numerus="yes"><source>%Ln favorite(s)</source>
-    <translation><numerusform>%Ln 个收藏</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s)</source>
     <translation><numerusform>%Ln 个分区</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
     <translation><numerusform>%Ln 个分区迁移中</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln pinned</source>
+    <translation><numerusform>已固定 %Ln 个</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
     <translation><numerusform>%Ln 个主题</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) not visible</source>
     <translation><numerusform>%Ln 个主题不可见</numerusform></translation></message>
   <message><source>Add partitions</source>
     <translation>添加分区</translation></message>
-  <message><source>Add the selected topics to your favorites, or remove them</source>
-    <translation>收藏或取消收藏所选主题</translation></message>
   <message><source>Browse the topics by how their names begin</source>
     <translation>按名称的开头浏览主题</translation></message>
   <message><source>Change a setting</source>
     <translation>更改配置</translation></message>
+  <message><source>Choose between retention and compaction, and see what each removes</source>
+    <translation>在保留和压实之间选择，并查看各自会移除什么</translation></message>
+  <message><source>Cleanup</source>
+    <translation>清理</translation></message>
+  <message><source>Cleanup and settings</source>
+    <translation>清理和配置</translation></message>
   <message><source>Clone topic</source>
     <translation>克隆主题</translation></message>
-  <message><source>Compaction</source>
-    <translation>压实</translation></message>
   <message><source>Consumers</source>
     <translation>消费者</translation></message>
   <message><source>Copy as Flink SQL</source>
@@ -25594,8 +26626,6 @@
     <translation>创建主题</translation></message>
   <message><source>Delete topic</source>
     <translation>删除主题</translation></message>
-  <message><source>Favorite</source>
-    <translation>收藏</translation></message>
   <message><source>Filter topics</source>
     <translation>筛选主题</translation></message>
   <message><source>Group by prefix</source>
@@ -25604,6 +26634,8 @@
     <translation>隐藏其内部主题</translation></message>
   <message><source>Internal topics</source>
     <translation>内部主题</translation></message>
+  <message><source>Keep the selected topics in the sidebar, or stop doing so</source>
+    <translation>将所选主题固定到侧边栏，或取消固定</translation></message>
   <message><source>Loading the topics of %1</source>
     <translation>正在加载 %1 的主题</translation></message>
   <message><source>Messages</source>
@@ -25622,6 +26654,8 @@
     <translation>打开应用</translation></message>
   <message><source>Partitions</source>
     <translation>分区</translation></message>
+  <message><source>Pin</source>
+    <translation>固定</translation></message>
   <message><source>Prefixes</source>
     <translation>前缀</translation></message>
   <message><source>Purge all messages</source>
@@ -25634,8 +26668,6 @@
     <translation>刷新</translation></message>
   <message><source>Reload the topics</source>
     <translation>重新加载主题</translation></message>
-  <message><source>See what the log cleaner removes, and try other settings</source>
-    <translation>查看日志清理器会移除的内容，并尝试其他配置</translation></message>
   <message><source>Select a topic first</source>
     <translation>请先选择主题</translation></message>
   <message><source>Settings</source>
@@ -25680,6 +26712,11 @@
     <translation>复制</translation></message>
 </context>
 <context>
+  <name>ui::widgets::Dialog</name>
+  <message><source>Back</source>
+    <translation>返回</translation></message>
+</context>
+<context>
   <name>ui::widgets::NoticeBar</name>
   <message><source>Close</source>
     <translation>关闭</translation></message>
@@ -25692,39 +26729,31 @@
     <translation>复制</translation></message>
 </context>
 <context>
-  <name>ui::widgets::PlanDialog</name>
-  <message numerus="yes"><source>(%n more)</source>
-    <translation><numerusform>（另有 %n 项）</numerusform></translation></message>
+  <name>ui::widgets::PlanBody</name>
   <message><source>After</source>
-    <translation>更改后</translation></message>
-  <message><source>Audit log</source>
-    <translation>审计日志</translation></message>
-  <message><source>Cancel</source>
-    <translation>取消</translation></message>
-  <message><source>Checked again before applying: %1</source>
-    <translation>应用前会再次检查：%1</translation></message>
+    <translation>之后</translation></message>
+  <message><source>Before</source>
+    <translation>之前</translation></message>
+  <message><source>Checked again before applying</source>
+    <translation>应用前会再次检查</translation></message>
+  <message><source>Collapsed</source>
+    <translation>已折叠</translation></message>
   <message><source>Command-line equivalent</source>
     <translation>等效命令</translation></message>
+  <message><source>Details</source>
+    <translation>详情</translation></message>
+  <message><source>Expanded</source>
+    <translation>已展开</translation></message>
   <message><source>New</source>
-    <translation>新增</translation></message>
-  <message><source>Nothing has been changed yet.</source>
-    <translation>尚未做任何更改。</translation></message>
-  <message><source>Nothing was changed.</source>
-    <translation>未做任何更改。</translation></message>
-  <message><source>Now</source>
-    <translation>当前</translation></message>
-  <message><source>On %1. Nothing has been changed yet.</source>
-    <translation>在 %1 上。尚未做任何更改。</translation></message>
-  <message numerus="yes"><source>The list continues below with %n more line(s).</source>
-    <translation><numerusform>列表在下方继续，还有 %n 行。</numerusform></translation></message>
-  <message><source>Type “%1” to confirm.</source>
-    <translation>输入“%1”以确认。</translation></message>
-  <message><source>Unlock…</source>
-    <translation>解锁…</translation></message>
+    <translation>新值</translation></message>
+  <message numerus="yes"><source>The list continues under Details with %n more line(s).</source>
+    <translation><numerusform>列表还有 %n 行，见“详情”。</numerusform></translation></message>
   <message><source>What</source>
     <translation>项目</translation></message>
-  <message><source>Will be recorded in the audit log.</source>
-    <translation>将记入审计日志。</translation></message>
+  <message><source>Who else is affected</source>
+    <translation>其他受影响方</translation></message>
+  <message><source>Who is affected</source>
+    <translation>受影响方</translation></message>
   <message><source>With Kafka's tools</source>
     <translation>使用 Kafka 的工具</translation></message>
   <message><source>With curl</source>
@@ -25733,8 +26762,25 @@
     <translation>使用 samsa 命令</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
+  <message><source>deleted</source>
+    <translation>已删除</translation></message>
   <message><source>removed</source>
-    <translation>移除</translation></message>
+    <translation>已移除</translation></message>
+</context>
+<context>
+  <name>ui::widgets::PlanDialog</name>
+  <message><source>Cancel</source>
+    <translation>取消</translation></message>
+  <message><source>Nothing has been changed yet.</source>
+    <translation>尚未做任何更改。</translation></message>
+  <message><source>Nothing was changed.</source>
+    <translation>未做任何更改。</translation></message>
+  <message><source>Production</source>
+    <translation>生产环境</translation></message>
+  <message><source>Type “%1” to confirm.</source>
+    <translation>输入“%1”以确认。</translation></message>
+  <message><source>Unlock…</source>
+    <translation>解锁…</translation></message>
 </context>
 <context>
   <name>ui::widgets::StateView</name>
@@ -25771,7 +26817,16 @@
     <translation>制表符分隔的文本</translation></message>
 </context>
 <context>
+  <name>widgets::PlanBody</name>
+  <message numerus="yes"><source>Keep a copy for %n day(s)</source>
+    <translation><numerusform>保留数据拷贝 %n 天</numerusform></translation></message>
+  <message><source>only in your copy</source>
+    <translation>仅存于数据拷贝中</translation></message>
+</context>
+<context>
   <name>widgets::PlanDialog</name>
+  <message><source>The change will be recorded in the audit log, under History.</source>
+    <translation>此更改将记入“历史”中的审计日志。</translation></message>
   <message><source>This is a preview: %1 is read-only until you unlock it.</source>
     <translation>这只是预览：解锁之前 %1 为只读。</translation></message>
 </context>
