@@ -223,13 +223,15 @@ void MainWindow::focusPage() {
 
 void MainWindow::rescueFocus(const QWidget* before, QWidget* now) {
     // When the focused control is hidden or disabled, Qt hands the focus to the next one, wherever that is.
+    // A dialog whose opener has gone leaves it nowhere.
     if (before == nullptr || before->window() != this || (before->isVisible() && before->isEnabled()))
         return;
     QTimer::singleShot(0, this, [this, heir = QPointer(now)] {
         const QWidget* focus = focusWidget();
-        if (page() == nullptr || isCovered() || focus == nullptr)
+        if (page() == nullptr || isCovered())
             return;
-        if (!focus->isVisible() || (focus == heir && !page()->isAncestorOf(focus) && !m_header->isAncestorOf(focus)))
+        if (focus == nullptr || !focus->isVisible() ||
+            (focus == heir && !page()->isAncestorOf(focus) && !m_header->isAncestorOf(focus)))
             focusPage();
     });
 }
