@@ -19,7 +19,8 @@ public:
     Unit unit = Unit::Messages;
     std::function<int()> labelsMax; ///< How many labels fit above one another.
 
-    void generate(const QCPRange&, const QLocale& locale, QChar, int, QVector<double>& ticks, QVector<double>* subTicks, QVector<QString>* labels) override {
+    void generate(const QCPRange&, const QLocale&, QChar, int, QVector<double>& ticks, QVector<double>* subTicks,
+                  QVector<QString>* labels) override {
         ticks.clear();
         if (subTicks)
             subTicks->clear();
@@ -32,7 +33,7 @@ public:
             const double value = i * step;
             ticks.append(value);
             if (labels)
-                labels->append(axisLabel(value, scale, unit, locale));
+                labels->append(axisLabel(value, scale, unit)); // QCustomPlot's own locale does not group digits.
         }
     }
 };

@@ -76,6 +76,21 @@ private slots:
         }
     }
 
+    void theAxisGroupsDigitsAsTheLocaleDoes() {
+        const auto pictureIn = [](const QLocale& locale) {
+            const QLocale before;
+            QLocale::setDefault(locale);
+            ChartPlot plot;
+            plot.setTime(kNow - 60'000, kNow);
+            plot.setScale({6000, 1500}, Unit::Messages);
+            plot.fit({400, 200});
+            const QImage image = plot.picture(1).toImage();
+            QLocale::setDefault(before);
+            return image;
+        };
+        QVERIFY(pictureIn(QLocale(QLocale::English)) != pictureIn(QLocale::c())); // "6,000" and "6000"
+    }
+
     void savesAPicture() {
         QTemporaryDir folder;
         TimeAxis axis;
