@@ -194,7 +194,11 @@ BrokersCard::BrokersCard(bool isLocal, QWidget* parent)
             look.ink = theme::Ink::Secondary;
         return look;
     });
-    connect(m_table, &widgets::TableView::currentKeyChanged, this, &BrokersCard::selectionChanged);
+    // These are queued, because the table also emits them while the card is being destroyed.
+    connect(m_table, &widgets::TableView::currentKeyChanged, this, &BrokersCard::selectionChanged,
+            Qt::QueuedConnection);
+    connect(m_table->horizontalScrollBar(), &QScrollBar::rangeChanged, this, &BrokersCard::fitTable,
+            Qt::QueuedConnection);
     fill(m_table);
     body()->setContentsMargins(1, 7, 1, 4);
     body()->setSpacing(2);

@@ -76,7 +76,7 @@ EventsCard::EventsCard(shell::PageContext& context, models::session::ClusterSess
         {{QStringLiteral("time"), 116}, {QStringLiteral("event"), 244}, {QStringLiteral("since"), 96}},
         QStringLiteral("detail"));
     m_table->setEmptyText(tr("No events since connecting."));
-    m_table->setMinimumHeight(104);
+    m_table->setMinimumHeight(78);
     m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;

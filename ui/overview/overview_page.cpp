@@ -68,15 +68,19 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
     auto* scroll = widgets::pageScroll(this);
     auto* content = scroll->widget();
     auto* page = widgets::pageLayout(content);
+    // The charts give up the room that problems take, so the brokers' buttons do not move under the pointer.
+    auto* top = new QVBoxLayout;
+    top->setSpacing(theme::kCardGap);
+    page->addLayout(top, 68);
     m_attention = new AttentionCard(content);
-    page->addWidget(m_attention);
+    top->addWidget(m_attention);
     m_charts = new ChartRow(context, session, m_axis, this);
-    m_charts->setMinimumHeight(224);
-    page->addWidget(m_charts, 60);
+    m_charts->setMinimumHeight(190);
+    top->addWidget(m_charts, 1);
     m_brokers = new BrokersCard(m_local != nullptr, content);
     page->addWidget(m_brokers);
     m_happened = new EventsCard(context, session, &m_history, m_axis, this);
-    page->addWidget(m_happened, 40);
+    page->addWidget(m_happened, 32);
     m_stack = new widgets::StateStack(scroll, this);
     m_stack->state()->asCard();
     layout->addWidget(m_stack);

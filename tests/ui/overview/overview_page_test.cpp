@@ -19,6 +19,7 @@
 
 #include <QAccessible>
 #include <QDateTime>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -132,6 +133,7 @@ private slots:
         models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
         ProblemWatch problems(&session, &changes, {});
         OverviewPage page(context, &session, &changes, &problems, nullptr, {});
+        page.resize(1240, 800);
         page.show();
         BrokersSnapshot brokers;
         brokers.brokers.emplaceBack().id = 1;
@@ -141,10 +143,21 @@ private slots:
         groups.groups[0].lag = 432;
         groups.groups[0].judgement = {Verdict::Stall, {u"orders"_qs, 3}, 1, true};
         SessionFiller::setState(session, SessionState::Connected);
+        SessionFiller::show(session, brokers, {}, {}, 1);
+        auto* table = page.findChild<BrokersCard*>()->table();
+        QTRY_VERIFY(table->isVisible() && table->shownCount() == 1 && table->horizontalScrollBar()->maximum() == 0);
+        const auto tableTop = [&] {
+            for (int depth = 0; depth < 8; ++depth) // Each pass reaches one more parent.
+                QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+            return table->mapTo(&page, QPoint()).y();
+        };
+        QCoreApplication::processEvents();
+        const int topWithoutProblems = tableTop();
         SessionFiller::show(session, brokers, {}, groups, 1);
         QVERIFY(session.health().level == HealthLevel::Good);
         QTRY_VERIFY(page.findChild<AttentionCard*>()->tone() == ui::theme::Tone::Bad);
         QCOMPARE(std::ranges::count(page.header().pills, ui::theme::Tone::Good, &ui::shell::Pill::tone), 0);
+        QCOMPARE(tableTop(), topWithoutProblems); // Kill must not move to where another broker's was.
         button(page, u"See why"_qs)->click();
         QCOMPARE(context.went.toText(), u"samsa:shop/groups/warehouse"_qs);
     }
