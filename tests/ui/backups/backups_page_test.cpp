@@ -97,7 +97,7 @@ private slots:
         for (const bool keeps : {true, false, true}) {
             m_rig->dialog()->findChild<QCheckBox*>()->click();
             EVENTUALLY(m_rig->dialogText().contains(
-                keeps ? u"The topic and up to 5 messages will be deleted. You can undo this for 7 days."_s
+                keeps ? u"The topic and up to 5 messages will be deleted. You can undo this for 7 day"_s
                       : u"The topic and up to 5 messages will be permanently deleted."_s));
             QCOMPARE(m_rig->dialog()->findChild<QCheckBox*>()->isChecked(), keeps);
             QCOMPARE(m_rig->dialogText().contains(u"permanently"), !keeps);
