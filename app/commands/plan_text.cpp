@@ -37,7 +37,8 @@ QString planText(const models::operations::Plan& plan, const models::operations:
     if (!plan.headline.isEmpty() && !(sentences + plan.losses).contains(plan.headline))
         sentences.prepend(plan.headline);
     for (const auto& each : plan.affected)
-        sentences.append(Text::tr("Affects %1: %2").arg(each.name, each.effect));
+        if (!plan.warnings.contains(each.effect))
+            sentences.append(Text::tr("Affects %1: %2").arg(each.name, each.effect));
     for (const auto& assumption : plan.assumptions)
         if (!assumption.statement.isEmpty())
             sentences.append(Text::tr("Assumes: %1").arg(assumption.statement));

@@ -62,7 +62,8 @@ void warnOfWriters(operations::Context& context, const QString& topic, const Top
     operations::Affected producers{operations::Affected::Kind::Producers, Text::tr("Producers"),
                                    Text::tr("No message has a timestamp in the last ten minutes.")};
     if (std::ranges::any_of(found, [](const auto& each) { return !each.error && each.offset >= 0; })) {
-        producers.effect = producers.replaces =
+        producers.effect = Text::tr("They may still be writing: messages arrived in the last ten minutes.");
+        producers.replaces =
             Text::tr("It has received messages in the last ten minutes, so a producer may still write to it.");
         producers.isHarmed = true;
         plan.warnings.append(producers.replaces);

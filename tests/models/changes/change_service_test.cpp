@@ -221,7 +221,8 @@ private slots:
         const auto plan =
             planned(makeBatch({DeleteTopic{QStringLiteral("orders")}, DeleteTopic{QStringLiteral("pay.ments")}}));
         QVERIFY2(plan.has_value(), plan ? "" : qPrintable(plan.error().toString()));
-        QCOMPARE(plan->lines.size(), 2);
+        for (const auto& topic : {u"orders"_s, u"pay.ments"_s})
+            QCOMPARE(std::ranges::count(plan->lines, topic, &models::operations::PlanLine::what), 1);
         QCOMPARE(plan->typeToConfirm, QStringLiteral("dev"));
         QVERIFY(plan->safety == Safety::Destructive);
         QVERIFY(plan->warnings.join(QString()).startsWith(QStringLiteral("orders: "))); // of one of them only

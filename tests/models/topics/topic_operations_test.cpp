@@ -124,7 +124,9 @@ private slots:
         const auto plan = m_rig->plan(DeleteTopic{u"read"_s}).value();
         QVERIFY(plan.safety == Safety::Destructive && !plan.undo);
         QCOMPARE(plan.typeToConfirm, u"read"_s);
-        VERIFY_SAYS(plan.losses, u"Up to 300 messages");
+        QCOMPARE(plan.headline, u"The topic and up to 300 messages will be permanently deleted."_s);
+        QCOMPARE(plan.losses, QStringList{plan.headline});
+        QCOMPARE(plan.affected.value(0).name, u"billing"_s);
         VERIFY_SAYS(plan.warnings, u"billing");
         QCOMPARE(m_rig->json(u"topic describe", {{"topic", "read"}}).value(u"groups")[0][u"group"].toString(),
                  u"billing"_s);
@@ -171,7 +173,9 @@ private slots:
                 m_rig->write(u"t.wo"_s, 5));
         QVERIFY(!m_rig->plan(u"topic delete", {{"topic", "one"}, {"topic", "gone"}}));
         const auto plan = m_rig->plan(u"topic delete", {{"topic", "one"}, {"topic", "t.wo"}}).value();
-        QCOMPARE(plan.lines.size(), 2);
+        QCOMPARE(plan.lines.size(), 4);
+        QCOMPARE(plan.lines[0].what, u"one"_s);
+        QCOMPARE(plan.lines[1].what, u"one: Messages"_s);
         QCOMPARE(plan.typeToConfirm, u"dev"_s);
         VERIFY_SAYS(plan.losses, u"p to 5 messages");
         VERIFY_SAYS(plan.command, u"--delete --topic one\nkafka-topics.sh");

@@ -92,7 +92,7 @@ private slots:
     void aPlanThatDeletesMessagesOffersACopy() {
         auto* flow = m_rig->page->findChild<ui::changes::ChangeFlow*>();
         flow->start(models::topics::DeleteTopic{u"orders"_s});
-        QVERIFY(m_rig->showPlan());
+        QVERIFY(m_rig->showPlan() && m_rig->dialog()->findChild<QCheckBox*>());
         m_rig->dialog()->findChild<QLineEdit*>()->setText(u"ord"_s);
         for (const bool keeps : {true, false, true}) {
             m_rig->dialog()->findChild<QCheckBox*>()->click();

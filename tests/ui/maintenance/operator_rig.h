@@ -1,6 +1,7 @@
 #pragma once
 // A window with one page on a real cluster, and the steps that a user takes there.
 
+#include "models/backup/keep_copy.h"
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
@@ -43,6 +44,7 @@ public:
                           using models::store::Database;
                           backends.provide<Database>(
                               [shared = database]() -> models::Result<std::shared_ptr<Database>> { return shared; });
+                          models::backup::provideCopyOffer(backends);
                       }),
                   &audit) {
         session.connectToCluster();
