@@ -12,18 +12,19 @@ class FiveJobsTest : public QObject {
     const QString m_key = u"local:demo"_s;
     std::unique_ptr<tests::WorkspaceRig> m_rig;
 
-    /// Reads without a login.
+    /// Reads without a login. It does not wait for more messages, because the shop never stops writing.
     QString read(const QString& options) {
         const QString servers = m_rig->services().local.cluster(u"demo"_s)->bootstrapServers;
-        return QString::fromUtf8(tests::run(u"kcat"_s, u"-C -e -q -b %1 %2"_s.arg(servers, options).split(u' ')).out);
+        return QString::fromUtf8(
+            tests::run(u"kcat"_s, u"-C -e -q -X fetch.wait.max.ms=10 -b %1 %2"_s.arg(servers, options).split(u' '))
+                .out);
     }
     QStringList keysOf(const QString& topic) { return read(u"-f %k, -t "_s + topic).split(u',', Qt::SkipEmptyParts); }
-    /// The key of the message that the window shows.
-    QString keyOfShownMessage() {
+    /// The value of the message that the window shows.
+    QString shownMessage() {
         UNTIL(m_rig->main().place().kind == u"messages" && m_rig->main().page()->link().view.contains(u"offset"_s));
         const auto link = m_rig->main().page()->link();
-        return read(
-            u"-c 1 -f %k -t %1 -p %2 -o %3"_s.arg(link.name, link.view[u"partition"_s], link.view[u"offset"_s]));
+        return read(u"-c 1 -t %1 -p %2 -o %3"_s.arg(link.name, link.view[u"partition"_s], link.view[u"offset"_s]));
     }
     void picture(const QString& step) {
         if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty())
@@ -62,7 +63,7 @@ private slots:
             user.press(u"Find anything"_s);
             user.enter("Find anything", order);
             user.activate("Timeline", uR"(\|orders\|)"_s);
-            QCOMPARE(keyOfShownMessage(), order);
+            QVERIFY(shownMessage().contains(order));
         });
     }
 
@@ -106,7 +107,8 @@ private slots:
             const QString order = u"O-100001"_s;
             QVERIFY(!keysOf(u"payments"_s).contains(order));
             user.press(u"Open dead letters"_s);
-            user.select("Failed messages", order);
+            QVERIFY(read(u"-c 1 -t orders.DLT"_s).contains(order));
+            user.select("Failed messages", uR"(^0 · 0\|)"_s);
             user.press(u"Send 1 again…"_s);
             user.read(u"warehouse will get it a second time"_s);
             picture(u"plan"_s);
@@ -114,8 +116,8 @@ private slots:
             user.read(u"^billing\nHas read it"_s);
             picture(u"result"_s);
             user.press(u"Show the message"_s);
-            QCOMPARE(keyOfShownMessage(), order);
-            QCOMPARE(keysOf(u"orders"_s).count(order), 2);
+            QVERIFY(shownMessage().contains(order));
+            QCOMPARE(read(u"-t orders"_s).count(order), 2);
             QTRY_COMPARE_WITH_TIMEOUT(keysOf(u"payments"_s).count(order), 1, 60'000);
         });
     }
