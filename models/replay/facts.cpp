@@ -311,7 +311,7 @@ QList<Finding> checkOriginals(const Prepared& prepared, wire::AdminClient& clust
     for (const auto& id : editPreview.groups)
         if (hasNoMembers(id, cluster, memory))
             add({Level::Warning, Text::tr("The consumer group %1, which failed on these messages, has no members: "
-                                          "nobody will read them until it runs again.")
+                                          "it will not read them until it runs again.")
                                      .arg(id)});
     return all;
 }

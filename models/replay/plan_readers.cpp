@@ -65,8 +65,8 @@ QList<operations::Affected> readersOf(const QList<Prepared>& parts, const wire::
     for (const auto& [group, topics] : readers.others.asKeyValueRange()) {
         const QString effect = !readers.isAgain ? (isOne ? Text::tr("Reads %1, and gets this message.")
                                                          : Text::tr("Reads %1, and gets these messages."))
-                               : isOne          ? Text::tr("Reads %1, and gets this message a second time.")
-                                                : Text::tr("Reads %1, and gets these messages a second time.");
+                               : isOne          ? Text::tr("Reads %1, and gets it a second time.")
+                                                : Text::tr("Reads %1, and gets them a second time.");
         affected.append({Kind::Group, group, effect.arg(changes::someOf(topics)), readers.isAgain});
     }
     const auto& completeness = readers.completeness;

@@ -23,7 +23,9 @@ SharedConnections* SharedConnections::current() {
     return connectionsOfThread();
 }
 
-std::shared_ptr<ClusterLink> SharedConnections::linkTo(const client::ClientConfig& config) {
+std::shared_ptr<ClusterLink> SharedConnections::linkTo(const client::ClientConfig& asked) {
+    auto config = asked;
+    config.properties.remove(QStringLiteral("partitioner")); // A replay sets it for its producer only.
     const auto now = std::chrono::steady_clock::now();
     const std::lock_guard lock(m_mutex);
     // A firewall may have dropped an idle connection without saying so.

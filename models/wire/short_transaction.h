@@ -1,6 +1,6 @@
 #pragma once
 // A transactional producer for a few messages. It sends a whole portion at its commit, in three round trips, and starts
-// in two. librdkafka needs about twenty for both, because it makes its own connections and asks one thing at a time.
+// in two. librdkafka needs far more for both, because it makes its own connections and asks one thing at a time.
 //
 // It takes the leaders from the last metadata of the shared connections, and never repeats a batch. After any failure
 // the caller has to open a BulkProducer with the same transactional ID, which fences this one and ends its transaction.

@@ -131,6 +131,7 @@ void ReplayPage::makeActions() {
         u"try"_s, tr("Try %1 first").arg(kTrialMessages),
         tr("Send only the first messages of each topic. The rest can follow without them."), [this] { tryFirst(); }, {},
         changes);
+    m_try->setVisible(false);
     m_count = addAction(u"count"_s, tr("Count"), tr("Read the whole range to count the messages that match"), [this] {
         m_countsAll = true;
         replan();
@@ -496,8 +497,9 @@ void ReplayPage::showState() {
     m_command->setRefusal(refusal);
     const bool isResumed = !m_parts.isEmpty() && m_parts.first().earlier;
     m_try->setRefusal(refusal.isEmpty() && isResumed ? tr("It has begun already") : refusal);
-    const bool isFew = !m_parts.isEmpty() && countOf(m_parts).messages <= kTrialMessages;
-    m_try->setVisible(!running && !m_finished && !isFew && m_kind != u"import");
+    // It stays as it is while the plan is updated, so that the buttons do not jump.
+    const bool isMany = m_parts.isEmpty() ? m_try->isVisible() : countOf(m_parts).messages > kTrialMessages;
+    m_try->setVisible(!running && !m_finished && isMany && m_kind != u"import");
     m_count->setVisible(!running && m_plan &&
                         std::ranges::any_of(m_parts, [](const auto& part) { return part.order.needsSelection; }));
     m_pause->setVisible(running);

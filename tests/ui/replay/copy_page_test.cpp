@@ -222,8 +222,16 @@ class CopyPageTest : public QObject {
     }
 
     static void keepPicture(Tab& tab, const QString& name) {
-        if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty())
-            tab.window.grab().save(u"%1/%2.png"_s.arg(folder, name));
+        const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES");
+        if (folder.isEmpty())
+            return;
+        for (const bool isSmall : {true, false}) {
+            ui::theme::install(ui::theme::make(isSmall ? ui::theme::Scheme::Dark : ui::theme::Scheme::Light));
+            tab.window.resize(isSmall ? QSize(824, 596) : QSize(1240, 800));
+            for (int round = 0; round < 4; ++round) // Each nested layout takes one.
+                QCoreApplication::processEvents();
+            tab.window.grab().save(u"%1/%2%3.png"_s.arg(folder, name, isSmall ? u"-small-dark"_s : QString()));
+        }
     }
 
     QString writeFile(const char* name, const QByteArray& text) {
@@ -667,7 +675,7 @@ private slots:
         VERIFY_ON(at, at->said().contains(u"1 message will be sent to orders again, and invoices and warehouse will "
                                           u"get it a second time."));
         QCOMPARE(at->about(u"billing"_s), u"Failed on it, and gets it again."_s);
-        QCOMPARE(at->about(u"warehouse"_s), u"Reads orders, and gets this message a second time."_s);
+        QCOMPARE(at->about(u"warehouse"_s), u"Reads orders, and gets it a second time."_s);
         QCOMPARE(at->about(u"elsewhere"_s), QString());
         keepPicture(*at, u"plan"_s);
         const QString id = at->page->shownPlan()->change.as<replay::ReplayMessages>()->order.id;
