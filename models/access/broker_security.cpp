@@ -21,6 +21,10 @@ std::optional<QString> reportedValue(const QList<client::ConfigEntry>& settings,
     return entry == settings.end() ? std::nullopt : entry->value;
 }
 
+bool listsSetting(const QList<client::ConfigEntry>& settings, const QString& name) {
+    return std::ranges::count(settings, name, &client::ConfigEntry::name) > 0;
+}
+
 QStringList listItems(const std::optional<QString>& value) {
     return value.value_or(QString()).remove(u' ').split(u',', Qt::SkipEmptyParts);
 }
@@ -50,8 +54,7 @@ LoginListener loginListenerIn(const QList<client::ConfigEntry>& settings, const 
         if (!protocol.startsWith(u"SASL_") || items(u"controller.listener.names"_s).contains(name, Qt::CaseInsensitive))
             continue;
         const QString own = u"listener.name.%1.sasl.enabled.mechanisms"_s.arg(name.toLower());
-        const bool hasOwn = std::ranges::count(settings, own, &client::ConfigEntry::name) > 0;
-        const QStringList enabled = items(hasOwn ? own : u"sasl.enabled.mechanisms"_s);
+        const QStringList enabled = items(listsSetting(settings, own) ? own : u"sasl.enabled.mechanisms"_s);
         isKnown = isKnown && !enabled.isEmpty();
         const auto mechanisms = scramAmong(enabled);
         if (mechanisms.isEmpty())
@@ -84,8 +87,12 @@ BrokerSecurity brokerSecurityIn(const QList<client::ConfigEntry>& settings, cons
                                 const client::ClientConfig& connection) {
     BrokerSecurity security;
     security.superUsers = superUsersIn(settings);
-    if (const auto value = reportedValue(settings, u"allow.everyone.if.no.acl.found"_s))
+    const QString allowEveryone = u"allow.everyone.if.no.acl.found"_s;
+    // Brokers list the authorizer's settings only if they are set. One that lists super.users leaves none out.
+    if (const auto value = reportedValue(settings, allowEveryone))
         security.allowsEveryone = value->trimmed().compare(u"true", Qt::CaseInsensitive) == 0;
+    else if (listsSetting(settings, u"super.users"_s) && !listsSetting(settings, allowEveryone))
+        security.allowsEveryone = false;
     const auto version =
         QVersionNumber::fromString(reportedValue(settings, u"inter.broker.protocol.version"_s).value_or(QString()));
     security.needsIdempotentWrite = !version.isNull() && version < QVersionNumber(2, 8);

@@ -34,7 +34,7 @@ QComboBox* nameChooser(const QString& name, const QStringList& choices, const QS
     box->setEditable(true);
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    box->setMinimumContentsLength(15);
+    box->setMinimumContentsLength(13);
     box->addItems(choices);
     box->setCurrentIndex(-1);
     box->setEditText(text);
@@ -140,6 +140,7 @@ GrantDialog::GrantDialog(const GrantRequest& start, const models::access::KnownN
     , m_page(page)
     , m_typingPause(new QTimer(this)) {
     makeSentence(start, known);
+    setFocusProxy(m_user); // A link may open the dialog before the window is active.
     m_createsLogin = new QCheckBox(tr("This user has no login yet. Create one, with a generated password."), this);
     m_createsLogin->setChecked(true);
     m_createsLogin->hide();

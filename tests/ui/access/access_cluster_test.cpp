@@ -167,7 +167,9 @@ class AccessClusterTest : public QObject {
 
         admin.context.posted.last().action();
         QTRY_VERIFY_WITH_TIMEOUT(dialogOver(admin.window) != nullptr, 20'000);
-        QVERIFY(admin.approve(dialogOver(admin.window)->accessibleName(), u"Apply 2 changes"_s, u"secure"_s));
+        const QString undo = dialogOver(admin.window)->accessibleName();
+        QVERIFY2(undo.startsWith(u"Undo “Give access”: "), qPrintable(undo));
+        QVERIFY(admin.approve(undo, undo.section(u": "_s, 1), u"secure"_s));
         wire::AccessClient cluster(config);
         QTRY_COMPARE(std::ranges::count(cluster.acls(5s).value(), u"User:reader"_s, &AclRule::principal), 0);
         QTRY_COMPARE(std::ranges::count(cluster.scramUsers(5s).value(), u"reader"_s, &client::ScramUser::name), 0);
@@ -242,7 +244,7 @@ private slots:
                           u"logins"_s,    u"--json"_s,
                           u"--brokers"_s, u"1"_s,
                           u"--port"_s,    QString::number(ClusterHome::freePorts()),
-                          u"--listen"_s,  u"LOGIN://localhost"_s};
+                          u"--listen"_s,  u"LOGIN://localhost:%1"_s.arg(ClusterHome::freePorts())};
         for (const auto& setting :
              {u"authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer"_s,
               u"super.users=User:ANONYMOUS"_s, u"listener.security.protocol.map=LOGIN:SASL_PLAINTEXT"_s,

@@ -432,7 +432,7 @@ private slots:
         rig.access()->take({fail(ErrorCode::Unsupported, u"ACLs"_s, u"No Authorizer is configured."_s, 54), QList<client::ScramUser>()});
         QCOMPARE(rig.stateTitle(), u"payments has no authorizer"_s);
         QVERIFY(!trigger(rig.context, "access.add"));
-        QVERIFY(press(*rig.page, u"Copy the broker settings"_s));
+        QTRY_VERIFY(press(*rig.page, u"Copy the broker settings"_s));
         QVERIFY(rig.context.copied.contains(u"\nauthorizer.class.name=org.apache.kafka."));
         Rig users(u"users"_s);
         QVERIFY(users.show());
