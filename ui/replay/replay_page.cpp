@@ -95,6 +95,7 @@ ReplayPage::ReplayPage(shell::PageContext& context, ReplayTools tools, QString c
     connect(m_delay, &QTimer::timeout, this, &ReplayPage::plan);
     makeActions();
     makeFooter();
+    m_try->setVisible(false); // Its button follows only changes.
     showState();
     context.onTick(this, [this] { tick(); });
 }
@@ -131,7 +132,6 @@ void ReplayPage::makeActions() {
         u"try"_s, tr("Try %1 first").arg(kTrialMessages),
         tr("Send only the first messages of each topic. The rest can follow without them."), [this] { tryFirst(); }, {},
         changes);
-    m_try->setVisible(false);
     m_count = addAction(u"count"_s, tr("Count"), tr("Read the whole range to count the messages that match"), [this] {
         m_countsAll = true;
         replan();
