@@ -32,6 +32,7 @@ void LabForm::openWith(const QString& button, const std::function<void()>& submi
         m_submit->setEnabled(false);
         submit();
     });
+    connect(this, &Dialog::resumed, this, &LabForm::allowSubmit);
     open();
 }
 

@@ -260,21 +260,11 @@ void LabPage::ask(LabForm* form, const QString& button, const std::function<LabA
     });
     form->openWith(button, [this, form, read] {
         const LabAction action = read();
-        const auto proceed = [page = QPointer(this), form, action] {
-            form->dismiss();
-            if (page)
-                page->start(action);
-        };
-        if (m_tools.intercept)
-            return proceed();
-        m_tools.changes->plan(action, form, [form, proceed](const models::Result<models::operations::Plan>& plan) {
-            if (form->isHidden())
-                return;
-            if (plan)
-                proceed();
-            else
-                form->showProblem(shell::whatFailed(plan.error()));
-        });
+        if (!m_tools.intercept)
+            return m_flow->saveFrom(
+                form, action, [form](const models::Error& error) { form->showProblem(shell::whatFailed(error)); });
+        form->dismiss();
+        start(action);
     });
 }
 
