@@ -33,9 +33,10 @@ QString retentionEffect(const TopicForecast& retention) {
     if (retention.removableRecords >= 1)
         return PreviewText::tr("Retention deletes about %1 for good at the brokers' next check.")
             .arg(topics::messagesText(std::llround(retention.removableRecords)));
-    return retention.when == When::ByAge ? PreviewText::tr("Retention deletes nothing now, and the oldest messages %1.")
-                                               .arg(whenText(retention.when, retention.inMs))
-                                         : PreviewText::tr("Retention deletes nothing now.");
+    return retention.when == When::ByAge
+               ? PreviewText::tr("Retention deletes nothing yet; the oldest messages are due %1.")
+                     .arg(whenText(retention.when, retention.inMs))
+               : PreviewText::tr("Retention deletes nothing now.");
 }
 
 void previewRetention(const TopicSurvey* survey, const CompactionSettings& inForce, const CompactionSettings& wanted,

@@ -262,7 +262,7 @@ void describeAffectedClients(operations::Context& context, const QString& topic,
         after.value(u"cleanup.policy"_s).value_or(QString()).contains(u"compact"))
         plan.affected.append({operations::Affected::Kind::Producers, Text::tr("Producers"),
                               sentences.allHaveKeys
-                                  ? Text::tr("Kafka will refuse messages without a key. The topic holds none.")
+                                  ? Text::tr("Kafka will refuse messages without a key. So far, every message has one.")
                                   : Text::tr("Kafka will refuse messages without a key."),
                               !sentences.allHaveKeys});
     if (sentences.losses.isEmpty())

@@ -97,8 +97,9 @@ void SettingsEditor::fit() {
     if (m_fitted == name)
         return; // widths that somebody gave stay
     m_fitted = name;
-    m_table->setNarrow({{QStringLiteral("name"), name}, {QStringLiteral("meaning"), kMeaningAtLeast}},
-                       {QStringLiteral("source"), QStringLiteral("meaning")});
+    m_table->setNarrow(
+        {{QStringLiteral("name"), name}, {QStringLiteral("source"), 130}, {QStringLiteral("meaning"), kMeaningAtLeast}},
+        {QStringLiteral("source"), QStringLiteral("meaning")});
     m_table->setInitialWidths({{QStringLiteral("name"), name},
                                {QStringLiteral("now"), room >= theme::scaled(this, kWide) ? 150 : 110},
                                {QStringLiteral("new"), 110},

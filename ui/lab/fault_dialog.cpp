@@ -186,7 +186,9 @@ FaultDialog::FaultDialog(LabTools tools, QList<int> brokers, FaultTarget target,
     body()->addWidget(widgets::hairline(this));
     body()->addWidget(m_sentence);
     m_command = new widgets::CommandBox({}, this);
-    m_command->setMinimumWidth(theme::scaled(this, 4 * (kFieldWidth + theme::kGap))); // Four fields fit in a row.
+    // Four fields fit in a row, unless the window is too narrow for that.
+    m_command->setMinimumWidth(
+        std::min(theme::scaled(this, 4 * (kFieldWidth + theme::kGap)), window()->width() * 3 / 4));
     body()->addWidget(m_command);
 
     const bool isClient = !m_target.client.isEmpty() || m_target.pid > 0;

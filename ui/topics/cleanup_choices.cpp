@@ -105,6 +105,7 @@ void CleanupChoices::addChoice(const QString& policy, const QString& title, cons
             new widgets::PlainLabel(cleanupField(settings[i]).label, row, theme::Face::Small, theme::Ink::Secondary);
         label->setWordWrap(true);
         choice.fields.append({settings[i], makeField(settings[i], label->text(), row)});
+        label->setAlignment(Qt::AlignLeading | Qt::AlignBottom);
         grid->addWidget(label, 0, i);
         grid->addWidget(choice.fields.last().box, 1, i);
     }

@@ -235,7 +235,7 @@ void CleanupEffect::showReading() {
                               ? tr("Reading the topic…")
                               : tr("Reading the topic: %1 so far.").arg(m_analysis->progressText()));
     else if (hasFailed)
-        sentences.prepend(shell::failureSentence(m_analysis->error()));
+        sentences.prepend(tr("Could not read the topic. %1").arg(shell::whatFailed(m_analysis->error())));
     else if (!survey)
         sentences.prepend(
             tr("Samsa can read up to %1 of the topic to show what cleanup removes.").arg(format::bytes(kPlanBytesMax)));

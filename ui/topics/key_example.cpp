@@ -96,7 +96,7 @@ ExampleText exampleText(const KeyHistory& history, const KeyExample::Source& sou
     if (const qint64 more = history.count - masked.size(); more > 0) {
         models::PlainRow row{u"more"_s, QList<models::PlainCell>(columns.size())};
         row.cells.first().number = static_cast<double>(masked[KeyHistory::kOldest].offset) - 0.5;
-        row.cells[1].text = KeyExample::tr("%1 more").arg(models::format::count(more));
+        row.cells[2].text = KeyExample::tr("%1 more").arg(models::format::count(more));
         row.cells.last().text = KeyExample::tr("removed");
         rows.insert(KeyHistory::kOldest, row);
     }
@@ -117,7 +117,7 @@ KeyExample::KeyExample(std::function<models::messages::Decoders()> decoders, QWi
     : QWidget(parent)
     , m_decoders(std::move(decoders))
     , m_key((new widgets::PlainLabel({}, this, theme::Face::Mono))->shrinkable())
-    , m_note((new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))->shrinkable()) {
+    , m_note(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary)) {
     auto* another = widgets::localAction(this, tr("Another key"), [this] {
         ++m_index;
         load();
@@ -128,10 +128,12 @@ KeyExample::KeyExample(std::function<models::messages::Decoders()> decoders, QWi
     m_table->setCellStyle(exampleStyle);
     auto* head = new QHBoxLayout;
     head->setSpacing(theme::kGap);
-    head->addWidget(new widgets::PlainLabel(tr("One key"), this, theme::Face::Strong));
+    auto* title = new widgets::PlainLabel(tr("One key"), this, theme::Face::Strong);
+    title->setElide(Qt::ElideNone);
+    m_note->setWordWrap(true);
+    head->addWidget(title);
     head->addWidget(m_key);
-    head->addWidget(m_note);
-    head->addStretch(1);
+    head->addWidget(m_note, 1);
     head->addWidget(m_another);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 4, 0, 0);

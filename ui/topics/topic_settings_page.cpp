@@ -33,7 +33,6 @@ TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::sessio
     column->addWidget(m_cleanup = makeCleanupCard());
     column->addWidget(m_editor, 1);
     m_editor->setMinimumHeight(theme::scaled(this, kTableAtLeast));
-    m_editor->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     m_stack = new widgets::StateStack(scroll, this);
     m_stack->state()->asCard();
     auto* whole = new QVBoxLayout(this);

@@ -217,7 +217,8 @@ private slots:
         VERIFY_SAYS(plan.losses, u"about 90 of 100 messages");
         VERIFY_SAYS(plan.consequences, u"active segments");
         QCOMPARE(plan.headline, plan.losses.first());
-        QCOMPARE(plan.affected.value(0).effect, u"Kafka will refuse messages without a key. The topic holds none."_s);
+        QCOMPARE(plan.affected.value(0).effect,
+                 u"Kafka will refuse messages without a key. So far, every message has one."_s);
         const QJsonValue forecast =
             m_rig->json(u"topic compaction", {{"topic", m_topic}, {"set", "cleanup.policy=compact"}})
                 .value(u"partitions")[0];

@@ -259,7 +259,7 @@ private slots:
         QTRY_VERIFY2_WITH_TIMEOUT(said().contains(u"150 messages become 90") && said().contains(u"C-00042"),
                                   qPrintable(said()), kWaitMs);
         QCOMPARE(example().trimmed(), u"Offset,Time,email,points,Result\n0,,person0@example.org,0,removed\n"
-                                      "10,,person1@example.org,100,removed\n,4 more,,,removed\n"
+                                      "10,,person1@example.org,100,removed\n,,4 more,,removed\n"
                                       "20,,person2@example.org,200,removed\n30,,person3@example.org,300,removed\n"
                                       "40,,person4@example.org,400,stays"_s);
     }
