@@ -128,24 +128,21 @@ private slots:
         const qint64 produced = load.progress().produced;
         QVERIFY(nextReports());
         QCOMPARE(load.progress().produced, produced);
-        const auto membersOf = [&desk](const QString& id) {
+        const auto groupOf = [&desk](const QString& id) {
             if (const auto& groups = desk.services->session(u"local:demo"_s)->groups())
                 for (const auto& group : groups->groups)
                     if (group.id == id)
-                        return group.members.size();
-            return qsizetype(-1);
+                        return group;
+            return session::Group();
         };
-        QTRY_COMPARE_WITH_TIMEOUT(membersOf(u"billing"_s), 2, kWaitMs);
-        QTRY_COMPARE_WITH_TIMEOUT(membersOf(u"accounting"_s), 1, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"billing"_s).members.size(), 2, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"accounting"_s).members.size(), 1, kWaitMs);
 
         // The next message for accounting is the one that is not JSON.
-        const auto nextRefund = [&cluster] {
-            return runLine(u"kcat"_s, u"-C -q -c 1 -o stored -X group.id=accounting -X enable.auto.commit=false "
-                                      "-X auto.offset.reset=earliest -t refunds -p 0 -b "_s +
-                                          cluster.bootstrapServers)
-                .out;
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(nextRefund().ends_with(";damaged\n"), kWaitMs);
+        const auto committed = [&] { return groupOf(u"accounting"_s).partitions.value(0).committed; };
+        QTRY_COMPARE_WITH_TIMEOUT(committed(), 24, kWaitMs);
+        QVERIFY(runLine(u"kcat"_s, u"-C -e -q -c 1 -o 24 -p 0 -t refunds -b "_s + cluster.bootstrapServers)
+                    .out.ends_with(";damaged\n"));
 
         // A dead letter is paid only after it has been sent again.
         QVERIFY(!keysOf(desk, u"payments"_s).contains(u"O-100001"));
@@ -159,7 +156,7 @@ private slots:
         // A login needs an ACL, and the usual address needs no login even then.
         QVERIFY(!samsa(u"user set ana --password-file /dev/stdin -c demo --yes"_s, "a-long-password\n").isEmpty());
         const auto readAsAna = [&cluster] {
-            return runLine(u"kcat"_s, u"-C -c 1 -t customers -X security.protocol=SASL_PLAINTEXT "
+            return runLine(u"kcat"_s, u"-C -e -c 1 -t customers -X security.protocol=SASL_PLAINTEXT "
                                       "-X sasl.mechanism=SCRAM-SHA-512 -X sasl.username=ana "
                                       "-X sasl.password=a-long-password -b "_s +
                                           cluster.elsewhere.value(0).bootstrapServers);
@@ -183,7 +180,8 @@ private slots:
         QVERIFY(load.progress().order > *std::ranges::max_element(shipped));
         QCOMPARE(keysOf(desk, u"orders.DLT"_s).size(), 12);
         QCOMPARE(keysOf(desk, u"customers"_s).size(), 300);
-        QVERIFY(nextRefund().ends_with(";damaged\n"));
+        QTRY_VERIFY_WITH_TIMEOUT(groupOf(u"accounting"_s).judgement.verdict == session::Verdict::Stall, kWaitMs);
+        QCOMPARE(committed(), 24);
     }
 
     void aSampleOfAnEarlierVersionKeepsItsDataAndGetsTheRest() {

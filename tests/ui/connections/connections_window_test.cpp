@@ -250,21 +250,22 @@ private slots:
         for (const auto* text : desk.main().findChildren<QPlainTextEdit*>())
             QVERIFY(!text->toPlainText().contains(u"planted"));
 
-        const auto offer = [dialog]() -> QPushButton* {
+        const auto offer = [dialog](const QString& text) -> QPushButton* {
             for (auto* button : dialog->findChildren<QPushButton*>())
-                if (button->isVisible() && button->text() == u"Turn on TLS")
+                if (button->isVisible() && button->text() == text)
                     return button;
             return nullptr;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(offer(), 30'000);
-        offer()->click();
+        QTRY_VERIFY_WITH_TIMEOUT(offer(u"Turn on TLS"_s), 30'000);
+        offer(u"Turn on TLS"_s)->click();
         QCOMPARE(dialog->fields()->profile().config.properties.value(u"security.protocol"_s), u"SASL_SSL"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(shows(dialog, u"CN=localhost"_s), 30'000); // The test ran again, and got further.
-        QVERIFY(!offer());
+        QTRY_VERIFY_WITH_TIMEOUT(offer(u"Show certificate"_s), 30'000); // The test ran again, and got further.
+        QVERIFY(!offer(u"Turn on TLS"_s));
     }
 
     void theBoxTakesATypedAddressAndADroppedFile() {
         Desk desk(m_home->path());
+        QVERIFY(QTest::qWaitForWindowActive(&desk.main()));
         desk.action("file.addConnection")->trigger();
         auto* dialog = desk.dialog();
         auto* box = dialog->findChild<ui::connections::PasteBox*>();
@@ -367,7 +368,7 @@ private slots:
             desk.action("file.addConnection")->trigger();
             auto* dialog = desk.dialog();
             QGuiApplication::clipboard()->setText(u"bootstrap.servers=%1\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=alice\nsasl.password=right"_qs.arg(QString::fromStdString(broker.address())));
-            QTest::keySequence(dialog->focusWidget(), QKeySequence::Paste);
+            dialog->findChild<ui::connections::PasteBox*>()->paste();
             Desk::field(dialog, u"Name"_qs)->selectAll();
             QTest::keyClicks(Desk::field(dialog, u"Name"_qs), u"analytics"_qs);
             QTest::mouseClick(Desk::button(dialog, u"Save"_qs), Qt::LeftButton);
