@@ -211,7 +211,7 @@ private slots:
         desk.action("local.reset")->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(qobject_cast<ui::widgets::PlanDialog*>(desk.dialog()), kWaitMs);
         emit qobject_cast<ui::widgets::PlanDialog*>(desk.dialog())->approved();
-        QTRY_VERIFY_WITH_TIMEOUT(shownButton(desk.main(), u"Start sample data"_s), kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(desk.action("sample.pause")->text(), u"Start sample data"_s, kWaitMs);
         QTRY_VERIFY_WITH_TIMEOUT(desk.dialog() == nullptr && desk.services->local.cluster(u"demo"_s)->serving(),
                                  kWaitMs);
     }
