@@ -17,6 +17,7 @@
 #include "models/topics/delete_records.h"
 #include "models/topics/delete_topic.h"
 #include "models/topics/topic_contents.h"
+#include "models/topics/topic_plans.h"
 #include "models/wire/admin_client.h"
 
 #include <QDateTime>
@@ -262,6 +263,13 @@ void describeCopy(Context& context, const Doomed& doomed, Plan& plan) {
                              ? plan.losses.first()
                              : Text::tr("Messages of %n topic(s) will be deleted.", nullptr, topics);
     plan.headline = loss + u' ' + Text::tr("You can undo this for %n day(s).", nullptr, kCopyDays);
+    for (const auto& topic : doomed.survivors)
+        if (topics::topicSetting(context, topic, u"cleanup.policy"_s).value_or(QString()).contains(u"compact")) {
+            plan.headline = loss;
+            plan.warnings.append(Text::tr("%1 is compacted, and an undo writes the old messages after the newer ones. "
+                                          "An old value then replaces a newer one with the same key.")
+                                     .arg(topic));
+        }
     const qint64 bytes = bytesOf(context, doomed), free = openPlace(copiesFolder())->freeBytes();
     plan.keepsCopy = true;
     plan.copyNote = copyNote(bytes, free);

@@ -185,6 +185,9 @@ Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const
     if (beforeMs)
         plan.consequences.append(
             Text::tr("Keeps everything from the first message at or after %1.").arg(format::dateTime(*beforeMs)));
+    if (deleted > 0 && topicSetting(context, topic, u"cleanup.policy"_s).value_or(QString()).contains(u"compact"))
+        plan.consequences.append(
+            Text::tr("%1 is compacted, so each key without a newer message loses its current value.").arg(topic));
     plan.assumptions.append(changes::assumeSameTopic(state));
     plan.assumptions.append(settings.assumption());
     warnOfReaders(context, topic, plan);

@@ -63,6 +63,8 @@ public:
         auto* choice = find<QRadioButton>(text, [&](const auto* each) { return each->text() == text; });
         click(choice, {8, choice->height() / 2});
     }
+    /// Typing alone is no step.
+    void write(const char* name, const QString& text) { type(named<QLineEdit>(name), text); }
     /// Types into a field and presses Enter.
     void enter(const char* name, const QString& text) {
         auto* field = named<QLineEdit>(name);

@@ -12,7 +12,7 @@ class FiveJobsTest : public QObject {
     const QString m_key = u"local:demo"_s;
     std::unique_ptr<tests::WorkspaceRig> m_rig;
 
-    /// Reads without a login. It does not wait for more messages, because the shop never stops writing.
+    /// Reads without a login. It waits only briefly for more messages, because the shop never stops writing.
     QString read(const QString& options) {
         const QString servers = m_rig->services().local.cluster(u"demo"_s)->bootstrapServers;
         return QString::fromUtf8(
@@ -71,7 +71,10 @@ private slots:
         doJob([this](tests::CountingUser& user) {
             user.open(u"orders"_s);
             user.press(u"Give access…"_s);
-            user.enter("User", u"reporting"_s);
+            user.write("User", u"reporting"_s);
+            user.read(u"Then the client can do the whole job"_s);
+            picture(u"preview"_s);
+            user.press(u"Create login and give access"_s);
             user.showTab("Client library", 1);
             user.press(u"Copy"_s);
 

@@ -159,9 +159,7 @@ private slots:
             user.open(u"Access"_s);
             user.press(u"Give access…"_s);
             user.fill({{"User", u"mailer"_s}, {"Topic", u"big"_s}, {"Group", u"mail"_s}});
-            // The plan asks only if the brokers hide whether a first ACL locks others out.
-            if (qobject_cast<ui::widgets::PlanDialog*>(m_desk->dialog()) != nullptr)
-                user.confirm();
+            user.confirm(); // Enter came before the preview.
             UNTIL(m_desk->dialog() && m_desk->dialog()->accessibleName() == u"Client settings for mailer");
             done();
             startOver();

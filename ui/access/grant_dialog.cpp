@@ -213,6 +213,7 @@ void GrantDialog::edited() {
     m_transactionalId->parentWidget()->setVisible(wanted.writes);
     setProblem({});
     const bool isComplete = !wanted.user.isEmpty() && !wanted.topic.isEmpty();
+    m_submit->setText(tr("Give access"));
     m_submit->setEnabled(isComplete);
     setFooterText(isComplete ? tr("Checking…") : QString());
     if (isComplete)
@@ -231,7 +232,7 @@ void GrantDialog::askCluster() {
     models::task::run(
         this, [asked, context = m_flow->service()->queryContext()]() mutable { return reviewGrant(asked, context); },
         [this, asked](const models::Result<GrantReview>& review) {
-            if (asked == request() && !m_review && isVisible())
+            if (asked == request() && (!m_review || m_submitsWhenChecked) && isVisible())
                 takeReview(review);
         },
         models::task::Lane::Blocking);
@@ -241,6 +242,8 @@ void GrantDialog::takeReview(const models::Result<GrantReview>& review) {
     const bool submits = std::exchange(m_submitsWhenChecked, false);
     m_createsLogin->setVisible(review && review->lacksLogin);
     setFooterText({});
+    m_submit->setEnabled(true);
+    const auto shown = std::exchange(m_review, std::nullopt);
     if (!review)
         return showPreview(paragraph(shell::failureSentence(review.error()), Ink::Bad, this));
     m_review = *review;
@@ -261,7 +264,8 @@ void GrantDialog::takeReview(const models::Result<GrantReview>& review) {
                       : review->addsLogin           ? tr("Create login and give access")
                                                     : tr("Give access"));
     if (submits)
-        submit();
+        carryOut(shown && shown->addsLogin == review->addsLogin && shown->acls.add == review->acls.add &&
+                 shown->acls.addSimple == review->acls.addSimple);
 }
 
 void GrantDialog::showPreview(QWidget* preview) {
@@ -270,10 +274,15 @@ void GrantDialog::showPreview(QWidget* preview) {
 }
 
 void GrantDialog::submit() {
-    if (!m_review || m_flow == nullptr) { // Enter came sooner than the answer of the cluster.
-        m_submitsWhenChecked = true;
-        return m_typingPause->start();
-    }
+    m_submitsWhenChecked = true;
+    m_submit->setEnabled(false);
+    m_typingPause->stop();
+    askCluster();
+}
+
+void GrantDialog::carryOut(bool wasPreviewed) {
+    if (m_flow == nullptr)
+        return;
     const models::access::GrantAccess change{request(), std::make_shared<QByteArray>()};
     const auto showSettings = [change, review = *m_review, &context = m_context, page = m_page] {
         const QString password = QString::fromUtf8(std::exchange(*change.password, {}));
@@ -291,7 +300,7 @@ void GrantDialog::submit() {
         self->setProblem(shell::failureSentence(error));
     };
     m_submit->setEnabled(false);
-    if (m_review->warnings.isEmpty()) // The preview has shown all that the plan would.
+    if (wasPreviewed && m_review->warnings.isEmpty())
         m_flow->saveFrom(this, change, refused, showSettings);
     else
         m_flow->startFrom(this, change, refused, showSettings);

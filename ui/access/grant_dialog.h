@@ -32,7 +32,10 @@ private:
     void askCluster();
     void takeReview(const models::Result<models::access::GrantReview>& review);
     void showPreview(QWidget* preview);
+    /// Checks the sentence once more, because the cluster may have changed since the preview.
     void submit();
+    /// The plan is skipped only if the user has seen all of it in the preview.
+    void carryOut(bool wasPreviewed);
 
     changes::ChangeFlow* m_flow;
     shell::PageContext& m_context;

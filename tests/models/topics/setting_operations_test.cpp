@@ -254,6 +254,7 @@ private slots:
         const auto plan = m_rig->plan(u"topic purge", {{"topic", m_topic}, {"offset", "0:4"}}).value();
         QCOMPARE(plan.headline, u"Up to 4 messages will be permanently deleted."_s);
         VERIFY_SAYS(plan.consequences, u"then restores it");
+        VERIFY_SAYS(plan.consequences, u"loses its current value");
         QVERIFY(m_rig->apply(plan).value().seen);
         QCOMPARE(admin->duringDeletion.value(u"retention.ms"_s), u"-1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(ownSettings(), u"cleanup.policy=compact retention.ms=3600000"_s, 30'000);

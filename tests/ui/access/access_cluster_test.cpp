@@ -88,7 +88,10 @@ struct Seat {
         fieldNamed<QLineEdit>(*dialogOver(window), u"Transactional ID"_s)->setText(transactionalId);
         QTest::keyClicks(fieldNamed<QComboBox>(*dialogOver(window), u"User"_s), user);
         QTest::keyClick(fieldNamed<QComboBox>(*dialogOver(window), u"User"_s), Qt::Key_Return);
-        if (!waitFor(u"Client settings for "_s + user))
+        // Enter came before the preview, so nothing may change until the plan has been seen.
+        if (!waitFor(u"Give %1 access to letters"_s.arg(user)) ||
+            !press(*dialogOver(window), u"Create login and give access"_s) ||
+            !waitFor(u"Client settings for "_s + user))
             return {};
         QTest::keyClick(fieldNamed<QWidget>(*dialogOver(window), u"Client library"_s), Qt::Key_Right);
         QFile file(directory + u'/' + user + u".conf"_s);
