@@ -30,7 +30,7 @@ struct LocalNode {
 struct LocalAddress {
     QString name; ///< "EXTERNAL"
     QString bootstrapServers;
-    quint16 port = 0; ///< where the first broker listens; the others follow
+    quint16 port = 0;      ///< where the first broker listens; the others follow
     QString protocol = {}; ///< "PLAINTEXT", "SASL_PLAINTEXT"
     bool operator==(const LocalAddress&) const = default;
 };

@@ -173,9 +173,9 @@ struct Plan {
     /// What the undo's plan will find once the change has settled. If this is null, the undo is planned right after
     /// the change to find out.
     std::shared_ptr<const Plan> settledUndo;
-    std::function<QString(int)> titleOfMany; ///< "Delete 9 topics", for a batch of changes like this one.
+    std::function<QString(int)> titleOfMany;    ///< "Delete 9 topics", for a batch of changes like this one.
     std::function<QString(int)> headlineOfMany; ///< "9 topics and their messages will be permanently deleted."
-    bool linesOmitTarget = false;            ///< A batch has to put the target before each line.
+    bool linesOmitTarget = false;               ///< A batch has to put the target before each line.
 
     // The pipeline fills in these.
     QString samsaCommand;

@@ -53,7 +53,8 @@ void addToSample(Sample& sample, const client::Record& record) {
 } // namespace
 
 bool Prepared::blocked() const {
-    return std::any_of(findings.begin(), findings.end(), [](const Finding& finding) { return finding.level == Level::Blocker; });
+    return std::any_of(findings.begin(), findings.end(),
+                       [](const Finding& finding) { return finding.level == Level::Blocker; });
 }
 
 bool Prepared::goesBack() const {

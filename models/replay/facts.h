@@ -97,7 +97,7 @@ struct Prepared {
     PartitionerDetection detection;
     SchemaCopyPlan schemas;
     MaskingFacts masking;
-    bool hasSchemaIds = false; ///< Sampled messages name schemas.
+    bool hasSchemaIds = false;            ///< Sampled messages name schemas.
     QMap<QString, TargetFacts> originals; ///< The topics that dead letters go back to.
 
     [[nodiscard]] bool done() const {

@@ -65,7 +65,7 @@ struct ChangeFlow::Request {
     Review review = {};
     QPointer<widgets::Dialog> form = {};
     decltype(plan) planWithoutCopy = {}; ///< Set once the user has chosen to keep a copy.
-    Refused failed = {}; ///< Set while the form waits for the outcome.
+    Refused failed = {};                 ///< Set while the form waits for the outcome.
 };
 
 ChangeFlow::ChangeFlow(models::changes::ChangeService* service, shell::PageContext& context, QWidget* near)

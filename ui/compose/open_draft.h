@@ -16,10 +16,10 @@ struct OpenDraft {
     QString timestamp = {}; ///< As typed. It may be invalid.
     QString name = {};      ///< Of its template or its entry in the history.
     qint64 templateId = 0;
-    bool isBlank = false;        ///< Samsa started it, and the user has changed nothing.
+    bool isBlank = false;          ///< Samsa started it, and the user has changed nothing.
     bool isValueUntouched = false; ///< The user has neither changed the value nor said that it should stay empty.
-    bool isSeedChosen = false;   ///< The user typed the seed, so a template keeps it.
-    bool holdsOriginals = false; ///< It shows masked fields, so it is never written to disk.
+    bool isSeedChosen = false;     ///< The user typed the seed, so a template keeps it.
+    bool holdsOriginals = false;   ///< It shows masked fields, so it is never written to disk.
     /// A stored message keeps this partition while its key is `pinnedKey` and the user chooses no other. -1 for none.
     int pinnedPartition = -1;
     QString pinnedKey = {};

@@ -15,7 +15,7 @@ class QVBoxLayout;
 namespace ui::widgets {
 class Button;
 class PlainLabel;
-}
+} // namespace ui::widgets
 
 namespace ui::replay {
 
@@ -107,8 +107,8 @@ private:
     bool m_countsAll = false;
     bool m_withoutTransactions = false;
     bool m_plainOffered = false;
-    std::shared_ptr<ReplayTask> m_task;                  ///< Until its end has been shown.
-    std::shared_ptr<ReplayTask> m_finished;              ///< While its result is shown.
+    std::shared_ptr<ReplayTask> m_task;     ///< Until its end has been shown.
+    std::shared_ptr<ReplayTask> m_finished; ///< While its result is shown.
     QStringList m_resultShown;
     QMap<QString, QList<models::replay::Range>> m_tried; ///< By source topic: what "Try 10 first" has sent.
     quint64 m_edits = 0, m_taskEdits = 0;                ///< They differ if the form was replaced during the run.

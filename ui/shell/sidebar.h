@@ -28,10 +28,10 @@ struct SidebarCluster {
     theme::Tone tone = theme::Tone::Good;
     bool off = false; ///< It is stopped or not connected.
     bool production = false;
-    QString stateText;          ///< For tooltips and screen readers: "2 of 3 brokers are up".
-    QList<SidebarEntry> places; ///< A new tab of the cluster shows the first.
-    QString summary = {};       ///< Below its name in the switcher: "Production, 6 brokers".
-    QString lockIcon = {};      ///< "lock" or "unlock" for a protected cluster.
+    QString stateText;            ///< For tooltips and screen readers: "2 of 3 brokers are up".
+    QList<SidebarEntry> places;   ///< A new tab of the cluster shows the first.
+    QString summary = {};         ///< Below its name in the switcher: "Production, 6 brokers".
+    QString lockIcon = {};        ///< "lock" or "unlock" for a protected cluster.
     QList<Problem> problems = {}; ///< The first of `places` counts them all.
     bool operator==(const SidebarCluster&) const = default;
 };
