@@ -18,7 +18,7 @@ HelpEntries fixedCommands() {
     return {{u"undo"_s, Text::tr("take back the last change, or one from the audit log")},
             {u"search"_s, Text::tr("find messages in a topic")},
             {u"sql"_s, Text::tr("query topics with SQL")},
-            {u"trace"_s, Text::tr("follow an ID through many topics")},
+            {u"trace"_s, Text::tr("trace an ID through many topics")},
             {u"replay"_s, Text::tr("send a topic's messages again, to any cluster")},
             {u"send"_s, Text::tr("send a message or test data, with the topic's schema")},
             {u"import"_s, Text::tr("send the messages in a file")},

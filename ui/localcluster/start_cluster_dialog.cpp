@@ -52,7 +52,7 @@ QString nameProblem(const QString& name, const QSet<QString>& taken) {
     if (!name.isEmpty() && !allowed.match(name).hasMatch())
         return StartClusterDialog::tr("Use 1 to 64 letters, digits, “.”, “_” and “-”. Do not start with “.” or “-”.");
     return taken.contains(name)
-               ? StartClusterDialog::tr("A cluster with this name already exists. Start it from the sidebar.")
+               ? StartClusterDialog::tr("A cluster with this name already exists. Find it in the cluster switcher.")
                : QString();
 }
 
