@@ -107,18 +107,28 @@ Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& or
 
 namespace {
 
-Result<QString> clusterIdOf(const client::ClientConfig& config) {
-    const auto metadata = wire::AdminClient(config).metadata();
-    return metadata ? Result<QString>(metadata->clusterId) : std::unexpected(metadata.error());
+/// It is empty if the brokers do not report it.
+QString topicIdIn(const client::ClusterMetadata& metadata, const QString& topic) {
+    const auto found = std::ranges::find(metadata.topics, topic, &client::TopicState::name);
+    return found == metadata.topics.end() ? QString() : found->topicId;
+}
+
+bool isFromEarlierTopic(const StoredReplay& replay, const QString& topicId) {
+    const auto stored = fromStored(replay.options);
+    return stored && !topicId.isEmpty() && !stored->decided.sourceTopicId.isEmpty() &&
+           stored->decided.sourceTopicId != topicId;
 }
 
 } // namespace
 
 Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const client::ClientConfig& config, const QString& topic) {
-    const auto cluster = TRY(clusterIdOf(config));
-    const auto replays = TRY(store.sentBack(cluster, topic));
+    const auto metadata = TRY(wire::AdminClient(config).metadata());
+    const auto replays = TRY(store.sentBack(metadata.clusterId, topic));
+    const QString topicId = topicIdIn(metadata, topic);
     QList<SentBack> all;
     for (const auto& replay : replays) {
+        if (isFromEarlierTopic(replay, topicId))
+            continue;
         const bool whole = replay.state == ReplayState::Done && replay.detail != kForgotten;
         for (auto range : replay.ranges) {
             if (!whole)
@@ -132,12 +142,13 @@ Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const client::ClientCon
 
 Result<void> noteSentBack(ReplayStore& store, const client::ClientConfig& config, const QString& topic, int partition,
                           qint64 offset) {
-    const auto cluster = TRY(clusterIdOf(config));
+    const auto metadata = TRY(wire::AdminClient(config).metadata());
     Order order;
     order.id = newReplayId();
     order.source = order.target = config;
     order.sourceTopic = order.targetTopic = topic;
-    order.sourceCluster = cluster;
+    order.sourceCluster = metadata.clusterId;
+    order.decided.sourceTopicId = topicIdIn(metadata, topic);
     order.ranges = {{partition, offset, offset + 1}};
     auto edits = std::make_shared<Edits>();
     edits->toOriginal = true;

@@ -86,7 +86,8 @@ WaitingLetters countLettersIn(const session::Topic& topic, bool mayRead, const L
     JobControl control;
     const auto read =
         deadletters::readLetters(source.config, {topic.name, source.masks}, deadletters::Depth::Whole, control);
-    if (read && read->withheld == 0)
+    // A message without failure headers may be a dead letter too, so the upper bound stays.
+    if (read && read->withheld == 0 && read->others == 0)
         takeLetters(waiting, *read, *sent);
     waiting.isDenied = !read && read.error().code == ErrorCode::NotAuthorized;
     if (!read && !waiting.isDenied)

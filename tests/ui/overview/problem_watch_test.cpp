@@ -2,6 +2,7 @@
 #include "models/changes/change_service.h"
 #include "models/replay/replay_history.h"
 #include "models/session/cluster_session.h"
+#include "models/wire/admin_client.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/failed_messages.h"
 #include "tests/support/process_cluster.h"
@@ -27,7 +28,6 @@ private slots:
         for (const char* topic : {"orders", "orders.DLT", "big-dlq", "empty.DLT"})
             QVERIFY(failed.topic(topic, 1));
         QVERIFY(failed.send("orders.DLT", "o", "{}", Failed::spring("orders", 0, 40, "java.lang.Error"), 3));
-        QVERIFY(failed.send("orders.DLT", "no dead letter", "{}", {}));
         QVERIFY(failed.send("big-dlq", "b", "{}", Failed::spring("big", 0, 1, "java.lang.Error"), 1001));
 
         const auto database = models::store::Database::open(home.path() + u"/samsa.db"_s).value();
@@ -38,7 +38,7 @@ private slots:
         models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
         ui::overview::ProblemWatch watch(&session, &changes, {.database = database});
         session.connectToCluster();
-        QTRY_VERIFY_WITH_TIMEOUT(session.topics() && session.topics()->messages == 1005, kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(session.topics() && session.topics()->messages == 1004, kWaitMs);
         QVERIFY(watch.attention().unchecked.contains(u"dead letters")); // Nobody has polled yet.
 
         const auto badges = [&watch] {
@@ -53,12 +53,30 @@ private slots:
         QCOMPARE(watch.attention().problems[1].names, QStringList({u"orders"_s, u"billing"_s}));
 
         models::replay::ReplayStore store(database);
+        // What was sent from an earlier topic of the same name does not count.
+        const auto metadata = models::wire::AdminClient(config.client).metadata();
+        QVERIFY(metadata);
+        models::replay::Order earlier;
+        earlier.id = u"earlier"_s;
+        earlier.source = earlier.target = config.client;
+        earlier.sourceTopic = earlier.targetTopic = u"big-dlq"_s;
+        earlier.sourceCluster = metadata->clusterId;
+        earlier.decided.sourceTopicId = u"another"_s;
+        earlier.ranges = {{0, 10, 20}};
+        auto edits = std::make_shared<models::replay::Edits>();
+        edits->toOriginal = true;
+        earlier.edits = edits;
+        QVERIFY(store.begin(earlier, earlier.id, false));
+        QVERIFY(store.setState(earlier.id, models::replay::ReplayState::Done));
         for (const qint64 offset : {0, 1, 1})
             for (const auto& topic : {u"orders.DLT"_s, u"big-dlq"_s})
                 QVERIFY(models::replay::noteSentBack(store, config.client, topic, 0, offset));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|orders: 1 failed"_s, kWaitMs);
         QVERIFY(models::replay::noteSentBack(store, config.client, u"orders.DLT"_s, 0, 2));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed"_s, kWaitMs);
+
+        QVERIFY(failed.send("empty.DLT", "without failure headers", "{}", {}));
+        QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|empty.DLT: \u2264 1 failed"_s, kWaitMs);
     }
 };
 
