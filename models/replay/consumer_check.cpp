@@ -90,7 +90,8 @@ QList<Finding> checkPartitioner(const Transfer& transfer, const Result<KeySample
         findings.append({Finding::Level::Note,
                          Text::tr("Samsa could not check which partitioner placed the keys of %1, because it could not "
                                   "read the topic: %2")
-                             .arg(transfer.topic, targetKeys.error().why)});
+                             .arg(transfer.topic, targetKeys.error().why),
+                         true});
 
     // A target without keys will probably be written by the same producers as the source.
     const bool ofTarget = targetKeys && !targetKeys->keys.isEmpty();

@@ -55,6 +55,7 @@ struct TargetFacts {
 struct Finding {
     enum class Level { Note, Warning, Blocker } level = Level::Note; ///< Blocker: it would fail, so it is not begun
     QString text;                                                     ///< translated
+    bool isUnchecked = false; ///< This note says that something could not be checked, so it is never folded away.
     bool operator==(const Finding&) const = default;
 };
 

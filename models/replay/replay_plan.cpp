@@ -342,6 +342,7 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
     for (const auto& finding : findingsOf(parts))
         (finding.level == Finding::Level::Blocker   ? blockers
          : finding.level == Finding::Level::Warning ? plan.warnings
+         : finding.isUnchecked                      ? plan.consequences
                                                     : plan.details)
             .append(finding.text);
     // Under its real key, a masked message can take the place of the real one.

@@ -140,7 +140,8 @@ private:
         if (!m_findings.contains(finding))
             m_findings.append(finding);
     }
-    void note(const QString& text) { add({Finding::Level::Note, text}); }
+    /// Reports what could not be checked.
+    void note(const QString& text) { add({Finding::Level::Note, text, true}); }
     void warn(const QString& text) { add({Finding::Level::Warning, text}); }
     /// Reports an ID that means another schema on the target.
     void reportForeignId(const QString& text) {
@@ -205,7 +206,8 @@ private:
         if (!latest) {
             add({certain && !sharesRegistry() ? Finding::Level::Warning : Finding::Level::Note,
                  Text::tr("Samsa could not check what the messages' schema IDs mean on the target: %1")
-                     .arg(latest.error().why)});
+                     .arg(latest.error().why),
+                 true});
             return;
         }
         m_usesSchemas = m_usesSchemas || certain;

@@ -115,6 +115,7 @@ private slots:
         const auto fitting = check({{{1, kPaymentSchema}}, 1});
         QCOMPARE(textsOf(fitting), QString());
         QVERIFY(textsOf(fitting, Finding::Level::Note).contains(u"could not compare"));
+        QVERIFY(std::ranges::all_of(fitting, &Finding::isUnchecked));
     }
 
     void plainValuesAreNoticedInATopicWithASchema() {
@@ -150,6 +151,7 @@ private slots:
         const auto unreadable = checkPartitioner(transferOf("{}", Transfer::Origin::File, {}),
                                                  fail(ErrorCode::NotAuthorized, {}, u"not authorized"_s));
         QVERIFY(textsOf(unreadable, Finding::Level::Note).contains(u"could not check which partitioner"));
+        QVERIFY(unreadable.first().isUnchecked);
     }
 
     void theHashesAreThoseOfOtherClients() {
