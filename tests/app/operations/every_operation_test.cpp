@@ -582,6 +582,7 @@ private slots:
         VERIFY_EXIT(applied, 0);
         const QJsonValue plan = applied.json().value(u"plan");
         QCOMPARE(plan[u"lines"], planned.json().value(u"plan")[u"lines"]); // Nothing before has changed anything.
+        QVERIFY(plan[u"consequences"].isArray() && plan[u"details"].isUndefined());
         const auto entry = newestEntry();
         QCOMPARE(entry.value(u"id"), applied.json().value(u"auditId"));
         QCOMPARE(entry.value(u"kind"), plan[u"kind"]);
@@ -610,7 +611,8 @@ private slots:
         VERIFY_EXIT(undone, 0);
         const QJsonValue undoPlan = undone.json().value(u"plan");
         QVERIFY(!undoPlan[u"headline"].toString().isEmpty());
-        for (const auto* key : {"headline", "losses", "warnings", "consequences", "undoText"})
+        // In JSON, "consequences" includes the details, which may name options.
+        for (const auto* key : {"headline", "losses", "warnings", "undoText"})
             QCOMPARE(namingOptions(undoPlan[QLatin1String(key)].toVariant().toStringList()), QStringList());
         const auto twice = run(undo, false);
         VERIFY_EXIT(twice, 3);
