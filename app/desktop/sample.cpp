@@ -77,7 +77,7 @@ Sample::Sample(Services& services, ui::shell::MainWindow& main, ui::shell::Windo
 
 void Sample::start() {
     const QString current = m_services.demo.cluster();
-    startIn(isRunningIn(current) ? current : kSampleCluster);
+    startIn(isRunningIn(current) && m_hasStories ? current : kSampleCluster);
 }
 
 void Sample::startInAnyCluster(double rate) {
@@ -120,9 +120,20 @@ void Sample::startCluster(const StartOptions& options) {
 
 void Sample::startLoad(const QString& cluster) {
     emit started(cluster);
+    if (cluster == kSampleCluster) {
+        runLoad(cluster, true);
+        return;
+    }
+    m_services.local.optionsOf(cluster, [this, cluster](const StartOptions& stored, const auto& problem) {
+        runLoad(cluster, !problem && models::localcluster::isMadeAsSample(stored));
+    });
+}
+
+void Sample::runLoad(const QString& cluster, bool withStories) {
     if (!isRunningIn(cluster)) {
         m_clusterId = m_services.local.cluster(cluster).value_or(models::localcluster::LocalCluster()).clusterId;
-        m_services.demo.start(cluster, m_rate, true);
+        m_hasStories = withStories;
+        m_services.demo.start(cluster, m_rate, withStories);
     }
     refresh();
     emit changed();
@@ -149,7 +160,7 @@ QString Sample::shownCluster() const {
 
 QList<QAction*> Sample::footActions(const QString& key) const {
     const QString cluster = Services::localName(key);
-    if (isRunningIn(cluster))
+    if (isRunningIn(cluster) && m_hasStories)
         return {m_stories, m_pause};
     return isSample(cluster) ? QList<QAction*>{m_pause} : QList<QAction*>();
 }

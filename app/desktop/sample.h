@@ -27,6 +27,7 @@ public:
     /// In a cluster of its own, named "demo". If the sample is running already, it is shown.
     void start();
     /// For `samsa --demo`: in the local cluster that is running, else in one that exists, else in a new one.
+    /// Somebody's own cluster gets the load without the stories, because they change the settings of its topics.
     void startInAnyCluster(double rate);
     [[nodiscard]] QList<QAction*> footActions(const QString& key) const;
 
@@ -38,6 +39,7 @@ private:
     void startIn(const QString& cluster);
     void startCluster(const models::localcluster::StartOptions& options);
     void startLoad(const QString& cluster);
+    void runLoad(const QString& cluster, bool withStories);
     void followCluster();
     void openStory(int index);
     void toggle();
@@ -51,6 +53,7 @@ private:
     ui::shell::WindowState& m_state;
     double m_rate = kRate;
     QString m_clusterId; ///< Of the cluster in which the load was started.
+    bool m_hasStories = false; ///< Whether the load was started with them.
     QAction* m_stories;
     QList<QAction*> m_storyActions;
     ui::shell::Action* m_pause;

@@ -23,14 +23,27 @@ std::optional<StartOptions> withLogins(StartOptions options) {
     return options;
 }
 
+namespace {
+
+QList<std::pair<QString, QString>> sampleLimits() {
+    return {{u"log.retention.check.interval.ms"_s, u"10000"_s},
+            {u"share.coordinator.state.topic.segment.bytes"_s, u"1048576"_s}};
+}
+
+} // namespace
+
+bool isMadeAsSample(const StartOptions& stored) {
+    return stored.kafkaHome.isEmpty() && std::ranges::all_of(sampleLimits(), [&stored](const auto& limit) {
+               return stored.settings.contains(limit);
+           });
+}
+
 StartOptions asSample(StartOptions options) {
     if (!options.kafkaHome.isEmpty())
         return options;
     options = withLogins(options).value_or(options);
     options.registry = true;
-    const QList<std::pair<QString, QString>> limits{{u"log.retention.check.interval.ms"_s, u"10000"_s},
-                                                    {u"share.coordinator.state.topic.segment.bytes"_s, u"1048576"_s}};
-    for (const auto& limit : limits)
+    for (const auto& limit : sampleLimits())
         if (std::ranges::count(options.settings, limit.first, &std::pair<QString, QString>::first) == 0)
             options.settings.append(limit);
     return options;

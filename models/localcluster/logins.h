@@ -12,5 +12,7 @@ std::optional<StartOptions> withLogins(StartOptions options);
 
 /// Adds what the sample needs: logins, a schema registry, and settings that keep it small. What is set already stays.
 StartOptions asSample(StartOptions options);
+/// Whether a cluster's stored options come from asSample(). They outlast a restart and the deletion of its data.
+bool isMadeAsSample(const StartOptions& stored);
 
 } // namespace models::localcluster

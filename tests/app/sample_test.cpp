@@ -216,6 +216,29 @@ private slots:
                                  kWaitMs);
     }
 
+    void somebodysOwnClusterGetsNoStories() {
+        const RealHome home;
+        QVERIFY(!samsa(u"cluster up mine --brokers 1 --port %1"_s.arg(tests::ClusterHome::freePorts())).isEmpty());
+        Desk desk(home.path());
+        QTRY_VERIFY_WITH_TIMEOUT(desk.services->local.cluster(u"mine"_s), kWaitMs);
+        desk.window->sample().startInAnyCluster(10);
+        QTRY_VERIFY_WITH_TIMEOUT(desk.services->demo.progress().acknowledged > 0, kWaitMs);
+        const QString topics = samsa(u"topic list -c mine"_s);
+        QVERIFY(topics.contains(u"orders") && !topics.contains(u"refunds"));
+        QCOMPARE(desk.window->sample().footActions(u"local:mine"_s).size(), 1);
+    }
+
+    void aSampleKeepsItsStoriesUnderAnyName() {
+        const RealHome home;
+        for (int run = 0; run < 2; ++run) {
+            Desk desk(home.path());
+            QTRY_COMPARE_WITH_TIMEOUT(desk.services->local.clusters().size(), run, kWaitMs);
+            desk.window->sample().startInAnyCluster(app::desktop::Sample::kRate);
+            QTRY_VERIFY_WITH_TIMEOUT(!desk.services->demo.progress().order.isEmpty(), kWaitMs);
+            QCOMPARE(desk.window->sample().footActions(u"local:local"_s).size(), 2);
+        }
+    }
+
     void anEmptyClusterStartsFromTheFirstScreenAndCanGetAcls() {
         const RealHome home;
         Desk desk(home.path());
