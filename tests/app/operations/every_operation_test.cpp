@@ -21,6 +21,7 @@
 #include <QDateTime>
 #include <QDir>
 #include <QJsonArray>
+#include <QProcess>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -148,10 +149,16 @@ class EveryOperationTest : public QObject {
         for (const auto& marker : std::as_const(markers))
             QVERIFY2(!text.contains(marker), qPrintable(u"%1 shows %2"_s.arg(source, QString::fromUtf8(marker))));
     }
+    /// A child process reads the files: closing one here would drop the locks that SQLite holds on it in this process.
     static void checkFilesForMarkers() {
-        for (const auto& info : QFileInfo(store::databasePath()).dir().entryInfoList(QDir::Files))
-            if (QFile file(info.filePath()); !kSecretInputs.contains(info.fileName()) && file.open(QIODevice::ReadOnly))
-                checkForMarkers(file.readAll(), info.fileName());
+        for (const auto& info : QFileInfo(store::databasePath()).dir().entryInfoList(QDir::Files)) {
+            if (kSecretInputs.contains(info.fileName()))
+                continue;
+            QProcess reader;
+            reader.start(u"cat"_s, {info.absoluteFilePath()});
+            QVERIFY2(reader.waitForFinished(kPatienceMs), qPrintable(reader.errorString()));
+            checkForMarkers(reader.readAllStandardOutput(), info.fileName());
+        }
     }
     static tests::Outcome run(const QStringList& words, bool onCluster = true) {
         auto outcome = runUnchecked(words, onCluster);
