@@ -108,11 +108,12 @@ void InterruptedReplays::tell() {
     const auto& newest = crashed.first().first();
     const qint64 sent = sentBy(crashed.first());
     const QString text =
-        crashed.size() > 1 ? tr("%n replay(s) were interrupted.", nullptr, static_cast<int>(crashed.size()))
+        crashed.size() > 1
+            ? tr("%n task(s) that send messages were interrupted.", nullptr, static_cast<int>(crashed.size()))
         : crashed.first().size() > 1
             ? tr("A copy of several topics was interrupted after %1 message(s).", nullptr, ui::widgets::many(sent))
                   .arg(format::count(sent))
-            : tr("The replay of %1 to %2 was interrupted after %3 message(s).", nullptr, ui::widgets::many(sent))
+            : tr("Sending from %1 to %2 was interrupted after %3 message(s).", nullptr, ui::widgets::many(sent))
                   .arg(newest.sourceTopic, newest.targetTopic, format::count(sent));
     m_main.notify({text, Tone::Warn, tr("Show"), [this] {
                        if (auto* show = m_main.actions().find(u"view.jobs"_s))

@@ -170,7 +170,7 @@ QString whyNotSendable(const client::Record& record) {
     return QCoreApplication::translate(
                "DeadLetters",
                "The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there "
-               "is nothing to send back. Replay the original instead: %1, partition %2, offset %3.")
+               "is nothing to send back. Send the original again instead: %1, partition %2, offset %3.")
         .arg(textOf(record.headers, "__dlq.errors.topic").left(250),
              textOf(record.headers, "__dlq.errors.partition").left(20),
              textOf(record.headers, "__dlq.errors.offset").left(20));

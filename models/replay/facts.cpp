@@ -233,7 +233,7 @@ QList<Finding> checkEdits(const EditPreview& editPreview, const Edits& edits) {
                                         .arg(it.key(), format::count(it.value()))});
     if (!editPreview.all && !edits.isEmpty())
         all.append({Level::Note,
-                    Text::tr("The first %1 messages were checked. The replay stops if a later one cannot be changed.")
+                    Text::tr("The first %1 messages were checked. Sending stops if a later one cannot be changed.")
                         .arg(format::count(editPreview.looked))});
     return all;
 }
@@ -477,8 +477,8 @@ Result<void> checkSourceIsSame(const Prepared& resumed, const client::TopicState
         resumed.offsetsLeft() == 0)
         return {};
     return fail(ErrorCode::ChangedMeanwhile, Text::tr("continue replay %1").arg(resumed.order.id),
-                Text::tr("%1 was deleted and created again since the replay began. Start a new replay with a new name "
-                         "(--id), or forget this one in Running tasks")
+                Text::tr("%1 was deleted and created again since sending began. Start over under a new name "
+                         "(--id), or forget this task in Running tasks")
                     .arg(topic.name));
 }
 

@@ -45,9 +45,8 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                                  .arg(source.partitions));
         if (target.withoutLeader > 0)
             add(Level::Warning,
-                Text::tr(
-                    "%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.",
-                    nullptr, target.withoutLeader)
+                Text::tr("%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.",
+                         nullptr, target.withoutLeader)
                     .arg(order.targetTopic));
     }
     const auto number = [&target](const char* name) -> std::optional<qint64> {
@@ -65,7 +64,7 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                     .arg(format::bytes(*most), format::bytes(sample.largestBytes)));
         else if (source.messageBytesMax > *most)
             add(Level::Warning, Text::tr("The topic accepts messages of at most %1 (max.message.bytes), the source up "
-                                         "to %2: the replay stops at the first one that is larger.")
+                                         "to %2: sending stops at the first one that is larger.")
                                     .arg(format::bytes(*most), format::bytes(source.messageBytesMax)));
     }
     if (order.options.keepTimestamps &&
@@ -79,7 +78,7 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                                     .arg(order.targetTopic));
         else
             add(Level::Warning, Text::tr("%1 is compacted: only the newest message per key is kept, and a message "
-                                         "without a key stops the replay.")
+                                         "without a key stops the sending.")
                                     .arg(order.targetTopic));
     }
     const qint64 oldest = sample.oldestMs;
@@ -120,14 +119,14 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
         if (!toCommitted(last, order.targetTopic, target.partitions))
             add(Level::Blocker,
                 Text::tr("The progress of %1 source partitions does not fit into the offsets that the target can store "
-                         "for %2. Replay fewer partitions at a time, or without transactions.")
+                         "for %2. Send fewer partitions at a time, or without transactions.")
                     .arg(last.positions.size())
                     .arg(target.partitions));
     }
     if (transactional && target.transactionsMustWait())
         add(Level::Warning,
             Text::tr("The target cannot start its first transaction: the transaction log needs %1 replicas "
-                     "(transaction.state.log.replication.factor), but the number of running brokers is %n. The replay "
+                     "(transaction.state.log.replication.factor), but the number of running brokers is %n. Sending "
                      "waits for more brokers, unless you run it without transactions.",
                      nullptr, target.brokers)
                 .arg(target.transactionReplicas));
@@ -141,7 +140,7 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                 "Without transactions, as requested: after a crash up to %1 messages may arrive twice. None are lost.")
                 .arg(format::count(kPlainChunkMessages)));
     else if (target.transactions.value_or(true))
-        add(Level::Warning, Text::tr("This replay began without transactions and continues that way: after a crash up "
+        add(Level::Warning, Text::tr("Sending began without transactions and continues that way: after a crash up "
                                      "to %1 messages may arrive twice. None are lost.")
                                 .arg(format::count(kPlainChunkMessages)));
     else

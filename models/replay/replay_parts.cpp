@@ -105,8 +105,8 @@ Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, 
     if (total.finished && !parts.first().order.decided.group.isEmpty())
         TRY(store.setDone(ids));
     if (!total.transactional && total.tally.repeatedMax > 0)
-        total.notes.append(Text::tr(
-            "Some messages may be out of order, because the replay was interrupted or ran without idempotence."));
+        total.notes.append(
+            Text::tr("Some messages may be out of order, because sending was interrupted or ran without idempotence."));
     qint64 placed = 0;
     for (const auto& arrival : std::as_const(total.arrivals))
         placed += arrival.count;

@@ -101,7 +101,8 @@ QString whyCutByTransaction(const Order& order, wire::AdminClient& cluster, cons
     }
     if (heldBack == 0)
         return {};
-    return Text::tr("A transaction is open in %1. The replay ends where it begins and leaves out everything written to "
+    return Text::tr("A transaction is open in %1. Sending ends where the transaction begins and leaves out everything "
+                    "written to "
                     "the same partition since, by any producer (up to %2 in all).")
         .arg(order.sourceTopic, format::count(heldBack));
 }

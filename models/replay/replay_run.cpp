@@ -198,7 +198,7 @@ private:
                 return fail(ErrorCode::Cancelled, ready.error().what, Text::tr("it was stopped before anything was sent"));
             if (ready.error().code != ErrorCode::TimedOut || Clock::now() >= until)
                 return fail(ready.error().code, ready.error().what,
-                            Text::tr("%1. If the target does not support transactions, replay without them.")
+                            Text::tr("%1. If the target does not support transactions, send without them.")
                                 .arg(ready.error().why),
                             ready.error().kafkaCode);
         }
@@ -576,7 +576,7 @@ private:
         report.notes = m_notes + (m_schemas ? m_schemas->warnings() : QStringList());
         if (m_aborted)
             report.notes.append(
-                Text::tr("The replay was interrupted. Consumers with isolation.level=read_uncommitted, the default in "
+                Text::tr("Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in "
                          "Java clients, also read the aborted transaction, so they see some messages twice."));
         m_progress.phase = Progress::Phase::Finishing;
         tell();
@@ -587,9 +587,10 @@ private:
             // again.
             if (const auto gone = wire::AdminClient(m_order.target).deleteGroup(plan, groupOf(m_order.id));
                 !gone && gone.error().code != ErrorCode::NotFound)
-                report.notes.append(Text::tr("The group %1, which stored the replay's position, could not be deleted. "
-                                             "It disappears when its offsets expire.")
-                                        .arg(groupOf(m_order.id)));
+                report.notes.append(
+                    Text::tr("The group %1, which stored how far sending had come, could not be deleted. "
+                             "It disappears when its offsets expire.")
+                        .arg(groupOf(m_order.id)));
         }
         // Last of all: whoever starts the same again before this goes on with it and finds nothing left; afterwards it
         // would be a new one.

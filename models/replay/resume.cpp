@@ -147,14 +147,14 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
 
 void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
     if (prepared.earlier && (prepared.order.from.agoMs >= 0 || prepared.order.until.agoMs >= 0))
-        prepared.findings.prepend({Finding::Level::Warning,
-                                   Text::tr("The time range counts back from %1, when this replay began, not from now.")
-                                       .arg(format::dateTime(prepared.earlier->createdMs))});
+        prepared.findings.prepend(
+            {Finding::Level::Warning, Text::tr("The time range counts back from %1, when sending began, not from now.")
+                                          .arg(format::dateTime(prepared.earlier->createdMs))});
     if (prepared.earlier && timeRangeOf(prepared.order).isLimited() &&
         prepared.earlier->request == digestOf(prepared.earlier->request))
         prepared.findings.prepend(
             {Finding::Level::Warning,
-             Text::tr("An earlier version of Samsa began this replay and chose its offsets, which are kept. Where "
+             Text::tr("An earlier version of Samsa began sending and chose the offsets, which are kept. Where "
                       "timestamps are out of order, they may miss messages of the time range or include others.")});
     if (prepared.earlier && !prepared.done() && prepared.order.messagesPerSecond == 0) {
         if (const qint64 rate = prepared.earlier->messagesPerSecond; rate > 0)
