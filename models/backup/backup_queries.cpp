@@ -314,7 +314,7 @@ Result<Answer> verifyBackup(const Arguments& arguments, Context&) {
     answer.ok = damage.rows.isEmpty();
     if (!answer.ok)
         answer.notes.append(Text::tr("The next backup on this computer saves the topics with damaged files again. On "
-                                     "another computer, that needs --full."));
+                                     "another computer, that needs a full backup (--full)."));
     return answer;
 }
 

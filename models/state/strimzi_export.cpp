@@ -32,9 +32,10 @@ public:
 
     Exported write() {
         if (m_target.isClusterGuessed)
-            m_notes.add(tr("The resources belong to a Kafka resource named %1. If yours has another name, give it with "
-                           "--strimzi-cluster.")
-                            .arg(m_target.cluster));
+            m_notes.add(
+                tr("The resources belong to a Kafka resource named %1. If yours has another name, enter that name "
+                   "(--strimzi-cluster).")
+                    .arg(m_target.cluster));
         if (!m_target.problemOfExisting.isEmpty())
             m_notes.add(tr("The resources that exist in Kubernetes could not be read, so their names and logins may "
                            "differ from these. %1")

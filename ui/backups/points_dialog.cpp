@@ -1,6 +1,7 @@
 #include "ui/backups/points_dialog.h"
 
 #include "models/backup/backup_queries.h"
+#include "models/base/flag_hints.h"
 #include "models/base/task.h"
 #include "models/client/secret_parameters.h"
 #include "ui/widgets/dialog.h"
@@ -108,10 +109,10 @@ private:
         if (!answer)
             return say(answer.error().toString(), theme::Ink::Bad);
         if (!findings.verified)
-            return say(answer->notes.join(u' '), theme::Ink::Secondary);
+            return say(models::withoutFlagHints(answer->notes.join(u' ')), theme::Ink::Secondary);
         m_damage->setRows(answer->sections.last().table);
         m_damage->setVisible(!answer->ok);
-        say(answer->ok ? answer->sections.last().emptyText : answer->notes.join(u' '),
+        say(answer->ok ? answer->sections.last().emptyText : models::withoutFlagHints(answer->notes.join(u' ')),
             answer->ok ? theme::Ink::Good : theme::Ink::Bad);
     }
 

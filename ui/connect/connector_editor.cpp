@@ -1,5 +1,6 @@
 #include "ui/connect/connector_editor.h"
 
+#include "models/base/flag_hints.h"
 #include "models/connect/config_text.h"
 #include "models/connect/secret_masking.h"
 #include "ui/connect/config_form.h"
@@ -72,13 +73,15 @@ ConnectorEditor::ConnectorEditor(shell::PageContext& context, changes::ChangeFlo
     auto* again = widgets::localAction(this, tr("Try again"), [this] { m_loader->refresh(); });
     connect(m_loader, &Poller::finished, this, [this, again] {
         if (const auto& error = m_loader->error())
-            m_stack->state()->showFailed(tr("The connector could not be loaded"), error->why, {}, again);
+            m_stack->state()->showFailed(tr("The connector could not be loaded"), models::withoutFlagHints(error->why),
+                                         {}, again);
     });
     connect(m_pluginLoader, &Poller::answered, this,
             [this](const Answer& answer) { m_plugins = std::any_cast<const QList<Plugin>&>(answer.detail); });
     connect(m_pluginLoader, &Poller::finished, this, [this] {
         const auto& error = m_pluginLoader->error();
-        m_pluginProblem = error ? tr("The plugins could not be listed: %1").arg(error->why) : QString();
+        m_pluginProblem =
+            error ? tr("The plugins could not be listed: %1").arg(models::withoutFlagHints(error->why)) : QString();
         showPlugins();
         showDraft();
     });
@@ -338,7 +341,7 @@ void ConnectorEditor::validate() {
 void ConnectorEditor::takeValidation() {
     m_isValidating = false;
     if (const auto& error = m_validator->error()) {
-        m_validationProblem = tr("The settings could not be checked: %1").arg(error->why);
+        m_validationProblem = tr("The settings could not be checked: %1").arg(models::withoutFlagHints(error->why));
     } else {
         m_draft.learn(m_validation);
         for (auto& setting : m_validation.settings) // The user may have typed on meanwhile.

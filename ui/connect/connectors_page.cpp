@@ -1,5 +1,6 @@
 #include "ui/connect/connectors_page.h"
 
+#include "models/base/flag_hints.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/service_setup.h"
 #include "ui/connect/connector_editor.h"
@@ -379,7 +380,8 @@ void ConnectorsPage::showState() {
     } else if (isWaiting) {
         state->showLoading(tr("Asking Kafka Connect for its connectors"));
     } else if (failing != sources.end()) {
-        state->showFailed(troubleText(failing->cluster.name, *failing->error), failing->error->why,
+        state->showFailed(troubleText(failing->cluster.name, *failing->error),
+                          models::withoutFlagHints(failing->error->why),
                           tr("Samsa keeps trying %1.").arg(failing->cluster.urls.join(u", "_s)), m_refresh);
         state->setOther(m_setUp);
     } else {

@@ -1,5 +1,6 @@
 #include "ui/connect/details_panel.h"
 
+#include "models/base/flag_hints.h"
 #include "models/connect/config_text.h"
 #include "ui/connect/connector_feed.h"
 #include "ui/connect/offsets_view.h"
@@ -232,9 +233,11 @@ void DetailsPanel::showContent() {
     else if (!m_error)
         state->showLoading(tr("Loading the connector"));
     else if (m_error->code == models::ErrorCode::NotFound)
-        state->showEmpty(tr("The connector does not exist"), m_error->why, nullptr, u"connector"_s);
+        state->showEmpty(tr("The connector does not exist"), models::withoutFlagHints(m_error->why), nullptr,
+                         u"connector"_s);
     else
-        state->showFailed(troubleText(m_cluster, *m_error), m_error->why, tr("Samsa keeps trying."));
+        state->showFailed(troubleText(m_cluster, *m_error), models::withoutFlagHints(m_error->why),
+                          tr("Samsa keeps trying."));
     m_stack->showState();
 }
 
@@ -251,8 +254,8 @@ void DetailsPanel::showHead() {
             pill = {tr("Reported as running"), Tone::Warn};
         if (pill.text != m_pill->text() || pill.tone != m_pill->tone())
             m_pill->set(pill.text, pill.tone);
-        m_pill->setToolTip(m_error ? m_error->why.toHtmlEscaped() : QString());
-        m_config->setEmptyText(m_error ? m_error->why : tr("Loading the settings…"));
+        m_pill->setToolTip(m_error ? models::withoutFlagHints(m_error->why).toHtmlEscaped() : QString());
+        m_config->setEmptyText(m_error ? models::withoutFlagHints(m_error->why) : tr("Loading the settings…"));
     }
     // In a narrow window, a failure leaves room only for its remedy. The menu has all actions.
     const bool hasFailed = m_actions->restartFailed()->isEnabled();

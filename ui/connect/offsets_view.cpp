@@ -1,5 +1,6 @@
 #include "ui/connect/offsets_view.h"
 
+#include "models/base/flag_hints.h"
 #include "models/changes/poller.h"
 #include "models/connect/config_text.h"
 #include "models/connect/connect_queries.h"
@@ -73,7 +74,7 @@ OffsetsView::OffsetsView(shell::PageContext& context, changes::ChangeFlow* flow,
         m_answeredMs = QDateTime::currentMSecsSinceEpoch();
     });
     connect(m_poller, &Poller::finished, this, [this] {
-        m_problem = m_poller->error() ? m_poller->error()->why : QString();
+        m_problem = m_poller->error() ? models::withoutFlagHints(m_poller->error()->why) : QString();
         showOffsets();
     });
     context.onTick(this, [this] {

@@ -1,5 +1,6 @@
 #include "ui/connect/status_view.h"
 
+#include "models/base/flag_hints.h"
 #include "models/changes/poller.h"
 #include "models/session/cluster_session.h"
 #include "ui/charts/time_chart.h"
@@ -131,7 +132,7 @@ StatusView::StatusView(shell::PageContext& context, models::session::ClusterSess
                                          titleOf(one.confidence)));
     });
     connect(m_diagnoser, &Poller::finished, this, [this] {
-        m_diagnosisProblem = m_diagnoser->error() ? m_diagnoser->error()->why : QString();
+        m_diagnosisProblem = m_diagnoser->error() ? models::withoutFlagHints(m_diagnoser->error()->why) : QString();
         explain();
     });
     // The messages can be examined only while Kafka answers.

@@ -1,5 +1,6 @@
 #include "ui/connect/worker_dialogs.h"
 
+#include "models/base/flag_hints.h"
 #include "ui/changes/change_form.h"
 #include "ui/connect/connector_actions.h"
 #include "ui/connect/connector_feed.h"
@@ -83,7 +84,8 @@ WorkerTable::WorkerTable(const Spec& spec, models::changes::ChangeService* chang
     auto* again = widgets::localAction(this, tr("Try again"), [this] { load(); });
     connect(m_poller, &Poller::finished, this, [this, again] {
         if (const auto& error = m_poller->error())
-            m_stack->state()->showFailed(troubleText(this->cluster(), *error), error->why, {}, again);
+            m_stack->state()->showFailed(troubleText(this->cluster(), *error), models::withoutFlagHints(error->why), {},
+                                         again);
     });
     m_stack->state()->asSecond();
     load();

@@ -17,6 +17,8 @@
 #include <QCompleter>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QLocale>
+#include <QRegularExpression>
 #include <QStringListModel>
 
 namespace ui::lab {
@@ -91,6 +93,22 @@ std::pair<QString, QString> captionOf(const QString& id) {
         {u"--after"_s, {FaultDialog::tr("After the request took effect"), {}}},
         {u"--unrealistic"_s, {FaultDialog::tr("Even if Kafka would not"), {}}}};
     return captions.value(id, {id, {}});
+}
+
+/// The engine's refusals name a command's options. The dialog names the fields that stand for them instead.
+QString inTermsOfFields(const QString& refusal) {
+    if (refusal.contains(u"cut --client"))
+        return FaultDialog::tr("Choose the brokers or the client to cut off.");
+    static const QRegularExpression option(uR"((?<![A-Za-z0-9._'-])--[a-z]+(?:-[a-z]+)*)"_s);
+    QString text;
+    qsizetype copied = 0;
+    for (const auto& match : option.globalMatch(refusal)) {
+        const QString id = match.captured();
+        const QString label = id == u"--like-kafka" ? FaultDialog::tr("Like Kafka") : captionOf(id).first;
+        text += refusal.sliced(copied, match.capturedStart() - copied) + QLocale().quoteString(label);
+        copied = match.capturedEnd();
+    }
+    return text + refusal.sliced(copied);
 }
 
 /// A field that completes what is typed. Down and its arrow list all choices.
@@ -433,7 +451,8 @@ void FaultDialog::check() {
                          if (words() != m_checked)
                              return check();
                          if (!answer)
-                             return m_sentence->setSpans({{answer.error().why, theme::Face::Text, theme::Ink::Bad}});
+                             return m_sentence->setSpans(
+                                 {{inTermsOfFields(answer.error().why), theme::Face::Text, theme::Ink::Bad}});
                          const auto fault = models::lab::Fault::fromJson(*answer);
                          m_sentence->setSpans({{fault.title + u". "_s, theme::Face::Strong},
                                                {fault.detail.isEmpty() ? QString() : fault.detail + u". "_s,

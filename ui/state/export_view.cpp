@@ -1,5 +1,6 @@
 #include "ui/state/export_view.h"
 
+#include "models/base/flag_hints.h"
 #include "ui/changes/save_text.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/card.h"
@@ -161,7 +162,7 @@ void ExportView::showAnswer(const models::operations::Answer& answer) {
                                    nullptr, static_cast<int>(answer.notes.size()))};
     if (!answer.ok)
         notes.prepend(tr("The export is incomplete."));
-    m_notes->setText(notes.join(u' '));
+    m_notes->setText(models::withoutFlagHints(notes.join(u' ')));
     m_notes->setInk(answer.ok && format() == u"yaml" ? theme::Ink::Secondary : theme::Ink::Warn);
     m_notes->setVisible(!m_notes->text().isEmpty());
     m_stack->showContent();
