@@ -123,7 +123,7 @@ QString batchHeadline(const QList<Plan>& plans, const Plan& batch) {
     const auto headlineBy = [count](const Plan& plan) {
         return plan.headlineOfMany ? plan.headlineOfMany(count) : QString();
     };
-    const QString headline = headlineBy(plans.first());
+    QString headline = headlineBy(plans.first());
     if (!headline.isEmpty() &&
         std::ranges::all_of(plans, [&](const Plan& plan) { return headlineBy(plan) == headline; }))
         return headline;

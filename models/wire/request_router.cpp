@@ -127,7 +127,7 @@ Result<client::Node> RequestRouter::coordinator(const QString& id, Coordinated k
         return std::unexpected(answer.error());
     if (answer->errorCode != 0)
         return std::unexpected(kafkaError(what, answer->errorCode, answer->errorMessage));
-    const client::Node node{answer->nodeId, QString::fromStdString(answer->host), answer->port, {}};
+    client::Node node{answer->nodeId, QString::fromStdString(answer->host), answer->port, {}};
     const std::lock_guard lock(m_link->mutex);
     if (isRemembered)
         m_link->coordinators.insert(id, node);

@@ -44,7 +44,7 @@ public:
         if (!m_metadata)
             return std::unexpected(kafkaError(what, protocol::code(Code::LeaderNotAvailable)));
         // A replay's group has the name of its transaction, and the shared connections remember its coordinator.
-        const auto ofGroup = sideBySide([this] { return m_router.coordinator(m_id); });
+        [[maybe_unused]] const auto ofGroup = sideBySide([this] { return m_router.coordinator(m_id); });
         const auto coordinator = TRY(m_router.coordinator(m_id, RequestRouter::Coordinated::Transaction));
         m_coordinator = {coordinator.host, coordinator.port};
         protocol::InitProducerIdRequest request;
