@@ -8,6 +8,7 @@ if(TARGET app_desktop)
   target_compile_definitions(app_local_desk_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_local_desk_test samsa samsa-broker)
   if(TARGET samsa-registry)
+    add_dependencies(app_local_desk_test samsa-registry)
     samsa_test(app_sample_test LABEL cluster TIMEOUT 400 SOURCES sample_test.cpp ../support/process_cluster.cpp
       LIBS app_demo app_desktop test_cluster_home PkgConfig::RDKAFKA WIDGETS)
     target_compile_definitions(app_sample_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""

@@ -61,6 +61,7 @@ private slots:
         QCOMPARE(load.size(), 0);
         // Its own cluster gets it, and a load that cannot run is told of.
         qputenv("SAMSA_DEMO", "/no/such/program");
+        qputenv("SAMSA_BROKER", SAMSA_BROKER_PATH); // The sample's schema registry needs real brokers.
         desk.action("file.startDemo")->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(shows(desk.main(), u"Stopped producing sample data"_s), kWaitTimeoutMs);
     }

@@ -7,6 +7,7 @@
 #include "ui/widgets/table_view.h"
 
 #include <QGridLayout>
+#include <QHeaderView>
 #include <QScrollBar>
 
 namespace ui::overview {
@@ -228,9 +229,12 @@ void BrokersCard::setBrokers(const QList<BrokerFacts>& brokers, qint64 nowMs, co
 void BrokersCard::fitTable() {
     const int lines = std::clamp(m_model->rowCount(), 1, kBrokerLinesMax);
     const auto* bar = m_table->horizontalScrollBar();
-    m_table->setFixedHeight((lines + 1) * theme::of(this).rowHeight() +
-                            (bar->maximum() > 0 ? bar->sizeHint().height() : 0));
     const auto* commands = m_table->indexWidget(m_table->model()->index(0, Model::Buttons));
+    const int line = std::max(theme::of(this).rowHeight(), commands == nullptr ? 0 : commands->sizeHint().height());
+    if (m_table->verticalHeader()->defaultSectionSize() != line) // With large text, buttons outgrow a row.
+        m_table->verticalHeader()->setDefaultSectionSize(line);
+    m_table->setFixedHeight(theme::of(this).rowHeight() + lines * line +
+                            (bar->maximum() > 0 ? bar->sizeHint().height() : 0));
     const int width =
         commands == nullptr ? 1 : static_cast<int>(commands->sizeHint().width() / theme::of(this).textScale) + 2;
     if (std::exchange(m_commandsWidth, width) == width)

@@ -215,7 +215,8 @@ struct QueryBar::Private : QObject {
         const auto all = buttons;
         if (compact)
             buttons = {kindButton, filterButton};
-        if (kBarIconWidth + kFieldLeast + widthOf(buttons, 0) > right)
+        const int least = std::max(kFieldLeast, field->fontMetrics().horizontalAdvance(field->placeholderText()) + 20);
+        if (kBarIconWidth + least + widthOf(buttons, 0) > right)
             buttons = {filterButton};
         for (auto* button : all)
             button->setVisible(buttons.contains(button));
@@ -239,7 +240,7 @@ struct QueryBar::Private : QObject {
             place(chip, width, line);
             x += kChipGap;
         }
-        makeRoom(kFieldLeast + widthOf(buttons, 0));
+        makeRoom(least + widthOf(buttons, 0));
         place(field, std::max(0, right - x - widthOf(buttons, 0)), line + 4);
         for (auto* button : std::as_const(buttons))
             place(button, button->sizeHint().width(), button->sizeHint().height());
