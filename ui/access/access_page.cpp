@@ -386,9 +386,13 @@ shell::PageHeader AccessPage::header() const {
         shell::Location idle = location(), all = idle;
         idle.view[QStringLiteral("only")] = QStringLiteral("idle");
         all.view.remove(QStringLiteral("only"));
+        // A group exists only after its first consumer has joined, so its ACL usually comes first.
+        const bool missesTopic = std::ranges::any_of(m_ruleIndex.idle, [&snapshot](int rule) {
+            return snapshot->rules.value(rule).resource == models::client::AclResource::Topic;
+        });
         if (!m_ruleIndex.idle.isEmpty())
             header.pills.append({tr("%Ln ACL(s) matching nothing", nullptr, static_cast<int>(m_ruleIndex.idle.size())),
-                                 theme::Tone::Warn,
+                                 missesTopic ? theme::Tone::Warn : theme::Tone::Neutral,
                                  tr("No topic or group that this connection can see matches these ACLs"), idle});
         if (m_onlyIdle)
             header.pills.append({tr("Show all ACLs"), theme::Tone::Accent, {}, all});

@@ -59,6 +59,8 @@ void openClientSettings(const models::access::LoginListener& listener, const mod
         warning->setWordWrap(true);
         dialog->body()->addWidget(warning);
     }
+    if (listener.isKnown && !listener.mechanisms.isEmpty())
+        dialog->setFooterText(ClientSettingsText::tr("These addresses belong to the listener that accepts logins."));
     dialog->addChoice(ClientSettingsText::tr("Close"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     dialog->addChoice(ClientSettingsText::tr("Copy"), theme::ButtonKind::Primary,
                       [dialog, text, hasPassword, &context] {

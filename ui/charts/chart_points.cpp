@@ -112,7 +112,7 @@ QString axisLabel(double value, const ValueScale& scale, Unit unit, const QLocal
         ++power;
     }
     int decimals = 0;
-    for (double scaled = value / factor; decimals < 3 && std::abs(scaled - std::round(scaled)) > 1e-6; scaled *= 10)
+    while (decimals < 3 && std::abs(std::remainder(value / factor * std::pow(10, decimals), 1)) > 1e-6)
         ++decimals;
     const QString number = locale.toString(value / factor, 'f', decimals);
     const QString suffix = QString::fromUtf8(units[power]);

@@ -508,6 +508,8 @@ void showProblems(shell::SidebarCluster& row, const QList<Problem>& problems) {
         return;
     row.tone = problems.first().tone;
     row.stateText = Text::tr("%1; %Ln problem(s)", nullptr, widgets::many(problems.size())).arg(row.stateText);
+    // The color must not seem to be about the brokers.
+    row.summary = row.production ? Text::tr("Production, needs attention") : Text::tr("Needs attention");
 }
 
 } // namespace ui::overview

@@ -161,7 +161,7 @@ ErrorText errorText(const models::Error& error) {
 }
 
 QString whatFailed(const models::Error& error) {
-    const QString why = models::withoutFlagHints(error.why);
+    QString why = models::withoutFlagHints(error.why);
     if (error.what.isEmpty() || error.what.startsWith(u"--")) // The window has no options.
         return why;
     QString what = error.what;

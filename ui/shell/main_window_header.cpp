@@ -46,7 +46,7 @@ void MainWindow::addTopicButtons(PageHeader& header) const {
 QList<const PageSpec*> MainWindow::applyFamily(PageHeader& header, const Location& here) const {
     const PageSpec* spec = m_pages.find(here.kind);
     const PageSpec* entry = m_pages.sidebarEntryOf(here.kind);
-    const auto subTabs = m_pages.subTabsAt(here);
+    auto subTabs = m_pages.subTabsAt(here);
     // A crumb of the page's own says that it shows one thing of a list, such as a group. The sub-tabs are the list's.
     if (subTabs.isEmpty() || here.cluster.isEmpty() || (!header.crumb.isEmpty() && spec->about.isEmpty()))
         return {};
