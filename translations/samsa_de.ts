@@ -1299,6 +1299,8 @@
     <translation>%1 hat in %2 noch andere Nachrichten zu lesen und liest daher erst diese und dann alle wiederhergestellten.</translation></message>
   <message><source>%1 has up to %2. The restored messages come after them, even though they are older.</source>
     <translation>%1 enthält bis zu %2. Die wiederhergestellten Nachrichten kommen dahinter, obwohl sie älter sind.</translation></message>
+  <message><source>%1 is compacted, and an undo writes the old messages after the newer ones. An old value then replaces a newer one with the same key.</source>
+    <translation>%1 wird kompaktiert, und Rückgängigmachen schreibt die alten Nachrichten hinter die neueren. Ein alter Wert ersetzt dann einen neueren mit demselben Key.</translation></message>
   <message><source>%1 is compacted, so a restored message replaces a newer one with the same key.</source>
     <translation>%1 verwendet Compaction, daher ersetzt eine wiederhergestellte Nachricht eine neuere mit demselben Key.</translation></message>
   <message><source>%1 is not among the restored topics</source>
@@ -1655,8 +1657,8 @@
     <translation>Der Name des neuen Clusters.</translation></message>
   <message><source>The new local cluster %1 will start with the content of the backup.</source>
     <translation>Der neue lokale Cluster %1 startet mit dem Inhalt der Sicherung.</translation></message>
-  <message><source>The next backup on this computer saves the topics with damaged files again. On another computer, that needs --full.</source>
-    <translation>Die nächste Sicherung auf diesem Computer sichert die Topics mit beschädigten Dateien erneut. Auf einem anderen Computer ist dafür --full nötig.</translation></message>
+  <message><source>The next backup on this computer saves the topics with damaged files again. On another computer, that needs a full backup (--full).</source>
+    <translation>Die nächste Sicherung auf diesem Computer sichert die Topics mit beschädigten Dateien erneut. Auf einem anderen Computer braucht das eine vollständige Sicherung (--full).</translation></message>
   <message><source>The next backup to this place lists it again.</source>
     <translation>Mit der nächsten Sicherung an diesen Speicherort erscheint er wieder in der Liste.</translation></message>
   <message><source>The number of brokers. Up to three get a replica of each partition.</source>
@@ -2212,6 +2214,8 @@
     <translation>Kein Listener dieses Clusters nimmt SCRAM-Anmeldungen an, daher funktionieren diese Einstellungen noch nicht.</translation></message>
   <message><source>Samsa does not store the user's password. Put it in place of %1.</source>
     <translation>Samsa speichert das Passwort des Benutzers nicht. Setzen Sie es anstelle von %1 ein.</translation></message>
+  <message><source>These addresses belong to the listener that accepts logins.</source>
+    <translation>Diese Adressen gehören zu dem Listener, der Anmeldungen annimmt.</translation></message>
   <message><source>These are the servers of Samsa's own connection. If they do not accept SCRAM logins, replace them with those of a listener that does.</source>
     <translation>Dies sind die Server von Samsas eigener Verbindung. Nehmen sie keine SCRAM-Anmeldungen an, ersetzen Sie sie durch die eines Listeners, der das tut.</translation></message>
   <message><source>They contain the new password. Copy them now: Samsa does not store it or show it again.</source>
@@ -2397,10 +2401,10 @@
     <translation>Es wurde nichts geändert: samsa topic set wendet Einstellungen an.</translation></message>
   <message><source>Retention deletes about %1 for good at the brokers' next check.</source>
     <translation>Die Retention löscht bei der nächsten Prüfung der Broker etwa %1 endgültig.</translation></message>
-  <message><source>Retention deletes nothing now, and the oldest messages %1.</source>
-    <translation>Die Retention löscht jetzt nichts. Die ältesten Nachrichten löscht sie %1.</translation></message>
   <message><source>Retention deletes nothing now.</source>
     <translation>Die Retention löscht jetzt nichts.</translation></message>
+  <message><source>Retention deletes nothing yet; the oldest messages are due %1.</source>
+    <translation>Die Retention löscht noch nichts; die ältesten Nachrichten sind %1 fällig.</translation></message>
   <message><source>Samsa found %1 without a key. Compaction removes such messages, and a compacted topic refuses new ones.</source>
     <translation>Samsa hat %1 ohne Key gefunden. Die Compaction entfernt solche Nachrichten, und ein Topic mit Compaction lehnt neue ab.</translation></message>
   <message><source>Set max.compaction.lag.ms to limit that wait.</source>
@@ -4555,7 +4559,7 @@
     <translation>Die Nachricht und ihr Fehlertext werden zurückgehalten, weil sie nicht maskiert werden konnte. %1</translation></message>
   <message><source>The message has no value.</source>
     <translation>Die Nachricht hat keinen Wert.</translation></message>
-  <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing to send back. Replay the original instead: %1, partition %2, offset %3.</source>
+  <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing to send back. Send the original again instead: %1, partition %2, offset %3.</source>
     <translation>Die Share-Gruppe hat die Nachricht nicht kopiert (errors.deadletterqueue.copy.record.enable), daher gibt es nichts zurückzusenden. Senden Sie stattdessen das Original erneut: %1, Partition %2, Offset %3.</translation></message>
   <message><source>masked</source>
     <translation>maskiert</translation></message>
@@ -10988,6 +10992,8 @@
     <translation>Lag wächst</translation></message>
   <message><source>Messages lost</source>
     <translation>Nachrichtenverlust</translation></message>
+  <message><source>Needs attention</source>
+    <translation>Handlungsbedarf</translation></message>
   <message><source>No answer</source>
     <translation>Keine Antwort</translation></message>
   <message><source>No consumer groups are known, but %1.</source>
@@ -11018,6 +11024,8 @@
     <translation>Angehalten</translation></message>
   <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
     <translation><numerusform>Producer mit acks=all können nicht in %1 Partition schreiben, weil zu wenige Replikate synchron sind.</numerusform><numerusform>Producer mit acks=all können nicht in %1 Partitionen schreiben, weil zu wenige Replikate synchron sind.</numerusform></translation></message>
+  <message><source>Production, needs attention</source>
+    <translation>Produktion, Handlungsbedarf</translation></message>
   <message><source>Registry down</source>
     <translation>Registry ausgefallen</translation></message>
   <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
@@ -12209,14 +12217,14 @@
     <translation>%1 hat ein Schema (%2, Subject %3).</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
     <translation>%1 hat weniger Partitionen als beim Fehlschlagen der Nachrichten. Nachrichten, deren Partition fehlt, werden nach Key verteilt.</translation></message>
-  <message numerus="yes"><source>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</source>
-    <translation><numerusform>%1 hat für %n seiner Partitionen keinen Leader. Das Replay wartet und schlägt fehl, wenn kein Leader gewählt wird.</numerusform><numerusform>%1 hat für %n seiner Partitionen keinen Leader. Das Replay wartet und schlägt fehl, wenn kein Leader gewählt wird.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
+    <translation><numerusform>%1 hat für %n seiner Partitionen keinen Leader. Das Senden wartet und schlägt fehl, wenn kein Leader gewählt wird.</numerusform><numerusform>%1 hat für %n seiner Partitionen keinen Leader. Das Senden wartet und schlägt fehl, wenn kein Leader gewählt wird.</numerusform></translation></message>
   <message><source>%1 is a number, which may count days from 1900 as spreadsheets do. Format the column as 2026-11-26 or 2026-11-26T14:05:00Z.</source>
     <translation>%1 ist eine Zahl, die wie in Tabellenkalkulationen Tage seit 1900 zählen könnte. Formatieren Sie die Spalte als 2026-11-26 oder 2026-11-26T14:05:00Z.</translation></message>
   <message><source>%1 is compacted and refuses messages without a key. Some of these have none.</source>
     <translation>%1 verwendet Compaction und lehnt Nachrichten ohne Key ab. Einige von diesen haben keinen.</translation></message>
-  <message><source>%1 is compacted: only the newest message per key is kept, and a message without a key stops the replay.</source>
-    <translation>%1 verwendet Compaction: Pro Key bleibt nur die neueste Nachricht, und eine Nachricht ohne Key stoppt das Replay.</translation></message>
+  <message><source>%1 is compacted: only the newest message per key is kept, and a message without a key stops the sending.</source>
+    <translation>%1 wird kompaktiert: Nur die neueste Nachricht je Key bleibt, und eine Nachricht ohne Key beendet das Senden.</translation></message>
   <message><source>%1 is created through %2's API, with the settings that %2 allows.</source>
     <translation>%1 wird über die API von %2 erstellt, mit den Einstellungen, die %2 erlaubt.</translation></message>
   <message><source>%1 is masked in %2 but not in %3, which gets the originals.</source>
@@ -12271,8 +12279,8 @@
     <translation>%1 lehnt Nachrichten aus der Zukunft ab (message.timestamp.after.max.ms).</translation></message>
   <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
     <translation>%1 lehnt Nachrichten ab, die älter sind als %2 (message.timestamp.before.max.ms).</translation></message>
-  <message><source>%1 was deleted and created again since the replay began. Start a new replay with a new name (--id), or forget this one in Running tasks</source>
-    <translation>%1 wurde seit Beginn des Replays gelöscht und neu erstellt. Starten Sie ein neues Replay mit neuem Namen (--id), oder verwerfen Sie dieses unter „Laufende Aufgaben“</translation></message>
+  <message><source>%1 was deleted and created again since sending began. Start over under a new name (--id), or forget this task in Running tasks</source>
+    <translation>%1 wurde seit Beginn des Sendens gelöscht und neu erstellt. Beginnen Sie unter einem neuen Namen von vorn (--id) oder verwerfen Sie diese Aufgabe unter „Laufende Aufgaben“</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
     <translation>%1 wird erneut an %2 gesendet und erreicht %3 ein zweites Mal.</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
@@ -12303,8 +12311,8 @@
     <translation>%1, Versionen %2 und %3</translation></message>
   <message><source>%1, versions %2 to %3</source>
     <translation>%1, Versionen %2 bis %3</translation></message>
-  <message><source>%1. If the target does not support transactions, replay without them.</source>
-    <translation>%1. Wenn das Ziel keine Transaktionen unterstützt, senden Sie ohne Transaktionen.</translation></message>
+  <message><source>%1. If the target does not support transactions, send without them.</source>
+    <translation>%1. Wenn das Ziel keine Transaktionen unterstützt, senden Sie ohne sie.</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
     <translation>%1. Um jede Zeile unverändert zu senden, lesen Sie die Datei als Zeilen (--lines)</translation></message>
   <message><source>%1: %2.</source>
@@ -12343,12 +12351,12 @@
     <translation>Eine Zeile beginnt mit „Total“. Sie wird wie die anderen gesendet.</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
     <translation>Eine Tabelle kann keine Tombstones kennzeichnen. Werte, die leer oder „null“ sind, werden als Text gesendet und löschen keinen Key.</translation></message>
-  <message><source>A transaction is open in %1. The replay ends where it begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
-    <translation>In %1 ist eine Transaktion offen. Das Replay endet an ihrem Beginn und lässt alles aus, was seitdem in dieselbe Partition geschrieben wurde, gleich von welchem Producer (insgesamt bis zu %2).</translation></message>
+  <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
+    <translation>In %1 ist eine Transaktion offen. Das Senden endet, wo die Transaktion beginnt, und lässt alles aus, was seitdem von irgendeinem Producer in dieselbe Partition geschrieben wurde (insgesamt bis zu %2).</translation></message>
   <message><source>All consumers of the topic will receive it.</source>
     <translation>Alle Consumer des Topics werden sie erhalten.</translation></message>
-  <message><source>An earlier version of Samsa began this replay and chose its offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
-    <translation>Eine frühere Version von Samsa hat dieses Replay begonnen und seine Offsets gewählt, die beibehalten werden. Wo Zeitstempel nicht geordnet sind, können Nachrichten des Zeitraums fehlen oder andere enthalten sein.</translation></message>
+  <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
+    <translation>Eine frühere Version von Samsa hat das Senden begonnen und die Offsets gewählt, die beibehalten werden. Wo Zeitstempel ungeordnet sind, können Nachrichten des Zeitraums fehlen oder andere enthalten sein.</translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>Ein Offset kann nicht negativ sein.</translation></message>
   <message><source>At most %1 message</source>
@@ -12493,12 +12501,12 @@
     <translation>%1 öffnen</translation></message>
   <message><source>Other groups</source>
     <translation>Andere Gruppen</translation></message>
-  <message><source>Reads %1, and gets these messages a second time.</source>
-    <translation>Liest %1 und erhält diese Nachrichten ein zweites Mal.</translation></message>
+  <message><source>Reads %1, and gets it a second time.</source>
+    <translation>Liest %1 und erhält sie ein zweites Mal.</translation></message>
+  <message><source>Reads %1, and gets them a second time.</source>
+    <translation>Liest %1 und erhält sie ein zweites Mal.</translation></message>
   <message><source>Reads %1, and gets these messages.</source>
     <translation>Liest %1 und erhält diese Nachrichten.</translation></message>
-  <message><source>Reads %1, and gets this message a second time.</source>
-    <translation>Liest %1 und erhält diese Nachricht ein zweites Mal.</translation></message>
   <message><source>Reads %1, and gets this message.</source>
     <translation>Liest %1 und erhält diese Nachricht.</translation></message>
   <message><source>Redpanda Console decoded it (%1), so the original bytes are not in the file. %2</source>
@@ -12571,6 +12579,10 @@
     <translation>Nachrichten aus %1 erneut an %2 senden</translation></message>
   <message><source>Send one message</source>
     <translation>Eine Nachricht senden</translation></message>
+  <message><source>Sending began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
+    <translation>Das Senden hat ohne Transaktionen begonnen und geht so weiter: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
+  <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they see some messages twice.</source>
+    <translation>Das Senden wurde unterbrochen. Consumer mit isolation.level=read_uncommitted, dem Standard der Java-Clients, lesen auch die abgebrochene Transaktion und sehen daher manche Nachrichten doppelt.</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>Nachricht an %1 gesendet</translation></message>
   <message><source>Sent messages from %1 again</source>
@@ -12587,8 +12599,8 @@
     <translation>Einige Keys oder Werte (%1) beginnen wie eine Schema-ID, etwa %2 des Subjects %3, können aber Zahlen oder andere Bytes sein. Sie werden unverändert kopiert. Falls sie doch dieses Schema haben, können die Consumer des Ziels sie nicht dekodieren.</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>Einige Nachrichten enthalten U+FFFD. Wenn die Ausgabe von kcat durch jq oder einen Editor lief, gingen dort Binärdaten verloren.</translation></message>
-  <message><source>Some messages may be out of order, because the replay was interrupted or ran without idempotence.</source>
-    <translation>Einige Nachrichten können in anderer Reihenfolge stehen, weil das Replay unterbrochen wurde oder ohne Idempotenz lief.</translation></message>
+  <message><source>Some messages may be out of order, because sending was interrupted or ran without idempotence.</source>
+    <translation>Manche Nachrichten können in falscher Reihenfolge stehen, weil das Senden unterbrochen wurde oder ohne Idempotenz lief.</translation></message>
   <message><source>Some messages may have arrived.</source>
     <translation>Einige Nachrichten können angekommen sein.</translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
@@ -12601,8 +12613,8 @@
     <translation>Die Client-Einstellungen enthalten enable.idempotence=false. Ein erneuter Versuch kann daher auch ohne Absturz Nachrichten verdoppeln oder ihre Reihenfolge ändern.</translation></message>
   <message><source>The console consumer prints both a tombstone and the text “null” as null. These messages are sent as tombstones.</source>
     <translation>Der Console Consumer gibt sowohl einen Tombstone als auch den Text „null“ als null aus. Diese Nachrichten werden als Tombstones gesendet.</translation></message>
-  <message><source>The consumer group %1, which failed on these messages, has no members: nobody will read them until it runs again.</source>
-    <translation>Die Consumer-Gruppe %1, die an diesen Nachrichten gescheitert ist, hat keine Mitglieder: Niemand liest sie, bis die Gruppe wieder läuft.</translation></message>
+  <message><source>The consumer group %1, which failed on these messages, has no members: it will not read them until it runs again.</source>
+    <translation>Die Consumer-Gruppe %1, die an diesen Nachrichten gescheitert ist, hat keine Mitglieder: Sie liest sie erst, wenn sie wieder läuft.</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>Das exportierende Werkzeug hat sie dekodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei.</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -12617,10 +12629,10 @@
     <translation>Die Datei wurde mit Maskierung exportiert, daher enthalten diese Felder Ersatzwerte statt ihrer echten Werte: %1.</translation></message>
   <message><source>The filter could not decode %1 of the messages: %2</source>
     <translation>Der Filter konnte %1 der Nachrichten nicht dekodieren: %2</translation></message>
-  <message><source>The first %1 messages were checked. The replay stops if a later one cannot be changed.</source>
-    <translation>Die ersten %1 Nachrichten wurden geprüft. Das Replay stoppt, wenn sich eine spätere nicht ändern lässt.</translation></message>
-  <message><source>The group %1, which stored the replay's position, could not be deleted. It disappears when its offsets expire.</source>
-    <translation>Die Gruppe %1, in der die Position des Replays gespeichert war, konnte nicht gelöscht werden. Sie verschwindet, wenn ihre Offsets ablaufen.</translation></message>
+  <message><source>The first %1 messages were checked. Sending stops if a later one cannot be changed.</source>
+    <translation>Die ersten %1 Nachrichten wurden geprüft. Das Senden endet, wenn sich eine spätere nicht ändern lässt.</translation></message>
+  <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
+    <translation>Die Gruppe %1, die den Fortschritt des Sendens gespeichert hat, konnte nicht gelöscht werden. Sie verschwindet, wenn ihre Offsets ablaufen.</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>Die Header, die den Fehler beschreiben, werden weggelassen. Die Dead Letters bleiben in %1.</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send a file of messages, use samsa import.</source>
@@ -12665,10 +12677,8 @@
     <translation>Die auf dem Ziel gespeicherte Position ist abgelaufen, daher wurde die auf diesem Rechner gespeicherte verwendet.</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used. The last batch may have arrived twice.</source>
     <translation>Die auf dem Ziel gespeicherte Position ist abgelaufen, daher wurde die auf diesem Rechner gespeicherte verwendet. Der letzte Batch kann doppelt angekommen sein.</translation></message>
-  <message><source>The progress of %1 source partitions does not fit into the offsets that the target can store for %2. Replay fewer partitions at a time, or without transactions.</source>
+  <message><source>The progress of %1 source partitions does not fit into the offsets that the target can store for %2. Send fewer partitions at a time, or without transactions.</source>
     <translation>Der Fortschritt von %1 Quellpartitionen passt nicht in die Offsets, die das Ziel für %2 speichern kann. Senden Sie weniger Partitionen auf einmal oder ohne Transaktionen.</translation></message>
-  <message><source>The replay was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they see some messages twice.</source>
-    <translation>Das Replay wurde unterbrochen. Consumer mit isolation.level=read_uncommitted, dem Standard in Java-Clients, lesen auch die abgebrochene Transaktion und sehen daher einige Nachrichten doppelt.</translation></message>
   <message><source>The row below the header looks like units. It is sent like the others.</source>
     <translation>Die Zeile unter der Kopfzeile sieht nach Einheiten aus. Sie wird wie die anderen gesendet.</translation></message>
   <message><source>The sample has too few keys to show a partitioner.</source>
@@ -12687,8 +12697,8 @@
     <translation>Das Subject %1 hat Data-Contract-Regeln, die Samsa nicht ausführt. Felder, die sie verschlüsseln würden, werden unverschlüsselt gesendet.</translation></message>
   <message><source>The table has other columns besides those of a message, so each whole row is sent as a JSON object.</source>
     <translation>Die Tabelle hat neben den Spalten einer Nachricht noch weitere, daher wird jede ganze Zeile als JSON-Objekt gesendet.</translation></message>
-  <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</source>
-    <translation><numerusform>Das Ziel kann seine erste Transaktion nicht beginnen: Das Transaktions-Log braucht %1 Replikate (transaction.state.log.replication.factor), aber es läuft nur %n Broker. Das Replay wartet auf weitere Broker, sofern Sie es nicht ohne Transaktionen ausführen.</numerusform><numerusform>Das Ziel kann seine erste Transaktion nicht beginnen: Das Transaktions-Log braucht %1 Replikate (transaction.state.log.replication.factor), aber es laufen nur %n Broker. Das Replay wartet auf weitere Broker, sofern Sie es nicht ohne Transaktionen ausführen.</numerusform></translation></message>
+  <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
+    <translation><numerusform>Das Ziel kann seine erste Transaktion nicht beginnen: Das Transaktions-Log braucht %1 Replikate (transaction.state.log.replication.factor), aber es läuft nur %n Broker. Das Senden wartet auf weitere Broker, sofern Sie nicht ohne Transaktionen senden.</numerusform><numerusform>Das Ziel kann seine erste Transaktion nicht beginnen: Das Transaktions-Log braucht %1 Replikate (transaction.state.log.replication.factor), aber es laufen nur %n Broker. Das Senden wartet auf weitere Broker, sofern Sie nicht ohne Transaktionen senden.</numerusform></translation></message>
   <message><source>The target does not support transactions: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>Das Ziel unterstützt keine Transaktionen: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
   <message><source>The target has no schema registry. Add one to its connection, or start the local cluster with a registry (--registry).</source>
@@ -12699,12 +12709,12 @@
     <translation>Die Grenzen des Ziels für das Alter von Nachrichten wurden an einer Stichprobe geprüft. Zeitstempel können beliebig geordnet sein, daher können andere Nachrichten älter oder neuer sein.</translation></message>
   <message><source>The target's subject %1 does not accept a schema of the source. Copy to another topic, or change the subject's compatibility level. The registry says: %2</source>
     <translation>Das Subject %1 des Ziels akzeptiert ein Schema der Quelle nicht. Kopieren Sie in ein anderes Topic, oder ändern Sie die Kompatibilitätsstufe des Subjects. Die Registry meldet: %2</translation></message>
-  <message><source>The time range counts back from %1, when this replay began, not from now.</source>
-    <translation>Der Zeitraum zählt ab %1 zurück, dem Beginn dieses Replays, nicht ab jetzt.</translation></message>
+  <message><source>The time range counts back from %1, when sending began, not from now.</source>
+    <translation>Der Zeitraum zählt ab %1 zurück, dem Beginn des Sendens, und nicht ab jetzt.</translation></message>
   <message><source>The topic %1 does not exist on the target. Check its name, or have it created (--create-topics).</source>
     <translation>Das Topic %1 existiert auf dem Ziel nicht. Prüfen Sie den Namen, oder lassen Sie es erstellen (--create-topics).</translation></message>
-  <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: the replay stops at the first one that is larger.</source>
-    <translation>Das Topic nimmt Nachrichten bis höchstens %1 an (max.message.bytes), die Quelle bis %2: Das Replay stoppt bei der ersten größeren.</translation></message>
+  <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: sending stops at the first one that is larger.</source>
+    <translation>Das Topic nimmt Nachrichten von höchstens %1 an (max.message.bytes), die Quelle bis zu %2: Das Senden endet bei der ersten größeren.</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes); one of these is %2.</source>
     <translation>Das Topic nimmt Nachrichten bis höchstens %1 an (max.message.bytes); eine von diesen hat %2.</translation></message>
   <message><source>The topic.</source>
@@ -12721,8 +12731,6 @@
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>Diese Nachricht wurde von der Maskierung zurückgehalten, daher enthält die Datei ihren Inhalt nicht.</translation></message>
-  <message><source>This replay began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
-    <translation>Dieses Replay hat ohne Transaktionen begonnen und wird so fortgesetzt: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
     <translation>Zeitstempel bleiben nicht erhalten: %1 schreibt eigene (message.timestamp.type=LogAppendTime).</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
@@ -15138,8 +15146,8 @@
     <translation>Der Provider hat keine Ressource für Schemas, daher werden diese Subjects ausgelassen:</translation></message>
   <message><source>The provider must be one of these: %1.</source>
     <translation>Der Provider muss einer von diesen sein: %1.</translation></message>
-  <message><source>The resources belong to a Kafka resource named %1. If yours has another name, give it with --strimzi-cluster.</source>
-    <translation>Die Ressourcen gehören zu einer Kafka-Ressource namens %1. Heißt Ihre anders, geben Sie den Namen mit --strimzi-cluster an.</translation></message>
+  <message><source>The resources belong to a Kafka resource named %1. If yours has another name, enter that name (--strimzi-cluster).</source>
+    <translation>Die Ressourcen gehören zu einer Kafka-Ressource namens %1. Heißt Ihre anders, geben Sie diesen Namen ein (--strimzi-cluster).</translation></message>
   <message><source>The resources that exist in Kubernetes could not be read, so their names and logins may differ from these. %1</source>
     <translation>Die in Kubernetes vorhandenen Ressourcen konnten nicht gelesen werden, daher können ihre Namen und Anmeldungen von diesen abweichen. %1</translation></message>
   <message><source>The schema registry's compatibility level, %1, is left out.</source>
@@ -15760,6 +15768,8 @@
     <translation>%1 hat %2</translation></message>
   <message><source>%1 in %2</source>
     <translation>%1 in %2</translation></message>
+  <message><source>%1 is compacted, so each key without a newer message loses its current value.</source>
+    <translation>%1 wird kompaktiert, daher verliert jeder Key ohne neuere Nachricht seinen aktuellen Wert.</translation></message>
   <message><source>%1 is gone</source>
     <translation>%1 ist entfernt</translation></message>
   <message><source>%1 is not listed yet</source>
@@ -15948,8 +15958,8 @@
     <translation>Kafka wird Nachrichten weder löschen noch kompaktieren.</translation></message>
   <message><source>Kafka will refuse messages without a key.</source>
     <translation>Kafka lehnt danach Nachrichten ohne Key ab.</translation></message>
-  <message><source>Kafka will refuse messages without a key. The topic holds none.</source>
-    <translation>Kafka lehnt danach Nachrichten ohne Key ab. Das Topic enthält keine.</translation></message>
+  <message><source>Kafka will refuse messages without a key. So far, every message has one.</source>
+    <translation>Kafka lehnt danach Nachrichten ohne Key ab. Bisher hat jede Nachricht einen.</translation></message>
   <message><source>Keep everything from the first message at or after this time, such as '2 h ago'.</source>
     <translation>Behält alles ab der ersten Nachricht zu oder nach diesem Zeitpunkt, etwa „vor 2 Std.“.</translation></message>
   <message><source>Keeps everything from the first message at or after %1.</source>
@@ -16136,6 +16146,8 @@
     <translation>Diese Zahlen umfassen jede Partition der Topics, die ein Replikat auf Broker %1 haben.</translation></message>
   <message><source>They could not be counted, because %1.</source>
     <translation>Sie konnten nicht gezählt werden. Grund: %1.</translation></message>
+  <message><source>They may still be writing: messages arrived in the last ten minutes.</source>
+    <translation>Sie schreiben möglicherweise noch: In den letzten zehn Minuten sind Nachrichten angekommen.</translation></message>
   <message><source>This applies to every topic that has no value of its own.</source>
     <translation>Das gilt für jedes Topic ohne eigenen Wert.</translation></message>
   <message><source>This controls when partitions are compacted, not what is kept. What compaction has removed cannot be restored.</source>
@@ -16752,8 +16764,8 @@
     <translation>%1 ist gestoppt.</translation></message>
   <message numerus="yes"><source>%1 message(s) arrived as of %2.</source>
     <translation><numerusform>%1 Nachricht angekommen, Stand %2.</numerusform><numerusform>%1 Nachrichten angekommen, Stand %2.</numerusform></translation></message>
-  <message numerus="yes"><source>%n replay(s) were interrupted.</source>
-    <translation><numerusform>%n Replay wurde unterbrochen.</numerusform><numerusform>%n Replays wurden unterbrochen.</numerusform></translation></message>
+  <message numerus="yes"><source>%n task(s) that send messages were interrupted.</source>
+    <translation><numerusform>%n Aufgabe, die Nachrichten sendet, wurde unterbrochen.</numerusform><numerusform>%n Aufgaben, die Nachrichten senden, wurden unterbrochen.</numerusform></translation></message>
   <message numerus="yes"><source>A copy of several topics was interrupted after %1 message(s).</source>
     <translation><numerusform>Eine Kopie mehrerer Topics wurde nach %1 Nachricht unterbrochen.</numerusform><numerusform>Eine Kopie mehrerer Topics wurde nach %1 Nachrichten unterbrochen.</numerusform></translation></message>
   <message><source>Connecting to %1…</source>
@@ -16776,6 +16788,8 @@
     <translation>Nachrichten aus %1 erneut an %2 senden</translation></message>
   <message><source>Send messages from %1 on %2 again, to %3 on %4</source>
     <translation>Nachrichten aus %1 auf %2 erneut an %3 auf %4 senden</translation></message>
+  <message numerus="yes"><source>Sending from %1 to %2 was interrupted after %3 message(s).</source>
+    <translation><numerusform>Das Senden von %1 nach %2 wurde nach %3 Nachricht unterbrochen.</numerusform><numerusform>Das Senden von %1 nach %2 wurde nach %3 Nachrichten unterbrochen.</numerusform></translation></message>
   <message><source>Show</source>
     <translation>Anzeigen</translation></message>
   <message><source>Start</source>
@@ -16784,8 +16798,6 @@
     <translation>Neu beginnen</translation></message>
   <message><source>Start over…</source>
     <translation>Neu beginnen…</translation></message>
-  <message numerus="yes"><source>The replay of %1 to %2 was interrupted after %3 message(s).</source>
-    <translation><numerusform>Das Replay von %1 nach %2 wurde nach %3 Nachricht unterbrochen.</numerusform><numerusform>Das Replay von %1 nach %2 wurde nach %3 Nachrichten unterbrochen.</numerusform></translation></message>
   <message><source>To continue, run its command again.</source>
     <translation>Führen Sie zum Fortsetzen den Befehl erneut aus.</translation></message>
   <message><source>failed</source>
@@ -22364,6 +22376,8 @@
     <translation>Broker</translation></message>
   <message><source>Chance</source>
     <translation>Chance</translation></message>
+  <message><source>Choose the brokers or the client to cut off.</source>
+    <translation>Wählen Sie die Broker oder den Client, die abgeschnitten werden sollen.</translation></message>
   <message><source>Client ID</source>
     <translation>Client-ID</translation></message>
   <message><source>Close connections</source>
@@ -23046,8 +23060,8 @@
 </context>
 <context>
   <name>ui::localcluster::StartClusterDialog</name>
-  <message><source>A cluster with this name already exists. Start it from the sidebar.</source>
-    <translation>Ein Cluster mit diesem Namen existiert bereits. Starten Sie ihn über die Seitenleiste.</translation></message>
+  <message><source>A cluster with this name already exists. Find it in the cluster switcher.</source>
+    <translation>Ein Cluster mit diesem Namen existiert bereits. Sie finden ihn in der Cluster-Auswahl.</translation></message>
   <message><source>Allow without a password</source>
     <translation>Ohne Passwort erlauben</translation></message>
   <message><source>Also listen on</source>
@@ -26316,6 +26330,8 @@
     <translation>Jetzt kompaktieren</translation></message>
   <message><source>Compaction is off</source>
     <translation>Die Compaction ist aus</translation></message>
+  <message><source>Could not read the topic. %1</source>
+    <translation>Das Topic konnte nicht gelesen werden. %1</translation></message>
   <message><source>Messages have been removed since the topic was read, so this is out of date.</source>
     <translation>Seit dem Lesen des Topics wurden Nachrichten entfernt, daher ist dies veraltet.</translation></message>
   <message><source>Read a sample</source>

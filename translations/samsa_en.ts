@@ -512,10 +512,10 @@
 </context>
 <context>
   <name>Replay</name>
-  <message numerus="yes"><source>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</source>
-    <translation><numerusform>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</numerusform><numerusform>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</numerusform></translation></message>
-  <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</source>
-    <translation><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
+    <translation><numerusform>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</numerusform><numerusform>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</numerusform></translation></message>
+  <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
+    <translation><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</numerusform><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</numerusform></translation></message>
 </context>
 <context>
   <name>ReplayCard</name>
@@ -642,14 +642,14 @@
   <name>app::desktop::InterruptedReplays</name>
   <message numerus="yes"><source>%1 message(s) arrived as of %2.</source>
     <translation><numerusform>%1 message arrived as of %2.</numerusform><numerusform>%1 messages arrived as of %2.</numerusform></translation></message>
-  <message numerus="yes"><source>%n replay(s) were interrupted.</source>
-    <translation><numerusform>%n replay was interrupted.</numerusform><numerusform>%n replays were interrupted.</numerusform></translation></message>
+  <message numerus="yes"><source>%n task(s) that send messages were interrupted.</source>
+    <translation><numerusform>%n task that sends messages was interrupted.</numerusform><numerusform>%n tasks that send messages were interrupted.</numerusform></translation></message>
   <message numerus="yes"><source>A copy of several topics was interrupted after %1 message(s).</source>
     <translation><numerusform>A copy of several topics was interrupted after %1 message.</numerusform><numerusform>A copy of several topics was interrupted after %1 messages.</numerusform></translation></message>
   <message numerus="yes"><source>Copy %n topic(s) on %1 to %2</source>
     <translation><numerusform>Copy %n topic on %1 to %2</numerusform><numerusform>Copy %n topics on %1 to %2</numerusform></translation></message>
-  <message numerus="yes"><source>The replay of %1 to %2 was interrupted after %3 message(s).</source>
-    <translation><numerusform>The replay of %1 to %2 was interrupted after %3 message.</numerusform><numerusform>The replay of %1 to %2 was interrupted after %3 messages.</numerusform></translation></message>
+  <message numerus="yes"><source>Sending from %1 to %2 was interrupted after %3 message(s).</source>
+    <translation><numerusform>Sending from %1 to %2 was interrupted after %3 message.</numerusform><numerusform>Sending from %1 to %2 was interrupted after %3 messages.</numerusform></translation></message>
 </context>
 <context>
   <name>models::access::UserTableModel</name>

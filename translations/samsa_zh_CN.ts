@@ -1299,6 +1299,8 @@
     <translation>%1 在 %2 中还有其他消息未读，因此会先读取这些消息，再读取所有恢复的消息。</translation></message>
   <message><source>%1 has up to %2. The restored messages come after them, even though they are older.</source>
     <translation>%1 中最多已有 %2。恢复的消息虽然更早，但会排在其后。</translation></message>
+  <message><source>%1 is compacted, and an undo writes the old messages after the newer ones. An old value then replaces a newer one with the same key.</source>
+    <translation>%1 是压实主题，而撤销会把旧消息写在较新的消息之后。旧值因此会取代键相同的较新值。</translation></message>
   <message><source>%1 is compacted, so a restored message replaces a newer one with the same key.</source>
     <translation>%1 启用了压实，因此恢复的消息会取代键相同的较新消息。</translation></message>
   <message><source>%1 is not among the restored topics</source>
@@ -1655,8 +1657,8 @@
     <translation>新集群的名称。</translation></message>
   <message><source>The new local cluster %1 will start with the content of the backup.</source>
     <translation>新的本地集群 %1 将以备份的内容启动。</translation></message>
-  <message><source>The next backup on this computer saves the topics with damaged files again. On another computer, that needs --full.</source>
-    <translation>此计算机上的下次备份会重新备份文件有损坏的主题。在其他计算机上则需要使用 --full。</translation></message>
+  <message><source>The next backup on this computer saves the topics with damaged files again. On another computer, that needs a full backup (--full).</source>
+    <translation>本机的下一次备份会重新保存文件已损坏的主题。在其他计算机上则需要完整备份（--full）。</translation></message>
   <message><source>The next backup to this place lists it again.</source>
     <translation>下次备份到此位置后，该位置会重新出现在列表中。</translation></message>
   <message><source>The number of brokers. Up to three get a replica of each partition.</source>
@@ -2212,6 +2214,8 @@
     <translation>此集群没有接受 SCRAM 登录的监听器，因此这些配置暂时无法使用。</translation></message>
   <message><source>Samsa does not store the user's password. Put it in place of %1.</source>
     <translation>Samsa 不保存该用户的密码。请用密码替换 %1。</translation></message>
+  <message><source>These addresses belong to the listener that accepts logins.</source>
+    <translation>这些地址属于接受登录的监听器。</translation></message>
   <message><source>These are the servers of Samsa's own connection. If they do not accept SCRAM logins, replace them with those of a listener that does.</source>
     <translation>这些是 Samsa 自身连接所用的服务器。如果它们不接受 SCRAM 登录，请换成接受 SCRAM 的监听器的地址。</translation></message>
   <message><source>They contain the new password. Copy them now: Samsa does not store it or show it again.</source>
@@ -2397,10 +2401,10 @@
     <translation>未做任何更改：请用 samsa topic set 应用配置。</translation></message>
   <message><source>Retention deletes about %1 for good at the brokers' next check.</source>
     <translation>保留策略将在 Broker 下次检查时永久删除约 %1。</translation></message>
-  <message><source>Retention deletes nothing now, and the oldest messages %1.</source>
-    <translation>保留策略现在不会删除任何内容，最早的消息将在 %1删除。</translation></message>
   <message><source>Retention deletes nothing now.</source>
     <translation>保留策略现在不会删除任何内容。</translation></message>
+  <message><source>Retention deletes nothing yet; the oldest messages are due %1.</source>
+    <translation>保留策略暂不删除任何内容；最早的消息将于 %1到期。</translation></message>
   <message><source>Samsa found %1 without a key. Compaction removes such messages, and a compacted topic refuses new ones.</source>
     <translation>Samsa 发现 %1没有键。压实会移除此类消息，压实主题也会拒绝新的此类消息。</translation></message>
   <message><source>Set max.compaction.lag.ms to limit that wait.</source>
@@ -4555,8 +4559,8 @@
     <translation>该消息无法脱敏，因此不显示消息及其错误文本。%1</translation></message>
   <message><source>The message has no value.</source>
     <translation>该消息没有值。</translation></message>
-  <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing to send back. Replay the original instead: %1, partition %2, offset %3.</source>
-    <translation>共享组未复制该消息（errors.deadletterqueue.copy.record.enable），因此没有可发回的内容。请改为重放原始消息：%1，分区 %2，偏移量 %3。</translation></message>
+  <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing to send back. Send the original again instead: %1, partition %2, offset %3.</source>
+    <translation>共享组没有复制该消息（errors.deadletterqueue.copy.record.enable），因此没有可发回的内容。请改为重新发送原始消息：%1，分区 %2，偏移量 %3。</translation></message>
   <message><source>masked</source>
     <translation>已脱敏</translation></message>
   <message><source>no messages were received, although some were expected</source>
@@ -10988,6 +10992,8 @@
     <translation>积压增长</translation></message>
   <message><source>Messages lost</source>
     <translation>消息丢失</translation></message>
+  <message><source>Needs attention</source>
+    <translation>需要关注</translation></message>
   <message><source>No answer</source>
     <translation>无响应</translation></message>
   <message><source>No consumer groups are known, but %1.</source>
@@ -11018,6 +11024,8 @@
     <translation>已暂停</translation></message>
   <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
     <translation><numerusform>使用 acks=all 的生产者无法写入 %1 个分区，因为已同步的副本太少。</numerusform></translation></message>
+  <message><source>Production, needs attention</source>
+    <translation>生产环境，需要关注</translation></message>
   <message><source>Registry down</source>
     <translation>Registry 宕机</translation></message>
   <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
@@ -12209,14 +12217,14 @@
     <translation>%1 有 Schema（%2，Subject %3）。</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
     <translation>%1 的分区比消息失败时少。分区已不存在的消息将按消息键分区。</translation></message>
-  <message numerus="yes"><source>%1 has no leader for %n of its partitions. The replay waits, and fails if no leader is elected.</source>
-    <translation><numerusform>%1 有 %n 个分区没有 Leader。重放会等待，若未选出 Leader 则失败。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
+    <translation><numerusform>%1 有 %n 个分区没有 Leader。发送将等待，如果未选出 Leader 则会失败。</numerusform></translation></message>
   <message><source>%1 is a number, which may count days from 1900 as spreadsheets do. Format the column as 2026-11-26 or 2026-11-26T14:05:00Z.</source>
     <translation>%1 是数字，可能像电子表格那样表示自 1900 年起的天数。请将该列格式设为 2026-11-26 或 2026-11-26T14:05:00Z。</translation></message>
   <message><source>%1 is compacted and refuses messages without a key. Some of these have none.</source>
     <translation>%1 是压实主题，会拒绝没有键的消息。其中有些消息没有键。</translation></message>
-  <message><source>%1 is compacted: only the newest message per key is kept, and a message without a key stops the replay.</source>
-    <translation>%1 是压实主题：每个键只保留最新的消息，没有键的消息会使重放停止。</translation></message>
+  <message><source>%1 is compacted: only the newest message per key is kept, and a message without a key stops the sending.</source>
+    <translation>%1 是压实主题：每个键只保留最新的消息，遇到没有键的消息时发送会停止。</translation></message>
   <message><source>%1 is created through %2's API, with the settings that %2 allows.</source>
     <translation>%1 将通过 %2 的 API 创建，并使用 %2 允许的配置。</translation></message>
   <message><source>%1 is masked in %2 but not in %3, which gets the originals.</source>
@@ -12271,8 +12279,8 @@
     <translation>%1 拒绝时间戳在未来的消息（message.timestamp.after.max.ms）。</translation></message>
   <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
     <translation>%1 拒绝超过 %2 的旧消息（message.timestamp.before.max.ms）。</translation></message>
-  <message><source>%1 was deleted and created again since the replay began. Start a new replay with a new name (--id), or forget this one in Running tasks</source>
-    <translation>自重放开始以来，%1 已被删除并重新创建。请用新名称（--id）开始新的重放，或在“运行中的任务”中放弃此重放</translation></message>
+  <message><source>%1 was deleted and created again since sending began. Start over under a new name (--id), or forget this task in Running tasks</source>
+    <translation>发送开始后，%1 已被删除并重新创建。请使用新名称从头开始（--id），或在“正在运行的任务”中丢弃此任务</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
     <translation>%1将重新发送到 %2，%3 将再次收到它。</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
@@ -12303,8 +12311,8 @@
     <translation>%1，版本 %2 和 %3</translation></message>
   <message><source>%1, versions %2 to %3</source>
     <translation>%1，版本 %2 至 %3</translation></message>
-  <message><source>%1. If the target does not support transactions, replay without them.</source>
-    <translation>%1。如果目标不支持事务，请在不使用事务的情况下重放。</translation></message>
+  <message><source>%1. If the target does not support transactions, send without them.</source>
+    <translation>%1。如果目标不支持事务，请不使用事务发送。</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
     <translation>%1。要原样发送每一行，请按行读取文件（--lines）</translation></message>
   <message><source>%1: %2.</source>
@@ -12343,12 +12351,12 @@
     <translation>有一行以“Total”开头。它将与其他行一样发送。</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
     <translation>表格无法标记墓碑消息。空值或“null”会作为文本发送，不会删除任何键。</translation></message>
-  <message><source>A transaction is open in %1. The replay ends where it begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
-    <translation>%1 中有未结束的事务。重放会在该事务开始处结束，并略过此后任何生产者写入同一分区的所有内容（总计最多 %2）。</translation></message>
+  <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
+    <translation>%1 中有未完成的事务。发送将在该事务开始处结束，此后任何生产者写入同一分区的内容都不会发送（总计最多 %2）。</translation></message>
   <message><source>All consumers of the topic will receive it.</source>
     <translation>该主题的所有消费者都会收到此消息。</translation></message>
-  <message><source>An earlier version of Samsa began this replay and chose its offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
-    <translation>此重放由旧版 Samsa 开始，其选定的偏移量将保持不变。在时间戳乱序之处，可能会遗漏时间范围内的消息或包含其他消息。</translation></message>
+  <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
+    <translation>此次发送由较早版本的 Samsa 开始，其选定的偏移量将沿用。时间戳乱序时，可能遗漏该时间范围内的消息，或包含范围外的消息。</translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>偏移量不能为负数。</translation></message>
   <message><source>At most %1 message</source>
@@ -12493,12 +12501,12 @@
     <translation>打开 %1</translation></message>
   <message><source>Other groups</source>
     <translation>其他组</translation></message>
-  <message><source>Reads %1, and gets these messages a second time.</source>
-    <translation>读取 %1，将再次收到这些消息。</translation></message>
+  <message><source>Reads %1, and gets it a second time.</source>
+    <translation>读取 %1，将再次收到它。</translation></message>
+  <message><source>Reads %1, and gets them a second time.</source>
+    <translation>读取 %1，将再次收到它们。</translation></message>
   <message><source>Reads %1, and gets these messages.</source>
     <translation>读取 %1，将收到这些消息。</translation></message>
-  <message><source>Reads %1, and gets this message a second time.</source>
-    <translation>读取 %1，将再次收到此消息。</translation></message>
   <message><source>Reads %1, and gets this message.</source>
     <translation>读取 %1，将收到此消息。</translation></message>
   <message><source>Redpanda Console decoded it (%1), so the original bytes are not in the file. %2</source>
@@ -12571,6 +12579,10 @@
     <translation>将 %1 中的消息重新发送到 %2</translation></message>
   <message><source>Send one message</source>
     <translation>发送一条消息</translation></message>
+  <message><source>Sending began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
+    <translation>发送开始时未使用事务，并将照此继续：崩溃后最多 %1 条消息可能重复到达，但不会丢失。</translation></message>
+  <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they see some messages twice.</source>
+    <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此会重复看到部分消息。</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
   <message><source>Sent messages from %1 again</source>
@@ -12587,8 +12599,8 @@
     <translation>部分键或值（%1）的开头像 Schema ID，例如 Subject %3 的 %2，但也可能是数字或其他字节。它们将原样复制。如果它们确实使用该 Schema，目标端的消费者将无法解码。</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>部分消息包含 U+FFFD。如果 kcat 的输出经过了 jq 或编辑器，二进制数据已在那时丢失。</translation></message>
-  <message><source>Some messages may be out of order, because the replay was interrupted or ran without idempotence.</source>
-    <translation>由于重放曾被中断或未使用幂等性，部分消息的顺序可能已改变。</translation></message>
+  <message><source>Some messages may be out of order, because sending was interrupted or ran without idempotence.</source>
+    <translation>部分消息可能乱序，因为发送曾被中断或未使用幂等性。</translation></message>
   <message><source>Some messages may have arrived.</source>
     <translation>部分消息可能已送达。</translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
@@ -12601,8 +12613,8 @@
     <translation>客户端配置中有 enable.idempotence=false，因此即使没有崩溃，重试也可能造成消息重复或顺序改变。</translation></message>
   <message><source>The console consumer prints both a tombstone and the text “null” as null. These messages are sent as tombstones.</source>
     <translation>控制台消费者将墓碑消息和文本“null”都输出为 null。这些消息将作为墓碑消息发送。</translation></message>
-  <message><source>The consumer group %1, which failed on these messages, has no members: nobody will read them until it runs again.</source>
-    <translation>处理这些消息失败的消费者组 %1 没有成员：在它重新运行之前，这些消息不会被读取。</translation></message>
+  <message><source>The consumer group %1, which failed on these messages, has no members: it will not read them until it runs again.</source>
+    <translation>处理这些消息失败的消费者组 %1 没有成员：它再次运行之前不会读取这些消息。</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>导出工具已将其解码（%1），因此文件中没有原始字节。</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -12617,10 +12629,10 @@
     <translation>该文件导出时经过脱敏，因此这些字段是替代值而非真实值：%1。</translation></message>
   <message><source>The filter could not decode %1 of the messages: %2</source>
     <translation>过滤器无法解码其中 %1 条消息：%2</translation></message>
-  <message><source>The first %1 messages were checked. The replay stops if a later one cannot be changed.</source>
-    <translation>已检查前 %1 条消息。如果后面有消息无法修改，重放将停止。</translation></message>
-  <message><source>The group %1, which stored the replay's position, could not be deleted. It disappears when its offsets expire.</source>
-    <translation>无法删除保存重放位置的组 %1。该组会在其偏移量过期后消失。</translation></message>
+  <message><source>The first %1 messages were checked. Sending stops if a later one cannot be changed.</source>
+    <translation>已检查前 %1 条消息。如果之后有消息无法修改，发送将停止。</translation></message>
+  <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
+    <translation>无法删除保存发送进度的组 %1。其偏移量过期后，该组会消失。</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>描述失败的消息头会被省略。死信仍保留在 %1 中。</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send a file of messages, use samsa import.</source>
@@ -12665,10 +12677,8 @@
     <translation>目标上保存的位置已过期，因此使用了本机保存的位置。</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used. The last batch may have arrived twice.</source>
     <translation>目标上保存的位置已过期，因此使用了本机保存的位置。最后一个批次可能送达了两次。</translation></message>
-  <message><source>The progress of %1 source partitions does not fit into the offsets that the target can store for %2. Replay fewer partitions at a time, or without transactions.</source>
-    <translation>%1 个源分区的进度超出了目标能为 %2 存储的偏移量容量。请减少每次重放的分区数，或不使用事务。</translation></message>
-  <message><source>The replay was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they see some messages twice.</source>
-    <translation>重放曾中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此会看到部分消息两次。</translation></message>
+  <message><source>The progress of %1 source partitions does not fit into the offsets that the target can store for %2. Send fewer partitions at a time, or without transactions.</source>
+    <translation>目标为 %2 存储的偏移量容纳不下 %1 个源分区的进度。请减少每次发送的分区数，或不使用事务。</translation></message>
   <message><source>The row below the header looks like units. It is sent like the others.</source>
     <translation>表头下面的一行看起来是单位。它将与其他行一样发送。</translation></message>
   <message><source>The sample has too few keys to show a partitioner.</source>
@@ -12687,8 +12697,8 @@
     <translation>Subject %1 有数据契约规则，Samsa 不会执行这些规则。本应由其加密的字段将以未加密形式发送。</translation></message>
   <message><source>The table has other columns besides those of a message, so each whole row is sent as a JSON object.</source>
     <translation>表格中除消息的列之外还有其他列，因此每一整行都作为 JSON 对象发送。</translation></message>
-  <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. The replay waits for more brokers, unless you run it without transactions.</source>
-    <translation><numerusform>目标无法开始第一个事务：事务日志需要 %1 个副本（transaction.state.log.replication.factor），但运行中的 Broker 只有 %n 个。除非不使用事务，否则重放会等待更多 Broker。</numerusform></translation></message>
+  <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
+    <translation><numerusform>目标无法开始第一个事务：事务日志需要 %1 个副本（transaction.state.log.replication.factor），但只有 %n 个 Broker 在运行。除非不使用事务，否则发送将等待更多 Broker。</numerusform></translation></message>
   <message><source>The target does not support transactions: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>目标不支持事务：崩溃后最多可能有 %1 条消息重复到达，但不会丢失。</translation></message>
   <message><source>The target has no schema registry. Add one to its connection, or start the local cluster with a registry (--registry).</source>
@@ -12699,12 +12709,12 @@
     <translation>目标对消息时间的限制只在样本上检查过。时间戳的顺序不定，因此其他消息可能更旧或更新。</translation></message>
   <message><source>The target's subject %1 does not accept a schema of the source. Copy to another topic, or change the subject's compatibility level. The registry says: %2</source>
     <translation>目标的 Subject %1 不接受源端的某个 Schema。请复制到其他主题，或更改该 Subject 的兼容性级别。Registry 返回：%2</translation></message>
-  <message><source>The time range counts back from %1, when this replay began, not from now.</source>
-    <translation>时间范围从本次重放开始的时间 %1 往前计算，而不是从现在。</translation></message>
+  <message><source>The time range counts back from %1, when sending began, not from now.</source>
+    <translation>时间范围从发送开始的 %1 往前计算，而不是从现在。</translation></message>
   <message><source>The topic %1 does not exist on the target. Check its name, or have it created (--create-topics).</source>
     <translation>目标上不存在主题 %1。请检查名称，或让 Samsa 创建它（--create-topics）。</translation></message>
-  <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: the replay stops at the first one that is larger.</source>
-    <translation>该主题接受的消息最大为 %1（max.message.bytes），而源最大为 %2：重放会在第一条超限的消息处停止。</translation></message>
+  <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: sending stops at the first one that is larger.</source>
+    <translation>该主题接受的消息最大为 %1（max.message.bytes），而源最大为 %2：遇到第一条更大的消息时发送将停止。</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes); one of these is %2.</source>
     <translation>该主题接受的消息最大为 %1（max.message.bytes）；其中一条为 %2。</translation></message>
   <message><source>The topic.</source>
@@ -12721,8 +12731,6 @@
     <translation>这既不是偏移量也不是时间。%1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>此消息因脱敏而被隐去，文件中没有其内容。</translation></message>
-  <message><source>This replay began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
-    <translation>此重放开始时未使用事务，并将按此方式继续：崩溃后最多可能有 %1 条消息重复到达，但不会丢失。</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
     <translation>时间戳不会保留：%1 会写入自己的时间戳（message.timestamp.type=LogAppendTime）。</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
@@ -15138,8 +15146,8 @@
     <translation>该 Provider 没有用于 Schema 的资源，因此已略去以下 Subject：</translation></message>
   <message><source>The provider must be one of these: %1.</source>
     <translation>Provider 必须是以下之一：%1。</translation></message>
-  <message><source>The resources belong to a Kafka resource named %1. If yours has another name, give it with --strimzi-cluster.</source>
-    <translation>这些资源属于名为 %1 的 Kafka 资源。如果名称不同，请用 --strimzi-cluster 指定。</translation></message>
+  <message><source>The resources belong to a Kafka resource named %1. If yours has another name, enter that name (--strimzi-cluster).</source>
+    <translation>这些资源属于名为 %1 的 Kafka 资源。如果名称不同，请输入实际名称（--strimzi-cluster）。</translation></message>
   <message><source>The resources that exist in Kubernetes could not be read, so their names and logins may differ from these. %1</source>
     <translation>无法读取 Kubernetes 中现有的资源，因此其名称和登录方式可能与此处不同。%1</translation></message>
   <message><source>The schema registry's compatibility level, %1, is left out.</source>
@@ -15760,6 +15768,8 @@
     <translation>%1 有 %2</translation></message>
   <message><source>%1 in %2</source>
     <translation>%2 中的 %1</translation></message>
+  <message><source>%1 is compacted, so each key without a newer message loses its current value.</source>
+    <translation>%1 是压实主题，因此没有较新消息的键都将失去当前值。</translation></message>
   <message><source>%1 is gone</source>
     <translation>%1 已不存在</translation></message>
   <message><source>%1 is not listed yet</source>
@@ -15948,8 +15958,8 @@
     <translation>Kafka 将既不删除也不压实消息。</translation></message>
   <message><source>Kafka will refuse messages without a key.</source>
     <translation>Kafka 将拒绝没有键的消息。</translation></message>
-  <message><source>Kafka will refuse messages without a key. The topic holds none.</source>
-    <translation>Kafka 将拒绝没有键的消息。该主题中没有此类消息。</translation></message>
+  <message><source>Kafka will refuse messages without a key. So far, every message has one.</source>
+    <translation>Kafka 将拒绝没有键的消息。目前每条消息都有键。</translation></message>
   <message><source>Keep everything from the first message at or after this time, such as '2 h ago'.</source>
     <translation>保留从此时间或之后的第一条消息起的全部内容，例如“2 小时前”。</translation></message>
   <message><source>Keeps everything from the first message at or after %1.</source>
@@ -16136,6 +16146,8 @@
     <translation>这些数字涵盖在 Broker %1 上有副本的主题的所有分区。</translation></message>
   <message><source>They could not be counted, because %1.</source>
     <translation>无法统计其数量，原因：%1。</translation></message>
+  <message><source>They may still be writing: messages arrived in the last ten minutes.</source>
+    <translation>它们可能仍在写入：最近十分钟内有消息到达。</translation></message>
   <message><source>This applies to every topic that has no value of its own.</source>
     <translation>这适用于所有未单独设置该值的主题。</translation></message>
   <message><source>This controls when partitions are compacted, not what is kept. What compaction has removed cannot be restored.</source>
@@ -16752,8 +16764,8 @@
     <translation>%1 已停止。</translation></message>
   <message numerus="yes"><source>%1 message(s) arrived as of %2.</source>
     <translation><numerusform>截至 %2 已送达 %1 条消息。</numerusform></translation></message>
-  <message numerus="yes"><source>%n replay(s) were interrupted.</source>
-    <translation><numerusform>%n 个重放已中断。</numerusform></translation></message>
+  <message numerus="yes"><source>%n task(s) that send messages were interrupted.</source>
+    <translation><numerusform>%n 个发送消息的任务已中断。</numerusform></translation></message>
   <message numerus="yes"><source>A copy of several topics was interrupted after %1 message(s).</source>
     <translation><numerusform>多个主题的复制在 %1 条消息后中断。</numerusform></translation></message>
   <message><source>Connecting to %1…</source>
@@ -16776,6 +16788,8 @@
     <translation>将 %1 中的消息重新发送到 %2</translation></message>
   <message><source>Send messages from %1 on %2 again, to %3 on %4</source>
     <translation>将 %2 上 %1 中的消息重新发送到 %4 上的 %3</translation></message>
+  <message numerus="yes"><source>Sending from %1 to %2 was interrupted after %3 message(s).</source>
+    <translation><numerusform>从 %1 到 %2 的发送在 %3 条消息后中断。</numerusform></translation></message>
   <message><source>Show</source>
     <translation>显示</translation></message>
   <message><source>Start</source>
@@ -16784,8 +16798,6 @@
     <translation>重新开始</translation></message>
   <message><source>Start over…</source>
     <translation>重新开始…</translation></message>
-  <message numerus="yes"><source>The replay of %1 to %2 was interrupted after %3 message(s).</source>
-    <translation><numerusform>从 %1 到 %2 的重放在 %3 条消息后中断。</numerusform></translation></message>
   <message><source>To continue, run its command again.</source>
     <translation>要继续，请再次运行其命令。</translation></message>
   <message><source>failed</source>
@@ -22364,6 +22376,8 @@
     <translation>Broker</translation></message>
   <message><source>Chance</source>
     <translation>概率</translation></message>
+  <message><source>Choose the brokers or the client to cut off.</source>
+    <translation>请选择要切断的 Broker 或客户端。</translation></message>
   <message><source>Client ID</source>
     <translation>客户端 ID</translation></message>
   <message><source>Close connections</source>
@@ -23046,8 +23060,8 @@
 </context>
 <context>
   <name>ui::localcluster::StartClusterDialog</name>
-  <message><source>A cluster with this name already exists. Start it from the sidebar.</source>
-    <translation>已存在同名集群。请从侧边栏启动它。</translation></message>
+  <message><source>A cluster with this name already exists. Find it in the cluster switcher.</source>
+    <translation>已存在同名集群。可在集群切换器中找到它。</translation></message>
   <message><source>Allow without a password</source>
     <translation>允许无密码访问</translation></message>
   <message><source>Also listen on</source>
@@ -26316,6 +26330,8 @@
     <translation>立即压实</translation></message>
   <message><source>Compaction is off</source>
     <translation>压实已关闭</translation></message>
+  <message><source>Could not read the topic. %1</source>
+    <translation>无法读取主题。%1</translation></message>
   <message><source>Messages have been removed since the topic was read, so this is out of date.</source>
     <translation>读取主题之后已有消息被移除，因此此结果已过时。</translation></message>
   <message><source>Read a sample</source>
