@@ -12280,7 +12280,7 @@
   <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
     <translation>%1 拒绝超过 %2 的旧消息（message.timestamp.before.max.ms）。</translation></message>
   <message><source>%1 was deleted and created again since sending began. Start over under a new name (--id), or forget this task in Running tasks</source>
-    <translation>发送开始后，%1 已被删除并重新创建。请使用新名称从头开始（--id），或在“正在运行的任务”中丢弃此任务</translation></message>
+    <translation>发送开始后，%1 已被删除并重新创建。请使用新名称从头开始（--id），或在“运行中的任务”中放弃此任务</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
     <translation>%1将重新发送到 %2，%3 将再次收到它。</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
