@@ -1,5 +1,6 @@
 // Dead letters on a real broker, from the topic to the problem.
 #include "models/changes/change_service.h"
+#include "models/replay/edits.h"
 #include "models/replay/replay_history.h"
 #include "models/session/cluster_session.h"
 #include "models/wire/admin_client.h"

@@ -265,8 +265,9 @@ private slots:
     }
 
     void theExampleIsMasked() {
-        const masking::Masks rules{{{u"*"_s, u"value.email"_s}, {u"*"_s, u"key"_s}}, QByteArray(32, 'k')};
-        m_masks = std::make_unique<masking::ClusterMasks>(u"here"_s, u"here"_s, [rules] { return rules; }, nullptr);
+        masking::Masks rules{{{u"*"_s, u"value.email"_s}, {u"*"_s, u"key"_s}}, QByteArray(32, 'k')};
+        m_masks = std::make_unique<masking::ClusterMasks>(
+            u"here"_s, u"here"_s, [rules] { return masking::Masks(rules); }, nullptr);
         show(300'000'000'000);
         take();
         QTRY_VERIFY2_WITH_TIMEOUT(example().contains(u"@example.com,400,stays"), qPrintable(example()), kWaitMs);
