@@ -132,9 +132,8 @@ private slots:
             picture(u"overview"_s);
             user.press(u"See why"_s);
             QCOMPARE(m_rig->main().place().name, u"accounting"_s);
-            user.row("Lag by partition", u"refunds.*stalled"_s);
-            const QString next =
-                read(u"-c 1 -o stored -X group.id=accounting -X enable.auto.commit=false -t refunds -p 0"_s);
+            const QString committed = user.row("Lag by partition", u"refunds.*stalled"_s).value(2);
+            const QString next = read(u"-c 1 -t refunds -p 0 -o "_s + committed);
             QVERIFY2(next.endsWith(u";damaged\n"), qPrintable(next));
         });
     }

@@ -1,4 +1,5 @@
 // What the window adds to a page's header: the family's title and sub-tabs, and the buttons of a topic.
+#include "models/base/names.h"
 #include "ui/shell/cluster_notice.h"
 #include "ui/shell/header_bar.h"
 #include "ui/shell/main_window.h"
@@ -37,7 +38,7 @@ void MainWindow::addTopicButtons(PageHeader& header) const {
     const auto bordered =
         std::ranges::find_if(header.actions, [&header](Action* action) { return !header.quiet.contains(action); });
     const qsizetype at = bordered - header.actions.begin();
-    const bool isKafkasOwn = place().name.startsWith(u"__");
+    const bool isKafkasOwn = models::ownerOfTopic(place().name) == models::TopicOwner::Kafka;
     header.actions = header.actions.first(at) + QList{m_pin} + (isKafkasOwn ? QList<Action*>() : m_topicButtons) +
                      header.actions.sliced(at);
     header.quiet.append(m_pin);

@@ -15,7 +15,7 @@ private slots:
                       "says 'with 3 messages' dev backup create g -t grows\n"
                       "same \"$(ls g/data | wc -l) $(ls g/points | wc -l)\" '2 2'\n"
                       "dev backup restore g --rename grows=grown; same $(get grown) $(seq -s, 8)\n"
-                      "says complete samsa backup status -c dev\n"
+                      "says succeeded samsa backup status -c dev\n"
                       "says '\"ok\"' samsa watch -c dev --once --only backup\n"
                       "mv g moved; says missing samsa backup status -c dev\n"
                       "fails 'is missing' samsa watch -c dev --once --only backup\n"
