@@ -406,6 +406,13 @@ QFuture<Result<Extent>> History::claim(const QString& key, const QString& cluste
                 return std::unexpected(rows.error());
             if (const auto& row = rows->value(0); row.size() == 2 && row[0].isValid())
                 extent = {row[0].toLongLong() * coarse, row[1].isValid() ? (row[1].toLongLong() + 1) * fine : row[0].toLongLong() * coarse};
+            // The coarsest slot may begin long before the first sample, which would leave most of a young chart empty.
+            const auto finest = TRY(c.query("SELECT min((SELECT min(slot) FROM sample WHERE series=s.id AND level=0)) "
+                                            "FROM series s WHERE s.cluster=?",
+                                            {key}));
+            if (const qint64 firstMs = finest.value(0).value(0).toLongLong() * fine;
+                firstMs > extent.firstMs && firstMs < extent.firstMs + coarse)
+                extent.firstMs = firstMs;
             return {};
         }));
         return extent;

@@ -28,6 +28,7 @@ ServiceFields::ServiceFields(QFormLayout* layout, bool folded, QWidget* parent)
     m_rows.last().url->setToolTip(
         tr("Decodes Avro and Protobuf messages. Empty: none, or schema files for each topic."));
     const auto add = [this] {
+        m_folded = false;
         addConnectCluster();
         const Rows& added = m_rows.at(connectCount());
         added.name->setText(u"connect-%1"_s.arg(connectCount()));

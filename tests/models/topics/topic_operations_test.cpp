@@ -121,6 +121,9 @@ private slots:
     void deletingNamesWhatIsLost() {
         QVERIFY(m_rig->create(u"read"_s) && m_rig->write(u"read"_s, 300));
         m_rig->provide<wire::AdminClient>(std::make_shared<OfflineAdmin>(m_rig->cluster.config));
+        // The plan asks for the members of billing, which creates __consumer_offsets with a partition offline.
+        QCOMPARE(m_rig->json(u"topic describe", {{"topic", "read"}}).value(u"groups")[0][u"group"].toString(),
+                 u"billing"_s);
         const auto plan = m_rig->plan(DeleteTopic{u"read"_s}).value();
         QVERIFY(plan.safety == Safety::Destructive && !plan.undo);
         QCOMPARE(plan.typeToConfirm, u"read"_s);
@@ -128,8 +131,6 @@ private slots:
         QCOMPARE(plan.losses, QStringList{plan.headline});
         QCOMPARE(plan.affected.value(0).name, u"billing"_s);
         VERIFY_SAYS(plan.warnings, u"billing");
-        QCOMPARE(m_rig->json(u"topic describe", {{"topic", "read"}}).value(u"groups")[0][u"group"].toString(),
-                 u"billing"_s);
     }
 
     void deletingTheRegistrysTopicSaysSo() {

@@ -259,7 +259,7 @@ private slots:
         STEP(window.click(u"Add a Connect cluster"_s));
         STEP(window.type(u"Kafka Connect 2"_s, guarded.url()));
         QTest::keyClick(window.line(u"Kafka Connect 2"_s), Qt::Key_Tab);
-        QCOMPARE(window.main().focusWidget(), window.line(u"Connect 2 name"_s));
+        QCOMPARE(window.main().focusWidget()->accessibleName(), u"Connect 2 name"_s);
         STEP(window.type(u"ksqlDB"_s, open.url()));
         STEP(window.click(u"Test"_s));
         EVENTUALLY(window.shows(u"does not answer as ksqlDB does"_s));
