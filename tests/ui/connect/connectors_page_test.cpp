@@ -258,6 +258,7 @@ private slots:
         STEP(window.type(u"Kafka Connect"_s, open.url()));
         STEP(window.click(u"Add a Connect cluster"_s));
         STEP(window.type(u"Kafka Connect 2"_s, guarded.url()));
+        QTRY_COMPARE(QApplication::focusWidget(), window.line(u"Kafka Connect 2"_s));
         QTest::keyClick(window.line(u"Kafka Connect 2"_s), Qt::Key_Tab);
         QCOMPARE(window.main().focusWidget()->accessibleName(), u"Connect 2 name"_s);
         STEP(window.type(u"ksqlDB"_s, open.url()));
