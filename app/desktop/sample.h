@@ -52,7 +52,7 @@ private:
     ui::shell::MainWindow& m_main;
     ui::shell::WindowState& m_state;
     double m_rate = kRate;
-    QString m_clusterId; ///< Of the cluster in which the load was started.
+    QString m_clusterId;       ///< Of the cluster in which the load was started.
     bool m_hasStories = false; ///< Whether the load was started with them.
     QAction* m_stories;
     QList<QAction*> m_storyActions;
