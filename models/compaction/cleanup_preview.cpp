@@ -31,7 +31,7 @@ QString retentionRule(const CompactionSettings& settings) {
 /// Needs a complete survey, because retention goes by the sizes and the newest timestamps of segments.
 QString retentionEffect(const TopicForecast& retention) {
     if (retention.removableRecords >= 1)
-        return PreviewText::tr("Retention deletes about %1 for good at the brokers' next check.")
+        return PreviewText::tr("Retention permanently deletes about %1 at the brokers' next check.")
             .arg(topics::messagesText(std::llround(retention.removableRecords)));
     return retention.when == When::ByAge
                ? PreviewText::tr("Retention deletes nothing yet; the oldest messages are due %1.")
@@ -81,14 +81,15 @@ void previewCompaction(const TopicSurvey& survey, const TopicForecast& picture, 
     preview.keptBytes = std::llround(picture.bytes) - preview.freedBytes;
     const QString amount = topics::messagesText(removed);
     if (!survey.complete())
-        preview.sentences.append(PreviewText::tr("Compaction removes all but the latest message of each key for good. "
-                                                 "The rest of the topic may lose a larger share."));
+        preview.sentences.append(
+            PreviewText::tr("Compaction permanently removes all but the latest message of each key. "
+                            "The rest of the topic may lose a larger share."));
     else if (removed == 0)
         preview.sentences.append(isExact ? PreviewText::tr("Each key has only one message so far.")
                                          : PreviewText::tr("No key with several messages was found."));
     else
-        preview.sentences << (isExact ? PreviewText::tr("Compaction removes %1 for good.")
-                                      : PreviewText::tr("Compaction removes about %1 for good."))
+        preview.sentences << (isExact ? PreviewText::tr("Compaction permanently removes %1.")
+                                      : PreviewText::tr("Compaction permanently removes about %1."))
                                  .arg(amount)
                           << removalTimes(picture, wanted);
     if (picture.tombstones > picture.expiredTombstones)

@@ -17,7 +17,7 @@ class PemField;
 class ServiceFields : public QObject {
     Q_OBJECT
 public:
-    /// Appends its rows to `layout`, whose widgets belong to `parent`. While it is `folded`, a button stands in for
+    /// Appends its rows to `layout`, whose widgets belong to `parent`. While it is `folded`, a button replaces
     /// the services that have no address.
     ServiceFields(QFormLayout* layout, bool folded, QWidget* parent);
 

@@ -1,5 +1,6 @@
 #include "ui/replay/file_preview.h"
 
+#include "models/base/flag_hints.h"
 #include "models/base/format.h"
 #include "models/base/future_then.h"
 
@@ -50,7 +51,7 @@ void FilePreview::tell(const models::Result<FileFacts>& facts) {
     m_control.reset();
     if (!facts) {
         setInk(theme::Ink::Bad);
-        setText(facts.error().why);
+        setText(models::withoutFlagHints(facts.error().why));
         return;
     }
     QStringList lines{models::replay::describe(*facts)};

@@ -1,8 +1,9 @@
 // Takes every registered operation through JSON, plan, lock, audit and undo. README.md describes the cluster.
 #include "app/commands/inputs.h"
-#include "models/base/flag_hints.h"
+#include "models/changes/undo_entry.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/all_operations.h"
+#include "tests/app/operations/declared_parts.h"
 #include "tests/app/operations/doors.h"
 #include "tests/app/operations/other_language.h"
 #include "tests/app/operations/prepare_applications.h"
@@ -28,6 +29,9 @@
 using namespace models;
 using namespace Qt::StringLiterals;
 using operations::Operation;
+using tests::missingParts;
+using tests::namingOptions;
+using tests::unfoldedTexts;
 using workbench::allOperations;
 
 namespace {
@@ -38,64 +42,6 @@ constexpr int kPatienceMs = 60'000;
 const QStringList kWithGeneratedForm{u"backup create"_s,      u"backup restore"_s,    u"backup open"_s,
                                      u"backup prune"_s,       u"group create"_s,      u"mirror fail-back"_s,
                                      u"partition reassign"_s, u"partition balance"_s, u"partition assign"_s};
-
-/// Returns the texts that would still name an option in the window.
-QStringList namingOptions(QStringList texts) {
-    static const QRegularExpression option(u"(?<![\\w.-])--[a-z]"_s);
-    texts.removeIf([](const QString& text) { return !withoutFlagHints(text).contains(option); });
-    return texts;
-}
-
-/// All that the window shows of a plan outside its details.
-QStringList unfoldedTexts(const operations::Plan& plan) {
-    QStringList texts = plan.losses + plan.lossesWithCopy + plan.warnings + plan.consequences;
-    texts << plan.title << plan.headline << plan.action << plan.doneText << plan.undoText << plan.copyNote
-          << plan.result.text;
-    for (const auto& line : plan.lines)
-        texts << line.what << line.before << line.after << line.note;
-    for (const auto& each : plan.affected)
-        texts << each.name << each.effect;
-    return texts;
-}
-
-QStringList missingParts(const Operation& operation) {
-    QStringList missing;
-    if (operation.title.isEmpty())
-        missing.append(u"a title"_s);
-    if (operation.examples.isEmpty())
-        missing.append(u"an example"_s);
-    if (bool(operation.query) == bool(operation.change))
-        missing.append(u"either a query or a change"_s);
-    for (const auto& parameter : operation.parameters)
-        if (parameter.help.isEmpty())
-            missing.append(u"help for "_s + parameter.name);
-    return missing;
-}
-
-/// Whether the audit log can name the change, and read it back as it was written.
-QStringList missingParts(const operations::Change& change, const operations::Registry& registry) {
-    QStringList missing;
-    const auto read = registry.changeFromJson(change->toJson());
-    if (!read || (*read)->toJson() != change->toJson())
-        missing.append(u"JSON that can be read back"_s);
-    const auto kinds = change->type().kinds;
-    if (std::ranges::none_of(kinds, [&](const operations::StoredKind& kind) {
-            return kind.name == change->auditKind() && registry.titleOfKind(kind.name) == kind.title;
-        }))
-        missing.append(u"a title in the audit log"_s);
-    return missing;
-}
-
-QStringList missingParts(const operations::Plan& plan) {
-    QStringList missing;
-    for (const auto& [text, name] :
-         {std::pair(plan.title, "title"), std::pair(plan.headline, "headline"), std::pair(plan.action, "action"),
-          std::pair(plan.doneText, "doneText"), std::pair(plan.target, "target"), std::pair(plan.undoText, "undoText"),
-          std::pair(plan.expectation, "expectation"), std::pair(plan.samsaCommand, "a samsa command")})
-        if (text.isEmpty())
-            missing.append(QLatin1String(name));
-    return missing;
-}
 
 /// A change whose author forgot to declare it, and whose fromJson() drops a field.
 struct Forgetful {
@@ -365,6 +311,18 @@ class EveryOperationTest : public QObject {
         }
     }
 
+    /// JSON does not tell a plan's details from its other sentences, so the undo is planned here.
+    static void checkWordsOfUndo(qint64 id) {
+        workbench::Workbench bench({u"test"_s});
+        const auto cluster = bench.open({u"prod"_s}).value();
+        const auto pipeline = cluster->pipeline().value();
+        const auto entry = changes::entryToUndo(*pipeline.setup().audit, pipeline.setup().cluster.key, id);
+        VERIFY_RESULT(entry);
+        const auto plan = pipeline.planUndo(*entry);
+        VERIFY_RESULT(plan);
+        QCOMPARE(namingOptions(unfoldedTexts(*plan)), QStringList());
+    }
+
     /// The plan and its undo survive JSON, and the command that the plan shows makes the same plan.
     static void checkPlan(const Operation& operation) {
         workbench::Workbench bench({u"test"_s});
@@ -614,6 +572,8 @@ private slots:
         }
         if (moves)
             must(u"partition moves --wait"_s);
+        if (operation.needs.kafka && obeysLock && operation.noun() != u"cluster")
+            checkWordsOfUndo(entry.value(u"id").toInt());
         const auto undone = run(undo, false);
         VERIFY_EXIT(undone, 0);
         const QJsonValue undoPlan = undone.json().value(u"plan");

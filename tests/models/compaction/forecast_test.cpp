@@ -282,7 +282,8 @@ private slots:
         };
         auto preview = previewCleanup(&topic, deleting, deleting, kNow);
         QCOMPARE(preview.headline, QStringLiteral("Messages are deleted after 2 h"));
-        QVERIFY(says(preview, "Retention deletes about 20 messages") && says(preview, "Compaction is off") &&
+        QVERIFY(says(preview, "Retention permanently deletes about 20 messages") &&
+                says(preview, "Compaction is off") &&
                 says(preview, "Turning it on would remove about 9 of 30 messages"));
         QCOMPARE(preview.freedBytes, 2000);
 
@@ -291,7 +292,8 @@ private slots:
         preview = previewCleanup(&topic, deleting, both, kNow);
         QCOMPARE(preview.headline, QStringLiteral("30 messages become 21"));
         QCOMPARE(preview.freedBytes, 900);
-        QVERIFY(says(preview, "Compaction removes 9 messages") && says(preview, "Retention deletes about 20 messages"));
+        QVERIFY(says(preview, "Compaction permanently removes 9 messages") &&
+                says(preview, "Retention permanently deletes about 20 messages"));
         QVERIFY(!says(previewCleanup(&topic, deleting, compacting(), kNow), "Retention"));
     }
 

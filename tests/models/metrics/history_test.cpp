@@ -283,6 +283,13 @@ private slots:
         QVERIFY(history->readLogEnds(kCluster).result()->isEmpty());
     }
 
+    void aYoungHistoryBeginsAtItsFirstSample() {
+        const auto history = open();
+        const qint64 firstMs = kStart + (qint64(40) * 60'000);
+        history->append(kCluster, samplesOf(kLag, firstMs, 60, 1000, [](int) { return 5.0; }));
+        QCOMPARE(history->claim(kCluster, QStringLiteral("one")).result()->firstMs, firstMs);
+    }
+
     void anotherClusterOfTheSameNameBeginsAnew() {
         const auto history = open();
         QVERIFY(history->claim(kCluster, QStringLiteral("one")).result());
