@@ -1,9 +1,9 @@
 #include "models/backup/point.h"
 
 #include "models/backup/text.h"
+#include "models/backup/work.h"
 
 #include <QDateTime>
-#include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
 
@@ -53,25 +53,41 @@ QJsonObject chunkJson(const Chunk& chunk) {
             {u"bytes"_s, chunk.bytes},       {u"batchBytes"_s, chunk.batchBytes},
             {u"first"_s, chunk.first},       {u"next"_s, chunk.next},
             {u"messages"_s, chunk.messages}, {u"oldestMs"_s, chunk.oldestMs},
-            {u"newestMs"_s, chunk.newestMs}};
+            {u"newestMs"_s, chunk.newestMs}, {u"transactions"_s, chunk.hasTransactions}};
 }
 
 Chunk readChunk(const QJsonObject& json) {
-    return {json[u"file"].toString(),        json[u"sha256"].toString().toLatin1(), json[u"bytes"].toInteger(-1),
-            json[u"batchBytes"].toInteger(), json[u"first"].toInteger(-1),          json[u"next"].toInteger(-1),
-            json[u"messages"].toInteger(),   json[u"oldestMs"].toInteger(-1),       json[u"newestMs"].toInteger(-1)};
+    return {json[u"file"].toString(),          json[u"sha256"].toString().toLatin1(), json[u"bytes"].toInteger(-1),
+            json[u"batchBytes"].toInteger(),   json[u"first"].toInteger(-1),          json[u"next"].toInteger(-1),
+            json[u"messages"].toInteger(),     json[u"oldestMs"].toInteger(-1),       json[u"newestMs"].toInteger(-1),
+            json[u"transactions"].toBool(true)};
 }
 
 QJsonObject partitionJson(const SavedPartition& partition) {
-    return {{u"start"_s, partition.start},
-            {u"end"_s, partition.end},
-            {u"missed"_s, partition.missed},
-            {u"chunks"_s, arrayOf(partition.chunks, chunkJson)}};
+    QJsonObject json{{u"start"_s, partition.start},
+                     {u"end"_s, partition.end},
+                     {u"missed"_s, partition.missed},
+                     {u"compactedTo"_s, partition.compactedTo},
+                     {u"rewinds"_s, partition.rewinds},
+                     {u"firstTombstone"_s, partition.firstTombstone},
+                     {u"chunks"_s, arrayOf(partition.chunks, chunkJson)}};
+    if (const auto& last = partition.last)
+        json.insert(u"last"_s, QJsonObject{{u"offset"_s, last->offset},
+                                           {u"leaderEpoch"_s, last->leaderEpoch},
+                                           {u"timestampMs"_s, last->timestampMs},
+                                           {u"digest"_s, last->digest}});
+    return json;
 }
 
 SavedPartition readPartition(const QJsonObject& json) {
-    return {json[u"start"].toInteger(-1), json[u"end"].toInteger(-1), listOf(json[u"chunks"], readChunk),
-            json[u"missed"].toInteger()};
+    SavedPartition partition{json[u"start"].toInteger(-1),       json[u"end"].toInteger(-1),
+                             listOf(json[u"chunks"], readChunk), json[u"missed"].toInteger(),
+                             json[u"compactedTo"].toInteger(),   json[u"rewinds"].toInt()};
+    if (const QJsonValue last = json[u"last"]; last.isObject())
+        partition.last = LastMessage{last[u"offset"].toInteger(-1), last[u"leaderEpoch"].toInt(-1),
+                                     last[u"timestampMs"].toInteger(-1), last[u"digest"].toString()};
+    partition.firstTombstone = json[u"firstTombstone"].toInteger(-1);
+    return partition;
 }
 
 QJsonObject aclJson(const client::AclRule& rule) {
@@ -122,9 +138,17 @@ QJsonObject topicJson(const SavedTopic& topic) {
             return QJsonObject{
                 {u"partition"_s, each.partition.partition}, {u"offset"_s, each.offset}, {u"metadata"_s, each.metadata}};
         };
-        groups.append(QJsonObject{
-            {u"name"_s, name}, {u"share"_s, group.isShare}, {u"offsets"_s, arrayOf(group.offsets, offsetJson)}});
+        groups.append(QJsonObject{{u"name"_s, name},
+                                  {u"share"_s, group.isShare},
+                                  {u"mayRepeat"_s, group.mayRepeat},
+                                  {u"offsets"_s, arrayOf(group.offsets, offsetJson)}});
     }
+    const auto savedSchemaJson = [&topic](const registry::SchemaVersion& each) {
+        QJsonObject json = schemaJson(each);
+        if (topic.deletedSchemas.contains(std::pair(each.subject, each.version)))
+            json.insert(u"deleted"_s, true);
+        return json;
+    };
     return {{u"name"_s, topic.name},
             {u"id"_s, topic.id},
             {u"replicas"_s, topic.replicas},
@@ -135,7 +159,7 @@ QJsonObject topicJson(const SavedTopic& topic) {
             {u"partitions"_s, arrayOf(topic.partitions, partitionJson)},
             {u"groups"_s, groups},
             {u"acls"_s, arrayOf(topic.acls, aclJson)},
-            {u"schemas"_s, arrayOf(topic.schemas, schemaJson)},
+            {u"schemas"_s, arrayOf(topic.schemas, savedSchemaJson)},
             {u"compatibility"_s, objectOf(topic.levels)},
             {u"schemaIds"_s, QJsonArray::fromStringList(topic.schemaIds)},
             {u"unread"_s, QJsonArray::fromStringList(topic.unread)},
@@ -158,9 +182,13 @@ SavedTopic readTopic(const QJsonObject& json) {
                      json[u"schemaIds"].toVariant().toStringList(),
                      json[u"unread"].toVariant().toStringList(),
                      json[u"withheld"].toInteger()};
+    for (const QJsonValue each : json[u"schemas"].toArray())
+        if (each[u"deleted"].toBool())
+            topic.deletedSchemas.emplaceBack(each[u"subject"].toString(), each[u"version"].toInt());
     for (const QJsonValue each : json[u"groups"].toArray()) {
         auto& group = topic.groups[each[u"name"].toString()];
         group.isShare = each[u"share"].toBool();
+        group.mayRepeat = each[u"mayRepeat"].toBool(group.isShare);
         for (const QJsonValue offset : each[u"offsets"].toArray())
             if (const int partition = offset[u"partition"].toInt(-1);
                 partition >= 0 && partition < topic.partitions.size() && offset[u"offset"].toInteger(-1) >= 0)
@@ -184,7 +212,61 @@ bool isSound(const SavedPartition& partition) {
     return partition.start >= 0 && partition.end >= std::max(partition.start, next) && partition.end < kOffsetMax;
 }
 
+QString sentenceFor(const QString& kind, const QString& topic) {
+    if (kind == u"settings")
+        return Text::tr("The settings of %1 could not be read, and are not in the backup.").arg(topic);
+    if (kind == u"groups")
+        return Text::tr("Not all groups could be read, so the backup may lack some positions.");
+    if (kind == u"acls")
+        return Text::tr("The ACLs could not be read, and are not in the backup.");
+    if (kind == u"schemas")
+        return Text::tr("Some messages of %1 seem to name a schema that is not in the backup.").arg(topic);
+    if (kind == u"open-transaction")
+        return Text::tr("%1 has an open transaction, so the backup lacks the messages that follow its start.")
+            .arg(topic);
+    if (kind == u"split-transaction")
+        return Text::tr("The backup may hold only a part of a transaction that has written to %1.").arg(topic);
+    return Text::tr("%1 has a gap that a newer version of Samsa has noted: %2.").arg(topic, kind);
+}
+
 } // namespace
+
+QStringList sentencesOf(const QList<Gap>& gaps) {
+    QStringList sentences;
+    for (const auto& gap : gaps)
+        sentences.append(gap.sentence);
+    sentences.removeDuplicates();
+    return sentences;
+}
+
+QJsonArray toJson(const QList<Gap>& gaps) {
+    return arrayOf(gaps, [](const Gap& gap) {
+        return QJsonObject{{u"topic"_s, gap.topic}, {u"kind"_s, gap.kind}, {u"text"_s, gap.sentence}};
+    });
+}
+
+QList<Gap> SavedTopic::gaps() const {
+    QList<Gap> all;
+    if (missed() > 0)
+        all.append(
+            {name, u"missed"_s,
+             Text::tr("%1 deleted up to %2 before a backup could save them.").arg(name, messageCount(missed()))});
+    if (withheld > 0)
+        all.append(
+            {name, u"withheld"_s, Text::tr("%1 lacks %2 that could not be masked.").arg(name, messageCount(withheld))});
+    for (const auto& kind : unread)
+        all.append({name, kind, sentenceFor(kind, name)});
+    return all;
+}
+
+QList<Gap> Point::gaps() const {
+    QList<Gap> all;
+    if (mayLackTopics)
+        all.append({{}, u"topics"_s, Text::tr("The backup may lack topics that its login could not see.")});
+    for (const auto& topic : topics)
+        all += topic.gaps();
+    return all;
+}
 
 bool SavedTopic::needsAnyOf(const QStringList& files) const {
     const QSet<QString> set(files.begin(), files.end());
@@ -226,6 +308,7 @@ QByteArray toJson(const Point& point) {
                                      {u"clusterName"_s, point.clusterName},
                                      {u"clusterKey"_s, point.clusterKey},
                                      {u"gone"_s, objectOf(point.gone)},
+                                     {u"mayLackTopics"_s, point.mayLackTopics},
                                      {u"maskRules"_s, masking::toJson(point.maskRules)},
                                      {u"maskedWith"_s, QString::fromLatin1(point.maskedWith)},
                                      {u"topics"_s, arrayOf(point.topics, topicJson)}})
@@ -244,7 +327,8 @@ Result<Point> pointFromJson(const QByteArray& json) {
                 object[u"maskedWith"].toString().toLatin1(),
                 {},
                 object[u"clusterKey"].toString(),
-                textsOf(object[u"gone"])};
+                textsOf(object[u"gone"]),
+                object[u"mayLackTopics"].toBool()};
     for (const auto& topic : listOf(object[u"topics"], readTopic)) {
         if (!isTopicName(topic.name) || topic.partitions.isEmpty() || !std::ranges::all_of(topic.partitions, isSound))
             return unsound;
@@ -262,6 +346,11 @@ qint64 timeOfPoint(const QString& id) {
     const QDateTime time(QDate::fromString(id.left(8), u"yyyyMMdd"), QTime::fromString(id.mid(9, 10), u"HHmmss.zzz"),
                          Qt::UTC);
     return time.isValid() && pointIdAt(time.toMSecsSinceEpoch()) == id ? time.toMSecsSinceEpoch() : -1;
+}
+
+QString missingPointAfter(const QString& newestId, const QString& place) {
+    const qint64 savedMs = store::readBackupNote({}, place).savedMs;
+    return savedMs > std::max<qint64>(0, timeOfPoint(newestId)) ? pointIdAt(savedMs) : QString();
 }
 
 bool isTopicName(const QString& name) {

@@ -6,9 +6,23 @@
 #include "models/masking/masks.h"
 #include "models/registry/schema_types.h"
 
+#include <QJsonArray>
 #include <QMap>
 
 namespace models::backup {
+
+/// One way in which a point is not what the cluster had. FORMAT.md lists the kinds.
+struct Gap {
+    QString topic = {}; ///< Empty if the gap is in the choice of topics.
+    QString kind = {};
+    QString sentence = {};
+    bool operator==(const Gap&) const = default;
+};
+
+/// Each sentence comes once, although several topics may share it.
+QStringList sentencesOf(const QList<Gap>& gaps);
+/// [{"topic": "orders", "kind": "missed", "text": "…"}]
+QJsonArray toJson(const QList<Gap>& gaps);
 
 /// A file with the committed batches of the offsets [first, next) of one partition.
 struct Chunk {
@@ -21,6 +35,16 @@ struct Chunk {
     qint64 messages = 0;
     qint64 oldestMs = -1; ///< The least of its batches' largest timestamps.
     qint64 newestMs = -1;
+    bool hasTransactions = true; ///< Also true if the manifest does not say.
+};
+
+/// The last message that was read from a partition. While it is unchanged, the log before it has not been replaced.
+struct LastMessage {
+    qint64 offset = -1;
+    int leaderEpoch = -1;
+    qint64 timestampMs = -1;
+    QString digest = {}; ///< Of its key and value. A masked backup has none.
+    bool operator==(const LastMessage&) const = default;
 };
 
 struct SavedPartition {
@@ -28,11 +52,18 @@ struct SavedPartition {
     qint64 end = 0;
     QList<Chunk> chunks = {};
     qint64 missed = 0; ///< The offsets that were deleted after the point before, and are in no backup.
+    /// Compaction had removed the offset before this one when it was to be saved, and perhaps earlier ones. 0 if none.
+    qint64 compactedTo = 0;
+    /// How often the log was found rewound or truncated. Two points with different counts have different histories.
+    int rewinds = 0;
+    std::optional<LastMessage> last = {};
+    qint64 firstTombstone = -1; ///< The offset of the oldest saved tombstone of a compacted topic.
 };
 
 struct SavedGroup {
     bool isShare = false;
     QMap<int, client::CommittedOffset> offsets = {}; ///< By partition.
+    bool mayRepeat = false;                          ///< A share group may have finished messages after these offsets.
 };
 
 struct SavedTopic {
@@ -50,9 +81,13 @@ struct SavedTopic {
     QMap<QString, QString> levels = {}; ///< The compatibility of the subjects that have their own.
     /// Such as "value:7". One that starts with "!" only looks like a schema's ID.
     QStringList schemaIds = {};
-    QStringList unread = {}; ///< Which of "settings", "groups", "acls" and "schemas" could not be read completely.
+    QStringList unread = {}; ///< The kinds of its gaps, except for "missed" and "withheld". Use gaps() to read them.
     qint64 withheld = 0;     ///< The messages that a masked backup leaves out, because they could not be masked.
+    /// Those of `schemas` that the registry has deleted, by subject and version. Messages or references still need
+    /// them.
+    QList<std::pair<QString, int>> deletedSchemas = {};
 
+    [[nodiscard]] QList<Gap> gaps() const;
     [[nodiscard]] QString setting(const QString& key) const { return settings.value(key, inherited.value(key)); }
     [[nodiscard]] bool needsAnyOf(const QStringList& files) const;
     [[nodiscard]] qint64 sum(qint64 Chunk::* field) const;
@@ -73,6 +108,9 @@ struct Point {
     QMap<QString, SavedTopic> topics = {};
     QString clusterKey = {};          ///< What the profile that made it calls the cluster.
     QMap<QString, QString> gone = {}; ///< Deleted topics, with the last point that has each.
+    bool mayLackTopics = false;       ///< A pattern may match topics that the login cannot see.
+
+    [[nodiscard]] QList<Gap> gaps() const;
 };
 
 /// As a registry stores it.
@@ -85,6 +123,8 @@ Result<Point> pointFromJson(const QByteArray& json);
 QString pointIdAt(qint64 ms);
 /// It is -1 for any other text.
 qint64 timeOfPoint(const QString& id);
+/// The ID of the last point that this computer has saved in the place, if that is later than `newestId`. It blocks.
+QString missingPointAfter(const QString& newestId, const QString& place);
 bool isTopicName(const QString& name);
 
 } // namespace models::backup

@@ -355,24 +355,7 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
 }
 
 QStringList gapsOf(const SavedTopic& topic) {
-    QStringList sentences;
-    if (topic.missed() > 0)
-        sentences.append(Text::tr("%1 deleted up to %2 before a backup could save them.")
-                             .arg(topic.name, messageCount(topic.missed())));
-    if (topic.withheld > 0)
-        sentences.append(
-            Text::tr("%1 lacks %2 that could not be masked.").arg(topic.name, messageCount(topic.withheld)));
-    if (topic.unread.contains(u"settings"))
-        sentences.append(Text::tr("The settings of %1 could not be read, and are not in the backup.").arg(topic.name));
-    if (topic.unread.contains(u"groups"))
-        sentences.append(Text::tr("Not all groups could be read, so the backup may lack some positions."));
-    if (topic.unread.contains(u"schemas"))
-        sentences.append(Text::tr("The values of %1 seem to start with very many different schema IDs, so the backup "
-                                  "may lack some schemas.")
-                             .arg(topic.name));
-    if (topic.unread.contains(u"acls"))
-        sentences.append(Text::tr("The ACLs could not be read, and are not in the backup."));
-    return sentences;
+    return sentencesOf(topic.gaps());
 }
 
 } // namespace models::backup
