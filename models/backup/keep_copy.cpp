@@ -1,8 +1,8 @@
 #include "models/backup/keep_copy.h"
 
 #include "embedded-broker/platform/files.h"
+#include "models/backup/copy_coverage.h"
 #include "models/backup/restore.h"
-#include "models/backup/save.h"
 #include "models/backup/text.h"
 #include "models/base/format.h"
 #include "models/base/names.h"
@@ -18,10 +18,8 @@
 #include "models/topics/delete_topic.h"
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
-#include "models/wire/admin_client.h"
 
 #include <QDateTime>
-#include <QDeadlineTimer>
 #include <QDir>
 
 namespace models::backup {
@@ -34,45 +32,18 @@ using operations::Plan;
 
 namespace {
 
-constexpr auto kOpenTransactionWaitMax = 20s;
 constexpr auto kKeepCopyOption = "keep-copy"_L1;
 
 QString copiesFolder() {
     return store::stateDirectory() + u"/copies"_s;
 }
 
-/// The topics of which a change deletes messages.
-struct Doomed {
-    QStringList topics;
-    QStringList survivors; ///< Those that are not deleted themselves.
-    QMap<QString, QMap<int, qint64>> limits;
-};
-
-bool changesRetention(const topics::AlterConfig& change) {
-    return change.resource.kind == client::ResourceKind::Topic &&
-           std::ranges::any_of(change.changes, [](const client::ConfigChange& each) {
-               return each.name == u"retention.ms" || each.name == u"retention.bytes" ||
-                      (each.name == u"cleanup.policy" && !each.value.contains("compact"_L1));
-           });
-}
-
-Doomed doomedBy(const Change& change) {
-    Doomed doomed;
-    for (const auto& part : changes::partsOf(change)) {
-        if (const auto* deletion = part.as<topics::DeleteTopic>()) {
-            doomed.topics.append(deletion->topic);
-        } else if (const auto* purge = part.as<topics::DeleteRecords>()) {
-            doomed.survivors.append(purge->topic);
-            for (const auto& cut : purge->cuts)
-                doomed.limits[purge->topic].insert(cut.partition.partition, cut.offset);
-        } else if (const auto* settings = part.as<topics::AlterConfig>();
-                   settings != nullptr && changesRetention(*settings)) {
-            doomed.survivors.append(settings->resource.name);
-        }
-    }
-    doomed.topics += doomed.survivors;
-    doomed.topics.removeDuplicates();
-    return doomed;
+/// Whether the plan deletes messages that a copy could bring back. A shorter retention is never a safe change, and
+/// counts even if no message is beyond it yet.
+bool canKeepCopy(const Plan& plan) {
+    const QStringList topics = plan.change ? doomedBy(plan.change).topics : QStringList();
+    return plan.safety != operations::Safety::Safe && plan.undoes == 0 && !topics.isEmpty() &&
+           std::ranges::none_of(topics, [](const QString& each) { return ownerOfTopic(each) == TopicOwner::Kafka; });
 }
 
 /// It is -1 if a broker does not say.
@@ -103,7 +74,8 @@ qint64 bytesOf(Context& context, const Doomed& doomed) {
 /// The undo of a change with a copy.
 struct BringBack {
     RestoreBackup restore;
-    Change others; ///< Takes back the settings, and whatever else was changed. It may be empty.
+    Change others;         ///< Takes back the settings, and whatever else was changed. It may be empty.
+    QList<Gap> lacks = {}; ///< The plan finds them.
 
     static operations::ChangeType type() {
         return {{{u"BringBack"_s, Text::tr("Bring back messages")}}, {.kafka = true}};
@@ -116,12 +88,30 @@ struct BringBack {
     }
     void stop() const { restore.stop(); }
     [[nodiscard]] QJsonObject toJson() const {
+        QJsonArray differences = restore.toJson().value(u"differences").toArray();
+        for (const auto& gap : lacks)
+            differences.append(QJsonObject{{u"topic"_s, gap.topic},
+                                           {u"kind"_s, u"gap"_s},
+                                           {u"group"_s, QJsonValue()},
+                                           {u"gap"_s, gap.kind},
+                                           {u"text"_s, gap.sentence}});
         return {{u"kind"_s, u"BringBack"_s},
+                {u"differences"_s, differences},
                 {u"restore"_s, restore.toJson()},
                 {u"others"_s, others ? others->toJson() : QJsonObject()}};
     }
     [[nodiscard]] QList<QStringList> commands() const {
         return (others ? others->commands() : QList<QStringList>()) + restore.commands();
+    }
+
+    /// What the shorter retention has deleted beyond the copy.
+    Result<QList<Gap>> findLacks(Context& context) const {
+        QStringList shortened;
+        for (const auto& part : others ? changes::partsOf(others) : QList<Change>())
+            if (const auto* settings = part.as<topics::AlterConfig>();
+                settings != nullptr && restore.survivors.contains(settings->resource.name))
+                shortened.append(settings->resource.name);
+        return deletedAfterCopy(context, restore.address.place, shortened);
     }
 
     Result<Plan> plan(Context& context) const {
@@ -131,6 +121,7 @@ struct BringBack {
         const auto messages = restore.plan(context);
         if (!messages && (messages.error().code != ErrorCode::NothingToDo || !others))
             return messages;
+        const auto gaps = TRY(findLacks(context));
         Plan plan = messages.value_or(first);
         if (messages) {
             plan.lines = first.lines + plan.lines;
@@ -143,13 +134,15 @@ struct BringBack {
             plan.warnings = first.warnings + plan.warnings;
             plan.servers += first.servers;
             plan.safety = std::max(plan.safety, first.safety);
-        } else {
+        } else if (gaps.isEmpty()) {
             plan.consequences.append(Text::tr("No message has been deleted yet."));
         }
+        plan.warnings = sentencesOf(gaps) + plan.warnings;
         // Messages that were written since are no obstacle, so only the other changes have expectations.
         plan.assumptions = first.assumptions;
         plan.expectation = operations::fingerprint({restore.address.place, first.expectation});
-        plan.change = BringBack{restore, first.change ? first.change : others};
+        plan.change = BringBack{messages ? *messages->change.as<RestoreBackup>() : restore,
+                                first.change ? first.change : others, gaps};
         plan.undo = {};
         plan.settledUndo = {};
         plan.undoText = Text::tr("Cannot be undone.");
@@ -165,13 +158,17 @@ struct BringBack {
             for (int i = 0; i < 50 && !decided->verify(first, context).value_or(operations::Verified()).seen; ++i)
                 TRY(restore.stopper->wait(100ms));
         }
+        // Retention may have deleted more since the plan was made.
+        QStringList report = sentencesOf(findLacks(context).value_or(lacks));
         auto restored = restore.apply(approved, context);
         if (!restored && others)
             restored.error().why =
                 Text::tr("%1; continue with: samsa %2")
                     .arg(restored.error().why,
                          operations::shellLine(restore.commands().first() + context.cluster().commandOptions));
-        return restored;
+        if (const QString messages = TRY(restored); !messages.isEmpty())
+            report.prepend(report.isEmpty() || messages.endsWith(u'.') ? messages : messages + u'.');
+        return report.join(u' ');
     }
     Result<operations::Verified> verify(const Plan& plan, Context& context) const {
         return restore.verify(plan, context);
@@ -207,26 +204,6 @@ struct KeepCopy {
     }
 };
 
-/// The user must not believe in a copy that cannot bring the messages back.
-Result<void> checkCopyHelps(Context& context, const Change& change) {
-    for (const auto& part : changes::partsOf(change)) {
-        const auto* settings = part.as<topics::AlterConfig>();
-        const auto* deletion = part.as<topics::DeleteTopic>();
-        const bool compacts =
-            settings != nullptr && std::ranges::any_of(settings->changes, [](const client::ConfigChange& each) {
-                return each.name == u"cleanup.policy" && each.value.contains("compact"_L1);
-            });
-        if ((deletion != nullptr && ownerOfTopic(deletion->topic) == TopicOwner::Kafka) ||
-            (settings != nullptr && (compacts || !changesRetention(*settings)) &&
-             TRY(part->plan(context)).safety == operations::Safety::Destructive))
-            return fail(
-                ErrorCode::Refused, u"--"_s + kKeepCopyOption,
-                Text::tr("a copy cannot undo compaction, the retention of brokers, or the deletion of Kafka's own "
-                         "topics; make a backup instead"));
-    }
-    return {};
-}
-
 /// Gives the plan the undo of its messages, after that of its other parts.
 Result<void> addUndo(Context& context, const Doomed& doomed, const QString& place, Plan& plan) {
     QList<Change> others;
@@ -259,7 +236,8 @@ void describeCopy(Context& context, const Doomed& doomed, Plan& plan) {
     if (!plan.lossesWithCopy.isEmpty())
         plan.losses = plan.lossesWithCopy;
     const auto topics = static_cast<int>(doomed.topics.size());
-    const QString loss = plan.lossesWithCopy.size() == 1 && topics == 1
+    const QString loss = plan.losses.isEmpty() ? plan.headline
+                         : plan.lossesWithCopy.size() == 1 && topics == 1
                              ? plan.losses.first()
                              : Text::tr("Messages of %n topic(s) will be deleted.", nullptr, topics);
     plan.headline = loss + u' ' + Text::tr("You can undo this for %n day(s).", nullptr, kCopyDays);
@@ -270,10 +248,20 @@ void describeCopy(Context& context, const Doomed& doomed, Plan& plan) {
                                           "An old value then replaces a newer one with the same key.")
                                      .arg(topic));
         }
+    QStringList shortened = doomed.survivors;
+    shortened.removeIf([&doomed](const QString& each) { return doomed.limits.contains(each); });
+    if (!shortened.isEmpty())
+        plan.warnings.append(Text::tr("The copy holds the messages that are in %1 now. If the new retention deletes "
+                                      "later ones, undo cannot bring those back.")
+                                 .arg(changes::someOf(shortened)));
+    if (doomed.topics.size() > doomed.survivors.size())
+        plan.details.append(Text::tr("A topic is deleted only if the copy is complete, and no message has arrived for "
+                                     "a second."));
     const qint64 bytes = bytesOf(context, doomed), free = openPlace(copiesFolder())->freeBytes();
     plan.keepsCopy = true;
     plan.copyNote = copyNote(bytes, free);
-    plan.details.prepend(Text::tr("Afterwards, only the copy has these messages."));
+    if (!plan.losses.isEmpty())
+        plan.details.prepend(Text::tr("Afterwards, only the copy has these messages."));
     (free >= 0 && bytes > free ? plan.warnings : plan.details)
         .append(Text::tr("A copy of the messages is kept on this computer first.") + u' ' + spaceSentence(bytes, free));
     plan.action = doomed.survivors.isEmpty() ? Text::tr("Copy, then delete") : Text::tr("Copy, then apply");
@@ -289,6 +277,7 @@ Result<Plan> KeepCopy::plan(Context& context) const {
         return plan;
     }
     const Doomed doomed = doomedBy(plan.change);
+    TRY(checkCopyCanCover(context, doomed));
     const auto masks = context.backend<masking::MaskSource>();
     const masking::Masks rules = masks ? (*masks)->load(true) : masking::Masks();
     for (const auto& topic : doomed.topics)
@@ -310,48 +299,6 @@ Result<Plan> KeepCopy::plan(Context& context) const {
     plan.settledUndo = {};
     plan.change = decided;
     return plan;
-}
-
-/// Returns the end of each partition that the copy has to reach.
-Result<QHash<client::TopicPartition, qint64>> endsToReach(Context& context, const Doomed& doomed) {
-    const auto metadata = TRY(changes::metadataOf(context));
-    QList<client::OffsetQuery> queries;
-    for (const auto& partition : changes::partitionStates(metadata).keys())
-        if (doomed.topics.contains(partition.topic))
-            queries.append({partition});
-    QHash<client::TopicPartition, qint64> ends;
-    for (const auto& answer : TRY(TRY(context.backend<wire::AdminClient>())->offsets(queries))) {
-        if (answer.error)
-            return fail(answer.error->code, client::partitionName(answer.partition), answer.error->why);
-        const auto limits = doomed.limits.constFind(answer.partition.topic);
-        ends.insert(answer.partition,
-                    limits == doomed.limits.cend() ? answer.offset : limits->value(answer.partition.partition));
-    }
-    return ends;
-}
-
-Result<void> saveCopy(Context& context, const Doomed& doomed, const QString& place, Stopper& stopper) {
-    Archive archive = TRY(Archive::open({place}, true));
-    Activity unnoted({}, place, store::BackupNote::Activity::Saving);
-    const SaveRequest request{
-        .topics = doomed.topics, .mayReveal = true, .limits = doomed.limits, .withSchemas = false};
-    // The first round may take hours. The next one saves what has arrived meanwhile, and so on.
-    TRY(save(context, archive, request, stopper, unnoted));
-    const auto ends = TRY(endsToReach(context, doomed));
-    for (const QDeadlineTimer deadline(kOpenTransactionWaitMax);;) {
-        const Saved saved = TRY(save(context, archive, request, stopper, unnoted));
-        QStringList behind;
-        for (const auto& [partition, end] : ends.asKeyValueRange())
-            if (saved.point.topics.value(partition.topic).partitions.value(partition.partition).end < end)
-                behind.append(client::partitionName(partition));
-        if (behind.isEmpty())
-            return {};
-        if (deadline.hasExpired())
-            return fail(
-                ErrorCode::Refused, {},
-                Text::tr("an open transaction keeps messages of %1 out of the copy").arg(changes::someOf(behind)));
-        TRY(stopper.wait(1s));
-    }
 }
 
 Result<QString> KeepCopy::apply(const client::ApprovedPlan& approved, Context& context) const {
@@ -378,19 +325,14 @@ Result<Change> readBringBack(const QJsonObject& json, const operations::Registry
 
 } // namespace
 
-bool canKeepCopy(const Plan& plan) {
-    const QStringList topics = plan.change ? doomedBy(plan.change).topics : QStringList();
-    return plan.safety == operations::Safety::Destructive && plan.undoes == 0 && !topics.isEmpty() &&
-           std::ranges::none_of(topics, [](const QString& each) { return ownerOfTopic(each) == TopicOwner::Kafka; });
-}
-
 Change withCopy(const Change& change) {
     return KeepCopy{change};
 }
 
 void provideCopyOffer(operations::Backends& backends) {
     const auto addOffer = [](Plan& plan, Context& context) {
-        if (!canKeepCopy(plan))
+        if (!canKeepCopy(plan) ||
+            (plan.safety != operations::Safety::Destructive && !checkCopyHelps(context, plan.change)))
             return;
         const qint64 bytes = bytesOf(context, doomedBy(plan.change)), free = openPlace(copiesFolder())->freeBytes();
         plan.copyNote = copyNote(bytes, free);

@@ -8,12 +8,10 @@ namespace models::backup {
 
 inline constexpr int kCopyDays = 7;
 
-/// Whether the plan deletes messages that a copy could bring back, and has no copy yet.
-bool canKeepCopy(const operations::Plan& plan);
 operations::Change withCopy(const operations::Change& change);
 /// Gives --keep-copy to an operation that can delete messages.
 void addKeepCopyOption(operations::Operation& operation);
-/// Lets the pipeline offer a copy in each plan for which canKeepCopy() holds.
+/// Lets the pipeline offer a copy in each plan that deletes messages or shortens a retention.
 void provideCopyOffer(operations::Backends& backends);
 
 struct KeptCopy {

@@ -56,6 +56,34 @@ private slots:
             "''\n");
     }
 
+    void aRetentionThatDeletesNothingYetKeepsACopy() {
+        VERIFY_SCRIPT(
+            "put young 1 3; says 'undo cannot bring those back' dev topic set young retention.ms=10min --keep-copy\n"
+            "id=$(samsa audit list --json | grep -om1 '\"id\": *[0-9]*' | head -n 1 | tr -dc 0-9); put young 4 5\n"
+            "samsa cluster clock dev advance 1h; until [ -z \"$(get young)\" ]; do sleep 0.1; [ $SECONDS -lt 60 ]; "
+            "done\n"
+            "says 'up to 2 messages that arrived after the copy' dev undo $id --plan --json; grep -q '\"missed\"' out\n"
+            "dev undo $id; same $(get young) 1,2,3\n"
+            "says 'No copy is kept' dev topic set young retention.ms=30d --keep-copy\n");
+    }
+
+    void aCleanupPolicyIsJudgedByWhatItWillRemove() {
+        VERIFY_SCRIPT(
+            "dev topic create policy --partitions 1\n"
+            "fails 'cannot undo compaction' dev topic set policy cleanup.policy=compact --keep-copy\n"
+            "dev topic set policy cleanup.policy=compact\n"
+            "dev topic set policy cleanup.policy=compact,delete --keep-copy; says policy samsa backup copies\n");
+    }
+
+    void aTopicIsNotDeletedWhileMessagesArrive() {
+        VERIFY_SCRIPT("put busy 1 1; copies=$(samsa backup copies)\n"
+                      "(while [ ! -e stop ]; do echo 2 | kcat -P -b $BOOTSTRAP_SERVERS -t busy -p 0; done) &\n"
+                      "trap 'touch stop' EXIT\n"
+                      "fails 'messages keep arriving in busy' dev topic delete busy --keep-copy; touch stop; wait\n"
+                      "same \"$(samsa backup copies)\" \"$copies\"; all=$(get busy)\n"
+                      "dev topic delete busy --keep-copy; dev undo; same $(get busy) $all\n");
+    }
+
     void pruningByAStateFileIsUndone() {
         VERIFY_SCRIPT("put p.old 1 3; echo 'topics: {p.new: {partitions: 1}}' >state.yaml\n"
                       "dev state apply state.yaml --prefix p. --prune --keep-copy; dev undo\n"
@@ -74,6 +102,17 @@ private slots:
         VERIFY_SCRIPT("put brief 1 1; dev topic delete brief --keep-copy; mv $(ls -d copies/* | tail -n 1) "
                       "copies/20200101T000000.000Z-0000\n"
                       "fails 'has expired' dev undo; samsa backup copies; [ ! -e copies/20200101T000000.000Z-0000 ]\n");
+    }
+
+    void aTopicIsNotDeletedWhileACoordinatorIsDown() {
+        m_home.reset();
+        m_home =
+            std::make_unique<tests::BackupHome>(QStringLiteral("--brokers 3 --set offsets.topic.replication.factor=1"));
+        VERIFY_SCRIPT("put read 1 3; dev group reset reader --topic read --to-offset 1\n"
+                      "leader=$(kcat -L -b $BOOTSTRAP_SERVERS -t __consumer_offsets | grep -o 'leader [0-9]*')\n"
+                      "samsa cluster kill dev ${leader#leader }\n"
+                      "fails 'may lack the offsets of groups' dev topic delete read --keep-copy\n"
+                      "says read samsa topic list -c dev\n");
     }
 };
 

@@ -1,0 +1,196 @@
+#include "models/backup/copy_coverage.h"
+
+#include "models/backup/save.h"
+#include "models/backup/text.h"
+#include "models/base/names.h"
+#include "models/changes/batch_change.h"
+#include "models/changes/cluster_reads.h"
+#include "models/topics/alter_config.h"
+#include "models/topics/delete_records.h"
+#include "models/topics/delete_topic.h"
+#include "models/wire/admin_client.h"
+
+namespace models::backup {
+
+using namespace Qt::StringLiterals;
+using client::ConfigChange;
+using operations::Context;
+
+namespace {
+
+/// Kafka cannot delete a topic on the condition that it is unchanged, so its producers must have been silent this long.
+constexpr std::chrono::milliseconds kQuietBeforeDeletion{1000};
+constexpr int kCatchUpRoundsMax = 3;
+
+using PartitionOffsets = QMap<client::TopicPartition, qint64>;
+
+bool mayAddPolicy(const ConfigChange& change, QLatin1String policy) {
+    return change.name.endsWith(u"cleanup.policy") &&
+           (change.value.contains(policy) || (change.op == ConfigChange::Op::Reset && policy == "delete"_L1));
+}
+
+bool changesRetention(const topics::AlterConfig& change) {
+    return change.resource.kind == client::ResourceKind::Topic &&
+           std::ranges::any_of(change.changes, [](const ConfigChange& each) {
+               return each.name == u"retention.ms" || each.name == u"retention.bytes" ||
+                      mayAddPolicy(each, "delete"_L1);
+           });
+}
+
+/// Whether the setting starts compaction, or may shorten the retention of brokers. Either can remove messages later,
+/// even if the plan finds none that go now.
+bool removesBeyondCopy(Context& context, const client::ConfigResource& resource, const ConfigChange& change) {
+    const bool isOfBroker = resource.kind == client::ResourceKind::Broker;
+    const bool isLimit = change.name == u"log.retention.ms" || change.name == u"log.retention.bytes";
+    if (!isLimit && !change.name.endsWith(u"cleanup.policy"))
+        return false;
+    const auto entries = changes::settingsOf(context, resource).value_or(QList<client::ConfigEntry>());
+    const auto entry = std::ranges::find(entries, change.name, &client::ConfigEntry::name);
+    const QString before = entry == entries.end() ? QString() : entry->value.value_or(QString());
+    const auto adds = [&](QLatin1String policy) { return mayAddPolicy(change, policy) && !before.contains(policy); };
+    if (!isLimit)
+        return adds("compact"_L1) || (isOfBroker && adds("delete"_L1));
+    const qint64 limit = change.value.toLongLong();
+    return change.op == ConfigChange::Op::Reset ||
+           (limit >= 0 && (before.toLongLong() <= 0 || limit < before.toLongLong()));
+}
+
+Result<PartitionOffsets> offsetsOfTopics(Context& context, const QStringList& topics, client::OffsetAt at) {
+    const auto metadata = TRY(changes::metadataOf(context));
+    const QSet<QString> wanted(topics.cbegin(), topics.cend());
+    QList<client::OffsetQuery> queries;
+    for (const auto& partition : changes::partitionStates(metadata).keys())
+        if (wanted.contains(partition.topic))
+            queries.append({partition, at});
+    PartitionOffsets offsets;
+    if (queries.isEmpty())
+        return offsets;
+    for (const auto& answer : TRY(TRY(context.backend<wire::AdminClient>())->offsets(queries))) {
+        if (answer.error)
+            return fail(answer.error->code, client::partitionName(answer.partition), answer.error->why);
+        offsets.insert(answer.partition, answer.offset);
+    }
+    return offsets;
+}
+
+/// Returns a clause if the point lacks something that the change removes.
+QString whyUncovered(const Doomed& doomed, const Point& point, const PartitionOffsets& ends) {
+    QStringList behind;
+    for (const auto& [partition, end] : ends.asKeyValueRange()) {
+        const auto limits = doomed.limits.constFind(partition.topic);
+        const qint64 needed = limits == doomed.limits.cend() ? end : limits->value(partition.partition);
+        if (point.topics.value(partition.topic).partitions.value(partition.partition).end < needed)
+            behind.append(client::partitionName(partition));
+    }
+    if (!behind.isEmpty())
+        return Text::tr("an open transaction keeps messages of %1 out of the copy").arg(changes::someOf(behind));
+    // ACLs and schemas outlive their topic, and missed messages were gone before the change.
+    static const QStringList kHarmless{u"acls"_s, u"schemas"_s, u"missed"_s};
+    auto gaps = point.gaps();
+    gaps.removeIf([&doomed](const Gap& gap) { return kHarmless.contains(gap.kind) || !doomed.deletes(gap.topic); });
+    return gaps.isEmpty() ? QString() : Text::tr("it would have gaps. %1").arg(sentencesOf(gaps).join(u' '));
+}
+
+} // namespace
+
+Doomed doomedBy(const operations::Change& change) {
+    Doomed doomed;
+    for (const auto& part : changes::partsOf(change)) {
+        if (const auto* deletion = part.as<topics::DeleteTopic>()) {
+            doomed.topics.append(deletion->topic);
+        } else if (const auto* purge = part.as<topics::DeleteRecords>()) {
+            doomed.survivors.append(purge->topic);
+            for (const auto& cut : purge->cuts)
+                doomed.limits[purge->topic].insert(cut.partition.partition, cut.offset);
+        } else if (const auto* settings = part.as<topics::AlterConfig>();
+                   settings != nullptr && changesRetention(*settings)) {
+            doomed.survivors.append(settings->resource.name);
+        }
+    }
+    doomed.topics += doomed.survivors;
+    doomed.topics.removeDuplicates();
+    return doomed;
+}
+
+Result<void> checkCopyHelps(Context& context, const operations::Change& change) {
+    for (const auto& part : changes::partsOf(change)) {
+        const auto* settings = part.as<topics::AlterConfig>();
+        const auto* deletion = part.as<topics::DeleteTopic>();
+        const auto isBeyond = [&](const ConfigChange& each) {
+            return removesBeyondCopy(context, settings->resource, each);
+        };
+        if ((deletion != nullptr && ownerOfTopic(deletion->topic) == TopicOwner::Kafka) ||
+            (settings != nullptr &&
+             (std::ranges::any_of(settings->changes, isBeyond) ||
+              (!changesRetention(*settings) && TRY(part->plan(context)).safety == operations::Safety::Destructive))))
+            return fail(
+                ErrorCode::Refused, u"--keep-copy"_s,
+                Text::tr("a copy cannot undo compaction, the retention of brokers, or the deletion of Kafka's own "
+                         "topics; make a backup instead"));
+    }
+    return {};
+}
+
+Result<void> checkCopyCanCover(Context& context, const Doomed& doomed) {
+    if (std::ranges::none_of(doomed.topics, [&doomed](const QString& each) { return doomed.deletes(each); }))
+        return {};
+    if (const Certainty groups = changes::groupVisibility(context); !groups.isExact())
+        return fail(ErrorCode::Refused, u"--keep-copy"_s,
+                    Text::tr("the copy may lack the offsets of groups, because %1; try again when all groups can be "
+                             "read, or make a backup and then delete without a copy")
+                        .arg(groups.reason));
+    return {};
+}
+
+Result<void> saveCopy(Context& context, const Doomed& doomed, const QString& place, Stopper& stopper) {
+    Archive archive = TRY(Archive::open({place}, true));
+    Activity unnoted({}, place, store::BackupNote::Activity::Saving);
+    const SaveRequest request{
+        .topics = doomed.topics, .mayReveal = true, .limits = doomed.limits, .withSchemas = false};
+    // A purge leaves later messages alone, and the plan of a shorter retention says that they are not in the copy.
+    QStringList deleted = doomed.topics;
+    deleted.removeIf([&doomed](const QString& each) { return !doomed.deletes(each); });
+    // The first round may take hours. The next one saves what has arrived meanwhile, and so on.
+    TRY(save(context, archive, request, stopper, unnoted));
+    auto ends = TRY(offsetsOfTopics(context, doomed.topics, client::OffsetAt::Latest));
+    QString why;
+    for (int round = 0; round < kCatchUpRoundsMax; ++round) {
+        if (round > 0 || !deleted.isEmpty())
+            TRY(stopper.wait(kQuietBeforeDeletion));
+        const Saved saved = TRY(save(context, archive, request, stopper, unnoted));
+        const auto now = TRY(offsetsOfTopics(context, deleted, client::OffsetAt::Latest));
+        QStringList growing;
+        for (const auto& [partition, end] : now.asKeyValueRange())
+            if (std::exchange(ends[partition], end) != end && !growing.contains(partition.topic))
+                growing.append(partition.topic);
+        why = growing.isEmpty()
+                  ? whyUncovered(doomed, saved.point, ends)
+                  : Text::tr("messages keep arriving in %1; stop the producers first").arg(changes::someOf(growing));
+        if (why.isEmpty())
+            return {};
+    }
+    return fail(ErrorCode::Refused, {}, why);
+}
+
+Result<QList<Gap>> deletedAfterCopy(Context& context, const QString& place, const QStringList& topics) {
+    QList<Gap> gaps;
+    if (topics.isEmpty())
+        return gaps;
+    const Archive archive = TRY(Archive::open({place}));
+    const auto points = TRY(archive.manifests());
+    const Point point = points.isEmpty() ? Point() : TRY(archive.read(points.last()));
+    const auto starts = TRY(offsetsOfTopics(context, topics, client::OffsetAt::Earliest));
+    QMap<QString, qint64> counts;
+    for (const auto& [partition, start] : starts.asKeyValueRange())
+        counts[partition.topic] +=
+            std::max<qint64>(0, start - point.topics.value(partition.topic).partitions.value(partition.partition).end);
+    for (const auto& [topic, count] : counts.asKeyValueRange())
+        if (count > 0)
+            gaps.append({topic, u"missed"_s,
+                         Text::tr("%1 has deleted up to %2 that arrived after the copy was made. Undo cannot bring "
+                                  "them back.")
+                             .arg(topic, messageCount(count))});
+    return gaps;
+}
+
+} // namespace models::backup
