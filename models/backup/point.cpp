@@ -49,18 +49,35 @@ QMap<QString, QString> textsOf(const QJsonValue& value) {
 }
 
 QJsonObject chunkJson(const Chunk& chunk) {
-    return {{u"file"_s, chunk.file},         {u"sha256"_s, QString::fromLatin1(chunk.sha256)},
-            {u"bytes"_s, chunk.bytes},       {u"batchBytes"_s, chunk.batchBytes},
-            {u"first"_s, chunk.first},       {u"next"_s, chunk.next},
-            {u"messages"_s, chunk.messages}, {u"oldestMs"_s, chunk.oldestMs},
-            {u"newestMs"_s, chunk.newestMs}, {u"transactions"_s, chunk.hasTransactions}};
+    return {{u"file"_s, chunk.file},
+            {u"sha256"_s, QString::fromLatin1(chunk.sha256)},
+            {u"bytes"_s, chunk.bytes},
+            {u"batchBytes"_s, chunk.batchBytes},
+            {u"first"_s, chunk.first},
+            {u"next"_s, chunk.next},
+            {u"messages"_s, chunk.messages},
+            {u"oldestMs"_s, chunk.oldestMs},
+            {u"newestMs"_s, chunk.newestMs},
+            {u"transactions"_s, chunk.hasTransactions},
+            {u"largestMessage"_s, chunk.largestMessage},
+            {u"keyless"_s, chunk.keyless},
+            {u"firstTombstone"_s, chunk.firstTombstone}};
 }
 
 Chunk readChunk(const QJsonObject& json) {
-    return {json[u"file"].toString(),          json[u"sha256"].toString().toLatin1(), json[u"bytes"].toInteger(-1),
-            json[u"batchBytes"].toInteger(),   json[u"first"].toInteger(-1),          json[u"next"].toInteger(-1),
-            json[u"messages"].toInteger(),     json[u"oldestMs"].toInteger(-1),       json[u"newestMs"].toInteger(-1),
-            json[u"transactions"].toBool(true)};
+    return {json[u"file"].toString(),
+            json[u"sha256"].toString().toLatin1(),
+            json[u"bytes"].toInteger(-1),
+            json[u"batchBytes"].toInteger(),
+            json[u"first"].toInteger(-1),
+            json[u"next"].toInteger(-1),
+            json[u"messages"].toInteger(),
+            json[u"oldestMs"].toInteger(-1),
+            json[u"newestMs"].toInteger(-1),
+            json[u"transactions"].toBool(true),
+            json[u"largestMessage"].toInteger(-1),
+            json[u"keyless"].toInteger(-1),
+            json[u"firstTombstone"].toInteger(-1)};
 }
 
 QJsonObject partitionJson(const SavedPartition& partition) {
@@ -69,7 +86,7 @@ QJsonObject partitionJson(const SavedPartition& partition) {
                      {u"missed"_s, partition.missed},
                      {u"compactedTo"_s, partition.compactedTo},
                      {u"rewinds"_s, partition.rewinds},
-                     {u"firstTombstone"_s, partition.firstTombstone},
+                     {u"withheld"_s, partition.withheld},
                      {u"chunks"_s, arrayOf(partition.chunks, chunkJson)}};
     if (const auto& last = partition.last)
         json.insert(u"last"_s, QJsonObject{{u"offset"_s, last->offset},
@@ -86,7 +103,7 @@ SavedPartition readPartition(const QJsonObject& json) {
     if (const QJsonValue last = json[u"last"]; last.isObject())
         partition.last = LastMessage{last[u"offset"].toInteger(-1), last[u"leaderEpoch"].toInt(-1),
                                      last[u"timestampMs"].toInteger(-1), last[u"digest"].toString()};
-    partition.firstTombstone = json[u"firstTombstone"].toInteger(-1);
+    partition.withheld = json[u"withheld"].toInteger();
     return partition;
 }
 
@@ -143,6 +160,9 @@ QJsonObject topicJson(const SavedTopic& topic) {
                                   {u"mayRepeat"_s, group.mayRepeat},
                                   {u"offsets"_s, arrayOf(group.offsets, offsetJson)}});
     }
+    QJsonObject idsUntil;
+    for (const auto& [id, ms] : topic.schemaIdsUntilMs.asKeyValueRange())
+        idsUntil.insert(id, ms);
     const auto savedSchemaJson = [&topic](const registry::SchemaVersion& each) {
         QJsonObject json = schemaJson(each);
         if (topic.deletedSchemas.contains(std::pair(each.subject, each.version)))
@@ -162,6 +182,8 @@ QJsonObject topicJson(const SavedTopic& topic) {
             {u"schemas"_s, arrayOf(topic.schemas, savedSchemaJson)},
             {u"compatibility"_s, objectOf(topic.levels)},
             {u"schemaIds"_s, QJsonArray::fromStringList(topic.schemaIds)},
+            {u"schemaIdsUntilMs"_s, idsUntil},
+            {u"hadRegistry"_s, topic.hadRegistry},
             {u"unread"_s, QJsonArray::fromStringList(topic.unread)},
             {u"withheld"_s, topic.withheld}};
 }
@@ -182,6 +204,10 @@ SavedTopic readTopic(const QJsonObject& json) {
                      json[u"schemaIds"].toVariant().toStringList(),
                      json[u"unread"].toVariant().toStringList(),
                      json[u"withheld"].toInteger()};
+    topic.hadRegistry = json[u"hadRegistry"].toBool();
+    const QJsonObject idsUntil = json[u"schemaIdsUntilMs"].toObject();
+    for (auto each = idsUntil.begin(); each != idsUntil.end(); ++each)
+        topic.schemaIdsUntilMs.insert(each.key(), each->toInteger());
     for (const QJsonValue each : json[u"schemas"].toArray())
         if (each[u"deleted"].toBool())
             topic.deletedSchemas.emplaceBack(each[u"subject"].toString(), each[u"version"].toInt());

@@ -36,6 +36,10 @@ struct Chunk {
     qint64 oldestMs = -1; ///< The least of its batches' largest timestamps.
     qint64 newestMs = -1;
     bool hasTransactions = true; ///< Also true if the manifest does not say.
+    // These three are -1 if a batch was saved without being unpacked.
+    qint64 largestMessage = -1; ///< Its size in a batch, without compression.
+    qint64 keyless = -1;        ///< The number of messages without a key.
+    qint64 firstTombstone = -1; ///< Its offset. Also -1 if there is none.
 };
 
 /// The last message that was read from a partition. While it is unchanged, the log before it has not been replaced.
@@ -57,7 +61,7 @@ struct SavedPartition {
     /// How often the log was found rewound or truncated. Two points with different counts have different histories.
     int rewinds = 0;
     std::optional<LastMessage> last = {};
-    qint64 firstTombstone = -1; ///< The offset of the oldest saved tombstone of a compacted topic.
+    qint64 withheld = 0; ///< Its part of SavedTopic::withheld.
 };
 
 struct SavedGroup {
@@ -79,13 +83,16 @@ struct SavedTopic {
     QList<client::AclRule> acls = {};
     QList<registry::SchemaVersion> schemas = {};
     QMap<QString, QString> levels = {}; ///< The compatibility of the subjects that have their own.
-    /// Such as "value:7". One that starts with "!" only looks like a schema's ID.
+    /// Such as "value:7". One that starts with "!" only looks like a schema's ID, and one with "?" is in doubt.
     QStringList schemaIds = {};
     QStringList unread = {}; ///< The kinds of its gaps, except for "missed" and "withheld". Use gaps() to read them.
     qint64 withheld = 0;     ///< The messages that a masked backup leaves out, because they could not be masked.
     /// Those of `schemas` that the registry has deleted, by subject and version. Messages or references still need
     /// them.
     QList<std::pair<QString, int>> deletedSchemas = {};
+    /// For each of `schemaIds`, without its sign: no chunk with a greater `newestMs` carries it.
+    QMap<QString, qint64> schemaIdsUntilMs = {};
+    bool hadRegistry = false; ///< Its messages were searched for schema IDs.
 
     [[nodiscard]] QList<Gap> gaps() const;
     [[nodiscard]] QString setting(const QString& key) const { return settings.value(key, inherited.value(key)); }
