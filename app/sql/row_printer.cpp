@@ -1,6 +1,7 @@
 #include "app/sql/row_printer.h"
 
 #include "models/base/csv.h"
+#include "models/masking/mask_column.h"
 #include "models/serdes/decode.h"
 #include "models/serdes/json_text.h"
 #include "models/sql/table_query.h"
@@ -19,7 +20,7 @@ constexpr qsizetype kPaddedWidthMax = 60; ///< A longer cell is printed whole, a
 
 } // namespace
 
-RowPrinter::RowPrinter(std::string_view format, const QStringList& columns)
+RowPrinter::RowPrinter(std::string_view format, const QStringList& columns, const QString& maskedFields)
     : m_isJson(format == "json")
     , m_isCsv(format == "csv")
     , m_isNumeric(columns.size(), true) {
@@ -27,6 +28,13 @@ RowPrinter::RowPrinter(std::string_view format, const QStringList& columns)
     for (const auto& name : columns) {
         models::serdes::appendJsonText(m_names.emplace_back(), name.toStdString());
         titles.append(m_isCsv ? models::csvCell(name) : models::serdes::safeText(name));
+    }
+    if (!maskedFields.isEmpty() && m_isCsv) {
+        titles.append(models::masking::kMaskColumn);
+        m_maskMark = ',' + models::csvCell(maskedFields).toStdString();
+    } else if (!maskedFields.isEmpty() && m_isJson) {
+        m_maskMark = ",\"" + QString(models::masking::kMaskColumn).toStdString() + "\":";
+        models::serdes::appendJsonText(m_maskMark, maskedFields.toStdString());
     }
     if (m_isCsv)
         m_pending = titles.join(u',').toStdString() + '\n';
@@ -51,7 +59,7 @@ int RowPrinter::add(const models::sql::Query& query) {
         }
     }
     if (m_isJson || m_isCsv)
-        m_pending += m_isJson ? "}\n" : cells.join(u',').toStdString() + '\n';
+        m_pending += m_isJson ? m_maskMark + "}\n" : cells.join(u',').toStdString() + m_maskMark + '\n';
     else if (m_widths.isEmpty())
         m_held.append(cells);
     else

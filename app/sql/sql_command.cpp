@@ -54,7 +54,7 @@ Result<std::optional<qint64>> printRows(models::sql::Query& query, const QString
         return std::unexpected(hasRow.error());
     if (platform::isTerminal(platform::kStandardOutput))
         progress.reset();
-    RowPrinter printer(request.format, columns);
+    RowPrinter printer(request.format, columns, *hasRow ? query.maskedFields() : QString());
     qint64 rows = 0;
     int refusal = 0;
     for (; hasRow == true && (refusal = printer.add(query)) == 0; hasRow = query.step())

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/file_copy.h"
 #include "embedded-broker/cluster/changed_settings.h"
+#include "embedded-broker/cluster/fork_origins.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/secrets.h"
 
@@ -100,6 +101,13 @@ void Fork::adjust(ClusterFile& file) const {
 }
 
 Result<void> Fork::fill(const ClusterFile& file, const ClusterPaths& paths) const {
+    // The original may itself be a fork that is still waiting for its rules.
+    const std::string name = m_given.from.substr(0, m_given.from.find('@'));
+    const auto earlier = readFile(forkOriginsFile(pathsOf(name)), kForkOriginsBytesMax);
+    if (!earlier && earlier.error().code != ErrorCode::NotFound)
+        return std::unexpected(earlier.error());
+    TRY(replaceFile(forkOriginsFile(paths),
+                    fmt::format("{}{} {}\n", earlier.value_or(""), name, m_original.clusterId)));
     if (file.secure)
         TRY(copySecrets(m_snapshot.paths, paths));
     if (pathExists(m_snapshot.paths.registryIds()))

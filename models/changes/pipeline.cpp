@@ -4,6 +4,7 @@
 #include "models/base/reason.h"
 #include "models/changes/command_notes.h"
 #include "models/changes/copy_offer.h"
+#include "models/changes/masked_messages.h"
 #include "models/changes/operator_check.h"
 #include "models/changes/outcome_text.h"
 #include "models/changes/principal.h"
@@ -279,7 +280,10 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     approved.m_auditRow = *row;
 
     Context context(m_setup.cluster, m_setup.backends, false);
+    // The first call covers a change that is killed halfway, and the second one the topics that the change creates.
+    rememberMaskedTopics(context, *again);
     const auto report = plan.change->apply(approved, context);
+    rememberMaskedTopics(context, *again);
     if (!report) {
         const Error& error = report.error();
         // A request without an answer may have been carried out.

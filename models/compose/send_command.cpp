@@ -5,6 +5,7 @@
 #include "models/compose/text.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
+#include "models/replay/mask_mark.h"
 #include "models/serdes/json_reader.h"
 #include "models/store/database.h"
 
@@ -175,6 +176,9 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
         if (draft.skip >= change.values.size())
             return badOptions(Text::tr("--skip passes over all of the input, so there is nothing to send"));
         change.values.remove(0, draft.skip);
+        for (auto& each : change.values)
+            change.areValuesMasked = !replay::takeMaskMark(each).isEmpty() || change.areValuesMasked;
+        change.allowsMasked = arguments.flag(u"allow-masked"_s);
         value = escapePlaceholders(QString::fromUtf8(change.values.first()));
     }
     const bool isTombstone = arguments.flag(u"tombstone"_s);
@@ -399,6 +403,9 @@ void declareSendCommand(operations::Registry& registry) {
          .type = Type::Flag,
          .help = Text::tr("Send a null key with made-up values or with a template.")}};
     const QList<Parameter> rest{
+        {.name = u"allow-masked"_s,
+         .type = Type::Flag,
+         .help = Text::tr("Send masked input even if the cluster is marked production or read-only.")},
         {.name = u"header"_s,
          .help = Text::tr("A header as NAME=VALUE. The value may have placeholders."),
          .repeated = true},

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/masked_messages.h"
 #include "models/compose/library.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
@@ -183,6 +184,8 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
             return std::unexpected(*error);
 
     operations::Plan plan;
+    TRY(changes::admitMessages(context, plan,
+                               {.topics = {draft.topic}, .areMasked = areValuesMasked, .isAllowed = allowsMasked}));
     for (const auto& problem : checkDraft(decided.draft, *decided.destination)) {
         if (problem.place == Problem::Place::Value && problem.line > 0 && values.size() > 1)
             continue; // sampleMessages() names the message.

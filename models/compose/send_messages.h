@@ -29,6 +29,8 @@ struct SendMessages {
 
     /// If not empty, each of these texts is the value of one message, without placeholders.
     QByteArrayList values = {};
+    bool areValuesMasked = false;
+    bool allowsMasked = false;
     bool lacksContent = false; ///< It was read from JSON, so it cannot be planned.
 
     SAMSA_CHANGE(SendMessages);

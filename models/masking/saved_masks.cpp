@@ -1,5 +1,6 @@
 #include "models/masking/saved_masks.h"
 
+#include "models/masking/fork_rules.h"
 #include "models/masking/text.h"
 #include "models/store/database.h"
 
@@ -39,9 +40,7 @@ Result<QByteArray> secretOf(store::Database& database, const QStringList& cluste
     return secret;
 }
 
-} // namespace
-
-Result<QList<SavedRule>> savedRules(store::Database& database) {
+Result<QList<SavedRule>> readRules(store::Database& database) {
     const auto read = [](store::Connection& connection) {
         return connection.query("SELECT cluster_key, topic, field, method FROM mask_rule ORDER BY rowid");
     };
@@ -51,6 +50,13 @@ Result<QList<SavedRule>> savedRules(store::Database& database) {
         rules.append(
             {row[0].toString(), TRY(parseRule(row[1].toString(), row[2].toString() + u'=' + row[3].toString()))});
     return rules;
+}
+
+} // namespace
+
+Result<QList<SavedRule>> savedRules(store::Database& database) {
+    TRY(passRulesToForks(database, [&database] { return readRules(database); }));
+    return readRules(database);
 }
 
 Result<void> saveRules(store::Database& database, const QString& clusterKey, const QList<Rule>& added,

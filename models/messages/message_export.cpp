@@ -1,6 +1,7 @@
 #include "models/messages/message_export.h"
 
 #include "models/base/csv.h"
+#include "models/masking/mask_column.h"
 #include "models/messages/json_lines.h"
 
 #include <QCoreApplication>
@@ -34,7 +35,7 @@ Shown shown(const std::optional<QByteArray>& bytes) {
     return {text, {}};
 }
 
-QByteArray csvLine(const client::Record& record, const QString& topic, bool guarded) {
+QByteArray csvLine(const client::Record& record, const QString& topic, bool guarded, bool hasMaskColumn) {
     const Shown key = shown(record.key), value = shown(record.value);
     std::string headers;
     for (const auto& header : record.headers) {
@@ -46,6 +47,8 @@ QByteArray csvLine(const client::Record& record, const QString& topic, bool guar
     QStringList cells;
     for (const auto& cell : {topic, QString::number(record.partition), QString::number(record.offset), time, key.text, key.encoding, value.text, value.encoding, QString::fromStdString(headers)})
         cells.append(csvCell(cell, guarded));
+    if (hasMaskColumn)
+        cells.append(csvCell(record.mask ? record.mask->fields.join(QStringLiteral(", ")) : QString()));
     return cells.join(u',').toUtf8() + "\r\n";
 }
 
@@ -67,8 +70,11 @@ Result<qint64> exportMessages(const QList<client::Record>& records, const QList<
     if (!file.open(QIODevice::WriteOnly))
         return refused();
     std::string chunk;
+    const bool hasMaskColumn = std::ranges::any_of(
+        records, [](const client::Record& each) { return each.mask && !each.mask->fields.isEmpty(); });
     if (!lines)
-        chunk = "topic,partition,offset,time,key,keyEncoding,value,valueEncoding,headers\r\n";
+        chunk = "topic,partition,offset,time,key,keyEncoding,value,valueEncoding,headers" +
+                (hasMaskColumn ? ',' + QString(masking::kMaskColumn).toStdString() : "") + "\r\n";
     const auto flush = [&] {
         const bool written = file.write(chunk.data(), static_cast<qint64>(chunk.size())) == static_cast<qint64>(chunk.size());
         chunk.clear();
@@ -82,7 +88,7 @@ Result<qint64> exportMessages(const QList<client::Record>& records, const QList<
         if (lines)
             appendJsonLine(chunk, topic.toStdString(), record);
         else
-            chunk += csvLine(record, topic, format == ExportFormat::Csv).toStdString();
+            chunk += csvLine(record, topic, format == ExportFormat::Csv, hasMaskColumn).toStdString();
         if (format == ExportFormat::DecodedLines)
             appendDecoded(chunk, record, decoders.key ? *decoders.key : plain,
                           decoders.value ? *decoders.value : plain);

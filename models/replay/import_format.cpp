@@ -4,6 +4,7 @@
 #include "models/replay/import_console.h"
 #include "models/replay/import_table.h"
 #include "models/replay/import_tools.h"
+#include "models/replay/mask_mark.h"
 #include "models/replay/text.h"
 
 #include <QCoreApplication>
@@ -237,9 +238,19 @@ Result<ImportFormat> recognise(const QString& path, const ImportOptions& options
     return std::move(*format);
 }
 
+/// An entry that is sent whole loses its mark. In another one, the mark is beside the message.
+static void noteMaskMark(client::Record& record, const ImportUnit& unit, const ImportFormat& format) {
+    auto entry = QByteArray::fromRawData(unit.text.data(), static_cast<qsizetype>(unit.text.size()));
+    const bool isWhole = format.content == ImportFormat::Content::Json && record.value;
+    if (const QStringList fields = takeMaskMark(isWhole ? *record.value : entry); !fields.isEmpty())
+        record.mask = std::make_shared<const client::MaskNote>(client::MaskNote{fields});
+}
+
 MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, const ImportOptions& options,
                       QStringList& caveats) {
     auto message = messageAsItIs(unit, format, caveats);
+    if (message && *message && !(*message)->mask && format.framing != Framing::Rows)
+        noteMaskMark(**message, unit, format);
     if (message && *message && mayBeOrdinaryData(**message, format)) {
         static const QString onlyValue =
             Text::tr("Entries without a key or a partition are read as whole messages, so only their value field "

@@ -1,5 +1,6 @@
 #include "models/replay/import_table.h"
 
+#include "models/masking/mask_column.h"
 #include "models/replay/import_tools.h"
 #include "models/replay/text.h"
 
@@ -107,7 +108,7 @@ ColumnRole roleOfColumn(const QString& column) {
                                                             {Offset, "offset"},
                                                             {KeyEncoding, "keyencoding"},
                                                             {ValueEncoding, "valueencoding"},
-                                                            {Ignored, "topic timestamptype"}};
+                                                            {Ignored, "topic timestamptype maskedfields"}};
         QHash<QString, ColumnRole> all;
         for (const auto& [role, names] : lists)
             for (const auto& name : QString::fromLatin1(names).split(u' '))
@@ -332,7 +333,7 @@ QByteArray rowAsJson(const QStringList& cells, const QList<ImportColumn>& column
     };
     QByteArray json = "{"; // by hand: an object of Qt's would sort the columns
     for (qsizetype i = 0; i < columns.size(); ++i)
-        if (!columns[i].unnamed || !cells.value(i).isEmpty())
+        if (columns[i].name != masking::kMaskColumn && (!columns[i].unnamed || !cells.value(i).isEmpty()))
             json += (json.size() > 1 ? "," : "") + text(columns[i].name) + ':' + text(cells.value(i));
     return json + '}';
 }
@@ -372,6 +373,14 @@ std::expected<std::optional<QByteArray>, QString> bytesOfCell(QString text, cons
     return text.toUtf8();
 }
 
+std::shared_ptr<const client::MaskNote> maskNoteOfRow(const QStringList& cells, const QList<ImportColumn>& columns) {
+    const auto column = std::ranges::find(columns, QString(masking::kMaskColumn), &ImportColumn::name);
+    const QString cell = column == columns.end() ? QString() : cells.value(column - columns.begin());
+    return cell.isEmpty()
+               ? nullptr
+               : std::make_shared<const client::MaskNote>(client::MaskNote{cell.split(QStringLiteral(", "))});
+}
+
 MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& columns, QStringList& caveats) {
     QHash<ColumnRole, QString> given;
     for (qsizetype i = 0; i < columns.size(); ++i) {
@@ -384,6 +393,7 @@ MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& 
     const bool own = given.contains(ColumnRole::ValueEncoding);
     client::Record record;
     record.partition = -1;
+    record.mask = maskNoteOfRow(cells, columns);
     record.value = TRY(
         bytesOfCell(given.value(ColumnRole::Value), given.value(ColumnRole::ValueEncoding).trimmed(), "value", own));
     if (own ? given.contains(ColumnRole::Key) : !given.value(ColumnRole::Key).isEmpty())
@@ -479,6 +489,7 @@ MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QSt
     client::Record record;
     record.partition = -1;
     record.value = rowAsJson(row.cells, format.columns);
+    record.mask = maskNoteOfRow(row.cells, format.columns);
     return record;
 }
 

@@ -1,6 +1,7 @@
 #include "models/replay/json_message.h"
 
 #include "models/base/moment.h"
+#include "models/masking/mask_column.h"
 #include "models/replay/text.h"
 #include "models/serdes/json_reader.h"
 
@@ -238,6 +239,7 @@ Role roleOf(const QString& name) {
                                           {QStringLiteral("decodedKey"), Role::PassedOver},
                                           {QStringLiteral("decodedValue"), Role::PassedOver},
                                           {QStringLiteral("masked"), Role::Masked},
+                                          {masking::kMaskColumn, Role::Masked},
                                           {QStringLiteral("withheld"), Role::Withheld},
                                           {QStringLiteral("keyProblem"), Role::PassedOver},
                                           {QStringLiteral("valueProblem"), Role::PassedOver}};
@@ -288,6 +290,8 @@ QString take(client::Record& record, QString& keyEncoding, QString& valueEncodin
         const auto list = field(value, name).value_or(std::nullopt).value_or(QByteArray());
         for (const auto& each : QJsonDocument::fromJson(list).array())
             note.fields.append(each.toString());
+        if (!list.isEmpty() && !list.startsWith('['))
+            note.fields = QString::fromUtf8(list).split(QStringLiteral(", "));
         record.mask = std::make_shared<const client::MaskNote>(note);
         return {};
     }

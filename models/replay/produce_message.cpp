@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/moment.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/masked_messages.h"
 #include "models/client/producer.h"
 #include "models/messages/comparison.h"
 #include "models/replay/consumer_check.h"
@@ -175,6 +176,7 @@ Result<operations::Plan> ProduceMessage::plan(operations::Context& context) cons
     if (!key && topics::topicSetting(context, topic, u"cleanup.policy"_s).value_or(QString()).contains(u"compact"))
         return fail(ErrorCode::Invalid, what, Text::tr("the topic is compacted, so the message needs a key"));
     operations::Plan plan;
+    TRY(changes::admitMessages(context, plan, {.topics = {topic}}));
     plan.title = Text::tr("Send message to %1").arg(topic);
     plan.action = Text::tr("Send message");
     plan.doneText = Text::tr("Sent a message to %1").arg(topic);

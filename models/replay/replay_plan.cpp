@@ -3,6 +3,7 @@
 #include "embedded-broker/platform/files.h"
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/masked_messages.h"
 #include "models/client/service_settings.h"
 #include "models/masking/saved_masks.h"
 #include "models/replay/copy_text.h"
@@ -345,20 +346,19 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
          : finding.isUnchecked                      ? plan.consequences
                                                     : plan.details)
             .append(finding.text);
-    // Under its real key, a masked message can take the place of the real one.
-    const bool needsYes =
-        context.cluster().isProtected && std::ranges::any_of(parts, [](const Prepared& part) {
-            return !part.earlier && (part.source.file.isMasked || !part.order.decided.rules.isEmpty());
-        });
-    if (needsYes && !order.allowsMasked)
-        blockers.append(
-            Text::tr("These messages are masked, and %1 is protected. Allow it to get substitutes in place of real "
-                     "values (--allow-masked).")
-                .arg(context.cluster().name));
-    else if (needsYes)
-        plan.warnings.prepend(
-            Text::tr("%1 gets masked messages. Its consumers will take their substitutes for real values.")
-                .arg(context.cluster().name));
+    plan.safety = operations::Safety::Disruptive;
+    bool needsYes = false;
+    for (const auto& part : parts) {
+        const auto admitted =
+            changes::admitMessages(context, plan,
+                                   {.topics = part.targetTopics(),
+                                    .areMasked = part.source.file.isMasked || !part.order.decided.rules.isEmpty(),
+                                    .sourceTopicId = part.withinCluster ? QString() : part.order.decided.sourceTopicId,
+                                    .isAllowed = order.allowsMasked || part.earlier});
+        if (!admitted && !blockers.contains(admitted.error().why))
+            blockers.append(admitted.error().why);
+        needsYes = needsYes || admitted.value_or(false);
+    }
     if (!blockers.isEmpty())
         return fail(ErrorCode::Refused, plan.title, blockers.join(u'\n'));
     if (!order.file.isEmpty() && parts.first().source.file.messages == 0)
@@ -388,7 +388,6 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
     plan.affected = readersOf(parts, groups);
     if (!plan.subject.isEmpty())
         plan.result = {QStringLiteral("messages"), plan.subject, {}, Text::tr("Open %1").arg(plan.subject)};
-    plan.safety = needsYes ? operations::Safety::Destructive : operations::Safety::Disruptive;
     plan.undoText = Text::tr("Cannot be undone: individual messages cannot be deleted from a topic.");
     plan.expectation = operations::fingerprint(facts);
     decided.order.allowsMasked = needsYes;

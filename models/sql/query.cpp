@@ -212,6 +212,13 @@ Value Query::value(qsizetype column) const {
     return columnOf(m_private->statement, static_cast<std::size_t>(column));
 }
 
+QString Query::maskedFields() const {
+    for (int column = 0; column < sqlite3_column_count(m_private->statement.get()); ++column)
+        if (value(column).kind >= Value::Kind::Text || !tableOf(column).isEmpty())
+            return m_private->tables.maskedFields().join(u", "_s);
+    return {};
+}
+
 Report Query::report() const {
     return m_private->reads.report();
 }

@@ -64,6 +64,9 @@ public:
     Result<bool> step();
     /// It is valid until the next step.
     [[nodiscard]] Value value(qsizetype column) const;
+    /// The masked fields that the query reads, for the column masking::kMaskColumn. Ask at the first row. It is empty
+    /// if that row has only computed numbers, such as counts, which nobody sends as messages.
+    [[nodiscard]] QString maskedFields() const;
     [[nodiscard]] Report report() const;
 
     void stop();

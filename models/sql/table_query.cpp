@@ -20,7 +20,7 @@ PlainCell cellOf(const Value& value) {
 TableResult TableQuery::run(const QString& sql, const TableLimits& limits) {
     TableResult result;
     QStringList gaps;
-    const auto collected = collect(sql, limits, result.table, gaps);
+    const auto collected = collect(sql, limits, result, gaps);
     if (!collected && collected.error().code == ErrorCode::Cancelled)
         gaps.append(Text::tr("the query was stopped"));
     else if (!collected)
@@ -38,7 +38,9 @@ TableResult TableQuery::run(const QString& sql, const TableLimits& limits) {
     return result;
 }
 
-Result<void> TableQuery::collect(const QString& sql, const TableLimits& limits, PlainTable& table, QStringList& gaps) {
+Result<void> TableQuery::collect(const QString& sql, const TableLimits& limits, TableResult& result,
+                                 QStringList& gaps) {
+    PlainTable& table = result.table;
     constexpr qsizetype kCellOverhead = sizeof(PlainCell) / sizeof(QChar);
     for (const auto& name : TRY(m_query.prepare(sql)))
         table.columns.append({name, name, true});
@@ -47,6 +49,8 @@ Result<void> TableQuery::collect(const QString& sql, const TableLimits& limits, 
             gaps.append(Text::tr("the query has more rows than these %1").arg(format::count(table.rows.size())));
             break;
         }
+        if (table.rows.isEmpty())
+            result.maskedFields = m_query.maskedFields();
         table.rows.append({QString::number(table.rows.size()), {}});
         for (qsizetype i = 0; i < table.columns.size(); ++i) {
             auto cell = cellOf(m_query.value(i));

@@ -19,6 +19,7 @@ struct TableResult {
     std::optional<Error> error = {};
     qsizetype errorPosition = -1;
     bool namesMessages = false; ///< Its columns partition, offset and topic, if it has that, come from one table.
+    QString maskedFields = {};  ///< See Query::maskedFields().
 };
 
 class TableQuery {
@@ -32,7 +33,7 @@ public:
     [[nodiscard]] Progress progress() const { return m_query.progress(); }
 
 private:
-    Result<void> collect(const QString& sql, const TableLimits& limits, PlainTable& table, QStringList& gaps);
+    Result<void> collect(const QString& sql, const TableLimits& limits, TableResult& result, QStringList& gaps);
     operations::Context m_context;
     Query m_query;
 };

@@ -31,6 +31,7 @@ public:
         , m_format(std::move(format)) {}
 
     [[nodiscard]] const QString& topic() const { return m_format.topic; }
+    [[nodiscard]] QList<masking::Rule> maskRules() const { return m_format.masks.rulesFor(topic()); }
     /// The top-level fields of a sample of the newest and the oldest values.
     Result<QStringList> fields();
     /// With `onlyLatest`, it delivers only the messages that latest() names.

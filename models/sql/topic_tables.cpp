@@ -204,10 +204,22 @@ struct TopicTables::Table : sqlite3_vtab {
         return SQLITE_OK;
     }
 
+    [[nodiscard]] bool isUsed(std::size_t column) const {
+        return (usedColumns >> std::min<std::size_t>(column, kLastColumnBit) & 1) != 0;
+    }
+
+    /// Whether a column that the query uses may hold what the rule masks.
+    [[nodiscard]] bool uses(const masking::Rule& rule) const {
+        if (!rule.field.startsWith(u"value"))
+            return isUsed(rule.field.startsWith(u"key") ? kKey : kHeaders);
+        for (qsizetype i = 0; i < fields.size(); ++i)
+            if (isUsed(static_cast<std::size_t>(kTopicColumn + 1 + i)) &&
+                (rule.field.contains(fields[i]) || masking::covers(rule.field, {u"value"_s, fields[i]})))
+                return true;
+        return isUsed(kValue) || isUsed(kKey); // A key may repeat a masked value.
+    }
+
     void settleShape() {
-        const auto isUsed = [this](std::size_t column) {
-            return (usedColumns >> std::min<std::size_t>(column, kLastColumnBit) & 1) != 0;
-        };
         shape = {isUsed(kKey), isUsed(kValue), isUsed(kHeaders)};
         places = {kPartition, kOffset, kTimestamp, kKey, kValue, kHeaders, 0};
         for (const auto& field : std::as_const(fields)) {
@@ -362,6 +374,18 @@ QStringList TopicTables::fieldColumns() const {
         all += table->fieldColumns;
     all.removeDuplicates();
     return all;
+}
+
+QStringList TopicTables::maskedFields() const {
+    QStringList masked;
+    for (const auto& table : m_tables)
+        for (const auto& [topic, source] : m_sources)
+            if (source && (table->source == nullptr || table->source == source.get()))
+                for (const auto& rule : source->maskRules())
+                    if (rule.method != masking::Method::Show && table->uses(rule))
+                        masked.append(rule.field);
+    masked.removeDuplicates();
+    return masked;
 }
 
 /// A module without xCreate is a table of its own name.

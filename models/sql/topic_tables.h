@@ -23,6 +23,8 @@ public:
     Result<void> addLatest(const Connection& connection, const QStringList& topics);
     /// The columns that fields have become, in all tables.
     [[nodiscard]] QStringList fieldColumns() const;
+    /// The fields of the masking rules that reach a column which the prepared query uses.
+    [[nodiscard]] QStringList maskedFields() const;
     /// Why a table has ended the query, which SQLite would pass on only as a text.
     [[nodiscard]] const std::optional<Error>& failure() const { return m_failure; }
 

@@ -153,6 +153,10 @@ const QList<Migration>& migrations() {
             ALTER TABLE replay ADD COLUMN options TEXT NOT NULL DEFAULT '';
             ALTER TABLE alert_webhook ADD COLUMN saved_ms INTEGER NOT NULL DEFAULT 0;
         )sql"},
+        {12, R"sql(
+            -- The topics that masked messages were sent to, by Kafka's topic ID.
+            CREATE TABLE masked_topic (topic_id TEXT PRIMARY KEY) STRICT;
+        )sql"},
     };
     return all;
 }

@@ -1,5 +1,5 @@
 samsa_qt_library(models_workbench
-  SOURCES all_operations.cpp cluster_backends.cpp cluster_rules.cpp local_settings.cpp open_cluster.cpp services.cpp services.h
+  SOURCES all_operations.cpp cluster_backends.cpp local_settings.cpp open_cluster.cpp services.cpp services.h
           services_alerts.cpp services_commands.cpp services_connections.cpp services_local.cpp services_masks.cpp
           session_lock.cpp
           session_lock.h session_target.cpp user_profile.cpp workbench.cpp server_locks.cpp services_urls.cpp

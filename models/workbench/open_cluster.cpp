@@ -6,13 +6,13 @@
 #include "models/client/route_settings.h"
 #include "models/connect/connect_client.h"
 #include "models/connections/cluster_lock.h"
+#include "models/masking/cluster_rules.h"
 #include "models/masking/saved_masks.h"
 #include "models/operations/shell_text.h"
 #include "models/store/peek.h"
 #include "models/store/state_paths.h"
 #include "models/wire/admin_client.h"
 #include "models/workbench/all_operations.h"
-#include "models/workbench/cluster_rules.h"
 #include "models/workbench/server_locks.h"
 #include "models/workbench/text.h"
 #include <QDeadlineTimer>
@@ -214,7 +214,7 @@ private:
             if (const auto asked = askCluster(identity); !asked && identity.id.isEmpty())
                 return fail(asked.error().code, {},
                             Text::tr("the cluster does not say which one it is: %1").arg(asked.error().why));
-        return keysOfCluster(keys, saved, identity);
+        return masking::keysOfCluster(keys, saved, identity);
     }
 
     masking::Masks loadMasks(bool mayAskCluster, bool needsKey) {

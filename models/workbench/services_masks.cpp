@@ -2,8 +2,8 @@
 
 #include "models/workbench/services.h"
 
+#include "models/masking/cluster_rules.h"
 #include "models/masking/saved_masks.h"
-#include "models/workbench/cluster_rules.h"
 #include "models/workbench/session_lock.h"
 
 namespace models::workbench {
@@ -31,7 +31,7 @@ public:
         if (!isCertain)
             return fail(ErrorCode::Busy, {},
                         tr("the rules of other connections may apply, and the cluster has not identified itself yet"));
-        return keysOfCluster(keys, TRY(connections::storedProfiles(*m_database)), identity);
+        return masking::keysOfCluster(keys, TRY(connections::storedProfiles(*m_database)), identity);
     }
 
     masking::Masks load(bool needsKey) const {

@@ -1,6 +1,7 @@
 #include "ui/sql/rows_card.h"
 
 #include "models/base/flag_hints.h"
+#include "models/masking/mask_column.h"
 #include "models/serdes/decode.h"
 #include "ui/sql/result_chart.h"
 #include "ui/widgets/button.h"
@@ -104,6 +105,11 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
     clear();
     const auto& report = result.report;
     m_rows = result.table;
+    if (!result.maskedFields.isEmpty()) { // Exported and copied rows take this mark along.
+        m_rows.columns.append({models::masking::kMaskColumn, models::masking::kMaskColumn});
+        for (auto& row : m_rows.rows)
+            row.cells.append({result.maskedFields});
+    }
     m_namesMessages = result.namesMessages;
     m_isComplete = report.gaps.isEmpty();
     m_onlyTopic = report.messages.size() == 1 ? report.messages.firstKey() : QString();

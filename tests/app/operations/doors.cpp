@@ -118,6 +118,7 @@ Observed observe(const client::ClientConfig& config) {
                 },
                 kDoorPatienceMs);
             seen.ends.append(u"%1 has %2 to %3"_s.arg(name).arg(first).arg(end));
+            seen.written += name.startsWith(u'_') ? 0 : end;
             rd_kafka_topic_partition_list_add(partitions, topic.topic, partition.id);
         }
     }

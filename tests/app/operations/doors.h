@@ -31,6 +31,7 @@ QJsonObject askAssistant(const QString& cluster, const models::operations::Opera
 struct Observed {
     QStringList layout;
     QStringList ends;
+    qint64 written = 0; ///< The sum of the end offsets of the topics that are not internal.
 };
 Observed observe(const models::client::ClientConfig& config);
 

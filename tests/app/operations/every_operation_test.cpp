@@ -1,5 +1,6 @@
 // Takes every registered operation through JSON, plan, lock, audit and undo. README.md describes the cluster.
 #include "app/commands/inputs.h"
+#include "models/changes/masked_messages.h"
 #include "models/changes/undo_entry.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/all_operations.h"
@@ -324,7 +325,7 @@ class EveryOperationTest : public QObject {
     }
 
     /// The plan and its undo survive JSON, and the command that the plan shows makes the same plan.
-    static void checkPlan(const Operation& operation) {
+    static void checkPlan(const Operation& operation, bool& admitsMessages) {
         workbench::Workbench bench({u"test"_s});
         const auto cluster = bench.open({operation.needs.cluster() ? u"dev"_s : QString()}).value();
         const auto planOf = [&cluster](const Operation& chosen, const QStringList& words) -> Result<operations::Plan> {
@@ -334,6 +335,7 @@ class EveryOperationTest : public QObject {
         };
         const auto plan = planOf(operation, exampleWords(operation, operation.examples.first()));
         VERIFY_RESULT(plan);
+        admitsMessages = changes::hasAdmittedMessages(*plan);
         QCOMPARE(missingParts(*plan), QStringList());
         QCOMPARE(namingOptions(unfoldedTexts(*plan)), QStringList());
         QCOMPARE(plan->result.text.isEmpty(), plan->result.page.isEmpty());
@@ -501,7 +503,8 @@ private slots:
         else if (operation.needs.service)
             startServices();
         const bool prepared = prepare(operation);
-        checkPlan(operation);
+        bool admitsMessages = false;
+        checkPlan(operation, admitsMessages);
         if (QTest::currentTestFailed())
             return;
 
@@ -563,6 +566,9 @@ private slots:
         }
 
         checkFilesForMarkers();
+        if (operation.needs.kafka && obeysLock && operation.noun() != u"cluster" && !admitsMessages)
+            QVERIFY2(tests::observe(devConfig()).written <= original.written,
+                     "It writes messages, so its plan must call changes::admitMessages().");
 
         const QStringList undo = QStringList{u"undo"_s, QString::number(entry.value(u"id").toInt())} + consent;
         if (!plan[u"canUndo"].toBool()) {

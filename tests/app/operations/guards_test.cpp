@@ -298,6 +298,61 @@ private slots:
         VERIFY_SAYS(copy + u" --allow-masked --mask value.email=show"_s, 3, "cannot leave a field visible");
     }
 
+    void maskedDataIsRecognizedWhicheverWayItTakes() {
+        VERIFY_SAYS(u"topic create members --partitions 1 --yes -c staging"_s, 0, "members");
+        VERIFY_SAYS(uR"(send -c staging -t members --yes --key k {"email":"member@example.org","total":3})"_s, 0,
+                    "members");
+        VERIFY_SAYS(u"mask add members value.email -c staging --yes"_s, 0, "originals");
+        const auto sql = [](const QString& query, const QString& format) {
+            return tests::samsa({u"sql"_s, u"-c"_s, u"staging"_s, u"--format"_s, format, query}).out;
+        };
+        QCOMPARE(sql(u"SELECT count(email) AS n FROM members"_s, u"csv"_s), "n\n1\n");
+        QCOMPARE(sql(u"SELECT total FROM members"_s, u"csv"_s), "total\n3\n");
+        QStringList ways{u"send -t orders --input row.json"_s};
+        for (const auto& format : {u"json"_s, u"csv"_s}) {
+            write(u"message."_s + format, sql(u"SELECT key, value FROM members"_s, format));
+            write(u"row."_s + format, sql(u"SELECT email, total FROM members"_s, format));
+            ways << u"import -t orders message."_s + format << u"import -t orders row."_s + format;
+        }
+        VERIFY_SAYS(u"backup create masked-members -c staging -t members --masked --yes"_s, 0, "members");
+        ways << u"backup restore masked-members"_s;
+        for (const auto& way : ways) {
+            const QString line = way + u" -c prod --unlock prod --yes"_s;
+            VERIFY_SAYS(line, 3, "(--allow-masked)");
+            VERIFY_SAYS(line + u" --allow-masked"_s, 0, "substitutes");
+        }
+        QVERIFY(!samsa(u"search -q --where offset>=0 -c prod -t orders"_s).out.contains("maskedFields"));
+
+        VERIFY_SAYS(u"topic create detour --partitions 1 --yes -c staging"_s, 0, "detour");
+        VERIFY_SAYS(u"import message.json -c staging -t detour --yes"_s, 0, "detour");
+        VERIFY_SAYS(u"replay -c staging -t detour --to-cluster prod --to-topic orders --yes --unlock prod"_s, 3,
+                    "holds a masked copy");
+        VERIFY_SAYS(u"backup create detour -c staging -t detour --yes"_s, 0, "detour");
+        VERIFY_SAYS(u"backup restore detour -c prod --unlock prod --yes"_s, 3, "holds a masked copy");
+    }
+
+    void aForkGetsTheRulesThatItsOriginalHad() {
+        VERIFY_SAYS(u"cluster up original --brokers 1"_s, 0, "original");
+        VERIFY_SAYS(u"topic create people --partitions 1 --yes -c original"_s, 0, "people");
+        VERIFY_SAYS(uR"(send -c original -t people --yes {"email":"person@example.org"})"_s, 0, "people");
+        VERIFY_SAYS(u"mask add people value.email -c original --yes"_s, 0, "originals");
+        const auto emailIn = [](const QString& cluster) {
+            return tests::samsa({u"sql"_s, u"-c"_s, cluster, u"SELECT email FROM people"_s}).out;
+        };
+        const QByteArray masked = emailIn(u"original"_s);
+        QVERIFY2(masked.contains('@') && !masked.contains("person"), masked.constData());
+        VERIFY_SAYS(u"cluster snapshot original one"_s, 0, "one");
+        VERIFY_SAYS(u"cluster fork original@one child"_s, 0, "child");
+        VERIFY_SAYS(u"cluster snapshot child two"_s, 0, "two");
+        VERIFY_SAYS(u"cluster fork child@two grandchild"_s, 0, "grandchild");
+        VERIFY_SAYS(u"cluster down child --delete"_s, 0, "child");
+        VERIFY_SAYS(u"mask remove people value.email -c original --yes --confirm people"_s, 0, "people");
+        QVERIFY(emailIn(u"original"_s).contains("person@"));
+        QCOMPARE(emailIn(u"grandchild"_s), masked);
+        VERIFY_SAYS(u"cluster down original --delete"_s, 0, "original");
+        VERIFY_SAYS(u"cluster down grandchild --delete"_s, 0, "grandchild");
+    }
+
     void aRepairShowsItsValuesButDoesNotLogThem() {
         VERIFY_SAYS(u"topic create totals --partitions 1 --yes -c staging"_s, 0, "totals");
         VERIFY_SAYS(uR"(send -c staging -t totals --yes {"total":3})"_s, 0, "totals");

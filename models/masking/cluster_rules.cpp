@@ -1,12 +1,11 @@
-#include "models/workbench/cluster_rules.h"
+#include "models/masking/cluster_rules.h"
 
 #include "models/client/route_settings.h"
 #include "models/localcluster/local_cluster.h"
-#include "models/workbench/local_settings.h"
 
 #include <QRegularExpression>
 
-namespace models::workbench {
+namespace models::masking {
 
 QStringList keysOfCluster(const QStringList& keys, const QList<connections::ConnectionProfile>& saved,
                           const connections::ClusterIdentity& cluster) {
@@ -18,8 +17,8 @@ QStringList keysOfCluster(const QStringList& keys, const QList<connections::Conn
         if (const auto known = std::ranges::find(saved, key, &connections::ConnectionProfile::id);
             known != saved.end()) {
             profile = *known;
-        } else if (const QString name = localName(key); !name.isEmpty()) {
-            const auto local = localcluster::findCluster(name);
+        } else if (const QLatin1String prefix("local:"); key.startsWith(prefix)) {
+            const auto local = localcluster::findCluster(key.sliced(prefix.size()));
             if (!local)
                 continue;
             profile.clusterId = local->clusterId;
@@ -47,4 +46,4 @@ QStringList keysOfCluster(const QStringList& keys, const QList<connections::Conn
     return found;
 }
 
-} // namespace models::workbench
+} // namespace models::masking

@@ -1,0 +1,37 @@
+#pragma once
+// The one rule for masked messages: a protected cluster takes them only if the user allows it. Under its real key, a
+// masked message can replace the real one, and consumers cannot tell substitutes from real values.
+//
+// Every plan that writes messages calls admitMessages(). The test that walks all operations fails for one that does
+// not. The calls block.
+
+#include "models/operations/change.h"
+
+namespace models::store {
+class Database;
+}
+
+namespace models::changes {
+
+struct ArrivingMessages {
+    QStringList topics;         ///< Where they are written.
+    bool areMasked = false;     ///< They are masked on their way, or come from a masked file or backup.
+    QString sourceTopicId = {}; ///< The topic of another cluster that they come from. It may hold a masked copy.
+    bool isAllowed = false;     ///< The user has given --allow-masked, or the window will ask.
+};
+
+/// Refuses masked messages that a protected cluster was not allowed to take. Otherwise it adds to the plan what has to
+/// be said about them, and returns whether the permission was needed.
+Result<bool> admitMessages(operations::Context& context, operations::Plan& plan, const ArrivingMessages& messages);
+/// Whether admitMessages() has seen the plan.
+bool hasAdmittedMessages(const operations::Plan& plan);
+
+/// Remembers the topics that the plan has sent masked messages to. The pipeline calls it.
+void rememberMaskedTopics(operations::Context& context, const operations::Plan& plan);
+/// The same for topics that are known by their IDs. An ID stays the same in a fork, and changes when the topic is
+/// created again.
+Result<void> rememberMaskedTopics(store::Database& database, const QStringList& topicIds);
+/// Whether masked messages were sent to this topic from this profile.
+Result<bool> holdsMaskedMessages(operations::Context& context, const QString& topicId);
+
+} // namespace models::changes

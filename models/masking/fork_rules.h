@@ -1,0 +1,12 @@
+#pragma once
+// A fork gets a copy of the masking rules that its original had when it was made.
+
+#include "models/masking/saved_masks.h"
+
+namespace models::masking {
+
+/// Copies rules, and the key of their pseudonyms, to the forks that were made since the last call. savedRules() calls
+/// it first, so no rule is read or changed before a fork has its own.
+Result<void> passRulesToForks(store::Database& database, const std::function<Result<QList<SavedRule>>()>& readRules);
+
+} // namespace models::masking

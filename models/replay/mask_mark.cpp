@@ -1,0 +1,24 @@
+#include "models/replay/mask_mark.h"
+
+#include <QRegularExpression>
+
+namespace models::replay {
+
+QStringList takeMaskMark(QByteArray& json) {
+    if (!json.contains("\"masked"))
+        return {};
+    static const QRegularExpression mark(QStringLiteral(
+        R"re((,\s*)?(?<!\\)"masked(?:(Fields)"\s*:|"\s*:\s*\[?)\s*"((?:key|value|headers)\b(?:[^"\\]|\\.)*)"(\s*,)?)re"));
+    // Latin-1 keeps the positions of the bytes.
+    const auto match = mark.match(QString::fromLatin1(json));
+    if (!match.hasMatch())
+        return {};
+    QStringList fields = QString::fromUtf8(match.captured(3).toLatin1()).split(QStringLiteral(", "));
+    if (match.capturedLength(2) > 0) {
+        const bool isBetweenMembers = match.capturedLength(1) > 0 && match.capturedLength(4) > 0;
+        json.replace(match.capturedStart(), match.capturedLength(), isBetweenMembers ? "," : "");
+    }
+    return fields;
+}
+
+} // namespace models::replay
