@@ -1,6 +1,7 @@
 #include "models/secrets/secret_service.h"
 
 #include "models/base/reason.h"
+#include "models/secrets/password_forms.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -215,7 +216,7 @@ void SecretService::createVault(const QString& password, QObject* context, Deliv
     setState(VaultState::Busy);
     work<OpenedVault>(
         [path = m_path, password, cost = m_cost]() -> Result<OpenedVault> {
-            auto key = TRY(VaultKey::derive(password, randomBytes(kSaltBytes), cost));
+            auto key = TRY(VaultKey::derive(normalForm(password), randomBytes(kSaltBytes), cost));
             const VaultLock lock(path);
             if (readVaultFile(path)) // another window has made one meanwhile
                 return fail(ErrorCode::AlreadyExists, Attempt::tr("vault"),
@@ -276,7 +277,7 @@ void SecretService::changeVaultPassword(const QString& now, const QString& next,
             if (!bytes)
                 return std::unexpected(bytes.error());
             auto opened = TRY(openVault(*bytes, now));
-            auto key = TRY(VaultKey::derive(next, randomBytes(kSaltBytes), cost));
+            auto key = TRY(VaultKey::derive(normalForm(next), randomBytes(kSaltBytes), cost));
             TRY(writeVaultFile(path, sealVault(opened.secrets, key)));
             return OpenedVault{std::move(opened.secrets), std::move(key)};
         },

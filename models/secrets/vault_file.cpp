@@ -2,6 +2,7 @@
 
 #include "embedded-broker/platform/files.h"
 #include "models/base/reason.h"
+#include "models/secrets/password_forms.h"
 
 #include <QDataStream>
 #include <QFile>
@@ -191,9 +192,14 @@ Result<void> checkVault(const QByteArray& bytes) {
 
 Result<OpenedVault> openVault(const QByteArray& bytes, const QString& password) {
     const auto head = TRY(parseHead(bytes));
-    auto key = TRY(VaultKey::derive(password, head.salt, head.cost));
-    auto secrets = TRY(openVaultByKey(bytes, key));
-    return OpenedVault{std::move(secrets), std::move(key)};
+    for (QStringList forms = possibleForms(password);;) {
+        auto key = TRY(VaultKey::derive(forms.takeFirst(), head.salt, head.cost));
+        auto secrets = openVaultByKey(bytes, key);
+        if (secrets)
+            return OpenedVault{std::move(*secrets), std::move(key)};
+        if (forms.isEmpty() || secrets.error().code != ErrorCode::AuthenticationFailed)
+            return std::unexpected(secrets.error());
+    }
 }
 
 Result<Secrets> openVaultByKey(const QByteArray& bytes, const VaultKey& key) {

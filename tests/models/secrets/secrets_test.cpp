@@ -53,6 +53,21 @@ private slots:
         QCOMPARE(opened->secrets, (Secrets{{u"c-1"_qs, {{u"sasl.password"_qs, u"pässword"_qs}}}}));
     }
 
+    void aPasswordOpensInEitherUnicodeForm() {
+        const QStringList forms{u"p\u00E4ssw\u00F6rd"_s, u"pa\u0308sswo\u0308rd"_s};
+        const QString mixed = u"p\u00E4sswo\u0308rd"_s;
+        for (const auto& stored : forms)
+            for (const auto& typed : forms + QStringList{mixed})
+                QVERIFY(openVault(sealed(stored), typed).has_value());
+        QVERIFY(openVault(sealed(mixed), mixed).has_value());
+
+        const QString path = m_dir->filePath(u"vault"_s);
+        SecretService service(nullptr, path, nullptr, kCheap);
+        make(service);
+        QVERIFY(change(service, u"master"_s, mixed).has_value());
+        QVERIFY(openVault(readVaultFile(path).value(), forms.last()).has_value());
+    }
+
     void theWrongPasswordIsToldFromDamage() {
         const auto bytes = sealed();
         QVERIFY(codeOf(openVault(bytes, u"Master"_qs)) == ErrorCode::AuthenticationFailed);
