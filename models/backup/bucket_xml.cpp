@@ -43,15 +43,20 @@ std::optional<BucketPage> parseBucketPage(const QByteArray& xml, const QString& 
             file.bytes = text.toLongLong();
         else if (element == u"LastModified")
             modified = QDateTime::fromString(text, Qt::ISODateWithMs);
+        else if (element == u"StorageClass")
+            file.isArchived = text == u"GLACIER" || text == u"DEEP_ARCHIVE";
         else if (element == u"IsTruncated")
             isTruncated = text == u"true";
         else if (element == u"NextContinuationToken")
             page.nextToken = text;
         else if ((element == u"Contents" || element == u"CommonPrefixes") &&
                  file.name.size() > root.size() + folder.size())
-            page.files.append({std::exchange(file.name, {}).sliced(root.size()), file.bytes, timeOrNow(modified)});
-        if (element == u"Contents")
+            page.files.append(
+                {std::exchange(file.name, {}).sliced(root.size()), file.bytes, timeOrNow(modified), file.isArchived});
+        if (element == u"Contents") {
             modified = {};
+            file = {};
+        }
         isListing = element == u"ListBucketResult";
     };
     if (!forEachLeaf(xml, take) || !isListing || (isTruncated && page.nextToken.isEmpty()))

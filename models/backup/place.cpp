@@ -5,10 +5,12 @@
 #include "models/http/endpoint.h"
 
 #include <QDir>
+#include <QRandomGenerator>
 #include <QRegularExpression>
 #include <QSaveFile>
 #include <QUrlQuery>
 #include <cstring>
+#include <filesystem>
 #include <openssl/evp.h>
 
 namespace models::backup {
@@ -59,6 +61,19 @@ public:
         if (!file.commit())
             return fail(ErrorCode::Storage, file.fileName(), file.errorString());
         platform::syncDirectory(native(folder)); // Some network file systems refuse this, and need none.
+        return {};
+    }
+
+    Result<void> create(const QString& name, const QByteArray& bytes) override {
+        const QString draft = name + u'.' + QString::number(QRandomGenerator::system()->generate64(), 16);
+        TRY(write(draft, bytes));
+        // Unlike a rename, a link never replaces a file.
+        std::error_code error;
+        std::filesystem::create_hard_link(pathOf(draft).toStdU16String(), pathOf(name).toStdU16String(), error);
+        TRY(remove(draft));
+        if (error && !platform::exists(native(pathOf(name)))) // This file system has no links.
+            return write(name, bytes);
+        platform::syncDirectory(native(QFileInfo(pathOf(name)).path()));
         return {};
     }
 
@@ -116,16 +131,18 @@ Result<QString> placeName(const QString& typed) {
     if (!parts.hasMatch())
         return invalid(Text::tr("give a folder, or s3://BUCKET/PREFIX"));
     for (const auto& [name, value] : QUrlQuery(parts.captured(2).mid(1)).queryItems(QUrl::FullyDecoded)) {
-        if (name != u"endpoint" && name != u"region" && name != u"profile")
-            return invalid(Text::tr("a bucket's address takes only endpoint, region and profile"));
+        if (name != u"endpoint" && name != u"region" && name != u"profile" && name != u"addressing_style")
+            return invalid(Text::tr("a bucket's address takes only endpoint, region, profile and addressing_style"));
+        if (name == u"addressing_style" && value != u"path" && value != u"virtual")
+            return invalid(Text::tr("addressing_style must be path or virtual"));
         if (name == u"endpoint" && (!http::isUrl(value) || value.contains(u'@')))
             return invalid(Text::tr("the endpoint must be an http:// or https:// address without a login"));
     }
     return QString(u"s3://"_s + QDir::cleanPath(parts.captured(1)) + parts.captured(2));
 }
 
-std::unique_ptr<Place> openPlace(const QString& name) {
-    return name.startsWith(u"s3://") ? openBucket(name) : std::make_unique<Folder>(name);
+std::unique_ptr<Place> openPlace(const QString& name, int stopFd) {
+    return name.startsWith(u"s3://") ? openBucket(name, stopFd) : std::make_unique<Folder>(name);
 }
 
 QByteArray sha256Of(QByteArrayView bytes) {

@@ -38,6 +38,7 @@ struct Pruning {
     QStringList lostTopics;
     QStringList trimmedTopics; ///< Their older messages are only in the removed points.
     qsizetype pointsLeft = 0;
+    QSet<QString> knownManifests; ///< The files of all that were considered.
 };
 
 Result<Pruning> findPruning(const Archive& archive, const PruneBackup& request) {
@@ -70,7 +71,8 @@ Result<Pruning> findPruning(const Archive& archive, const PruneBackup& request) 
             i < all.size() - request.keep && (!request.beforeMs || timeOfPoint(all[i].id) < *request.beforeMs);
         const bool goes = isOld && (request.points.isEmpty() || request.points.contains(all[i].id));
         const auto point = archive.read(all[i]);
-        if (!point && (!goes || !isDamage(point.error())))
+        pruning.knownManifests.insert(all[i].file);
+        if (!point && (!goes || !(isDamage(point.error()) || isArchived(point.error()))))
             return fail(point.error().code, point.error().what,
                         Text::tr("%1, so it is unknown which files are still needed").arg(point.error().why));
         (goes ? wholeDropped : wholeKept) += note(point.value_or(Point()), goes ? droppedFiles : keptFiles);
@@ -91,6 +93,7 @@ Result<Pruning> findPruning(const Archive& archive, const PruneBackup& request) 
     bool knowsAll = TRY(archive.place().list(u"points/"_s)).size() == all.size();
     for (const auto& manifest : TRY(archive.manifests(Archive::Folder::Unfinished))) {
         const auto point = archive.read(manifest);
+        pruning.knownManifests.insert(manifest.file);
         knowsAll = knowsAll && point;
         note(point.value_or(Point()), keptFiles);
     }
@@ -107,6 +110,29 @@ Result<Pruning> findPruning(const Archive& archive, const PruneBackup& request) 
     pruning.trimmedTopics.removeDuplicates();
     pruning.pointsLeft = all.size() - pruning.points.size();
     return pruning;
+}
+
+/// The files that the manifests of concurrent backups need, each with the ID of such a manifest.
+Result<QHash<QString, QString>> filesNeededSince(const Archive& archive, const Pruning& pruning,
+                                                 Archive::Folder folder) {
+    QHash<QString, QString> needed;
+    for (const auto& manifest : TRY(archive.manifests(folder))) {
+        if (pruning.knownManifests.contains(manifest.file))
+            continue;
+        const auto point = archive.read(manifest);
+        if (!point && !isDamage(point.error()))
+            return std::unexpected(point.error());
+        for (const auto& topic : point.value_or(Point()).topics)
+            for (const auto& partition : topic.partitions)
+                for (const auto& chunk : partition.chunks)
+                    needed.insert(chunk.file, manifest.id);
+    }
+    return needed;
+}
+
+QString versioningSentence() {
+    return Text::tr("The bucket has versioning, so it may keep the removed files and their messages until a lifecycle "
+                    "rule deletes old versions.");
 }
 
 qint64 sizeOf(const QList<StoredFile>& files) {
@@ -144,7 +170,8 @@ QList<QStringList> PruneBackup::commands() const {
 }
 
 Result<Plan> PruneBackup::plan(Context&) const {
-    const Pruning pruning = TRY(findPruning(TRY(Archive::open(address)), *this));
+    const Archive archive = TRY(Archive::open(address));
+    const Pruning pruning = TRY(findPruning(archive, *this));
     if (pruning.points.isEmpty())
         return fail(ErrorCode::NothingToDo, {}, Text::tr("no point is old enough to be removed"));
     Plan plan;
@@ -160,8 +187,13 @@ Result<Plan> PruneBackup::plan(Context&) const {
     if (!pruning.trimmedTopics.isEmpty())
         plan.losses.append(
             Text::tr("Older messages of %1 may be only in these points.").arg(changes::someOf(pruning.trimmedTopics)));
-    plan.consequences.append(Text::tr("Frees %1, and keeps %n point(s).", nullptr, static_cast<int>(pruning.pointsLeft))
+    const bool keepsVersions = archive.place().rules().keepsVersions;
+    const int left = static_cast<int>(pruning.pointsLeft);
+    plan.consequences.append((keepsVersions ? Text::tr("Removes %1, and keeps %n point(s).", nullptr, left)
+                                            : Text::tr("Frees %1, and keeps %n point(s).", nullptr, left))
                                  .arg(format::bytes(sizeOf(pruning.files))));
+    if (keepsVersions)
+        plan.warnings.append(versioningSentence());
     plan.change = decided;
     plan.title = Text::tr("Remove %n point(s)", nullptr, static_cast<int>(pruning.points.size()));
     plan.consequences.prepend(Text::tr("The place is %1.").arg(address.place));
@@ -181,12 +213,29 @@ Result<Plan> PruneBackup::plan(Context&) const {
 Result<QString> PruneBackup::apply(const client::ApprovedPlan&, Context&) const {
     const auto lock = TRY(lockFor(address.place, address.place));
     const Archive archive = TRY(Archive::open(address));
-    const Pruning pruning = TRY(findPruning(archive, *this));
+    Pruning pruning = TRY(findPruning(archive, *this));
     for (const auto& point : pruning.points) // The manifests go first, so that no point is left without its files.
         TRY(archive.place().remove(point.file));
-    TRY(inParallel(pruning.files.size(), 8,
-                   [&](qsizetype i, int) { return archive.place().remove(pruning.files[i].name); }));
-    return Text::tr("%1 freed").arg(format::bytes(sizeOf(pruning.files)));
+    // A backup on another computer may have built on these points. It writes its manifest and then looks for its files,
+    // while this removes files and then looks for manifests, so at least one of the two notices a conflict.
+    for (const auto folder : {Archive::Folder::Unfinished, Archive::Folder::Points}) {
+        const auto needed = TRY(filesNeededSince(archive, pruning, folder));
+        pruning.files.removeIf([&needed](const StoredFile& file) { return needed.contains(file.name); });
+    }
+    const auto removed = inParallel(pruning.files.size(), 8,
+                                    [&](qsizetype i, int) { return archive.place().remove(pruning.files[i].name); });
+    const auto needed = TRY(filesNeededSince(archive, pruning, Archive::Folder::Points));
+    for (const auto& file : std::as_const(pruning.files))
+        if (needed.contains(file.name))
+            return fail(ErrorCode::Storage, {},
+                        Text::tr("another backup has just added the point %1, which needs files that were being "
+                                 "removed; make a new backup")
+                            .arg(needed.value(file.name)));
+    TRY(removed);
+    const QString size = format::bytes(sizeOf(pruning.files));
+    if (archive.place().rules().keepsVersions)
+        return QString(Text::tr("%1 removed").arg(size) + u". "_s + versioningSentence());
+    return Text::tr("%1 freed").arg(size);
 }
 
 Result<operations::Verified> PruneBackup::verify(const Plan&, Context&) const {

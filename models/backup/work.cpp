@@ -13,6 +13,7 @@ namespace models::backup {
 void Stopper::stop() {
     const std::scoped_lock lock(m_mutex);
     m_stopped = true;
+    m_flag.raise();
     m_changed.notify_all();
     if (m_interrupt)
         m_interrupt();

@@ -22,9 +22,12 @@ public:
     Result<void> wait(std::chrono::milliseconds time);
     /// `interrupt` is called by stop(), until it is replaced.
     void onStop(std::function<void()> interrupt);
+    /// It is readable once it was stopped.
+    [[nodiscard]] int descriptor() const { return m_flag.get(); }
 
 private:
     std::atomic<bool> m_stopped = false;
+    platform::Flag m_flag;
     std::mutex m_mutex; ///< Guards m_interrupt.
     std::condition_variable m_changed;
     std::function<void()> m_interrupt;

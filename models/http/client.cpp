@@ -17,6 +17,7 @@ namespace {
 constexpr curl_off_t kRetryAfterSecondsMax = 86'400;
 constexpr qint64 kPollMsMax = 60'000;
 constexpr qsizetype kHeadersMax = 100;
+constexpr long kSilenceSecondsMax = 60;
 
 template <auto Free>
 struct Deleter {
@@ -181,6 +182,11 @@ void setRequest(CURL* easy, const Request& request) {
     ::curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, request.method);
     const bool mayRepeat = request.mayRepeat || std::string_view(request.method) == "GET";
     ::curl_easy_setopt(easy, CURLOPT_FRESH_CONNECT, mayRepeat ? 0L : 1L);
+    // If the caller can send it again, a connection that has gone silent must not use up all its time.
+    const long silenceSeconds = request.mayRepeat ? kSilenceSecondsMax : 0;
+    ::curl_easy_setopt(easy, CURLOPT_CONNECTTIMEOUT, silenceSeconds);
+    ::curl_easy_setopt(easy, CURLOPT_LOW_SPEED_TIME, silenceSeconds);
+    ::curl_easy_setopt(easy, CURLOPT_LOW_SPEED_LIMIT, request.mayRepeat ? 1L : 0L);
     if (request.body.isEmpty()) {
         ::curl_easy_setopt(easy, CURLOPT_HTTPGET, 1L);
     } else {

@@ -92,14 +92,7 @@ Result<AwsCredentials> awsCredentials(const QString& named, const AwsEnvironment
     if (named.isEmpty())
         if (AwsCredentials keys{variable("AWS_ACCESS_KEY_ID"), variable("AWS_SECRET_ACCESS_KEY"), variable("AWS_SESSION_TOKEN"), {}}; whole(keys))
             return keys;
-    QString profile = named.isEmpty() ? place.profile() : named;
-    if (profile.isEmpty())
-        profile = QStringLiteral("default");
-    const auto path = [&](const char* name, const char* file) { return variable(name).isEmpty() ? place.home + QLatin1String(file) : variable(name); };
-    const QString credentials = path("AWS_SHARED_CREDENTIALS_FILE", "/.aws/credentials"), config = path("AWS_CONFIG_FILE", "/.aws/config");
-    const auto own = awsSection(credentials, {profile});
-    const auto settings = awsSection(
-        config, {QStringLiteral("profile ") + profile, profile == QLatin1String("default") ? profile : QString()});
+    const auto [profile, credentials, config, own, settings] = awsProfile(named, place);
     // A role is taken with keys, and single sign-on gives others: then the profile's own are not what is meant.
     bool indirect = named.isEmpty() && !variable("AWS_WEB_IDENTITY_TOKEN_FILE").isEmpty();
     for (const auto& name : {QStringLiteral("role_arn"), QStringLiteral("sso_session"), QStringLiteral("sso_start_url")})

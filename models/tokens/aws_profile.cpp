@@ -15,15 +15,42 @@ QMap<QString, QString> awsSection(const QString& path, const QStringList& names)
     if (!file.open(QIODevice::ReadOnly) || file.size() > kProfileBytesMax)
         return found;
     bool mine = false;
+    QString parent; // The last setting that was not nested, if it had no value.
     for (const QString& raw : QString::fromUtf8(file.read(kProfileBytesMax)).split(u'\n')) {
         const QString line = raw.trimmed();
-        if (line.startsWith(u'['))
+        if (line.startsWith(u'[')) {
             mine = names.contains(line.mid(1, line.indexOf(u']') - 1).simplified());
-        else if (const auto equals = line.indexOf(u'=');
-                 mine && equals > 0 && !line.startsWith(u'#') && !line.startsWith(u';') && !raw.startsWith(u' '))
-            found.insert(line.left(equals).trimmed().toLower(), line.mid(equals + 1).trimmed());
+            parent.clear();
+            continue;
+        }
+        const auto equals = line.indexOf(u'=');
+        if (!mine || equals <= 0 || line.startsWith(u'#') || line.startsWith(u';'))
+            continue;
+        const QString key = line.left(equals).trimmed().toLower(), value = line.mid(equals + 1).trimmed();
+        if (raw.front().isSpace() && !parent.isEmpty()) {
+            found.insert(parent + u'.' + key, value);
+        } else if (!raw.startsWith(u' ')) {
+            found.insert(key, value);
+            parent = value.isEmpty() ? key : QString();
+        }
     }
     return found;
+}
+
+AwsProfile awsProfile(const QString& named, const AwsEnvironment& place) {
+    const auto path = [&place](const char* variable, const char* file) {
+        const QString given = place.environment.value(QLatin1String(variable));
+        return given.isEmpty() ? QString(place.home + QLatin1String(file)) : given;
+    };
+    AwsProfile profile{named.isEmpty() ? place.profile() : named,
+                       path("AWS_SHARED_CREDENTIALS_FILE", "/.aws/credentials"),
+                       path("AWS_CONFIG_FILE", "/.aws/config")};
+    if (profile.name.isEmpty())
+        profile.name = QStringLiteral("default");
+    profile.credentials = awsSection(profile.credentialsFile, {profile.name});
+    profile.config = awsSection(profile.configFile, {QStringLiteral("profile ") + profile.name,
+                                                     profile.name == u"default" ? profile.name : QString()});
+    return profile;
 }
 
 QStringList shellWords(const QString& line) {

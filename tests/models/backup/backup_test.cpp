@@ -68,7 +68,7 @@ private slots:
         VERIFY_SCRIPT("put any 1 1; mkdir photos; touch photos/cat.jpg\n"
                       "fails 'holds other files' dev backup create photos -t any; same $(ls photos) cat.jpg\n"
                       "fails 'no backup here' samsa backup verify photos\n"
-                      "dev backup create n -t any; sed -i 's/\"format\": 1/\"format\": 2/' n/samsa-backup.json\n"
+                      "dev backup create n -t any; sed -i 's/\"format\": 1/\"format\": 9/' n/samsa-backup.json\n"
                       "fails 'newer version' dev backup create n -t any\n"
                       "fails 'no topic matches' dev backup create e -t ''; fails 'give a folder' dev backup create "
                       "gs://a/b -t any\n");
