@@ -19,7 +19,7 @@ Result<operations::Answer> answerQuery(const operations::Arguments& arguments, o
     TableQuery query(context, {.parameters = TRY(parametersOf(arguments.texts(u"param"_s))),
                                .readsRemote = arguments.flag(u"remote"_s)});
     const auto timer = stopAfter(std::chrono::seconds(seconds), [&query] { query.stop(); });
-    const auto [table, report, error, position, namesMessages] =
+    const auto [table, report, error, position, namesMessages, maskedFields] =
         query.run(arguments.text(u"sql"_s), {limit, kAnswerCharactersMax});
     if (error)
         return std::unexpected(*error);
