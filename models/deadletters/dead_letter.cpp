@@ -9,9 +9,12 @@ namespace {
 using client::Header;
 using Source = DeadLetter::Source;
 
+constexpr const char* kSkippedPrefix = "samsa-dlt-";
+
 constexpr const char* kFailurePrefixes[] = {
     "kafka_dlt-",   "kafka_original-",   "kafka_exception-",  "kafka_key-exception-",        "kafka_deliveryAttempt",
     "retry_topic-", "__connect.errors.", "__streams.errors.", "springDeserializerException", "__dlq.errors.",
+    kSkippedPrefix,
 };
 
 /// These are matched in full because applications use the same prefixes, as in x-original-url.
@@ -40,9 +43,13 @@ struct DeadLetterWriter {
     bool numbersAreText;
 };
 constexpr DeadLetterWriter kWriters[] = {
-    {Source::Spring, "kafka_dlt-original-", false},    {Source::SpringRetry, "kafka_original-", false},
-    {Source::Connect, "__connect.errors.", true},      {Source::Streams, "__streams.errors.", true},
-    {Source::ShareGroup, "__dlq.errors.", true},       {Source::SmallRye, "dead-letter-", true},
+    {Source::Samsa, kSkippedPrefix, true}, // It comes first, because a skipped message may be a dead letter itself.
+    {Source::Spring, "kafka_dlt-original-", false},
+    {Source::SpringRetry, "kafka_original-", false},
+    {Source::Connect, "__connect.errors.", true},
+    {Source::Streams, "__streams.errors.", true},
+    {Source::ShareGroup, "__dlq.errors.", true},
+    {Source::SmallRye, "dead-letter-", true},
     {Source::SpringCloudStream, "x-original-", false},
 };
 
@@ -138,6 +145,11 @@ void readFailure(const QList<Header>& headers, DeadLetter& letter) {
         letter.message = textOf(headers, "__dlq.errors.message");
         letter.attempts = countOf(numberOf(headers, "__dlq.errors.delivery.count", true, true));
         break;
+    case Source::Samsa:
+        letter.group = textOf(headers, "samsa-dlt-group");
+        letter.message = textOf(headers, "samsa-dlt-reason");
+        letter.timestampMs = numberOf(headers, "samsa-dlt-timestamp", true);
+        break;
     }
 }
 
@@ -161,6 +173,21 @@ std::optional<DeadLetter> deadLetterOf(const QList<Header>& headers) {
         return letter;
     }
     return std::nullopt;
+}
+
+QList<Header> headersOfSkipped(const client::Record& record, const QString& topic, const QString& group) {
+    QList<Header> headers = record.headers;
+    headers.removeIf([](const Header& header) { return header.name.startsWith(kSkippedPrefix); });
+    const auto add = [&headers](const char* name, const QByteArray& value) {
+        headers.append({QByteArray(kSkippedPrefix) + name, value});
+    };
+    add("topic", topic.toUtf8());
+    add("partition", QByteArray::number(record.partition));
+    add("offset", QByteArray::number(record.offset));
+    add("timestamp", QByteArray::number(record.timestampMs));
+    add("group", group.toUtf8());
+    add("reason", "The group was stuck on this message, so it was skipped with Samsa.");
+    return headers;
 }
 
 QString whyNotSendable(const client::Record& record) {
@@ -197,6 +224,8 @@ QString nameOf(Source source) {
         return QStringLiteral("SmallRye (Quarkus)");
     case Source::ShareGroup:
         return QStringLiteral("Kafka (share group)");
+    case Source::Samsa:
+        return QStringLiteral("Samsa");
     }
     return {};
 }

@@ -10,6 +10,7 @@
 // | share groups (KIP-1191) | __dlq.errors.topic, ...; numbers are text |
 // | Kafka Connect | __connect.errors.topic, ...; numbers are text |
 // | Kafka Streams | __streams.errors.topic, ...; numbers are text |
+// | `samsa group skip` | samsa-dlt-topic, samsa-dlt-group, ...; numbers are text |
 //
 // Where a message failed several times, the first header says where it came from and the last one why it failed.
 
@@ -18,7 +19,7 @@
 namespace models::deadletters {
 
 struct DeadLetter {
-    enum class Source { Spring, SpringRetry, Connect, Streams, SpringCloudStream, SmallRye, ShareGroup };
+    enum class Source { Spring, SpringRetry, Connect, Streams, SpringCloudStream, SmallRye, ShareGroup, Samsa };
     Source source = Source::Spring;
     QString topic; ///< that it was read from when it failed first
     int partition = -1;
@@ -35,6 +36,9 @@ struct DeadLetter {
 
 /// None: no header speaks of a failure.
 std::optional<DeadLetter> deadLetterOf(const QList<client::Header>& headers);
+
+/// The headers of a dead letter for `record`, which `group` has skipped in `topic`: its own, and those of the failure.
+QList<client::Header> headersOfSkipped(const client::Record& record, const QString& topic, const QString& group);
 
 /// Explains, in translated sentences, why `record` cannot stand in for the message that failed. Empty if it can.
 /// By default a share group's dead letter has headers only, so sending it back would write a tombstone.

@@ -229,6 +229,8 @@ class EveryOperationTest : public QObject {
             must(u"cluster snapshot seeded"_s);
         } else if (id == u"cluster compact") {
             must(u"topic create prices --set cleanup.policy=compact"_s);
+        } else if (id == u"group skip") {
+            must(u"group reset billing --topic orders:0 --to-offset 12"_s);
         } else if (id == u"mask remove") {
             must(u"mask add orders value.email"_s);
         } else if (id == u"webhook remove") {

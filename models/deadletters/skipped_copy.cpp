@@ -1,0 +1,209 @@
+#include "models/deadletters/skipped_copy.h"
+
+#include "models/base/failure_names.h"
+#include "models/base/format.h"
+#include "models/changes/cluster_reads.h"
+#include "models/changes/masked_messages.h"
+#include "models/client/producer.h"
+#include "models/deadletters/dead_letter.h"
+#include "models/masking/saved_masks.h"
+#include "models/messages/partition_sample.h"
+#include "models/topics/create_topic.h"
+#include "models/topics/topic_plans.h"
+
+#include <QCoreApplication>
+
+namespace models::deadletters {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct CopyText {
+    Q_DECLARE_TR_FUNCTIONS(SkipMessage)
+};
+
+constexpr qint64 kLettersSearched = 5000;
+/// Room for the headers of the failure and the batch, and the smallest default limit of brokers and clients.
+constexpr qint64 kLetterOverheadBytes = 4096, kDefaultMessageBytesMax = 1'000'000;
+
+qint64 letterBytes(const client::Record& message) {
+    return message.sizeBytes() + kLetterOverheadBytes;
+}
+
+/// Each message has one possible partition, so that an earlier copy is cheap to find.
+int letterPartition(const SkipMessage& skip, const client::TopicState& topic) {
+    return skip.partition.partition % std::max(1, static_cast<int>(topic.partitions.size()));
+}
+
+QString letterPlace(const SkipMessage& skip, int partition, qint64 offset) {
+    return CopyText::tr("partition %1 of %2, at offset %3")
+        .arg(QString::number(partition), skip.deadLetterTopic, format::count(offset));
+}
+
+struct EarlierCopy {
+    qint64 offset = -1;
+    bool isCertain = true; ///< False if older letters were not searched.
+};
+
+Result<EarlierCopy> findEarlierCopy(const SkipMessage& skip, const client::Record& message, int partition,
+                                    const operations::Context& context) {
+    auto sample = TRY(messages::PartitionSample::open(context.cluster().config, skip.deadLetterTopic, partition));
+    const auto letters = TRY(sample.before(sample.end(), kLettersSearched));
+    for (const auto& record : letters) {
+        const auto letter = deadLetterOf(record.headers);
+        if (letter && letter->topic == skip.partition.topic && letter->partition == skip.partition.partition &&
+            letter->offset == message.offset && letter->group == skip.group && record.key == message.key &&
+            record.value == message.value)
+            return EarlierCopy{record.offset};
+    }
+    return EarlierCopy{-1, sample.begin() == sample.end() ||
+                               (!letters.isEmpty() && letters.first().offset == sample.begin())};
+}
+
+topics::CreateTopic letterTopicFor(const SkipMessage& skip, const client::Record& message,
+                                   const client::ClusterMetadata& metadata) {
+    client::NewTopic topic{skip.deadLetterTopic, 1, -1, {{u"cleanup.policy"_s, u"delete"_s}}};
+    if (const auto* source = changes::topicIn(metadata, skip.partition.topic);
+        source != nullptr && !source->partitions.isEmpty())
+        topic.replicationFactor =
+            static_cast<int>(std::min(source->partitions.first().replicas.size(), metadata.brokers.size()));
+    if (letterBytes(message) > kDefaultMessageBytesMax)
+        topic.configs.insert(u"max.message.bytes"_s, QString::number(letterBytes(message)));
+    return {topic};
+}
+
+/// The copy is not masked, because it has to be sent back as it was. So the same rules must cover its topic.
+Result<void> checkMasksCover(const SkipMessage& skip, const operations::Context& context, const QString& what) {
+    const QString& source = skip.partition.topic;
+    const auto masks = TRY(masking::masksForReading(context, source, false));
+    if (!masks.problem.isEmpty())
+        return fail(ErrorCode::Refused, what, CopyText::tr("the masking rules are unknown: %1").arg(masks.problem));
+    if (masks.hidesConnectSecretsIn(source))
+        return fail(ErrorCode::Refused, what,
+                    CopyText::tr("%1 holds secrets of Kafka Connect, so skip the message without a copy").arg(source));
+    const auto there = masks.rulesFor(skip.deadLetterTopic);
+    const auto isCovered = [&there](const masking::Rule& rule) {
+        return rule.method == masking::Method::Show || std::ranges::any_of(there, [&rule](const masking::Rule& other) {
+                   return other.field == rule.field && other.method != masking::Method::Show;
+               });
+    };
+    if (!std::ranges::all_of(masks.rulesFor(source), isCovered))
+        return fail(ErrorCode::Refused, what,
+                    CopyText::tr("the masking rules of %1 do not cover %2; choose a name such as %1.DLT, which they do")
+                        .arg(source, skip.deadLetterTopic));
+    return {};
+}
+
+Result<void> planNewLetterTopic(const SkipMessage& skip, const client::Record& message, operations::Context& context,
+                                operations::Plan& plan) {
+    const auto creation = TRY(letterTopicFor(skip, message, TRY(changes::metadataOf(context))).plan(context));
+    if (creation.subject != skip.deadLetterTopic)
+        return fail(ErrorCode::Invalid, creation.title,
+                    CopyText::tr("on this cluster, the topic has to be called %1").arg(creation.subject));
+    plan.consequences.append(
+        CopyText::tr("The topic %1 will be created, with the cluster's default retention.").arg(skip.deadLetterTopic));
+    plan.servers += creation.servers;
+    return {};
+}
+
+/// Returns whether the topic has the copy already.
+Result<bool> planExistingLetterTopic(const SkipMessage& skip, const client::Record& message,
+                                     const client::TopicState& topic, operations::Context& context,
+                                     operations::Plan& plan) {
+    plan.assumptions.append(changes::assumeSameTopic(topic));
+    const int partition = letterPartition(skip, topic);
+    const auto earlier = findEarlierCopy(skip, message, partition, context);
+    if (earlier && earlier->offset >= 0) {
+        plan.warnings.append(CopyText::tr("A copy is already in %1, so the message is not copied again.")
+                                 .arg(letterPlace(skip, partition, earlier->offset)));
+        return true;
+    }
+    if (!earlier)
+        plan.warnings.append(CopyText::tr("If the message was copied before, it will be in %1 twice. Samsa could not "
+                                          "check that: %2")
+                                 .arg(topic.name, earlier.error().why));
+    else if (!earlier->isCertain)
+        plan.consequences.append(
+            CopyText::tr("Samsa searched only the newest messages of %1 for an earlier copy.").arg(topic.name));
+    if (topics::topicSetting(context, topic.name, u"cleanup.policy"_s).value_or(QString()).contains(u"compact")) {
+        if (!message.key)
+            return fail(
+                ErrorCode::Invalid, plan.title,
+                CopyText::tr("%1 is compacted and the message has no key; choose another topic").arg(topic.name));
+        plan.warnings.append(
+            CopyText::tr("%1 is compacted, so it keeps only the newest message with this key.").arg(topic.name));
+    }
+    return false;
+}
+
+Result<client::Delivery> sendLetter(const client::OutgoingMessage& letter, qint64 bytes,
+                                    const client::ApprovedPlan& approved, client::ClientConfig config) {
+    if (bytes > kDefaultMessageBytesMax)
+        config.properties.insert(u"message.max.bytes"_s, QString::number(bytes));
+    const auto send = [&](bool idempotent) -> Result<client::Delivery> {
+        return TRY(client::Producer::open(approved, config, idempotent))->send(letter).result();
+    };
+    const bool idempotent = client::allowsIdempotence(config);
+    auto arrived = send(idempotent);
+    return !arrived && idempotent && client::mayNotBeIdempotent(arrived.error()) ? send(false) : arrived;
+}
+
+} // namespace
+
+Result<void> planSkippedCopy(const SkipMessage& skip, const client::Record& message, operations::Context& context,
+                             operations::Plan& plan) {
+    const QString& name = skip.deadLetterTopic;
+    const QString what = CopyText::tr("copy the message to %1").arg(name);
+    if (name == skip.partition.topic)
+        return fail(
+            ErrorCode::Invalid, what,
+            CopyText::tr("the group would get stuck on the copy; choose another topic, such as %1.DLT").arg(name));
+    if (name.startsWith(u'_'))
+        return fail(ErrorCode::Invalid, what,
+                    CopyText::tr("names that begin with an underscore are for internal topics; choose another topic"));
+    TRY(checkMasksCover(skip, context, what));
+    TRY(changes::admitMessages(context, plan, {.topics = {name}}));
+    const auto metadata = TRY(changes::metadataOf(context));
+    bool isThere = false;
+    if (const auto* topic = changes::topicIn(metadata, name))
+        isThere = TRY(planExistingLetterTopic(skip, message, *topic, context, plan));
+    else
+        TRY(planNewLetterTopic(skip, message, context, plan));
+    if (!isThere) {
+        plan.lines.append({CopyText::tr("copy in"), {}, name});
+        plan.consequences.prepend(
+            CopyText::tr("The message is copied to %1 first, from where it can be sent back.").arg(name));
+        if (!isNamedForDeadLetters(name))
+            plan.warnings.append(
+                CopyText::tr("%1 is not named like a dead-letter topic, and its consumers will get the copy.")
+                    .arg(name));
+        plan.hasSteps = true;
+    }
+    plan.undoIsPartial = true;
+    plan.undoText += u' ' + CopyText::tr("The copy stays in %1.").arg(name);
+    return {};
+}
+
+Result<QString> makeSkippedCopy(const SkipMessage& skip, const client::Record& message,
+                                const client::ApprovedPlan& approved, operations::Context& context) {
+    const auto metadata = TRY(changes::metadataOf(context));
+    int partition = 0;
+    if (const auto* topic = changes::topicIn(metadata, skip.deadLetterTopic)) {
+        partition = letterPartition(skip, *topic);
+        const auto earlier = findEarlierCopy(skip, message, partition, context);
+        if (earlier && earlier->offset >= 0)
+            return letterPlace(skip, partition, earlier->offset);
+        if (!earlier && earlier.error().code != ErrorCode::NotAuthorized) // The plan has warned of that one.
+            return std::unexpected(earlier.error());
+    } else {
+        const auto creation = TRY(letterTopicFor(skip, message, metadata).plan(context));
+        TRY(creation.change->apply(approved, context));
+    }
+    const auto delivery = TRY(sendLetter({skip.deadLetterTopic, partition, message.key, message.value,
+                                          headersOfSkipped(message, skip.partition.topic, skip.group)},
+                                         letterBytes(message), approved, context.cluster().config));
+    return letterPlace(skip, delivery.partition, delivery.offset);
+}
+
+} // namespace models::deadletters
