@@ -6,6 +6,7 @@
 #include "models/groups/reset_offsets.h"
 #include "models/mirrors/checkpoints.h"
 #include "models/mirrors/other_clusters.h"
+#include "models/mirrors/standby_writes.h"
 #include "models/mirrors/text.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
@@ -67,19 +68,20 @@ Result<QHash<TopicPartition, qint64>> offsetsAt(Context& context, const QList<To
     return offsets;
 }
 
-/// The offsets of a topic from its first message at or after the time. A topic that does not exist has none.
-Result<qint64> writtenSince(Context& context, const QString& topic, qint64 sinceMs) {
+/// The offsets of a topic from its first message at or after the time, or all of them. A missing topic has none.
+Result<Figure> writtenSince(Context& context, const QString& topic, std::optional<qint64> sinceMs) {
     const auto metadata = TRY(changes::metadataOf(context));
     QList<TopicPartition> partitions;
     if (const auto* state = changes::topicIn(metadata, topic))
         for (const auto& partition : state->partitions)
             partitions.append({topic, partition.partition});
-    const auto firsts = TRY(offsetsAt(context, partitions, client::OffsetAt::Timestamp, sinceMs));
+    const auto firsts = TRY(offsetsAt(
+        context, partitions, sinceMs ? client::OffsetAt::Timestamp : client::OffsetAt::Earliest, sinceMs.value_or(0)));
     const auto ends = TRY(offsetsAt(context, partitions, client::OffsetAt::Latest));
     qint64 count = 0;
     for (const auto& [partition, first] : firsts.asKeyValueRange())
         count += first < 0 ? 0 : ends.value(partition) - first;
-    return count;
+    return Figure{count, count > 0 ? Certainty::atMost(Text::tr("not every offset is a message")) : Certainty()};
 }
 
 /// When each group was last changed in this way on the cluster, as far as this profile's audit log knows.
@@ -108,20 +110,46 @@ QString samsaLine(const QStringList& words) {
     return operations::shellLine(QStringList{u"samsa"_s} + words);
 }
 
-QString stepForMessages(const Context& home, const Standby& standby, const QStringList& topics, qint64 sinceMs) {
+/// With the identity policy. Each topic has its own replay, so that it starts no earlier than necessary.
+QStringList stepsForReplays(const Context& home, const Standby& standby, const QMap<QString, StandbyWrites>& topics) {
+    const QString homeName = home.cluster().name;
+    QStringList steps;
+    std::optional<qint64> comparedFromMs;
+    for (const auto& [topic, writes] : topics.asKeyValueRange()) {
+        comparedFromMs = std::max(comparedFromMs, writes.comparedFromMs);
+        if (writes.count == 0)
+            continue;
+        QStringList words{u"replay"_s, u"-c"_s, standby.name, u"--topic"_s, topic};
+        if (writes.oldestMs > 0)
+            words << u"--from"_s << momentText(writes.oldestMs);
+        const QString line = samsaLine(words << u"--to-cluster"_s << homeName);
+        steps.append(writes.copiesSince == 0
+                         ? Text::tr("Send home once what was written to %1: %2").arg(topic, line)
+                         : Text::tr("Send home once what was written to %1. This also sends %n message(s) that %2 "
+                                    "already has or has replaced: %3",
+                                    nullptr, static_cast<int>(std::min<qint64>(writes.copiesSince, INT_MAX)))
+                               .arg(topic, homeName, line));
+    }
+    steps.prepend(
+        steps.isEmpty()
+            ? Text::tr("%1 has every message that was compared, so there is nothing to send home.").arg(homeName)
+            : Text::tr("The topics have the same names on both sides, so a reverse mirror would copy in a "
+                       "circle. Stop the mirror and the producers on %1.")
+                  .arg(standby.name));
+    if (comparedFromMs)
+        steps.prepend(Text::tr("Check that no producer wrote to %1 before %2, because not all older messages were "
+                               "compared. If one did, ask again with that time (--since).")
+                          .arg(standby.name, format::dateTime(*comparedFromMs)));
+    return steps;
+}
+
+QString stepForReverseMirror(const Context& home, const Standby& standby, const QStringList& topics) {
     if (topics.isEmpty())
-        return Text::tr("Nothing was written to these topics on %1, so no mirror has to run the other way.")
+        return Text::tr("%1 has no messages of its own in these topics, so no mirror has to run the other way.")
             .arg(standby.name);
     QStringList words;
     for (const auto& topic : topics)
         words << u"--topic"_s << topic;
-    if (standby.flow.policy == Policy::Identity)
-        return Text::tr(
-                   "The topics have the same names on both sides, so a reverse mirror would copy in a circle. Stop "
-                   "the mirror and the producers on %1, and then send what they wrote once: %2")
-            .arg(standby.name,
-                 samsaLine(QStringList{u"replay"_s, u"-c"_s, standby.name} + words +
-                           QStringList{u"--from"_s, momentText(sinceMs), u"--to-cluster"_s, home.cluster().name}));
     if (standby.reverse && std::ranges::all_of(topics, [&](const QString& topic) {
             return std::ranges::count(standby.reverse->topics, topic, &MirroredTopic::source) > 0;
         }))
@@ -144,32 +172,42 @@ Result<operations::Answer> wayBack(const operations::Arguments& arguments, Conte
     const qint64 sinceMs =
         arguments.has(u"since"_s) ? TRY(parseMoment(arguments.text(u"since"_s))) : std::ranges::min(times);
 
-    const Certainty upperBound = Certainty::atMost(Text::tr("not every offset is a message"));
-    const auto cell = [&upperBound](qint64 count) {
-        return operations::figureCell({count, count > 0 ? upperBound : Certainty()});
-    };
+    const bool sharesNames = standby.flow.policy == Policy::Identity;
     PlainTable written{{{u"topic"_s, Text::tr("Topic")},
                         {u"home"_s, Text::tr("Written on %1").arg(home.cluster().name), true},
                         {u"standby"_s, Text::tr("Written on %1").arg(standby.name), true}}};
     QStringList toCopy;
+    QMap<QString, StandbyWrites> toReplay;
     QMap<QString, bool> groups; // Whether each has also read what was written on the standby.
     for (const auto& topic : std::as_const(standby.flow.topics)) {
-        const qint64 there = TRY(writtenSince(standby.context, topic.source, sinceMs));
+        // Producers may have moved long before the first group, so the time does not limit the standby's count.
+        Figure there;
+        if (sharesNames) {
+            const StandbyWrites writes = TRY(findStandbyWrites(home, standby.context, topic.source, sinceMs));
+            toReplay.insert(topic.source, writes);
+            there = {writes.count, writes.comparedFromMs
+                                       ? Certainty::atLeast(Text::tr("not all older messages were compared"))
+                                       : Certainty()};
+        } else {
+            there = TRY(writtenSince(standby.context, topic.source, std::nullopt));
+            if (there.value > 0)
+                toCopy.append(topic.source);
+        }
+        const Figure here = TRY(writtenSince(home, topic.source, sinceMs));
         written.rows.append(
-            {topic.source, {{topic.source}, cell(TRY(writtenSince(home, topic.source, sinceMs))), cell(there)}});
-        if (there > 0)
-            toCopy.append(topic.source);
+            {topic.source, {{topic.source}, operations::figureCell(here), operations::figureCell(there)}});
         for (const auto& group : changes::groupsOf(standby.context, topic.target))
             groups[group];
     }
     for (const auto& group : times.keys())
         groups[group];
-    for (const auto& topic : standby.flow.policy == Policy::Identity ? QStringList() : toCopy)
+    for (const auto& topic : std::as_const(toCopy))
         for (const auto& group : changes::groupsOf(standby.context, topic))
             groups[group] = true;
 
-    QStringList steps{stepForMessages(home, standby, toCopy, sinceMs),
-                      Text::tr("Move the producers back to %1.").arg(home.cluster().name)};
+    QStringList steps = sharesNames ? stepsForReplays(home, standby, toReplay)
+                                    : QStringList{stepForReverseMirror(home, standby, toCopy)};
+    steps.append(Text::tr("Move the producers back to %1.").arg(home.cluster().name));
     for (const auto& [group, hasReadStandby] : groups.asKeyValueRange()) {
         steps.append(Text::tr("Stop %1 on %2, and give it its position at home: %3")
                          .arg(group, standby.name,
@@ -186,13 +224,13 @@ Result<operations::Answer> wayBack(const operations::Arguments& arguments, Conte
     PlainTable table{{{u"step"_s, Text::tr("Step"), true}, {u"text"_s, Text::tr("What to do")}}};
     for (const auto& step : std::as_const(steps))
         table.rows.append({step, {idCell(table.rows.size() + 1), {step}}});
-    QStringList notes{
-        Text::tr("The counts begin at the first message with a timestamp from %1 on.").arg(format::dateTime(sinceMs))};
-    if (standby.flow.policy == Policy::Identity)
-        notes.append(Text::tr("On %1 they include what the mirror has copied since, which must not be sent home.")
-                         .arg(standby.name));
+    const QStringList notes{
+        Text::tr("On %1, the count begins at the first message with a timestamp from %2 on.")
+            .arg(home.cluster().name, format::dateTime(sinceMs)),
+        sharesNames ? Text::tr("On %1, it covers the messages that %2 lacks.").arg(standby.name, home.cluster().name)
+                    : Text::tr("On %1, it covers everything in the topics of these names.").arg(standby.name)};
     return operations::Answer{{{.id = u"written"_s,
-                                .title = Text::tr("Written since the failover"),
+                                .title = Text::tr("Written on each side"),
                                 .table = written,
                                 .certainty = standby.flow.topicsCertainty},
                                {.id = u"steps"_s, .title = Text::tr("The way home"), .table = table}},

@@ -8,14 +8,14 @@ namespace {
 
 class VisitingSink final : public wire::ScanSink {
 public:
-    explicit VisitingSink(const TopicReader::Visit& visit)
+    explicit VisitingSink(const TopicReader::VisitRecord& visit)
         : m_visit(visit) {}
 
     Result<void> take(int, const wire::ScanBatch& batch) override {
         const std::lock_guard lock(m_mutex);
         wire::RecordCursor cursor(batch);
         for (wire::RawRecord record; cursor.next(record);)
-            m_visit(record.key, record.value, record.timestampMs);
+            m_visit(batch.partition, record);
         if (cursor.broken())
             return fail(ErrorCode::Corrupt, {}, Text::tr("the batch at offset %1 is damaged").arg(batch.baseOffset));
         return {};
@@ -28,10 +28,14 @@ public:
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
 
 private:
-    const TopicReader::Visit& m_visit;
+    const TopicReader::VisitRecord& m_visit;
     std::mutex m_mutex;
     std::optional<Error> m_error;
 };
+
+std::unexpected<Error> unreadableTopic(const QString& topic, const Error& error) {
+    return fail(error.code, Text::tr("read %1").arg(topic), error.why, error.kafkaCode);
+}
 
 } // namespace
 
@@ -41,32 +45,47 @@ TopicReader::TopicReader(std::unique_ptr<wire::TopicScan> scan)
 TopicReader::~TopicReader() = default;
 
 Result<bool> TopicReader::readTail(const QString& topic, qint64 offsetsMax, const Visit& visit) {
-    const auto unreadable = [&topic](const Error& error) {
-        return fail(error.code, Text::tr("read %1").arg(topic), error.why, error.kafkaCode);
-    };
-    const std::lock_guard lock(m_mutex);
-    const auto spans = m_scan->spans(topic, {.fromMs = {}, .partitions = {}, .readCommitted = true});
-    if (!spans)
-        return unreadable(spans.error());
-    QList<wire::ScanRange> ranges;
+    auto tails = TRY(ranges(topic, std::nullopt, true));
     bool isWhole = true;
+    for (auto& range : tails)
+        if (range.to - range.from > offsetsMax) {
+            range.from = range.to - offsetsMax;
+            isWhole = false;
+        }
+    TRY(read(topic, tails, true,
+             [&visit](int, const wire::RawRecord& record) { visit(record.key, record.value, record.timestampMs); }));
+    return isWhole;
+}
+
+Result<QList<wire::ScanRange>> TopicReader::ranges(const QString& topic, std::optional<qint64> fromMs,
+                                                   bool readCommitted) {
+    const std::lock_guard lock(m_mutex);
+    const auto spans = m_scan->spans(topic, {.fromMs = fromMs, .partitions = {}, .readCommitted = readCommitted});
+    if (!spans)
+        return unreadableTopic(topic, spans.error());
+    QList<wire::ScanRange> all;
     for (const auto& [partition, span] : spans->asKeyValueRange()) {
         if (span.error)
-            return unreadable(*span.error);
-        const qint64 count = std::min(span.end - span.begin, offsetsMax);
-        isWhole = isWhole && count == span.end - span.begin;
-        if (count > 0)
-            ranges.append({partition, span.end - count, span.end});
+            return unreadableTopic(topic, *span.error);
+        all.append({partition, span.begin, span.end});
     }
+    return all;
+}
+
+Result<void> TopicReader::read(const QString& topic, QList<wire::ScanRange> ranges, bool readCommitted,
+                               const VisitRecord& visit) {
+    ranges.removeIf([](const wire::ScanRange& range) { return range.from >= range.to; });
     if (ranges.isEmpty())
-        return isWhole;
+        return {};
+    const std::lock_guard lock(m_mutex);
     VisitingSink sink(visit);
-    const auto end = m_scan->run(topic, ranges, {.readCommitted = true, .patience = std::chrono::seconds(10)}, sink);
+    const auto end =
+        m_scan->run(topic, ranges, {.readCommitted = readCommitted, .patience = std::chrono::seconds(10)}, sink);
     if (!end || sink.error())
-        return unreadable(end ? *sink.error() : end.error());
+        return unreadableTopic(topic, end ? *sink.error() : end.error());
     if (*end != wire::ScanEnd::Finished)
-        return unreadable({ErrorCode::Cancelled, {}, Text::tr("it was cancelled")});
-    return isWhole;
+        return unreadableTopic(topic, {ErrorCode::Cancelled, {}, Text::tr("it was cancelled")});
+    return {};
 }
 
 void TopicReader::cancel() {

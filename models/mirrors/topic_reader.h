@@ -1,5 +1,5 @@
 #pragma once
-// The back end that reads MirrorMaker's topics. Its calls block, and take turns.
+// The back end that reads MirrorMaker's topics and mirrored ones. Its calls block, and take turns.
 
 #include "models/operations/context.h"
 
@@ -7,7 +7,9 @@
 
 namespace models::wire {
 class TopicScan;
-}
+struct RawRecord;
+struct ScanRange;
+} // namespace models::wire
 
 namespace models::mirrors {
 
@@ -15,6 +17,7 @@ class TopicReader {
 public:
     /// `value` is null for a tombstone. Calls never overlap, and those of a partition come in order.
     using Visit = std::function<void(std::string_view key, std::string_view value, qint64 timestampMs)>;
+    using VisitRecord = std::function<void(int partition, const wire::RawRecord& record)>;
     static constexpr qint64 kAll = std::numeric_limits<qint64>::max();
 
     explicit TopicReader(std::unique_ptr<wire::TopicScan> scan);
@@ -23,6 +26,10 @@ public:
     /// Visits the committed messages among the last `offsetsMax` offsets of each partition. Returns whether that was
     /// the whole topic. It fails if any of them cannot be read.
     Result<bool> readTail(const QString& topic, qint64 offsetsMax, const Visit& visit);
+    /// For each partition in order, the offsets from its first message at or after the time, or else from its start.
+    Result<QList<wire::ScanRange>> ranges(const QString& topic, std::optional<qint64> fromMs, bool readCommitted);
+    Result<void> read(const QString& topic, QList<wire::ScanRange> ranges, bool readCommitted,
+                      const VisitRecord& visit);
     void cancel();
 
 private:

@@ -1,4 +1,4 @@
-"""Runs Apache Kafka's MirrorMaker with the configuration that Samsa generates, and fails a group over.
+"""Runs Apache Kafka's MirrorMaker with the configuration that Samsa generates, and fails over and back.
 
     SAMSA=... KAFKA_HOME=... python check.py --engine samsa|apache [--only properties|connectors]
 
@@ -11,6 +11,7 @@ import json
 import os
 import pathlib
 import re
+import shlex
 import socket
 import subprocess
 import tempfile
@@ -26,6 +27,7 @@ PATIENCE = 300
 GROUP = "billing (Zürich)"  # It has to survive as a regular expression in a properties file.
 MESSAGES = 500
 ABORTED = 7
+MOVED = 7  # The producers write these on the standby, before the group fails over.
 READ = [443, 250, 0]  # What the group has read in each partition. It has no offset in the last one.
 T = TypeVar("T")
 
@@ -161,6 +163,36 @@ def is_ready(copy: str) -> bool:
     return len(samsa("search", "-c", "west", "-t", copy, "--regex", ".").splitlines()) >= MESSAGES * len(READ)
 
 
+def way_back(east: dict[str, str], dedicated: bool) -> None:
+    """The guide has to find what the producers wrote on the standby before the group failed over."""
+
+    def guide() -> tuple[int, list[str]]:
+        answer = json.loads(samsa("mirror", "way-back", "west", "-c", "east", "--json"))
+        [row] = [row for row in answer["written"] if row["topic"] == "shop.orders"]
+        return row["standby"]["value"], [step["text"] for step in answer["steps"]]
+
+    count, steps = guide()
+    equal("the messages on the standby", count, MOVED)
+    if dedicated:
+        assert "samsa mirror generate west --topic shop.orders" in steps[0], steps
+    else:
+        [replay] = [step.partition(": samsa ")[2] for step in steps if "samsa replay" in step]
+        before = len(values("east"))
+        samsa(*shlex.split(replay), "--yes")
+        wait("the replay is visible", lambda: len(values("east")) > before)
+        equal("the messages at home", values("east"), values("west"))
+        equal("what remains after the replay", guide()[0], 0)
+    samsa("mirror", "fail-back", GROUP, "--standby", "west", "-c", "east", "--yes")
+    with contextlib.closing(Consumer(east | {"group.id": GROUP})) as consumer:
+        for each in consumer.committed([TopicPartition("shop.orders", n) for n in range(len(READ))], PATIENCE):
+            assert READ[each.partition] <= each.offset <= ABORTED + MESSAGES + 2, f"the group continues at {each}"
+
+
+def values(name: str) -> list[int]:
+    found = samsa("search", "-c", name, "-t", "shop.orders", "--regex", ".", "--committed")
+    return sorted(int(json.loads(line)["value"]) for line in found.splitlines())
+
+
 def check(form: str, engine: str, folder: pathlib.Path) -> None:
     dedicated = form == "properties"
     copy = "east.shop.orders" if dedicated else "shop.orders"
@@ -194,17 +226,27 @@ def check(form: str, engine: str, folder: pathlib.Path) -> None:
             informed = on_west("mirror", "fail-over", GROUP, "--source", "east", "--plan")["plan"]
 
         samsa("cluster", "down", "east")
+        if dedicated:
+            samsa("topic", "create", "shop.orders", "--partitions", str(len(READ)), "-c", "west", "--yes")
+        producer = Producer(west)
+        for number in range(MESSAGES, MESSAGES + MOVED):
+            producer.produce("shop.orders", str(number), partition=0)
+        equal("the unsent messages", producer.flush(PATIENCE), 0)
         plan = on_west("mirror", "fail-over", GROUP, "--source", "east", "--yes")["plan"]
         equal("the offsets without the source", [line["after"] for line in plan["lines"]],
               [line["after"] for line in informed["lines"]])
         again = 0
         for partition, numbers in enumerate(resume(west, copy)):
             repeated = expected[partition]["readAgain"]["value"]
-            equal(f"what partition {partition} delivered", numbers, list(range(READ[partition] - repeated, MESSAGES)))
+            end = MESSAGES + (MOVED if partition == 0 and not dedicated else 0)
+            equal(f"what partition {partition} delivered", numbers, list(range(READ[partition] - repeated, end)))
             again += repeated
         for each in (informed, plan):
             equal("the plan's number", re.findall(r"read again: \D*(\d+)", each["consequences"][0]), [str(again)])
         print(f"{form}: the group skipped nothing, and read {again} messages again as planned")
+        samsa("cluster", "up", "east")
+        way_back(east, dedicated)
+        print(f"{form}: the way back found the {MOVED} messages of the standby")
 
 
 def main() -> None:

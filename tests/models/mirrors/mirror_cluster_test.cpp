@@ -1,6 +1,7 @@
 // The operations of mirrors on two real clusters. The steps build on each other.
 #include "models/changes/cluster_reads.h"
 #include "models/mirrors/fail_over.h"
+#include "models/mirrors/standby_writes.h"
 #include "models/topics/delete_topic.h"
 #include "tests/models/mirrors/mirrored_clusters.h"
 #include "tests/support/test_registry.h"
@@ -138,9 +139,9 @@ private slots:
         m_clusters->checkpoint(u"returning"_s);
         Clusters::commit(*m_clusters->east, u"returning"_s, u"orders"_s, 1, 5);
         QVERIFY(run(u"mirror way-back west -c east"_s).err.contains("--since"));
+        m_clusters->onWest->messages(u"orders"_s, 0, 7, -60'000); // The producers move before the group.
         QCOMPARE(run(u"mirror fail-over returning -c west --yes"_s).code, 0);
         Clusters::commit(*m_clusters->west, u"returning"_s, u"east.orders"_s, 0, 480);
-        m_clusters->onWest->messages(u"orders"_s, 0, 7, 0);
         const auto guide = run(u"mirror way-back west -c east --json"_s);
         const QJsonValue written = guide.json().value(u"written")[0];
         QCOMPARE(written[u"home"][u"value"].toInt(-1), 0);
@@ -156,6 +157,40 @@ private slots:
         const auto home = run(u"group describe returning -c east --json"_s);
         QCOMPARE(rowsOf(home, u"partitions"_s, u"committed"_s), (QStringList{u"413"_s, u"5"_s}));
         QCOMPARE(run(u"topic delete orders -c west --yes"_s).code, 0);
+    }
+
+    void withTheSameNamesAComparisonFindsWhatTheStandbyGot() {
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        const auto timeOf = [nowMs](int minute) { return nowMs - (60 - minute) * 60'000LL; };
+        const auto write = [&](tests::MirrorWriter& writer, const QList<int>& minutes) {
+            for (const int minute : minutes)
+                writer.recordAt(u"stock"_s, "key", "value", timeOf(minute));
+        };
+        const auto compare = [&] {
+            auto home = m_clusters->east->context(), standby = m_clusters->west->context();
+            return models::mirrors::findStandbyWrites(home, standby, u"stock"_s, nowMs).value();
+        };
+        Clusters::createTopic(*m_clusters->east, u"stock"_s);
+        Clusters::createTopic(*m_clusters->west, u"stock"_s);
+        write(*m_clusters->onEast, {1, 2, 3, 4});
+        write(*m_clusters->onWest, {1, 2, 3, 3});
+        QCOMPARE(compare().count, 0);
+
+        // The producers move. When east is back, the mirror copies the rest, and one more message.
+        write(*m_clusters->onEast, {30});
+        write(*m_clusters->onWest, {10, 11, 4, 30, 31});
+        const auto found = compare();
+        QCOMPARE(found.count, 3);
+        QCOMPARE(found.oldestMs, timeOf(10));
+        QCOMPARE(found.copiesSince, 1);
+        QVERIFY(!found.comparedFromMs);
+
+        QCOMPARE(run(u"topic purge stock --offset 0:2 -c east --yes"_s).code, 0);
+        QCOMPARE(compare().count, 3);
+        QVERIFY(compare().comparedFromMs > timeOf(2));
+        QCOMPARE(run(u"topic set stock cleanup.policy=compact -c east --yes"_s).code, 0);
+        QCOMPARE(compare().count, 1);
+        QCOMPARE(run(u"topic delete stock -c east --yes"_s).code + run(u"topic delete stock -c west --yes"_s).code, 0);
     }
 
     void aGroupThatMovedBackOnTheSourceStartsEarlier() {

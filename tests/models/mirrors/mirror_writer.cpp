@@ -41,14 +41,18 @@ MirrorWriter::~MirrorWriter() {
 
 void MirrorWriter::record(const QString& topic, const QByteArray& key, const QByteArray& value, qint64 fromNowMs,
                           int partition, int count) {
+    recordAt(topic, key, value, QDateTime::currentMSecsSinceEpoch() + fromNowMs, partition, count);
+}
+
+void MirrorWriter::recordAt(const QString& topic, const QByteArray& key, const QByteArray& value, qint64 timestampMs,
+                            int partition, int count) {
     const QByteArray name = topic.toUtf8();
     QByteArray payload = value;
     for (int i = 0; i < count; ++i)
         rd_kafka_producev(m_producer, RD_KAFKA_V_TOPIC(name.constData()), RD_KAFKA_V_PARTITION(partition),
                           RD_KAFKA_V_KEY(key.constData(), static_cast<std::size_t>(key.size())),
                           RD_KAFKA_V_VALUE(payload.data(), static_cast<std::size_t>(payload.size())),
-                          RD_KAFKA_V_TIMESTAMP(QDateTime::currentMSecsSinceEpoch() + fromNowMs),
-                          RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_END);
+                          RD_KAFKA_V_TIMESTAMP(timestampMs), RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_END);
     if (rd_kafka_flush(m_producer, 60'000) != RD_KAFKA_RESP_ERR_NO_ERROR)
         qFatal("%s did not take the messages", name.constData());
 }

@@ -22,6 +22,9 @@ public:
     void offsetSync(const QString& topic, const QString& original, int partition, qint64 upstream, qint64 downstream);
     void record(const QString& topic, const QByteArray& key, const QByteArray& value, qint64 fromNowMs = 0,
                 int partition = 0, int count = 1);
+    /// Unlike the others, it takes the timestamp itself.
+    void recordAt(const QString& topic, const QByteArray& key, const QByteArray& value, qint64 timestampMs,
+                  int partition = 0, int count = 1);
 
 private:
     rd_kafka_s* m_producer;
