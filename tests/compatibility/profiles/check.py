@@ -17,6 +17,7 @@ from typing import Any
 from commands import PATIENCE_SECONDS, SAMSA, ask, drift, expect, fields, messages, samsa
 from lab_cluster import check_lab
 from profile_folder import query, unpack, window_settings
+from released_backups import RELEASE, check_backups
 
 RELEASES = {1: "56a0bf2", 2: "44a1f58", 3: "ef14bb4b"}
 VAULT_PASSWORD = "open sesame 2026"
@@ -227,6 +228,9 @@ def main() -> None:
         with tempfile.TemporaryDirectory(prefix="samsa-profile-") as folder:
             check_profile(version, Path(folder))
         print(f"ok: the profile of {release} opens whole ({time.monotonic() - started:.1f} s)", flush=True)
+    with tempfile.TemporaryDirectory(prefix="samsa-backups-") as folder:
+        check_backups(Path(folder))
+    print(f"ok: the backups of {RELEASE} verify, restore and take another point", flush=True)
 
 
 if __name__ == "__main__":
