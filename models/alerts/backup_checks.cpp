@@ -2,6 +2,7 @@
 
 #include "models/alerts/text.h"
 #include "models/base/task.h"
+#include "models/store/stuck_backups.h"
 
 namespace models::alerts {
 
@@ -25,6 +26,9 @@ void BackupChecks::poll(const QString& clusterKey, bool isNeeded) {
     const auto oldest = [clusterKey] {
         auto notes = store::readBackupNotes(clusterKey);
         notes.removeIf([](const store::BackupNote& note) { return note.topics.isEmpty(); });
+        for (auto& note : notes)
+            if (const qint64 stuckMs = store::backupStuckSinceMs(note.place); stuckMs > 0)
+                note.savedMs = std::min(note.savedMs, stuckMs);
         return notes.isEmpty() ? store::BackupNote() : std::ranges::min(notes, {}, usableSinceMs);
     };
     task::run(this, oldest, [this](const store::BackupNote& note) { m_oldest = note; });

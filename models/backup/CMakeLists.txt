@@ -3,6 +3,7 @@ samsa_qt_library(models_backup
   OPERATIONS create_backup.cpp backup_queries.cpp restore_backup.cpp open_backup.cpp prune_backup.cpp keep_copy.cpp
   SOURCES address.cpp bucket.cpp journal.cpp originals.cpp place.cpp point.cpp restore_target.cpp restore_topic.cpp selection.cpp
           survey.cpp work.cpp archive.cpp batches.cpp restore_messages.cpp save.cpp saved_schemas.cpp
+          continuity.cpp cut.cpp probes.cpp
           archive_points.cpp bucket_settings.cpp bucket_xml.cpp copy_coverage.cpp schema_translation.cpp segments.cpp
   LINKS models_base models_operations Qt6::Core
   PRIVATE_LINKS broker_protocol models_access models_audit models_changes models_http models_localcluster models_masking

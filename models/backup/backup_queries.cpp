@@ -2,7 +2,6 @@
 
 #include "models/backup/batches.h"
 #include "models/backup/keep_copy.h"
-#include "models/backup/survey.h"
 #include "models/backup/text.h"
 #include "models/backup/work.h"
 #include "models/changes/cluster_reads.h"
@@ -62,9 +61,14 @@ PlainCell verdictOf(const BackupNote& note) {
                : codedCell(Text::tr("intact"), "whole", CellState::Normal);
 }
 
+QString missingSentence(const QString& id) {
+    return Text::tr("The point %1 is missing. It is the last one that this computer has saved here.").arg(id);
+}
+
 QString remarksOn(const BackupNote& note) {
     QStringList remarks{note.isEncrypted ? Text::tr("It is encrypted.") : QString(),
-                        note.isMasked ? Text::tr("It is masked.") : QString(), note.problem};
+                        note.isMasked ? Text::tr("It is masked.") : QString(),
+                        note.isMissing ? missingSentence(pointIdAt(note.savedMs)) : QString(), note.problem};
     remarks.removeAll(QString());
     return remarks.join(u' ');
 }
@@ -124,6 +128,14 @@ Result<void> checkChunk(const Archive& archive, const Chunk& chunk) {
     });
 }
 
+/// The sentences are in the note, so people get only the number.
+PlainCell gapsCell(const QList<Gap>& gaps) {
+    PlainCell cell = countCell(sentencesOf(gaps).size());
+    cell.state = gaps.isEmpty() ? CellState::Normal : CellState::Warning;
+    cell.json = toJson(gaps);
+    return cell;
+}
+
 /// A data file, with all points that need it.
 struct NeededFile {
     Chunk chunk;
@@ -165,6 +177,7 @@ PlainTable emptyPointTable() {
              {u"topics"_s, Text::tr("Topics")},
              {u"messages"_s, Text::tr("Messages"), true},
              {u"bytes"_s, Text::tr("Size"), true},
+             {u"gaps"_s, Text::tr("Gaps"), true},
              {u"note"_s, Text::tr("Note")}}};
 }
 
@@ -204,9 +217,9 @@ Result<Answer> listPoints(const Arguments& arguments, Context&) {
     const QStringList damagedFiles = store::readBackupNote({}, archive.name()).damagedFiles;
     for (const auto& manifest : TRY(archive.manifests())) {
         const auto point = archive.read(manifest);
-        if (!point && !isDamage(point.error()))
+        if (!point && !isDamage(point.error()) && !isArchived(point.error()))
             return std::unexpected(point.error());
-        answer.ok = answer.ok && point;
+        answer.ok = answer.ok && (point || isArchived(point.error()));
         QStringList notes =
             point && !point->maskedWith.isEmpty() ? QStringList{Text::tr("It is masked.")} : QStringList();
         QStringList damaged;
@@ -216,13 +229,14 @@ Result<Answer> listPoints(const Arguments& arguments, Context&) {
             if (topicIds.value(topic.name, topic.id) != topic.id)
                 notes.append(Text::tr("%1 was deleted and created again.").arg(topic.name));
             topicIds.insert(topic.name, topic.id);
-            notes += gapsOf(topic);
         }
-        notes.removeDuplicates();
+        const auto gaps = point ? point->gaps() : QList<Gap>();
+        notes += sentencesOf(gaps);
         if (!damaged.isEmpty())
             notes.prepend(Text::tr("A file of %1 is damaged.").arg(changes::someOf(damaged)));
         if (!point)
-            notes.prepend(Text::tr("Its manifest is damaged."));
+            notes.prepend(isArchived(point.error()) ? Text::tr("The bucket has archived its manifest.")
+                                                    : Text::tr("Its manifest is damaged."));
         const auto [messages, bytes] = point ? contentOf(*point) : std::pair<qint64, qint64>(-1, -1);
         table.rows.append({manifest.id,
                            {{manifest.id},
@@ -230,8 +244,15 @@ Result<Answer> listPoints(const Arguments& arguments, Context&) {
                             point ? topicsCell(*point) : operations::nullCell(),
                             countCell(messages),
                             bytesCell(bytes),
+                            point ? gapsCell(gaps) : operations::nullCell(),
                             point && damaged.isEmpty() ? PlainCell{notes.join(u' ')}
                                                        : stateCell(notes.join(u' '), CellState::Error)}});
+    }
+    if (const QString missing =
+            missingPointAfter(table.rows.isEmpty() ? QString() : table.rows.last().key, archive.name());
+        !missing.isEmpty()) {
+        answer.notes.append(missingSentence(missing));
+        answer.ok = false;
     }
     if (!TRY(archive.manifests(Archive::Folder::Unfinished)).isEmpty())
         answer.notes.append(Text::tr("A later backup is running or was interrupted. Running it again continues it."));
@@ -262,6 +283,15 @@ Result<Answer> verifyBackup(const Arguments& arguments, Context&) {
                              affected}});
     };
     const auto manifests = TRY(archive.manifests());
+    if (const QString missing =
+            missingPointAfter(manifests.isEmpty() ? QString() : manifests.last().id, archive.name());
+        !missing.isEmpty())
+        report(u"points/%1-*.json"_s.arg(missing), {ErrorCode::NotFound, {}, {}}, Text::tr("the newest manifest"),
+               {missing});
+    PlainTable gaps{{{u"point"_s, Text::tr("Point")},
+                     {u"topic"_s, Text::tr("Topic")},
+                     {u"kind"_s, Text::tr("Kind")},
+                     {u"text"_s, Text::tr("Gap")}}};
     QMap<QString, NeededFile> needed;
     for (const auto& manifest : manifests) {
         const auto point = archive.read(manifest);
@@ -269,7 +299,10 @@ Result<Answer> verifyBackup(const Arguments& arguments, Context&) {
             report(manifest.file, point.error(), Text::tr("a manifest"), {manifest.id});
             continue;
         }
-        for (const auto& topic : TRY(point).topics)
+        for (const auto& gap : TRY(point).gaps())
+            gaps.rows.append({QStringList{manifest.id, gap.topic, gap.kind}.join(u' '),
+                              {{manifest.id}, {gap.topic}, {gap.kind}, stateCell(gap.sentence, CellState::Warning)}});
+        for (const auto& topic : point->topics)
             for (int i = 0; i < topic.partitions.size(); ++i)
                 for (const auto& chunk : topic.partitions[i].chunks) {
                     if (!needed.contains(chunk.file))
@@ -293,7 +326,7 @@ Result<Answer> verifyBackup(const Arguments& arguments, Context&) {
                    Text::tr("%1, offsets %2 to %3").arg(partition).arg(chunk.first).arg(chunk.next - 1), points);
         return {};
     }));
-    if (manifests.isEmpty())
+    if (manifests.isEmpty() && damage.rows.isEmpty())
         return fail(ErrorCode::NotFound, archive.name(), Text::tr("no backup has been completed here yet"));
     std::ranges::sort(damage.rows, {}, &PlainRow::key);
     QStringList damaged;
@@ -306,11 +339,13 @@ Result<Answer> verifyBackup(const Arguments& arguments, Context&) {
          {u"messages"_s, Text::tr("Whole messages"), true},
          {u"bytes"_s, Text::tr("Size"), true}},
         {{{}, {countCell(manifests.size()), countCell(files.size()), countCell(messages), bytesCell(bytes)}}}};
-    Answer answer{{{.id = u"read"_s, .title = Text::tr("Read"), .table = read, .isRecord = true},
-                   {.id = u"damage"_s,
-                    .title = Text::tr("Damage"),
-                    .table = damage,
-                    .emptyText = Text::tr("Nothing is damaged.")}}};
+    Answer answer{
+        {{.id = u"read"_s, .title = Text::tr("Read"), .table = read, .isRecord = true},
+         {.id = u"damage"_s,
+          .title = Text::tr("Damage"),
+          .table = damage,
+          .emptyText = Text::tr("Nothing is damaged.")},
+         {.id = u"gaps"_s, .title = Text::tr("Gaps"), .table = gaps, .emptyText = Text::tr("No point has a gap.")}}};
     answer.ok = damage.rows.isEmpty();
     if (!answer.ok)
         answer.notes.append(Text::tr("The next backup on this computer saves the topics with damaged files again. On "
@@ -326,14 +361,16 @@ void declareBackupQueries(operations::Registry& registry) {
                   .examples = {{u"nightly"_s}},
                   .query = listPoints,
                   .forAssistants = false});
-    registry.add({.id = u"backup verify"_s,
-                  .title = Text::tr("Verify a backup"),
-                  .description = Text::tr("Reads every file and names those that are damaged or missing."),
-                  .parameters = addressParameters(),
-                  .needs = {},
-                  .examples = {{u"nightly"_s}},
-                  .query = verifyBackup,
-                  .forAssistants = false});
+    registry.add(
+        {.id = u"backup verify"_s,
+         .title = Text::tr("Verify a backup"),
+         .description = Text::tr(
+             "Reads every file and names those that are damaged or missing. It also lists the gaps of each point."),
+         .parameters = addressParameters(),
+         .needs = {},
+         .examples = {{u"nightly"_s}},
+         .query = verifyBackup,
+         .forAssistants = false});
     registry.add({.id = u"backup status"_s,
                   .title = Text::tr("Show the progress and the age of a cluster's backups"),
                   .description = Text::tr("It knows the backups that were made on this computer."),

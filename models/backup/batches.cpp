@@ -2,6 +2,7 @@
 
 #include "models/backup/text.h"
 #include "models/base/engine_errors.h"
+#include "models/wire/record_copy.h"
 
 namespace models::backup {
 
@@ -38,6 +39,22 @@ Result<void> forEachMessage(const protocol::RecordBatchView& batch,
         return fail(ErrorCode::Corrupt, Text::tr("the batch at offset %1").arg(batch.baseOffset()),
                     translatedLibraryMessage(read.error().message));
     return outcome;
+}
+
+Result<QList<client::Record>> recordsIn(const wire::ScanBatch& batch) {
+    QList<client::Record> records;
+    if (const auto view = protocol::RecordBatchView::parse(broker::asBytes(batch.wire))) {
+        TRY(forEachMessage(*view, [&](const protocol::RecordView& record) -> Result<void> {
+            if (record.offset >= batch.first && record.offset < batch.next)
+                records.append(recordOf(record));
+            return {};
+        }));
+        return records;
+    }
+    wire::RecordCursor cursor(batch);
+    for (wire::RawRecord record; cursor.next(record);)
+        records.append(wire::recordOf(batch, record));
+    return records;
 }
 
 void appendRecord(protocol::RecordBatchBuilder& builder, qint64 offset, const client::Record& record) {

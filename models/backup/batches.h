@@ -3,6 +3,7 @@
 
 #include "embedded-broker/protocol/record_batch.h"
 #include "models/client/kafka_types.h"
+#include "models/wire/record_cursor.h"
 
 namespace models::backup {
 
@@ -10,6 +11,8 @@ client::Record recordOf(const broker::protocol::RecordView& view);
 /// `visit` may fail, which ends the walk.
 Result<void> forEachMessage(const broker::protocol::RecordBatchView& batch,
                             const std::function<Result<void>(const broker::protocol::RecordView&)>& visit);
+/// The wanted messages of a batch from a scan that leaves batches compressed.
+Result<QList<client::Record>> recordsIn(const wire::ScanBatch& batch);
 void appendRecord(broker::protocol::RecordBatchBuilder& builder, qint64 offset, const client::Record& record);
 /// The records keep their offsets. Without any, the slice is empty.
 broker::Slice batchOf(const QList<client::Record>& records, broker::protocol::Codec codec);

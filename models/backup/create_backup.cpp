@@ -4,6 +4,7 @@
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
 #include "models/masking/saved_masks.h"
+#include "models/store/stuck_backups.h"
 
 #include <QJsonArray>
 
@@ -55,7 +56,7 @@ QList<QStringList> CreateBackup::commands() const {
 
 Result<operations::Plan> planBackup(const CreateBackup& change, operations::Context& context) {
     const Archive archive = TRY(Archive::open(change.address, true));
-    const Survey survey = TRY(surveyCluster(context, archive, change.request, false));
+    const Survey survey = TRY(surveyCluster(context, archive, change.request, nullptr));
     operations::Plan plan;
     if (const QStringList revealed = revealedTopics(survey); !revealed.isEmpty()) {
         if (!change.request.mayReveal)
@@ -73,7 +74,7 @@ Result<operations::Plan> planBackup(const CreateBackup& change, operations::Cont
                         .arg(archive.name());
     plan.result = {.page = u"backups"_s, .text = Text::tr("Open backups")};
     plan.target = archive.name();
-    plan.warnings += survey.warnings + survey.notes;
+    plan.warnings += survey.warnings + survey.notes + sentencesOf(survey.point.gaps());
     qint64 bytes = 0;
     for (const auto& each : survey.topics) {
         const qint64 held = each.topic.sum(&Chunk::messages);
@@ -83,12 +84,14 @@ Result<operations::Plan> planBackup(const CreateBackup& change, operations::Cont
              : each.newOffsets() > 0
                  ? (held > 0 ? Text::tr("up to %1 more") : Text::tr("up to %1")).arg(messageCount(each.newOffsets()))
                  : Text::tr("no new messages")});
-        plan.warnings += each.warnings + gapsOf(each.topic);
+        plan.warnings += each.warnings + sentencesOf(each.topic.gaps());
         if (each.error)
             plan.warnings.append(Text::tr("The backup will stay unfinished: %1").arg(each.error->toString()));
         bytes = bytes < 0 || each.newBytes < 0 ? -1 : bytes + each.newBytes;
     }
     plan.consequences.append(Text::tr("Saves their settings, schemas, groups and ACLs too. The cluster is only read."));
+    if (std::ranges::any_of(survey.topics, [](const auto& each) { return each.topic.sum(&Chunk::messages) > 0; }))
+        plan.consequences.append(Text::tr("A partition that turns out to be compacted or rewound is saved again."));
     if (const qint64 free = archive.place().freeBytes(); bytes > 0)
         (free >= 0 && bytes > free ? plan.warnings : plan.consequences).append(spaceSentence(bytes, free));
     if (change.request.isMasked)
@@ -114,7 +117,7 @@ Result<operations::Plan> CreateBackup::plan(operations::Context& context) const 
 
 Result<QString> CreateBackup::apply(const client::ApprovedPlan&, operations::Context& context) const {
     const auto lock = TRY(lockFor(address.place, address.place));
-    Archive archive = TRY(Archive::open(address, true));
+    Archive archive = TRY(Archive::open(address, true, stopper.get()));
     Activity activity(context.cluster().key, address.place, store::BackupNote::Activity::Saving);
     const auto saved = save(context, archive, request, *stopper, activity);
     activity.finish([&](store::BackupNote& note) {
@@ -122,11 +125,12 @@ Result<QString> CreateBackup::apply(const client::ApprovedPlan&, operations::Con
         note.isMasked = request.isMasked;
         note.isEncrypted = archive.isEncrypted();
         note.hasFailed = !saved;
-        note.problem = saved ? saved->gaps.join(u' ') : saved.error().toString();
+        note.problem = saved ? saved->problems.join(u' ') : saved.error().toString();
         note.savedMs = saved ? timeOfPoint(saved->id) : note.savedMs;
     });
     if (!saved)
         return std::unexpected(Error{saved.error().code, {}, saved.error().toString(), saved.error().kafkaCode, true});
+    store::noteBackupStuck(address.place, saved->stuckSinceMs);
     QString text = Text::tr("point %1, with %2 (%3) more")
                        .arg(saved->id, messageCount(saved->newMessages), format::bytes(saved->newBytes));
     return saved->notes.isEmpty() ? text : QString(text + u". "_s + saved->notes.join(u' '));

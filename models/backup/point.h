@@ -83,7 +83,7 @@ struct SavedTopic {
     QList<client::AclRule> acls = {};
     QList<registry::SchemaVersion> schemas = {};
     QMap<QString, QString> levels = {}; ///< The compatibility of the subjects that have their own.
-    /// Such as "value:7". One that starts with "!" only looks like a schema's ID, and one with "?" is in doubt.
+    /// Such as "value:7". One that starts with "?" is in doubt. In older points, one with "!" is no schema's ID.
     QStringList schemaIds = {};
     QStringList unread = {}; ///< The kinds of its gaps, except for "missed" and "withheld". Use gaps() to read them.
     qint64 withheld = 0;     ///< The messages that a masked backup leaves out, because they could not be masked.

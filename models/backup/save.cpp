@@ -1,7 +1,9 @@
 #include "models/backup/save.h"
 
 #include "models/backup/batches.h"
+#include "models/backup/continuity.h"
 #include "models/backup/originals.h"
+#include "models/backup/probes.h"
 #include "models/backup/saved_schemas.h"
 #include "models/backup/text.h"
 #include "models/changes/cluster_reads.h"
@@ -9,7 +11,6 @@
 #include "models/registry/subject_client.h"
 #include "models/replay/rewriter.h"
 #include "models/wire/admin_client.h"
-#include "models/wire/record_copy.h"
 #include "models/wire/topic_scan.h"
 
 #include <QDateTime>
@@ -28,6 +29,17 @@ constexpr std::size_t kChunkBytes = 4 << 20;
 constexpr int kPartitionsAtOnce = 8;
 constexpr qint64 kCheckpointMs = 2000;
 
+Result<LastMessage> lastMessageIn(const protocol::RecordBatchView& batch) {
+    LastMessage last;
+    int left = batch.recordCount();
+    TRY(forEachMessage(batch, [&](const protocol::RecordView& record) -> Result<void> {
+        if (--left == 0)
+            last = lastMessageOf(recordOf(record), batch.partitionLeaderEpoch(), true);
+        return {};
+    }));
+    return last;
+}
+
 class Saver final : public wire::ScanSink {
 public:
     Saver(operations::Context& context, const Archive& archive, Survey survey, Stopper& stopper, Activity& activity)
@@ -38,15 +50,14 @@ public:
         , m_activity(activity)
         , m_lastMs(m_survey.lastMs) {}
 
-    Result<Saved> run(bool withSchemas) {
+    Result<Saved> run() {
         m_scan = TRY(wire::TopicScan::open(m_context.cluster().config));
         m_stopper.onStop([this] { m_scan->cancel(); });
         const auto detach = qScopeGuard([this] { m_stopper.onStop({}); });
-        const auto client = m_context.backend<registry::SubjectClient>();
-        m_hasRegistry = withSchemas && client && (*client)->isNamed();
+        m_hasRegistry = m_survey.topics.first().topic.hadRegistry;
         if (m_hasRegistry) {
             const auto isTopic = [this](const QString& name) { return m_survey.allTopics.contains(name); };
-            const auto subjects = (*client)->subjects(false);
+            const auto subjects = TRY(m_context.backend<registry::SubjectClient>())->subjects(false);
             if (!subjects)
                 return fail(subjects.error().code, Text::tr("read the schemas"), subjects.error().why);
             for (const auto& subject : subjects->names)
@@ -55,7 +66,7 @@ public:
         m_sinceCheckpoint.start();
         m_saved.point = m_survey.point;
         m_saved.notes = m_survey.notes;
-        m_saved.gaps = m_survey.warnings;
+        m_saved.problems = m_survey.warnings;
         m_activity.expect(std::accumulate(m_survey.topics.cbegin(), m_survey.topics.cend(), qint64{0},
                                           [](qint64 sum, const auto& each) { return sum + each.newOffsets(); }));
         // A topic that cannot be read does not keep the others from being saved for the next run.
@@ -78,27 +89,39 @@ public:
         auto& lane = m_lanes.at(batch.partition);
         if (lane.isBroken)
             return {};
+        lane.holes.take(batch);
+        if (isOutdated(lane))
+            return {};
         std::optional<protocol::RecordBatchView> view;
         if (const auto parsed = protocol::RecordBatchView::parse(broker::asBytes(batch.wire)))
             view = *parsed;
+        // librdkafka does not say whether a message belongs to a transaction.
+        lane.piece.chunk.hasTransactions |= !view || view->isTransactional();
         broker::Slice rebuilt;
         if (!view || !batch.whole() || m_makeMasker) {
-            rebuilt = batchOf(TRY(recordsToKeep(worker, batch, view)), view ? view->codec() : protocol::Codec::None);
+            rebuilt = batchOf(TRY(recordsToKeep(worker, batch)), view ? view->codec() : protocol::Codec::None);
             view = protocol::BatchWalker(rebuilt.bytes()).next();
+        } else if (view->recordCount() > 0) {
+            lane.lastBatchAt = lane.batches.size();
         }
         if (view && view->recordCount() > 0)
             TRY(add(lane, *view));
-        lane.chunk.next = std::min(batch.lastOffset + 1, batch.next);
+        lane.piece.chunk.next = std::min(batch.lastOffset + 1, batch.next);
         if (lane.batches.size() >= kChunkBytes)
             stopIfFailed(flush(batch.partition, worker));
         return {};
+    }
+
+    void marker(int, int partition, qint64 first, qint64 last) override {
+        m_lanes.at(partition).holes.pass(first, last + 1);
     }
 
     void problem(const wire::ScanProblem& problem) override {
         const std::scoped_lock lock(m_mutex);
         const auto lane = m_lanes.find(problem.partition);
         if (lane != m_lanes.end() && problem.error.code == ErrorCode::NotFound && problem.to >= 0) {
-            lane->second.missed += lane->second.isBroken ? 0 : problem.to - problem.from;
+            lane->second.piece.missed += lane->second.isBroken ? 0 : problem.to - problem.from;
+            lane->second.holes.pass(problem.from, problem.to);
             return;
         }
         m_problem = m_problem.value_or(problem.error);
@@ -108,19 +131,39 @@ public:
     }
 
 private:
+    /// What one file adds to a partition.
+    struct Piece {
+        Chunk chunk;
+        std::optional<LastMessage> last = {};
+        qint64 missed = 0, withheld = 0, compactedTo = 0;
+
+        explicit Piece(qint64 first = 0)
+            : chunk{.first = first, .next = first, .hasTransactions = false, .largestMessage = 0, .keyless = 0} {}
+    };
+
     /// The batches of one partition that are in no file yet.
     struct Lane {
         std::vector<std::byte> batches;
-        Chunk chunk;
-        qint64 missed = 0;
-        std::atomic<qint64> withheld = 0;
+        Piece piece;
+        std::optional<std::size_t> lastBatchAt; ///< Where the last message is, if it is not in `piece` yet.
+        Holes holes;
+        bool hasEarlierChunks = false;
         std::future<void> writing;
         std::atomic<bool> isBroken = false; ///< Nothing after a problem may count as saved.
     };
 
+    /// librdkafka hides markers and aborted batches, so its holes prove nothing unless the topic is compacted.
+    [[nodiscard]] qint64 compactedTo(const Lane& lane) const {
+        return m_mayBeCompacted || m_scan->route() == wire::TopicScan::Route::Native ? lane.holes.end() : 0;
+    }
+
+    /// What compaction has removed since the last run may have been the tombstone of a key that an earlier chunk has.
+    [[nodiscard]] bool isOutdated(const Lane& lane) const { return lane.hasEarlierChunks && compactedTo(lane) > 0; }
+
     Result<void> saveTopic(const TopicSurvey& survey) {
         m_topic = &m_saved.point.topics.insert(survey.topic.name, survey.topic).value();
         m_samples.emplace(survey.topic);
+        m_mayBeCompacted = mayBeCompacted(survey.topic);
         m_problem.reset();
         m_maskers = {};
         m_makeMasker = {};
@@ -134,8 +177,8 @@ private:
         for (int i = 0; i < survey.ends.size(); ++i)
             if (survey.topic.partitions[i].end < survey.ends[i])
                 ranges.append({i, survey.topic.partitions[i].end, survey.ends[i]});
-        for (qsizetype first = 0; first < ranges.size() && !m_fatal && m_stopper.check(); first += kPartitionsAtOnce)
-            saveRanges(survey.topic.name, ranges.mid(first, kPartitionsAtOnce));
+        while (!ranges.isEmpty() && !m_fatal && m_stopper.check())
+            ranges = ranges.mid(kPartitionsAtOnce) + saveRanges(survey.topic.name, ranges.mid(0, kPartitionsAtOnce));
         if (const auto resolved = resolveSchemas(!m_fatal); !resolved) {
             *m_topic = survey.topic; // Without their schemas, the messages do not count as saved.
             stopIfFailed(resolved);
@@ -146,14 +189,21 @@ private:
         TRY(m_stopper.check());
         if (m_problem)
             return std::unexpected(*m_problem);
-        m_topic->wholeMs = m_topic->readMs;
+        m_topic->wholeMs = survey.stuckSinceMs > 0 ? survey.stuckSinceMs : m_topic->readMs;
+        if (survey.stuckSinceMs > 0 && (m_saved.stuckSinceMs == 0 || survey.stuckSinceMs < m_saved.stuckSinceMs))
+            m_saved.stuckSinceMs = survey.stuckSinceMs;
         return {};
     }
 
-    void saveRanges(const QString& topic, const QList<wire::ScanRange>& ranges) {
+    /// Returns the ranges of the partitions that have to be saved again from their start.
+    QList<wire::ScanRange> saveRanges(const QString& topic, const QList<wire::ScanRange>& ranges) {
         m_lanes.clear();
-        for (const auto& range : ranges)
-            m_lanes[range.partition].chunk = {.first = range.from, .next = range.from};
+        for (const auto& range : ranges) {
+            Lane& lane = m_lanes[range.partition];
+            lane.piece = Piece(range.from);
+            lane.holes = Holes(range.from);
+            lane.hasEarlierChunks = !m_topic->partitions.at(range.partition).chunks.isEmpty();
+        }
         const auto ended = m_scan->run(
             topic, ranges,
             {.readCommitted = true, .checkCrc = true, .keepsConnections = true, .leavesCompressed = true}, *this);
@@ -162,31 +212,44 @@ private:
         const auto reached = m_scan->positions();
         for (const auto& range : ranges) {
             auto& lane = m_lanes.at(range.partition);
-            // The offsets after the last batch belong to markers and aborted transactions.
-            if (!lane.isBroken && reached.value(range.partition) >= range.to)
-                lane.chunk.next = range.to;
+            const bool isRead = !lane.isBroken && reached.value(range.partition) >= range.to;
+            if (isRead)
+                lane.holes.pass(range.to, range.to);
             else if (!m_problem)
                 m_problem = {ErrorCode::Cancelled, topic, Text::tr("it was not read to its end")};
+            if (isOutdated(lane))
+                continue;
+            if (isRead) // The offsets after the last batch belong to markers and aborted transactions.
+                lane.piece.chunk.next = range.to;
             stopIfFailed(flush(range.partition, 0));
         }
         for (auto& [partition, lane] : m_lanes)
             if (lane.writing.valid())
                 lane.writing.get();
+        QList<wire::ScanRange> again;
+        for (const auto& range : ranges)
+            if (isOutdated(m_lanes.at(range.partition)))
+                again.append({range.partition, startOver(range.partition), range.to});
+        return again;
     }
 
-    Result<QList<client::Record>> recordsToKeep(int worker, const wire::ScanBatch& batch,
-                                                const std::optional<protocol::RecordBatchView>& view) {
-        QList<client::Record> records;
-        if (view) {
-            TRY(forEachMessage(*view, [&](const protocol::RecordView& record) -> Result<void> {
-                if (record.offset >= batch.first && record.offset < batch.next)
-                    records.append(recordOf(record));
-                return {};
-            }));
-        } else {
-            wire::RecordCursor cursor(batch);
-            for (wire::RawRecord record; cursor.next(record);)
-                records.append(wire::recordOf(batch, record));
+    /// Forgets what is saved of the partition, and returns its first offset.
+    qint64 startOver(int number) {
+        auto& partition = m_topic->partitions[number];
+        m_activity.expect(partition.end - partition.start);
+        m_topic->withheld -= partition.withheld;
+        partition = {
+            .start = partition.start, .end = partition.start, .missed = partition.missed, .rewinds = partition.rewinds};
+        m_saved.notes.append(compactedSentence(m_topic->name));
+        return partition.start;
+    }
+
+    Result<QList<client::Record>> recordsToKeep(int worker, const wire::ScanBatch& batch) {
+        const auto records = TRY(recordsIn(batch));
+        auto& lane = m_lanes.at(batch.partition);
+        if (!records.isEmpty()) {
+            lane.piece.last = lastMessageOf(records.last(), batch.leaderEpoch, !m_makeMasker);
+            lane.lastBatchAt.reset();
         }
         if (!m_makeMasker)
             return records;
@@ -197,17 +260,30 @@ private:
         for (const auto& record : std::as_const(records))
             if (auto made = masker->mask(record))
                 masked.append(std::move(*made));
-        m_lanes.at(batch.partition).withheld += records.size() - masked.size();
+        lane.piece.withheld += records.size() - masked.size();
         return masked;
     }
 
-    Result<void> add(Lane& lane, const protocol::RecordBatchView& batch) {
-        if (m_hasRegistry)
-            TRY(forEachMessage(batch, [this](const protocol::RecordView& record) -> Result<void> {
+    /// A compressed batch is unpacked only if its schemas or its tombstones matter, because that is slow.
+    Result<void> describe(Chunk& chunk, const protocol::RecordBatchView& batch) {
+        if (!m_hasRegistry && !m_mayBeCompacted && (chunk.keyless < 0 || batch.codec() != protocol::Codec::None)) {
+            chunk.largestMessage = chunk.keyless = chunk.firstTombstone = -1;
+            return {};
+        }
+        return forEachMessage(batch, [&](const protocol::RecordView& record) -> Result<void> {
+            chunk.largestMessage = std::max(chunk.largestMessage, static_cast<qint64>(record.sizeInBytes));
+            chunk.keyless += record.key ? 0 : 1;
+            if (record.key && !record.value && chunk.firstTombstone < 0)
+                chunk.firstTombstone = record.offset;
+            if (m_hasRegistry)
                 m_samples->note(record);
-                return {};
-            }));
-        Chunk& chunk = lane.chunk;
+            return {};
+        });
+    }
+
+    Result<void> add(Lane& lane, const protocol::RecordBatchView& batch) {
+        Chunk& chunk = lane.piece.chunk;
+        TRY(describe(chunk, batch));
         chunk.oldestMs =
             chunk.messages == 0 ? batch.maxTimestamp() : std::min<qint64>(chunk.oldestMs, batch.maxTimestamp());
         chunk.newestMs = std::max<qint64>(chunk.newestMs, batch.maxTimestamp());
@@ -221,7 +297,11 @@ private:
     /// Packs the lane's batches, and writes them on another thread while the scan continues.
     Result<void> flush(int number, int worker) {
         auto& lane = m_lanes.at(number);
-        Chunk chunk = std::exchange(lane.chunk, {.first = lane.chunk.next, .next = lane.chunk.next});
+        Piece piece = std::exchange(lane.piece, Piece(lane.piece.chunk.next));
+        Chunk& chunk = piece.chunk;
+        piece.compactedTo = compactedTo(lane);
+        if (const auto at = std::exchange(lane.lastBatchAt, std::nullopt))
+            piece.last = TRY(lastMessageIn(*protocol::BatchWalker(broker::Bytes(lane.batches).subspan(*at)).next()));
         QByteArray stored;
         if (chunk.messages > 0) {
             chunk.file = u"data/%1-%2.zst"_s.arg(m_run).arg(++m_files);
@@ -231,11 +311,12 @@ private:
         if (lane.writing.valid())
             lane.writing.get();
         lane.writing = std::async(std::launch::async,
-                                  [this, number, chunk, stored] { stopIfFailed(store(number, chunk, stored)); });
+                                  [this, number, piece, stored] { stopIfFailed(store(number, piece, stored)); });
         return {};
     }
 
-    Result<void> store(int number, const Chunk& chunk, const QByteArray& stored) {
+    Result<void> store(int number, const Piece& piece, const QByteArray& stored) {
+        const Chunk& chunk = piece.chunk;
         if (hasFailed()) // The chunk before this one may be missing.
             return {};
         if (chunk.messages > 0)
@@ -243,13 +324,15 @@ private:
         m_activity.advance(chunk.next - chunk.first);
         {
             const std::scoped_lock lock(m_mutex);
-            auto& lane = m_lanes.at(number);
             auto& partition = m_topic->partitions[number];
             if (chunk.messages > 0)
                 partition.chunks.append(chunk);
             partition.end = chunk.next;
-            partition.missed += std::exchange(lane.missed, 0);
-            m_topic->withheld += lane.withheld.exchange(0);
+            partition.last = piece.last ? piece.last : partition.last;
+            partition.compactedTo = std::max(partition.compactedTo, piece.compactedTo);
+            partition.missed += piece.missed;
+            partition.withheld += piece.withheld;
+            m_topic->withheld += piece.withheld;
             m_saved.newMessages += chunk.messages;
             m_saved.newBytes += chunk.bytes;
         }
@@ -269,11 +352,18 @@ private:
         m_scan->cancel();
     }
 
-    Result<void> resolveSchemas(bool withSubjects) {
-        if (!m_hasRegistry || !m_samples)
+    /// An unfinished manifest needs only the IDs, because the next run reads their schemas again.
+    Result<void> resolveSchemas(bool isFinal) {
+        if (!m_samples)
             return {};
-        auto resolved =
-            m_samples->resolve(m_context, *m_topic, withSubjects ? m_subjects.value(m_topic->name) : QStringList());
+        if (!m_hasRegistry) {
+            if (isFinal && !m_topic->schemas.isEmpty()) // They are from an earlier point, and may be out of date.
+                m_topic->unread.append(u"schemas"_s);
+            return {};
+        }
+        auto resolved = m_samples->judge(m_context, *m_topic);
+        if (resolved && isFinal)
+            resolved = readSchemas(m_context, *m_topic, m_subjects.value(m_topic->name));
         if (!resolved)
             resolved.error().what = Text::tr("read the schemas");
         return resolved;
@@ -303,23 +393,15 @@ private:
 
     Result<Saved> finish() {
         const auto metadata = TRY(TRY(m_context.backend<wire::AdminClient>())->metadata());
-        QSet<QString> files;
-        for (const auto& file : TRY(m_archive.place().list(u"data/"_s)))
-            files.insert(file.name);
-        for (const auto& topic : std::as_const(m_saved.point.topics)) {
+        for (const auto& topic : std::as_const(m_saved.point.topics))
             if (const auto* now = changes::topicIn(metadata, topic.name); now != nullptr && now->topicId != topic.id)
                 return fail(ErrorCode::ChangedMeanwhile, topic.name,
                             Text::tr("%1 was created again while it was being saved").arg(topic.name));
-            for (const auto& partition : topic.partitions)
-                for (const auto& chunk : partition.chunks)
-                    if (!files.contains(chunk.file))
-                        return fail(ErrorCode::Storage, chunk.file,
-                                    Text::tr("%1 was removed while the backup ran").arg(chunk.file));
-            m_saved.gaps += gapsOf(topic);
-        }
-        m_saved.gaps.removeDuplicates();
-        m_saved.notes += m_saved.gaps;
-        m_saved.id = TRY(m_archive.write(m_saved.point, nextTime(), Archive::Folder::Points)).id;
+        const AddedPoint added = TRY(m_archive.addPoint(m_saved.point, nextTime()));
+        m_saved.id = added.id;
+        m_saved.problems += sentencesOf(m_saved.point.gaps());
+        m_saved.notes += m_saved.problems + added.warnings;
+        m_saved.notes.removeDuplicates();
         for (const auto& manifest : m_archive.manifests(Archive::Folder::Unfinished).value_or(QList<Manifest>()))
             (void)m_archive.place().remove(manifest.file);
         return m_saved;
@@ -340,6 +422,7 @@ private:
     std::map<int, Lane> m_lanes;
     std::array<std::vector<std::byte>, wire::TopicScan::kWorkersMax> m_buffers;
     std::optional<SchemaSamples> m_samples;
+    bool m_mayBeCompacted = false;
     replay::MakeMasker m_makeMasker;
     std::array<std::unique_ptr<masking::Masker>, wire::TopicScan::kWorkersMax> m_maskers;
 
@@ -365,7 +448,7 @@ QStringList revealedTopics(const Survey& survey) {
 
 Result<Saved> save(operations::Context& context, Archive& archive, const SaveRequest& request, Stopper& stopper,
                    Activity& activity) {
-    Survey survey = TRY(surveyCluster(context, archive, request, true));
+    Survey survey = TRY(surveyCluster(context, archive, request, &stopper));
     for (const auto& topic : revealedTopics(survey)) {
         if (!request.mayReveal || TRY(context.backend<masking::MaskSource>())->forAssistant)
             return fail(ErrorCode::Refused, topic,
@@ -373,7 +456,7 @@ Result<Saved> save(operations::Context& context, Archive& archive, const SaveReq
         TRY(recordReveal(context, topic, u"a backup in "_s + archive.name()));
     }
     TRY(archive.initialize());
-    return Saver(context, archive, std::move(survey), stopper, activity).run(request.withSchemas);
+    return Saver(context, archive, std::move(survey), stopper, activity).run();
 }
 
 } // namespace models::backup

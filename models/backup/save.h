@@ -12,8 +12,9 @@ struct Saved {
     Point point;
     qint64 newMessages = 0;
     qint64 newBytes = 0;
-    QStringList notes = {}; ///< Sentences about what was out of the ordinary.
-    QStringList gaps = {};  ///< Those among them that say what the backup lacks.
+    QStringList notes = {};    ///< Sentences about what was out of the ordinary.
+    QStringList problems = {}; ///< Those among them that name a gap of the point, or a mistake of the request.
+    qint64 stuckSinceMs = 0;   ///< The earliest TopicSurvey::stuckSinceMs, or 0.
 };
 
 /// The originals of masked topics are saved only after the audit log has recorded that.

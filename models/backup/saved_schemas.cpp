@@ -5,6 +5,7 @@
 #include "models/registry/id_survey.h"
 #include "models/replay/schema_copy.h"
 
+#include <QUuid>
 #include <cstring>
 
 namespace models::backup {
@@ -18,14 +19,17 @@ constexpr qsizetype kSamplesPerId = 8;
 /// Beyond so many different IDs in the keys or the values of one topic, the bytes are something else.
 constexpr qsizetype kSchemaIdsMax = 2000;
 constexpr qsizetype kSampleBytesMax = 16 << 10;
+/// It takes the place of the IDs in values beyond that limit. Keys are often numbers, which reach it without a schema.
+constexpr auto kMoreIds = "value:more"_L1;
+constexpr qsizetype kNumberBytes = 8;
 
-/// A number that stands for the five bytes of Confluent's framing, or 0.
+/// A number for the five bytes of Confluent's framing, and for whether the rest has the size of a number. Or else 0.
 quint64 prefixOf(const std::optional<broker::Bytes>& bytes) {
     quint32 id = 0;
     if (!bytes || bytes->size() < 5 || bytes->front() != std::byte{0})
         return 0;
     std::memcpy(&id, bytes->data() + 1, sizeof id);
-    return quint64{id} + 1;
+    return (2 * quint64{id}) + (std::ssize(*bytes) == kNumberBytes ? 1 : 2);
 }
 
 bool startsLikeId(const std::optional<broker::Bytes>& bytes) {
@@ -70,6 +74,89 @@ Result<void> addSubjects(registry::SubjectClient& registry, SavedTopic& topic, c
     return {};
 }
 
+/// Takes the ID out of the list, where it may be with or without its question mark.
+void forget(SavedTopic& topic, const QString& id) {
+    topic.schemaIds.removeAll(id);
+    topic.schemaIds.removeAll(QString(u'?' + id));
+    topic.schemaIdsUntilMs.remove(id);
+}
+
+/// The schema of an ID such as "value:7", under its closest subject. Empty if the registry does not have it.
+Result<std::optional<SchemaVersion>> schemaNamed(registry::SubjectClient& registry, const QString& topic,
+                                                 const QString& id) {
+    const QString part = id.section(u':', 0, 0), number = id.section(u':', 1);
+    auto schema = registry.schemaWithId(number, !QUuid(number).isNull(), topic + u'-' + part);
+    if (!schema && schema.error().code == ErrorCode::NotFound)
+        return std::nullopt;
+    if (!schema)
+        return std::unexpected(schema.error());
+    TRY(registry::findClosestSubject(registry, *schema, topic, part == u"key"));
+    return *schema;
+}
+
+enum class IdVerdict { Proven, InDoubt, NoId };
+
+Result<IdVerdict> verdictOn(operations::Context& context, const SavedTopic& topic, const QString& id,
+                            const QList<client::Record>& samples) {
+    const auto schema = TRY(schemaNamed(*TRY(context.backend<registry::SubjectClient>()), topic.name, id));
+    if (!schema)
+        return topic.schemaIds.contains(u'?' + id) ? IdVerdict::InDoubt : IdVerdict::NoId;
+    replay::Order order;
+    order.source = context.cluster().config;
+    order.sourceTopic = topic.name;
+    replay::SchemaCopier copier(order, nullptr);
+    for (const auto& record : samples)
+        TRY(copier.note(record));
+    if (!copier.noted().isEmpty())
+        return IdVerdict::Proven;
+    const auto tie = serdes::tieOf(schema->subject, topic.name, id.startsWith(u"key:"));
+    return copier.rejected().isEmpty() && tie != serdes::SubjectTie::OtherPart ? IdVerdict::InDoubt : IdVerdict::NoId;
+}
+
+void forgetExpiredIds(SavedTopic& topic) {
+    qint64 oldestMs = std::numeric_limits<qint64>::max();
+    for (const auto& partition : std::as_const(topic.partitions))
+        for (const auto& chunk : partition.chunks)
+            oldestMs = std::min(oldestMs, chunk.newestMs);
+    const auto untilMs = topic.schemaIdsUntilMs;
+    for (auto each = untilMs.cbegin(); each != untilMs.cend(); ++each)
+        if (*each < oldestMs)
+            forget(topic, each.key());
+}
+
+/// A registry names no subject for the ID of a deleted version. An earlier point or the topic's own subject may know
+/// it.
+void findDeletedVersion(registry::SubjectClient& registry, SchemaVersion& schema, const QString& ownSubject,
+                        QList<SchemaVersion> known) {
+    const auto hasId = [&schema](const SchemaVersion& each) {
+        return schema.id > 0 && each.id == schema.id && !each.subject.isEmpty();
+    };
+    if (std::ranges::none_of(known, hasId))
+        for (const int number : registry.versions(ownSubject, true).value_or(QList<int>()))
+            if (const auto version = registry.version(ownSubject, number, true))
+                known.emplaceBack(*version).subject = ownSubject;
+    if (const auto found = std::ranges::find_if(known, hasId); found != known.end()) {
+        schema.subject = found->subject;
+        schema.version = found->version;
+    }
+}
+
+Result<void> markDeletedSchemas(registry::SubjectClient& registry, SavedTopic& topic) {
+    QHash<QString, Result<QList<int>>> live;
+    for (const auto& schema : std::as_const(topic.schemas)) {
+        if (schema.subject.isEmpty())
+            continue;
+        if (!live.contains(schema.subject))
+            live.insert(schema.subject, registry.versions(schema.subject, false));
+        const auto& versions = live[schema.subject];
+        if (versions ? !versions->contains(schema.version) : versions.error().code == ErrorCode::NotFound)
+            topic.deletedSchemas.emplaceBack(schema.subject, schema.version);
+        else if (!versions && versions.error().code != ErrorCode::NotAuthorized)
+            return std::unexpected(versions.error());
+    }
+    return {};
+}
+
 } // namespace
 
 QString schemaIdIn(const client::Record& record, bool ofKey) {
@@ -85,10 +172,9 @@ bool mayCarrySchemaId(const broker::protocol::RecordView& record) {
 }
 
 SchemaSamples::SchemaSamples(const SavedTopic& topic) {
-    for (const auto& id : topic.schemaIds) {
-        m_settled.insert(id.startsWith(u'!') ? id.sliced(1) : id);
-        ++m_idCounts.at(id.contains("key:"_L1) ? 0 : 1);
-    }
+    for (const auto& id : topic.schemaIds)
+        if (!id.startsWith(u'?'))
+            m_proven.insert(id);
 }
 
 void SchemaSamples::note(const broker::protocol::RecordView& view) {
@@ -101,53 +187,78 @@ void SchemaSamples::note(const broker::protocol::RecordView& view) {
     const client::Record record = recordOf(view);
     const std::scoped_lock lock(m_mutex);
     for (const bool ofKey : {true, false}) {
+        const std::size_t part = ofKey ? 0 : 1;
         const QString id = schemaIdIn(record, ofKey);
-        qsizetype& count = m_idCounts.at(ofKey ? 0 : 1);
-        const bool isFull = count >= kSchemaIdsMax && !m_samples.contains(id);
-        const qsizetype wanted = record.sizeBytes() > kSampleBytesMax ? 1 : kSamplesPerId;
-        if (id.isEmpty() || isFull || m_settled.contains(id) || m_samples.value(id).size() >= wanted) {
-            m_lastPrefix.at(ofKey ? 0 : 1) = prefixes.at(ofKey ? 0 : 1);
-            continue;
+        if (!id.isEmpty() && (m_samples.contains(id) || m_idCounts.at(part)++ < kSchemaIdsMax)) {
+            Samples& samples = m_samples[id];
+            qsizetype& count = samples.counts.at((ofKey ? record.key : record.value)->size() == kNumberBytes ? 0 : 1);
+            if (!m_proven.contains(id) && count < (record.sizeBytes() > kSampleBytesMax ? 1 : kSamplesPerId)) {
+                ++count;
+                samples.isJudged = false;
+                samples.records.append(record);
+                (ofKey ? samples.records.last().value : samples.records.last().key).reset();
+                continue;
+            }
         }
-        count += m_samples.contains(id) ? 0 : 1;
-        m_samples[id].append(record);
-        (ofKey ? m_samples[id].last().value : m_samples[id].last().key).reset();
+        m_lastPrefix.at(part) = prefixes.at(part);
     }
 }
 
-Result<void> SchemaSamples::resolve(operations::Context& context, SavedTopic& topic, const QStringList& subjects) {
-    auto* registry = TRY(context.backend<registry::SubjectClient>());
+Result<void> SchemaSamples::judge(operations::Context& context, SavedTopic& topic) {
     std::unique_lock lock(m_mutex);
     const auto samples = m_samples;
+    const bool hasMoreIds = m_idCounts[1] > kSchemaIdsMax;
     lock.unlock();
-    replay::Order order;
-    order.source = context.cluster().config;
-    order.sourceTopic = topic.name;
-    replay::SchemaCopier judge(order, nullptr);
-    for (const auto& records : samples)
-        for (const auto& record : records)
-            TRY(judge.note(record));
-    for (const auto& used : judge.noted()) {
-        auto schema = TRY(registry->schemaWithId(used.id.text(), used.id.kind == serdes::SchemaId::Kind::Guid,
-                                                 topic.name + (used.ofKey ? "-key"_L1 : "-value"_L1)));
-        TRY(registry::findClosestSubject(*registry, schema, topic.name, used.ofKey));
-        if (used.id.kind == serdes::SchemaId::Kind::Guid)
-            schema.guid = used.id.text();
-        TRY(addWithReferences(*registry, topic, schema));
-        topic.schemaIds.append(used.storedText());
+    qint64 newestMs = -1;
+    for (const auto& partition : std::as_const(topic.partitions))
+        for (const auto& chunk : partition.chunks)
+            newestMs = std::max(newestMs, chunk.newestMs);
+    QSet<QString> proven;
+    const auto settle = [&](const QString& id, IdVerdict verdict) {
+        forget(topic, id);
+        if (verdict == IdVerdict::NoId)
+            return;
+        topic.schemaIds.append(verdict == IdVerdict::Proven ? id : QString(u'?' + id));
+        topic.schemaIdsUntilMs.insert(id, newestMs);
+        if (verdict == IdVerdict::Proven)
+            proven.insert(id);
+    };
+    for (auto each = samples.cbegin(); each != samples.cend(); ++each) {
+        if (!each->isJudged)
+            settle(each.key(), TRY(verdictOn(context, topic, each.key(), each->records)));
+        else if (topic.schemaIdsUntilMs.contains(each.key()))
+            topic.schemaIdsUntilMs.insert(each.key(), newestMs);
     }
+    if (hasMoreIds)
+        settle(kMoreIds, IdVerdict::InDoubt);
     lock.lock();
-    for (const auto& id : samples.keys()) {
-        if (!topic.schemaIds.contains(id))
-            topic.schemaIds.append(u'!' + id);
-        m_samples.remove(id);
-        m_settled.insert(id);
+    m_proven += proven;
+    for (auto each = m_samples.begin(); each != m_samples.end(); ++each)
+        each->isJudged = m_proven.contains(each.key()) || each->counts == samples.value(each.key()).counts;
+    return {};
+}
+
+Result<void> readSchemas(operations::Context& context, SavedTopic& topic, const QStringList& subjects) {
+    auto* registry = TRY(context.backend<registry::SubjectClient>());
+    forgetExpiredIds(topic);
+    const auto earlier = std::exchange(topic.schemas, {});
+    topic.deletedSchemas.clear();
+    for (QString& id : topic.schemaIds) {
+        if (id.startsWith(u'?'))
+            continue;
+        auto schema = TRY(schemaNamed(*registry, topic.name, id));
+        if (!schema) { // It has been deleted permanently.
+            id.prepend(u'?');
+            continue;
+        }
+        if (schema->subject.isEmpty())
+            findDeletedVersion(*registry, *schema, topic.name + u'-' + id.section(u':', 0, 0), earlier);
+        TRY(addWithReferences(*registry, topic, *schema));
     }
-    // Keys are often numbers, which reach the limit without any schema.
-    if (m_idCounts[1] >= kSchemaIdsMax && !topic.unread.contains(u"schemas"))
+    if (std::ranges::any_of(std::as_const(topic.schemaIds), [](const QString& id) { return id.startsWith(u'?'); }))
         topic.unread.append(u"schemas"_s);
-    lock.unlock();
-    return addSubjects(*registry, topic, subjects);
+    TRY(addSubjects(*registry, topic, subjects));
+    return markDeletedSchemas(*registry, topic);
 }
 
 } // namespace models::backup

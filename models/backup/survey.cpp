@@ -2,17 +2,17 @@
 
 #include "models/access/access_reads.h"
 #include "models/access/names.h"
+#include "models/backup/continuity.h"
+#include "models/backup/cut.h"
 #include "models/backup/text.h"
-#include "models/backup/work.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/masking/saved_masks.h"
+#include "models/registry/subject_client.h"
 #include "models/state/cluster_state.h"
 #include "models/topics/topic_contents.h"
 #include "models/wire/admin_client.h"
-#include "models/wire/maintenance_client.h"
 
-#include <QDateTime>
 #include <QJsonDocument>
 
 namespace models::backup {
@@ -57,104 +57,20 @@ void readSettings(wire::AdminClient& admin, SavedTopic& topic) {
     }
 }
 
-/// Returns whether these were all groups.
-bool readGroups(operations::Context& context, wire::AdminClient& admin, const QHash<QString, SavedTopic*>& topics) {
-    const auto groups = admin.groups();
-    if (!groups)
-        return false;
-    // Kafka leaves the groups of a coordinator that is down out of its list.
-    const auto metadata = changes::metadataOf(context).value_or(client::ClusterMetadata());
-    const auto* offsets = changes::topicIn(metadata, u"__consumer_offsets"_s);
-    bool isComplete =
-        changes::groupVisibility(context).isExact() &&
-        (offsets == nullptr || std::ranges::count(offsets->partitions, -1, &client::PartitionState::leader) == 0);
-    std::mutex mutex;
-    (void)inParallel(groups->size(), kQuestionThreads, [&](qsizetype i, int) -> Result<void> {
-        const auto& group = groups->at(i);
-        const bool isShare = group.type.compare(u"share", Qt::CaseInsensitive) == 0;
-        const auto read = isShare ? admin.maintenance().startOffsets(group.id) : admin.committed(group.id);
-        const std::scoped_lock lock(mutex);
-        isComplete = isComplete && (read || read.error().code == ErrorCode::NotFound);
-        for (const auto& offset : read.value_or(QList<client::CommittedOffset>())) {
-            auto* topic = topics.value(offset.partition.topic);
-            isComplete = isComplete && (topic == nullptr || !offset.error);
-            if (topic == nullptr || offset.offset < 0)
-                continue;
-            topic->groups[group.id].isShare = isShare;
-            topic->groups[group.id].offsets.insert(offset.partition.partition, offset);
-        }
-        return {};
-    });
-    return isComplete;
-}
-
-void readGroupsAndAcls(operations::Context& context, wire::AdminClient& admin, QList<TopicSurvey>& surveys) {
-    QHash<QString, SavedTopic*> topics;
-    for (auto& survey : surveys)
-        topics.insert(survey.topic.name, &survey.topic);
-    const bool hasAllGroups = readGroups(context, admin, topics);
+void readAcls(operations::Context& context, QList<TopicSurvey>& surveys) {
     const auto acls = access::readAcls(context);
-    for (auto* topic : std::as_const(topics)) {
-        if (!hasAllGroups)
-            topic->unread.append(u"groups"_s);
+    for (auto& survey : surveys) {
+        SavedTopic& topic = survey.topic;
         if (!acls && acls.error().code != ErrorCode::Unsupported) // A cluster without an authorizer has none.
-            topic->unread.append(u"acls"_s);
-        const QStringList groups = topic->groups.keys();
+            topic.unread.append(u"acls"_s);
+        const QStringList groups = topic.groups.keys();
         for (const auto& rule : acls.value_or(QList<client::AclRule>()))
-            if (access::covers(rule, client::AclResource::Topic, topic->name) ||
+            if (access::covers(rule, client::AclResource::Topic, topic.name) ||
                 std::ranges::any_of(groups, [&rule](const QString& group) {
                     return access::covers(rule, client::AclResource::Group, group);
                 }))
-                topic->acls.append(rule);
+                topic.acls.append(rule);
     }
-}
-
-/// A plan does not wait for leaders, and does not look for open transactions.
-Result<void> readBounds(wire::AdminClient& admin, const SaveRequest& request, bool forSaving,
-                        QList<TopicSurvey>& surveys) {
-    QHash<QString, TopicSurvey*> byName;
-    for (auto& survey : surveys) {
-        byName.insert(survey.topic.name, &survey);
-        survey.topic.readMs = survey.topic.wholeMs = QDateTime::currentMSecsSinceEpoch();
-    }
-    const auto ask = [&](client::OffsetAt at, bool committed, const auto& take) -> Result<void> {
-        QList<client::OffsetQuery> queries;
-        for (const auto& survey : std::as_const(surveys))
-            for (int partition = 0; partition < survey.ends.size() && !survey.error; ++partition)
-                queries.append({{survey.topic.name, partition}, at});
-        if (queries.isEmpty())
-            return {};
-        for (const auto& answer : TRY(forSaving ? admin.offsets(queries, committed) : admin.offsetsQuickly(queries))) {
-            auto* survey = byName.value(answer.partition.topic);
-            const int number = answer.partition.partition;
-            if (survey == nullptr || number < 0 || number >= survey->ends.size())
-                continue;
-            if (answer.error)
-                survey->error = {answer.error->code, client::partitionName(answer.partition), answer.error->why};
-            else
-                take(*survey, number, answer.offset);
-        }
-        return {};
-    };
-    TRY(ask(client::OffsetAt::Earliest, false, [](TopicSurvey& survey, int number, qint64 offset) {
-        survey.topic.partitions[number] = {offset, offset};
-    }));
-    TRY(ask(client::OffsetAt::Latest, false,
-            [](TopicSurvey& survey, int number, qint64 offset) { survey.ends[number] = offset; }));
-    if (forSaving)
-        TRY(ask(client::OffsetAt::Latest, true, [](TopicSurvey& survey, int number, qint64 offset) {
-            if (offset < std::exchange(survey.ends[number], offset) && survey.warnings.isEmpty())
-                survey.warnings.append(
-                    Text::tr("%1 has an open transaction, so what follows its start is left for the next backup.")
-                        .arg(survey.topic.name));
-        }));
-    for (auto& survey : surveys)
-        for (int i = 0; i < survey.ends.size(); ++i) {
-            if (const auto limits = request.limits.constFind(survey.topic.name); limits != request.limits.cend())
-                survey.ends[i] = std::min(survey.ends[i], limits->value(i));
-            survey.ends[i] = std::max(survey.ends[i], survey.topic.partitions[i].start);
-        }
-    return {};
 }
 
 /// Notes the topics that the newest point has, or remembers, and that the cluster no longer has.
@@ -179,8 +95,10 @@ Result<QHash<QString, SavedTopic>> earlierTopics(const Archive& archive, Survey&
     survey.lastMs = manifests.isEmpty() ? 0 : timeOfPoint(manifests.first().id);
     for (const auto& manifest : std::as_const(manifests)) {
         const auto point = archive.read(manifest);
-        if (!point && isDamage(point.error())) {
-            survey.warnings.append(Text::tr("The manifest %1 is damaged, and is ignored.").arg(manifest.file));
+        if (!point && (isDamage(point.error()) || isArchived(point.error()))) {
+            // An unfinished one may have been replaced by a backup that is running.
+            if (isDamage(point.error()) && manifest.file.startsWith(u"points/"))
+                survey.warnings.append(Text::tr("The manifest %1 is damaged, and is ignored.").arg(manifest.file));
             continue;
         }
         if (!point)
@@ -201,56 +119,119 @@ Result<QHash<QString, SavedTopic>> earlierTopics(const Archive& archive, Survey&
     return earlier;
 }
 
-/// Returns a sentence if the new point cannot build on `earlier`.
-QString whyStartOver(const TopicSurvey& now, const SavedTopic& earlier, const QHash<QString, qint64>& files) {
-    const QString& name = earlier.name;
-    if (earlier.id != now.topic.id || earlier.partitions.size() > now.ends.size())
-        return Text::tr("%1 was deleted and created again, so it is saved from its start. Earlier points still hold "
-                        "the old topic.")
-            .arg(name);
-    for (int i = 0; i < earlier.partitions.size(); ++i) {
-        const auto& partition = earlier.partitions[i];
-        if (partition.end > now.ends[i])
-            return Text::tr("%1 has lost messages that were saved, so it is saved from its start. Earlier points still "
-                            "hold them.")
-                .arg(name);
-        for (const auto& chunk : partition.chunks)
-            if (chunk.next > now.topic.partitions[i].start && files.value(chunk.file, -1) != chunk.bytes)
-                return Text::tr("The file %1 is missing or damaged, so %2 is saved from its start.")
-                    .arg(chunk.file, name);
+/// Without a scan, only the offsets are compared.
+Result<QMap<int, Continuity>> compareLogs(const TopicSurvey& now, const SavedTopic& earlier, wire::TopicScan* scan) {
+    QMap<int, Continuity> found;
+    QMap<int, wire::TopicScan::Span> spans;
+    for (int i = 0; i < std::min(now.ends.size(), earlier.partitions.size()); ++i) {
+        spans.insert(i, {now.topic.partitions[i].start, now.ends[i], {}});
+        found.insert(i, earlier.partitions.size() > now.ends.size() ? Continuity::Rewound
+                                                                    : continuityOf(earlier.partitions[i], spans[i]));
     }
-    // A restore would bring a deleted key back if its tombstone had come and gone between two backups.
-    if (now.topic.setting(u"cleanup.policy"_s).contains("compact"_L1) &&
-        now.topic.readMs - earlier.wholeMs >= now.topic.setting(u"delete.retention.ms"_s).toLongLong())
-        return Text::tr("%1 is saved from its start, because its tombstones may have been removed since the last "
-                        "backup.")
-            .arg(name);
+    if (scan == nullptr || earlier.partitions.size() > now.ends.size())
+        return found;
+    return continuityOf(*scan, earlier, spans);
+}
+
+/// Returns a sentence if the partition has to be saved again. `kept` is what is left of it after retention.
+QString whyStartOver(const SavedTopic& now, const SavedTopic& earlier, const SavedPartition& kept,
+                     Continuity continuity, const QHash<QString, qint64>& files) {
+    if (continuity == Continuity::Rewound)
+        return Text::tr("%1 was rewound or truncated, so it is saved from its start. Earlier points still hold what it "
+                        "has lost.")
+            .arg(now.name);
+    if (continuity == Continuity::Compacted)
+        return compactedSentence(now.name);
+    for (const auto& chunk : kept.chunks) {
+        if (files.value(chunk.file, -1) != chunk.bytes)
+            return Text::tr("The file %1 is missing, damaged or archived, so %2 is saved from its start.")
+                .arg(chunk.file, now.name);
+        if (!kept.last || (now.hadRegistry && !earlier.hadRegistry) || (mayBeCompacted(now) && chunk.keyless < 0))
+            return Text::tr("%1 is saved from its start, because the last point has too few details to build on.")
+                .arg(now.name);
+    }
     return {};
 }
 
+/// Takes over what the cluster still has of `earlier`, which is the same topic.
+void buildOn(TopicSurvey& now, const SavedTopic& earlier, const QMap<int, Continuity>& found, bool isFull,
+             const QHash<QString, qint64>& files) {
+    SavedTopic& topic = now.topic;
+    for (const auto& [i, continuity] : found.asKeyValueRange()) {
+        SavedPartition& partition = topic.partitions[i];
+        SavedPartition kept = earlier.partitions[i];
+        partition.rewinds = kept.rewinds + (continuity == Continuity::Rewound ? 1 : 0);
+        if (now.heldBack.contains(i) && now.ends[i] == kept.end)
+            now.stuckSinceMs = earlier.wholeMs;
+        if (isFull)
+            continue;
+        kept.chunks.removeIf([&partition](const Chunk& chunk) { return chunk.next <= partition.start; });
+        if (const QString why = whyStartOver(topic, earlier, kept, continuity, files); !why.isEmpty()) {
+            now.warnings.append(why);
+        } else if (continuity == Continuity::Same) {
+            kept.start = partition.start;
+            kept.missed = partition.missed;
+            partition = kept;
+            topic.withheld += kept.withheld;
+        }
+    }
+    now.warnings.removeDuplicates();
+    topic.wholeMs = earlier.wholeMs;
+    const bool hasMessages = topic.sum(&Chunk::messages) > 0;
+    if (hasMessages || topic.hadRegistry) {
+        topic.schemas = earlier.schemas;
+        topic.deletedSchemas = earlier.deletedSchemas;
+    }
+    if (hasMessages) {
+        topic.schemaIds = earlier.schemaIds;
+        topic.schemaIdsUntilMs = earlier.schemaIdsUntilMs;
+    }
+}
+
 void countMissed(SavedTopic& topic, const SavedTopic& earlier, bool wasInterrupted) {
-    for (int i = 0; i < topic.partitions.size() && topic.id == earlier.id; ++i) {
+    for (int i = 0; i < topic.partitions.size(); ++i) {
         const SavedPartition before = earlier.partitions.value(i);
         topic.partitions[i].missed =
             (wasInterrupted ? before.missed : 0) + std::max<qint64>(0, topic.partitions[i].start - before.end);
     }
 }
 
-void buildOn(SavedTopic& topic, const SavedTopic& earlier) {
-    topic.wholeMs = earlier.wholeMs;
-    if (earlier.unread.contains(u"schemas"))
-        topic.unread.append(u"schemas"_s);
-    topic.schemas = earlier.schemas;
-    topic.schemaIds = earlier.schemaIds;
-    topic.withheld = earlier.withheld;
-    for (int i = 0; i < earlier.partitions.size(); ++i) {
-        auto& partition = topic.partitions[i];
-        const auto& before = earlier.partitions[i];
-
-        partition.end = std::max(partition.start, before.end);
-        partition.chunks = before.chunks;
-        partition.chunks.removeIf([&partition](const Chunk& chunk) { return chunk.next <= partition.start; });
-    }
+/// Compares each topic with its last state in the place. A plan has no probes.
+Result<void> compareWithPlace(const Archive& archive, bool isFull, Probes* probes, Survey& survey) {
+    const auto earlier = TRY(earlierTopics(archive, survey));
+    const auto points = TRY(archive.manifests());
+    const QString newestId = points.isEmpty() ? QString() : points.last().id;
+    if (const QString missing = missingPointAfter(newestId, archive.name()); !missing.isEmpty())
+        survey.notes.append(Text::tr("The point %1 is missing from the place.").arg(missing));
+    if (const auto newest =
+            points.isEmpty() ? Result<Point>(fail(ErrorCode::NotFound, {}, {})) : archive.read(points.last()))
+        noteGoneTopics(*newest, points, survey);
+    if (earlier.isEmpty())
+        return {};
+    auto files = TRY(archive.readableFiles());
+    for (const auto& file : store::readBackupNote({}, archive.name()).damagedFiles)
+        files.remove(file);
+    TopicSurvey* const all = survey.topics.data();
+    const auto compare = [&](qsizetype i, wire::TopicScan* scan) {
+        TopicSurvey& each = all[i];
+        const auto before = earlier.constFind(each.topic.name);
+        if (before == earlier.cend() || each.error)
+            return;
+        if (before->id != each.topic.id)
+            return each.warnings.append(Text::tr("%1 was deleted and created again, so it is saved from its start. "
+                                                 "Earlier points still hold the old topic.")
+                                            .arg(each.topic.name));
+        countMissed(each.topic, *before, before->readMs > timeOfPoint(newestId));
+        if (const auto found = compareLogs(each, *before, scan))
+            buildOn(each, *before, *found, isFull, files);
+        else
+            each.error = found.error();
+    };
+    if (probes != nullptr)
+        return probes->forEach(survey.topics.size(), [&](qsizetype i, wire::TopicScan& scan) { compare(i, &scan); });
+    for (qsizetype i = 0; i < survey.topics.size(); ++i)
+        compare(i, nullptr);
+    return {};
 }
 
 void estimateBytes(operations::Context& context, const client::TopicState& state, TopicSurvey& survey) {
@@ -295,7 +276,7 @@ qint64 TopicSurvey::newOffsets() const {
 }
 
 Result<Survey> surveyCluster(operations::Context& context, const Archive& archive, const SaveRequest& request,
-                             bool forSaving) {
+                             Stopper* saving) {
     auto* admin = TRY(context.backend<wire::AdminClient>());
     const auto metadata = TRY(changes::metadataOf(context));
     const auto states = TRY(matchingTopics(metadata, request.topics));
@@ -306,12 +287,14 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
     for (const auto& pattern : request.topics)
         if (std::ranges::none_of(states, [&](const auto* each) { return matchesGlob(pattern, each->name); }))
             survey.warnings.append(Text::tr("No topic matches %1.").arg(pattern));
-    if (std::ranges::any_of(request.topics, hasWildcards))
-        if (const Certainty visible = changes::topicVisibility(context); !visible.isExact())
-            survey.warnings.append(Text::tr("More topics may match, because %1.").arg(visible.reason));
+    survey.point.mayLackTopics =
+        std::ranges::any_of(request.topics, hasWildcards) && !changes::topicVisibility(context).isExact();
+    const auto registry = context.backend<registry::SubjectClient>();
+    const bool hasRegistry = request.withSchemas && registry && (*registry)->isNamed();
     for (const auto* state : states) {
         TopicSurvey each{{state->name, state->topicId, static_cast<int>(state->partitions.first().replicas.size())}};
         each.topic.partitions.resize(state->partitions.size());
+        each.topic.hadRegistry = hasRegistry;
         each.ends.resize(state->partitions.size());
         if (std::ranges::count(state->partitions, -1, &client::PartitionState::leader) > 0)
             each.error = {ErrorCode::Unreachable, state->name, Text::tr("not all of its partitions have a leader")};
@@ -323,35 +306,28 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
         readSettings(*admin, all[i].topic);
         return {};
     });
-    if (forSaving) // The groups come first, so that none is ahead of the saved messages.
-        readGroupsAndAcls(context, *admin, survey.topics);
-    TRY(readBounds(*admin, request, forSaving, survey.topics));
-
-    const auto earlier = TRY(earlierTopics(archive, survey));
-    const auto points = TRY(archive.manifests());
-    const qint64 completeMs = points.isEmpty() ? 0 : timeOfPoint(points.last().id);
-    QHash<QString, qint64> files;
-    for (const auto& file : earlier.isEmpty() ? QList<StoredFile>() : TRY(archive.place().list(u"data/"_s)))
-        files.insert(file.name, file.bytes);
-    for (const auto& file : store::readBackupNote({}, archive.name()).damagedFiles)
-        files.remove(file);
-    if (const auto newest =
-            points.isEmpty() ? Result<Point>(fail(ErrorCode::NotFound, {}, {})) : archive.read(points.last()))
-        noteGoneTopics(*newest, points, survey);
-    for (qsizetype i = 0; i < states.size(); ++i) {
-        TopicSurvey& each = survey.topics[i];
-        if (const auto before = earlier.constFind(each.topic.name); before != earlier.cend()) {
-            countMissed(each.topic, *before, before->readMs > completeMs);
-            const QString why = each.error || request.isFull ? QString() : whyStartOver(each, *before, files);
-            if (!why.isEmpty())
-                each.warnings.append(why);
-            else if (!request.isFull)
-                buildOn(each.topic, *before);
-        }
-        if (!forSaving)
-            estimateBytes(context, *states[i], each);
+    if (saving == nullptr) {
+        TRY(estimateCut(context, request, survey.topics));
+        TRY(compareWithPlace(archive, request.isFull, nullptr, survey));
+        for (qsizetype i = 0; i < states.size(); ++i)
+            estimateBytes(context, *states[i], survey.topics[i]);
+        return survey;
     }
+    Probes probes(context.cluster().config, *saving);
+    TRY(readCut(context, request, survey.topics, probes));
+    readAcls(context, survey.topics);
+    TRY(compareWithPlace(archive, request.isFull, &probes, survey));
     return survey;
+}
+
+bool mayBeCompacted(const SavedTopic& topic) {
+    return topic.setting(u"cleanup.policy"_s) != u"delete";
+}
+
+QString compactedSentence(const QString& topic) {
+    return Text::tr("%1 was compacted, so it is saved from its start. Only earlier points hold the keys that it has "
+                    "erased.")
+        .arg(topic);
 }
 
 QStringList gapsOf(const SavedTopic& topic) {

@@ -2,6 +2,7 @@
 // What the next backup has to read: the cluster's topics, compared with what the place already holds. It blocks.
 
 #include "models/backup/archive.h"
+#include "models/backup/work.h"
 
 namespace models::backup {
 
@@ -21,6 +22,9 @@ struct TopicSurvey {
     QStringList warnings = {};
     std::optional<Error> error = {}; ///< Why a partition cannot be read now.
     qint64 newBytes = -1;            ///< An estimate, or -1.
+    QSet<int> heldBack = {}; ///< The partitions in which an open transaction keeps later messages from being read.
+    /// Since when such a partition has not moved, as the time of the last run that has got further. Otherwise 0.
+    qint64 stuckSinceMs = 0;
 
     [[nodiscard]] qint64 newOffsets() const;
 };
@@ -29,15 +33,19 @@ struct Survey {
     Point point = {}; ///< Without its topics.
     masking::Masks masks = {};
     QList<TopicSurvey> topics = {};
-    QStringList warnings = {}; ///< Sentences about what the backup may lack.
+    QStringList warnings = {}; ///< Sentences about problems that are not gaps of the point.
     QStringList notes = {};
     QSet<QString> allTopics = {}; ///< Those of the cluster.
     qint64 lastMs = 0;            ///< The time of the place's newest manifest.
 };
 
-/// With `forSaving`, it also reads groups and ACLs, and otherwise it estimates sizes.
+/// For saving, it takes a stopper, and reads the groups, the ACLs and the evidence in the logs. Without one, it only
+/// estimates what there is to save.
 Result<Survey> surveyCluster(operations::Context& context, const Archive& archive, const SaveRequest& request,
-                             bool forSaving);
+                             Stopper* saving);
+/// Whether compaction may be at work in the topic, as far as its settings say.
+bool mayBeCompacted(const SavedTopic& topic);
+QString compactedSentence(const QString& topic);
 /// Sentences about what a saved topic lacks.
 QStringList gapsOf(const SavedTopic& topic);
 

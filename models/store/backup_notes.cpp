@@ -1,6 +1,7 @@
 #include "models/store/backup_notes.h"
 
 #include "models/store/state_paths.h"
+#include "models/store/stuck_backups.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>
@@ -8,6 +9,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QLocale>
 #include <QSaveFile>
 
 namespace models::store {
@@ -36,6 +38,13 @@ void writeNoteFile(const QString& path, const QJsonObject& json) {
         file.commit();
 }
 
+/// Whether a folder has the point of this time, or a later one. The names of manifests start with their time in UTC.
+bool hasPointSince(const QString& place, qint64 ms) {
+    const QString id = QLocale::c().toString(QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC), u"yyyyMMdd'T'HHmmss.zzz'Z'");
+    return std::ranges::any_of(QDir(place + u"/points"_s).entryList({u"*Z-*.json"_s}, QDir::Files, QDir::NoSort),
+                               [&id](const QString& name) { return name >= id; });
+}
+
 BackupNote noteOf(const QString& clusterKey, const QString& place, const QJsonObject& json) {
     const QJsonObject verified = readNoteFile(notePath(u"verified"_s, place));
     return {clusterKey,
@@ -52,7 +61,7 @@ BackupNote noteOf(const QString& clusterKey, const QString& place, const QJsonOb
             verified[u"damagedFiles"].toVariant().toStringList(),
             json[u"encrypted"].toBool(),
             json[u"savedMs"].toInteger() > 0 && !place.startsWith(u"s3://") &&
-                !QFileInfo::exists(place + u"/points"_s)};
+                !hasPointSince(place, json[u"savedMs"].toInteger())};
 }
 
 } // namespace
@@ -71,7 +80,11 @@ QList<BackupNote> readBackupNotes(const QString& clusterKey) {
 }
 
 BackupNote readBackupNote(const QString& clusterKey, const QString& place) {
-    return noteOf(clusterKey, place, readNoteFile(notePath(noteDigest(clusterKey), place)));
+    BackupNote note = noteOf(clusterKey, place, readNoteFile(notePath(noteDigest(clusterKey), place)));
+    if (clusterKey.isEmpty()) // The caller knows only the place, so the newest point of any cluster counts.
+        for (const auto& file : QDir(backupStateDirectory()).entryInfoList({u"*-"_s + noteDigest(place) + u".json"_s}))
+            note.savedMs = std::max(note.savedMs, readNoteFile(file.filePath())[u"savedMs"].toInteger());
+    return note;
 }
 
 void writeBackupNote(const BackupNote& note) {
@@ -95,6 +108,17 @@ void writeBackupNote(const BackupNote& note) {
 void noteBackupVerified(const QString& place, const QStringList& damagedFiles) {
     writeNoteFile(notePath(u"verified"_s, place), {{u"verifiedMs"_s, QDateTime::currentMSecsSinceEpoch()},
                                                    {u"damagedFiles"_s, QJsonArray::fromStringList(damagedFiles)}});
+}
+
+void noteBackupStuck(const QString& place, qint64 sinceMs) {
+    if (sinceMs > 0)
+        writeNoteFile(notePath(u"stuck"_s, place), {{u"sinceMs"_s, sinceMs}});
+    else
+        QFile::remove(notePath(u"stuck"_s, place));
+}
+
+qint64 backupStuckSinceMs(const QString& place) {
+    return readNoteFile(notePath(u"stuck"_s, place))[u"sinceMs"].toInteger();
 }
 
 } // namespace models::store

@@ -432,8 +432,11 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
         m_sink->marker(worker.id, part->partition, batch.baseOffset(), batch.lastOffset());
         return;
     }
-    if (batch.isTransactional() && std::find(worker.aborting.begin(), worker.aborting.end(), batch.producerId()) != worker.aborting.end())
+    if (batch.isTransactional() && std::find(worker.aborting.begin(), worker.aborting.end(), batch.producerId()) != worker.aborting.end()) {
+        // Like a marker, an aborted batch takes offsets that hold no message and that compaction has not removed.
+        m_sink->marker(worker.id, part->partition, batch.baseOffset(), batch.lastOffset());
         return;
+    }
     auto piece = scanBatchOf(batch, part->partition, part->scanned.load(std::memory_order_relaxed), part->to);
     const qint64 from = std::max(piece.first, piece.baseOffset);
     const auto problem = [&](const QString& why) {

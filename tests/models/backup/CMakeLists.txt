@@ -1,7 +1,8 @@
 if(TARGET samsa-broker AND TARGET samsa)
   samsa_test(models_backup_test LABEL cluster TIMEOUT 300
     SOURCES backup_test.cpp bucket_test.cpp keep_copy_test.cpp place_test.cpp restore_test.cpp
-    LIBS models_backup test_cluster_home PkgConfig::RDKAFKA)
+            ../../ui/maintenance/raw_clients.cpp
+    LIBS broker_protocol models_backup models_wire test_cluster_home PkgConfig::RDKAFKA)
   target_compile_definitions(models_backup_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
-  add_dependencies(models_backup_test samsa samsa-broker)
+  add_dependencies(models_backup_test samsa samsa-broker samsa-registry)
 endif()

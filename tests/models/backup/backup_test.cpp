@@ -1,13 +1,32 @@
 // Making, verifying and pruning backups.
 #include "tests/models/backup/backup_home.h"
 #include "tests/support/test_registry.h"
+#include "tests/ui/maintenance/raw_clients.h"
+
+#include <QDateTime>
+
+using namespace Qt::StringLiterals;
 
 class BackupTest : public QObject {
     Q_OBJECT
     std::unique_ptr<tests::BackupHome> m_home;
 
+    static QString outputOf(const char* script) {
+        return QString::fromUtf8(tests::BackupHome::shell(script).out).trimmed();
+    }
+    static models::client::ClientConfig config() { return {outputOf("echo $BOOTSTRAP_SERVERS"), {}, {}}; }
+
+    /// Leaves a transaction open, with one message in the topic.
+    static void beginTransaction(const QString& id, const QString& topic) {
+        tests::RawClients raw(config());
+        const auto eventually = [](auto call) { return QTest::qWaitFor(call, 60'000); };
+        QVERIFY(eventually([&] { return raw.initTransactions(id); }));
+        QVERIFY(eventually([&] { return raw.addToTransaction(topic); }));
+        QVERIFY(eventually([&] { return raw.produce(topic, QDateTime::currentMSecsSinceEpoch(), 1, true); }));
+    }
+
 private slots:
-    void initTestCase() { m_home = std::make_unique<tests::BackupHome>(); }
+    void initTestCase() { m_home = std::make_unique<tests::BackupHome>(u"--brokers 1 --registry"_s); }
     void cleanupTestCase() { m_home.reset(); }
 
     void aSecondBackupAddsOnlyWhatIsNew() {
@@ -33,19 +52,110 @@ private slots:
                       "old) 8,9\n");
     }
 
-    void aCompactedTopicIsSavedAgainIfItsTombstonesMayBeGone() {
-        VERIFY_SCRIPT("dev topic create keyed --partitions 1 --set cleanup.policy=compact --set delete.retention.ms=1\n"
-                      "put keyed 1 3 -k k; dev backup create k -t keyed\n"
-                      "says 'tombstones may have been removed' dev backup create k -t keyed\n");
+    void aMissingNewestPointIsNoticed() {
+        VERIFY_SCRIPT("put last 1 2; dev backup create la -t last; put last 3 4; dev backup create la -t last\n"
+                      "rm $(ls la/points/* | tail -n 1)\n"
+                      "fails 'the newest manifest' samsa backup verify la; fails 'is missing' samsa backup list la\n"
+                      "says 'is missing' samsa backup status -c dev\n"
+                      "says 'is missing from the place' dev backup create la -t last; samsa backup verify la\n");
     }
 
-    void anOpenTransactionIsLeftForTheNextBackup() {
-        VERIFY_SCRIPT("put open 1 2; mkfifo pipe; kcat -P -b $BOOTSTRAP_SERVERS -t open -p 0 -X transactional.id=t "
-                      "<pipe & exec 3>pipe\n"
-                      "seq 3 3000 >&3; until [ \"$(get open -o 2 -c 1)\" = 3 ]; do sleep 0.05; done\n"
-                      "says 'with 2 messages' dev backup create o -t open 3>&-\n"
-                      "exec 3>&-; wait; until says 'with 2,998 messages' dev backup create o -t open; do sleep 0.1; [ "
-                      "$SECONDS -lt 30 ]; done\n");
+    // The settings are as they were at each backup, so only the log shows what has happened.
+    void anErasedKeyDoesNotReturn() {
+        VERIFY_SCRIPT(
+            "keys() { tr ' ' '\\n' <<<\"$1\" | kcat -P -b $BOOTSTRAP_SERVERS -t keyed -K: -Z; }\n"
+            "erase() {\n"
+            "dev topic set keyed cleanup.policy=compact delete.retention.ms=0\n"
+            "while [[ $(get keyed -f '%k\\n') = *$1* ]]; do samsa cluster compact dev keyed; [ $SECONDS -lt 60 ]; "
+            "done\n"
+            "dev topic unset keyed cleanup.policy delete.retention.ms\n"
+            "}\n"
+            "restored() { dev backup restore k --rename keyed=$1 >/dev/null; get $1 -f '%k\\n'; }\n"
+            "dev topic create keyed --partitions 1; keys 'a:1 b:1 c:1'; dev backup create k -t keyed\n"
+            "keys 'a: d:1'; erase a; says 'was compacted' dev backup create k -t keyed; same $(restored k1) b,c,d\n"
+            "keys 'b: e:1'; says 'with 2 messages' dev backup create k -t keyed\n"
+            "erase b; says 'was compacted' dev backup create k -t keyed; same $(restored k2) c,d,e\n"
+            "says 'with 0 messages' dev backup create k -t keyed\n");
+    }
+
+    void aRewoundLogIsSavedAgain() {
+        VERIFY_SCRIPT(
+            "put wound 1 1; put purged 1 2; samsa cluster snapshot dev early; put wound 8 8; put wound 3 3\n"
+            "dev topic purge purged --offset 0:1; dev backup create r -t wound -t purged\n"
+            "samsa cluster rewind dev early; put wound 2 3\n"
+            "says 'wound was rewound' dev backup create r -t wound -t purged\n"
+            "grep -q '\"rewinds\":1' $(ls r/points/* | tail -n 1)\n"
+            "dev backup restore r --rename wound=w1 --rename purged=p1; same \"$(get w1) $(get p1)\" '1,2,3 1,2'\n");
+    }
+
+    void anOpenTransactionIsAGapIfItHoldsMessagesBack() {
+        VERIFY_SCRIPT("put credit 1 2; put debit 1 2");
+        beginTransaction(u"slow"_s, u"credit"_s);
+        VERIFY_SCRIPT("kinds() { samsa backup $1 o --json | { grep -o '\"kind\": *\"[a-z-]*' || true; } | sed "
+                      "'s/.*\"//' | paste -sd,; }\n"
+                      "says 'with 4 messages' dev backup create o -t credit -t debit; same \"$(kinds list)\" ''\n"
+                      "put credit 3 3 -X transactional.id=quick\n"
+                      "says 'only a part of a transaction' dev backup create o -t credit -t debit\n"
+                      "same $(kinds list) open-transaction,split-transaction; same $(kinds verify) $(kinds list)\n"
+                      "says 'has an open transaction' samsa backup status -c dev; ls backups/stuck-*\n"
+                      "dev transaction abort slow\n"
+                      "says 'with 1 message' dev backup create o -t credit -t debit; same \"$(grep -cE 'its "
+                      "start|transaction' out)\" 0\n"
+                      "same \"$(ls backups | grep stuck)\" ''\n"
+                      "dev backup restore o -t credit --rename credit=credited; same $(get credited) 1,2,3\n");
+    }
+
+    void aShareGroupIsSavedAfterWhatItHasAccepted() {
+        VERIFY_SCRIPT(
+            "put jobs 1 20; dev group set workers share.auto.offset.reset=earliest; dev backup create j -t jobs");
+        const QString topicId = outputOf("grep -oh '[^\"]*\",\"inherited' j/points/* | cut -d'\"' -f1");
+        tests::RawClients raw(config());
+        QVERIFY(QTest::qWaitFor([&] { return raw.joinShareGroup(u"workers"_s, u"jobs"_s); }, 60'000));
+        QVERIFY(QTest::qWaitFor([&] { return raw.acceptShared(u"workers"_s, topicId); }, 60'000));
+        VERIFY_SCRIPT(
+            "dev backup create j -t jobs; newest=$(ls j/points/* | tail -n 1)\n"
+            "grep -q '\"mayRepeat\":false,\"name\":\"workers\",\"offsets\":\\[{\"metadata\":\"\",\"offset\":20,' "
+            "$newest\n");
+    }
+
+    void aDoubtfulSchemaIdIsAGapUntilItIsProven() {
+        VERIFY_SCRIPT(
+            "echo '{\"type\":\"record\",\"name\":\"Note\",\"fields\":[{\"name\":\"text\",\"type\":\"string\"}]}' "
+            ">note.avsc\n"
+            "dev schema add Note note.avsc; dev topic create notes --partitions 1\n"
+            "send() { printf \"\\0\\0\\0\\0\\1$1\" >value; kcat -P -b $BOOTSTRAP_SERVERS -t notes $(yes value | head "
+            "-n 10); }\n"
+            "send '\\4ab'; says 'seem to name a schema' dev backup create s -t notes\n"
+            "says 'seem to name a schema' dev backup create s -t notes\n"
+            "send '\\10abcd'; dev backup create s -t notes; dev backup create s2 -t notes\n"
+            "for place in s s2; do\n"
+            "newest=$(ls $place/points/* | tail -n 1); grep -q '\"subject\":\"Note\"' $newest; grep -q "
+            "'\"unread\":\\[\\]' $newest\n"
+            "done\n");
+    }
+
+    void aDeletedSchemaStaysOnlyWhileMessagesNeedIt() {
+        VERIFY_SCRIPT(
+            "saved() { dev backup create d -t typed >out; grep -oE '\"(deleted\":true|version\":[0-9])' $(ls "
+            "d/points/* | tail -n 1) | sed 's/.*://' | paste -sd,; }\n"
+            "dev topic create typed --partitions 1\n"
+            "for doc in a b c; do\n"
+            "echo '{\"type\":\"record\",\"name\":\"T\",\"doc\":\"'$doc'\",\"fields\":[]}' >t.avsc; dev schema add "
+            "typed-value t.avsc\n"
+            "done\n"
+            "same $(saved) 1,2,3; id=$(grep -ohE '\"id\":[0-9]+' d/points/* | sed -n '2s/.*://p')\n"
+            "printf \"\\0\\0\\0\\0\\\\$(printf %o $id)\" >value; kcat -P -b $BOOTSTRAP_SERVERS -t typed value\n"
+            "dev schema delete typed-value 2 3; same $(saved) true,2,1\n"
+            "dev schema delete typed-value 2 --permanent; same $(saved) 1; grep -q 'seem to name a schema' out\n"
+            "dev topic purge typed; same $(saved) 1; same \"$(grep -c 'seem to name' out)\" 0\n");
+    }
+
+    void anOlderManifestIsReadButNotBuiltOn() {
+        VERIFY_SCRIPT("put elder 1 3; dev backup create el -t elder; file=$(ls el/points/*)\n"
+                      "sed -E 's/\"last\":[{][^}]*[}],//' $file >older; rm $file; mv older ${file%-*}-$(sha256sum "
+                      "older | cut -c-16).json\n"
+                      "samsa backup verify el; says 'too few details' dev backup create el -t elder; grep -q 'with 3 "
+                      "messages' out\n");
     }
 
     void damageIsNamedAndNeverRestored() {
@@ -59,7 +169,7 @@ private slots:
                       "fails \"$file\" samsa cluster up half --from-backup h; [ ! -e clusters/half ]\n"
                       "cp whole h/$file; dev backup restore h --rename hurt=healed; same $(get healed) $(seq -s, 500)\n"
                       "rm h/$file; fails missing samsa backup verify h\n"
-                      "says 'is missing or damaged' dev backup create h -t hurt\n"
+                      "says 'damaged or archived' dev backup create h -t hurt\n"
                       "sed -i 's/\"end\":500/\"end\":400/' $(ls h/points/* | tail -n 1); fails 'another point' dev "
                       "backup restore h\n");
     }

@@ -124,7 +124,7 @@ bool RawClients::joinShareGroup(const QString& group, const QString& topic, bool
            });
 }
 
-bool RawClients::releaseShared(const QString& group, const QString& topicId) {
+bool RawClients::takeShared(const QString& group, const QString& topicId, std::int8_t acknowledgeType) {
     protocol::ShareFetchRequest fetch;
     protocol::ShareAcknowledgeRequest release;
     fetch.groupId = release.groupId = group.toStdString();
@@ -140,7 +140,7 @@ bool RawClients::releaseShared(const QString& group, const QString& topicId) {
             for (const auto& each : topic.partitions.at(0).acquiredRecords) {
                 batches.emplace_back().firstOffset = each.firstOffset;
                 batches.back().lastOffset = each.lastOffset;
-                batches.back().acknowledgeTypes = {2};
+                batches.back().acknowledgeTypes = {acknowledgeType};
             }
         return !batches.empty();
     };

@@ -26,11 +26,13 @@ public:
     bool joinConsumerGroup(const QString& group, const QString& topic, bool leave = false);
     bool joinShareGroup(const QString& group, const QString& topic, bool leave = false);
     /// Takes messages from partition 0 and releases them.
-    bool releaseShared(const QString& group, const QString& topicId);
+    bool releaseShared(const QString& group, const QString& topicId) { return takeShared(group, topicId, 2); }
+    bool acceptShared(const QString& group, const QString& topicId) { return takeShared(group, topicId, 1); }
     /// True once it has been given tasks.
     bool joinStreamsGroup(const QString& group, const QString& topic);
 
 private:
+    bool takeShared(const QString& group, const QString& topicId, std::int8_t acknowledgeType);
     /// Tries each broker until one accepts.
     template <class Response, class Request, class Accepted>
     bool ask(const Request& request, std::int16_t version, Accepted accepted);

@@ -1,0 +1,250 @@
+#include "models/backup/cut.h"
+
+#include "models/changes/cluster_reads.h"
+#include "models/wire/admin_client.h"
+#include "models/wire/maintenance_client.h"
+
+#include <QDateTime>
+#include <QDeadlineTimer>
+
+namespace models::backup {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr auto kCutWaitMax = 3s;
+constexpr auto kCutPause = 70ms; ///< It is out of step with the usual commit interval of 100 ms.
+/// So many offsets after the start of an open transaction are read, to see whether it holds back other messages.
+constexpr qint64 kOpenOffsetsMax = 10'000;
+constexpr int kGroupThreads = 16;
+
+class Cutter {
+public:
+    Cutter(operations::Context& context, wire::AdminClient& admin, const SaveRequest& request,
+           QList<TopicSurvey>& surveys)
+        : m_context(context)
+        , m_admin(admin)
+        , m_request(request)
+        , m_surveys(surveys.data(), static_cast<std::size_t>(surveys.size())) {
+        for (auto& survey : m_surveys)
+            m_byName.insert(survey.topic.name, &survey);
+    }
+
+    Result<void> estimate() {
+        m_isQuick = true;
+        m_ends = TRY(ask(client::OffsetAt::Latest, false));
+        return setBounds();
+    }
+
+    Result<void> read(Probes& probes) {
+        m_metadata = TRY(changes::metadataOf(m_context));
+        m_atFirst = TRY(ask(client::OffsetAt::Latest, false));
+        for (const QDeadlineTimer deadline(kCutWaitMax); !TRY(attempt(probes)) && !deadline.hasExpired();)
+            TRY(probes.stopper().wait(kCutPause));
+        return setBounds();
+    }
+
+private:
+    using Offsets = QHash<QString, QList<qint64>>; ///< By topic and partition.
+
+    /// A transaction is in the point as a whole, or not at all, if it has not ended between m_before and m_after.
+    /// Returns whether that holds for all, and no open one holds messages back.
+    Result<bool> attempt(Probes& probes) {
+        for (auto& survey : m_surveys) {
+            survey.topic.groups.clear();
+            survey.topic.unread.removeIf([](const QString& kind) { return kind != u"settings"; });
+            survey.heldBack.clear();
+        }
+        m_committing.clear();
+        m_before = TRY(ask(client::OffsetAt::Latest, true));
+        readTransactions();
+        const bool hasAllGroups = readGroups(); // They come before the ends, so that none is ahead of the messages.
+        m_ends = TRY(ask(client::OffsetAt::Latest, true));
+        readTransactions();
+        m_after = TRY(ask(client::OffsetAt::Latest, false));
+
+        QList<TopicSurvey*> moved;
+        for (auto& survey : m_surveys) {
+            if (!hasAllGroups)
+                survey.topic.unread.append(u"groups"_s);
+            placeShareGroups(survey.topic);
+            if (!survey.error && m_before.value(survey.topic.name) != m_after.value(survey.topic.name))
+                moved.append(&survey);
+        }
+        TRY(probes.forEach(moved.size(), [&](qsizetype i, wire::TopicScan& scan) { judge(*moved.at(i), scan); }));
+        judgeCommitting();
+        return std::ranges::none_of(m_surveys, [](const TopicSurvey& each) {
+            return !each.heldBack.isEmpty() || each.topic.unread.contains(u"split-transaction");
+        });
+    }
+
+    Result<Offsets> ask(client::OffsetAt at, bool committed) {
+        Offsets offsets;
+        QList<client::OffsetQuery> queries;
+        for (const auto& survey : m_surveys) {
+            offsets[survey.topic.name].resize(survey.ends.size());
+            for (int partition = 0; partition < survey.ends.size() && !survey.error; ++partition)
+                queries.append({{survey.topic.name, partition}, at});
+        }
+        if (queries.isEmpty())
+            return offsets;
+        for (const auto& answer :
+             TRY(m_isQuick ? m_admin.offsetsQuickly(queries) : m_admin.offsets(queries, committed))) {
+            const auto& [name, number] = answer.partition;
+            auto* survey = m_byName.value(name);
+            if (survey == nullptr || number < 0 || number >= survey->ends.size())
+                continue;
+            const auto limits = m_request.limits.constFind(name);
+            if (answer.error)
+                survey->error = {answer.error->code, client::partitionName(answer.partition), answer.error->why};
+            else if (at == client::OffsetAt::Latest && limits != m_request.limits.cend())
+                offsets[name][number] = std::min(answer.offset, limits->value(number));
+            else
+                offsets[name][number] = answer.offset;
+        }
+        return offsets;
+    }
+
+    Result<void> setBounds() {
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        const Offsets starts = TRY(ask(client::OffsetAt::Earliest, false));
+        for (auto& survey : m_surveys) {
+            survey.topic.readMs = survey.topic.wholeMs = nowMs;
+            for (int i = 0; i < survey.ends.size(); ++i) {
+                const qint64 start = starts.value(survey.topic.name).at(i);
+                survey.topic.partitions[i] = {start, start};
+                survey.ends[i] = std::max(start, m_ends.value(survey.topic.name).at(i));
+            }
+        }
+        return {};
+    }
+
+    /// A transaction that the coordinators do not show counts as a hanging one.
+    void readTransactions() {
+        m_ongoing.clear();
+        for (const auto& each : m_admin.maintenance().transactions(m_metadata.brokers, {}).items)
+            (each.state == u"PrepareCommit" ? m_committing : m_ongoing).insert(each.producerId);
+    }
+
+    /// Returns whether these were all groups.
+    bool readGroups() {
+        const auto groups = m_admin.groups();
+        if (!groups)
+            return false;
+        // Kafka leaves the groups of a coordinator that is down out of its list.
+        bool isComplete = changes::groupVisibility(m_context).isExact();
+        std::mutex mutex;
+        (void)inParallel(groups->size(), kGroupThreads, [&](qsizetype i, int) -> Result<void> {
+            const auto& group = groups->at(i);
+            const bool isShare = group.type.compare(u"share", Qt::CaseInsensitive) == 0;
+            const auto read = isShare ? m_admin.maintenance().startOffsets(group.id) : m_admin.committed(group.id);
+            const std::scoped_lock lock(mutex);
+            isComplete = isComplete && (read || read.error().code == ErrorCode::NotFound);
+            for (const auto& offset : read.value_or(QList<client::CommittedOffset>())) {
+                auto* survey = m_byName.value(offset.partition.topic);
+                isComplete = isComplete && (survey == nullptr || !offset.error);
+                if (survey == nullptr || offset.offset < 0)
+                    continue;
+                survey->topic.groups[group.id].isShare = isShare;
+                survey->topic.groups[group.id].offsets.insert(offset.partition.partition, offset);
+            }
+            return {};
+        });
+        return isComplete;
+    }
+
+    /// A share group's start offset trails what it has finished. Only its lag shows by how much.
+    void placeShareGroups(SavedTopic& topic) const {
+        for (auto& group : topic.groups)
+            for (auto& each : group.offsets) {
+                if (!group.isShare)
+                    break;
+                const int number = each.partition.partition;
+                if (each.lag == 0)
+                    each.offset = std::max(each.offset, m_before.value(topic.name).value(number));
+                else if (each.lag < m_after.value(topic.name).value(number) - each.offset)
+                    group.mayRepeat = true;
+            }
+    }
+
+    /// Reads what the topic has got, or has left open, while the groups and the ends were read.
+    void judge(TopicSurvey& survey, wire::TopicScan& scan) const {
+        const QString name = survey.topic.name;
+        const auto atFirst = m_atFirst.value(name), before = m_before.value(name), ends = m_ends.value(name),
+                   after = m_after.value(name);
+        Probe probe{.readCommitted = false};
+        QMap<int, Holes> markers;
+        bool maySplit = false;
+        for (int i = 0; i < ends.size(); ++i) {
+            const qint64 to = std::min(after[i], ends[i] + kOpenOffsetsMax);
+            if (before[i] < to)
+                probe.ranges.append({i, before[i], to});
+            markers.insert(i, Holes(before[i]));
+            if (to < after[i] && ends[i] < atFirst[i]) {
+                survey.heldBack.insert(i);
+                maySplit = true;
+            }
+        }
+        probe.take = [&](const wire::ScanBatch& batch) -> Result<void> {
+            const int i = batch.partition;
+            markers[i].take(batch);
+            if (batch.baseOffset >= ends.at(i) && batch.baseOffset < atFirst.at(i) &&
+                !m_ongoing.contains(batch.producerId))
+                survey.heldBack.insert(i);
+            return {};
+        };
+        if (const auto read = probe.run(scan, name); !read) {
+            survey.error = read.error();
+            return;
+        }
+        for (const auto& range : std::as_const(probe.ranges)) {
+            markers[range.partition].pass(range.to, range.to);
+            maySplit = maySplit || markers[range.partition].end() > 0;
+        }
+        if (!survey.heldBack.isEmpty())
+            survey.topic.unread.append(u"open-transaction"_s);
+        if (maySplit)
+            survey.topic.unread.append(u"split-transaction"_s);
+    }
+
+    /// A transaction that is being committed may have reached a topic, but not yet another one or its group.
+    void judgeCommitting() {
+        if (m_committing.isEmpty())
+            return;
+        auto saved = m_metadata;
+        saved.topics.removeIf([this](const client::TopicState& each) { return !m_byName.contains(each.name); });
+        for (const auto& producer : m_admin.maintenance().producers(saved).items)
+            if (auto* survey = m_byName.value(producer.partition.topic);
+                survey != nullptr && m_committing.contains(producer.id) &&
+                !survey->topic.unread.contains(u"split-transaction"))
+                survey->topic.unread.append(u"split-transaction"_s);
+    }
+
+    operations::Context& m_context;
+    wire::AdminClient& m_admin;
+    const SaveRequest& m_request;
+    std::span<TopicSurvey> m_surveys;
+    QHash<QString, TopicSurvey*> m_byName;
+    bool m_isQuick = false;
+    client::ClusterMetadata m_metadata;
+    Offsets m_atFirst;        ///< The high watermarks before the first attempt.
+    Offsets m_before, m_ends; ///< The last stable offsets before and after the groups were read.
+    Offsets m_after;          ///< The high watermarks after that.
+    QSet<qint64> m_ongoing;   ///< The producers whose transaction has nothing to commit yet.
+    QSet<qint64> m_committing;
+};
+
+} // namespace
+
+Result<void> estimateCut(operations::Context& context, const SaveRequest& request, QList<TopicSurvey>& surveys) {
+    return Cutter(context, *TRY(context.backend<wire::AdminClient>()), request, surveys).estimate();
+}
+
+Result<void> readCut(operations::Context& context, const SaveRequest& request, QList<TopicSurvey>& surveys,
+                     Probes& probes) {
+    return Cutter(context, *TRY(context.backend<wire::AdminClient>()), request, surveys).read(probes);
+}
+
+} // namespace models::backup
