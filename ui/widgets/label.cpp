@@ -155,7 +155,8 @@ int PlainLabel::heightForWidth(int width) const {
         return sizeHint().height();
     // A layout that centres a label asks with its own width, and then gives the label no more than it may have.
     const int given = maximumWidth() < QWIDGETSIZE_MAX ? std::min({width, maximumWidth(), std::max(minimumWidth(), sizeHint().width())}) : width;
-    return heightAt(given);
+    const QMargins margins = contentsMargins();
+    return heightAt(given - margins.left() - margins.right()) + margins.top() + margins.bottom();
 }
 
 void PlainLabel::paintEvent(QPaintEvent*) {
