@@ -4,7 +4,7 @@ samsa_qt_library(models_backup
   SOURCES address.cpp bucket.cpp journal.cpp originals.cpp place.cpp point.cpp restore_target.cpp restore_topic.cpp selection.cpp
           survey.cpp work.cpp archive.cpp batches.cpp restore_messages.cpp save.cpp saved_schemas.cpp
           continuity.cpp cut.cpp probes.cpp
-          archive_points.cpp bucket_settings.cpp bucket_xml.cpp copy_coverage.cpp schema_translation.cpp segments.cpp
+          archive_points.cpp bucket_settings.cpp bucket_xml.cpp catalog.cpp copy_coverage.cpp schema_translation.cpp segments.cpp
   LINKS models_base models_operations Qt6::Core
   PRIVATE_LINKS broker_protocol models_access models_audit models_changes models_http models_localcluster models_masking
                 models_messages models_registry models_replay models_secrets models_serdes models_state models_store

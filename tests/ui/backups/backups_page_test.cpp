@@ -1,4 +1,5 @@
 // The page of backups, and the copy that a plan's dialog offers.
+#include "models/backup/archive.h"
 #include "models/base/moment.h"
 #include "models/topics/delete_topic.h"
 #include "tests/models/backup/backup_home.h"
@@ -6,20 +7,27 @@
 #include "tests/ui/maintenance/operator_rig.h"
 #include "tests/ui/walk/in_german.h"
 #include "ui/backups/backups_page.h"
+#include "ui/widgets/fields.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
 #include <QCompleter>
+#include <QListWidget>
 #include <QMenu>
-#include <QPlainTextEdit>
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-struct RiggedPage : ui::backups::BackupsPage {
-    RiggedPage(ui::shell::PageContext& context, QObject*, models::changes::ChangeService* changes, QWidget* parent)
-        : BackupsPage(context, changes, parent) {}
+using ui::backups::BackupsPage;
+
+models::audit::AuditLog* auditOfRig = nullptr;
+
+struct RiggedPage : BackupsPage {
+    RiggedPage(ui::shell::PageContext& context, models::session::ClusterSession* session,
+               models::changes::ChangeService* changes, QWidget* parent)
+        : BackupsPage(context, {{session, changes}, auditOfRig, [] { return QList<Cluster>(); }, [] { return false; }},
+                      parent) {}
 };
 
 } // namespace
@@ -29,13 +37,44 @@ class BackupsPageTest : public QObject {
     std::unique_ptr<tests::BackupHome> m_home;
     std::unique_ptr<tests::OperatorRig> m_rig;
 
+    /// Presses a button of the dialog, or of the page if none is open.
     [[nodiscard]] bool press(const QString& text) const {
-        for (auto* button : m_rig->dialog()->findChildren<ui::widgets::Button*>())
-            if (button->text() == text && button->isEnabled()) {
+        const QWidget* root = m_rig->dialog() != nullptr ? static_cast<QWidget*>(m_rig->dialog()) : m_rig->page;
+        for (auto* button : root->findChildren<ui::widgets::Button*>())
+            if (button->text() == text && button->isEnabled() && button->isVisible()) {
                 button->click();
                 return true;
             }
         return false;
+    }
+    [[nodiscard]] bool says(const QString& text) const {
+        return std::ranges::any_of(m_rig->page->findChildren<QLabel*>(), [&text](const QLabel* label) {
+            return label->isVisible() && label->text().contains(text);
+        });
+    }
+    [[nodiscard]] bool lists(const QString& pattern) const {
+        return m_rig->table("Saved topics")->isVisible() && m_rig->row("Saved topics", pattern) >= 0;
+    }
+    [[nodiscard]] QListWidget* strip() const { return m_rig->named<QListWidget>("Points in time", m_rig->page); }
+    void tick(const QString& topic) const {
+        auto* table = m_rig->table("Saved topics");
+        table->selectKey(topic);
+        QTest::keyClick(table, Qt::Key_Space);
+    }
+    void restoreAs(const QString& topic, const QString& name) const {
+        auto* table = m_rig->table("Saved topics");
+        table->selectKey(topic);
+        QTest::keyClick(table, Qt::Key_Return);
+        auto* field = qobject_cast<QLineEdit*>(table->indexWidget(table->currentIndex()));
+        QVERIFY(field);
+        QTest::keyClicks(field, name);
+        QTest::keyClick(field, Qt::Key_Return);
+        EVENTUALLY(table->indexWidget(table->currentIndex()) == nullptr);
+    }
+    void openBackup(const QString& folder) const {
+        QVERIFY(m_rig->trigger("browse"));
+        m_rig->named<QLineEdit>("Folder or bucket")->setText(m_home->path() + u'/' + folder);
+        QVERIFY(press(u"Open"_s));
     }
 
 private slots:
@@ -46,6 +85,7 @@ private slots:
         m_rig = std::make_unique<tests::OperatorRig>(models::session::SessionConfig{
             .key = u"local:dev"_s, .name = u"dev"_s, .client = {status[u"bootstrapServers"].toString(), {}, {}}});
         EVENTUALLY(m_rig->session.state() == models::session::SessionState::Connected);
+        auditOfRig = &m_rig->audit;
         m_rig->open<RiggedPage>(u"backups"_s);
     }
     void cleanupTestCase() {
@@ -54,6 +94,7 @@ private slots:
     }
 
     void aBackupIsMadeVerifiedAndRestored() {
+        EVENTUALLY(says(u"No backup of this cluster"_s));
         QVERIFY(m_rig->trigger("create"));
         m_rig->named<QLineEdit>("Folder or bucket")->setText(m_home->path() + u"/nightly"_s);
         auto* topics = m_rig->named<QLineEdit>("Topics");
@@ -67,26 +108,79 @@ private slots:
         QCOMPARE(topics->text(), u"pay*, orders"_s);
         topics->setText(u"ord*"_s);
         QVERIFY(m_rig->confirm());
-        EVENTUALLY(m_rig->row("Backups", u"nightly\\|ord\\*\\|succeeded\\|.*\\|never\\|unknown"_s) == 0);
+        EVENTUALLY(lists(u"^\\|orders\\|5\\|.*\\|complete\\|exists\\|$"_s) && m_rig->dialog() == nullptr);
         QVERIFY(m_rig->tasks.size() == 1 && m_rig->tasks.first().stop);
 
-        EVENTUALLY(m_rig->dialog() == nullptr && m_rig->trigger("points"));
-        EVENTUALLY(press(u"Verify"_s));
-        EVENTUALLY(m_rig->dialogText().contains(u"Nothing is damaged."));
-        QVERIFY(press(u"Restore\u2026"_s));
-        m_rig->submit();
-        EVENTUALLY(m_rig->dialogText().contains(u"restore it under another name, or add to its end"));
+        QVERIFY(m_rig->trigger("verify"));
+        EVENTUALLY(m_rig->page->status().join(u'|').contains(u"intact"));
+        QVERIFY(!press(u"Review restore\u2026"_s));
+        tick(u"orders"_s);
+        QVERIFY(lists(u"\\|orders-restored$"_s) && says(u"No existing topic is changed."_s));
+        restoreAs(u"orders"_s, u"a/b"_s);
+        QVERIFY(says(u"Enter a valid name for orders"_s) && !press(u"Review restore\u2026"_s));
+        restoreAs(u"orders"_s, u"orders"_s);
+        QVERIFY(says(u"Messages are added to the end of orders."_s));
+        restoreAs(u"orders"_s, u"again"_s);
+        QVERIFY(press(u"Review restore\u2026"_s) && m_rig->confirm());
+        VERIFY_SCRIPT("same $(get again) 1,2,3,4,5");
+        EVENTUALLY(m_rig->dialog() == nullptr && press(u"Open topic"_s));
+        QCOMPARE(m_rig->went.toText(), u"samsa:local%3Adev/messages/again"_s);
+    }
+
+    void anEarlierPointIsRestoredAndALaterOneShowsItsGap() {
+        VERIFY_SCRIPT("put orders.old 1 2; dev backup create nightly -t 'ord*'; put orders.old 3 6\n"
+                      "dev topic purge orders.old --offset 0:4; dev backup create nightly -t 'ord*'\n"
+                      "dev topic delete orders.old");
+        QVERIFY(m_rig->trigger("reload"));
+        EVENTUALLY(lists(u"orders.old\\|2\\|.*\\|has gaps\\|not there"_s) && says(u"orders.old deleted up to 2"_s));
+        QCOMPARE(strip()->currentIndex().data(Qt::AccessibleDescriptionRole).toString(), u"has gaps"_s);
+        tick(u"orders.old"_s);
+        QTest::keyClick(strip(), Qt::Key_Left);
+        QVERIFY(!press(u"Review restore\u2026"_s)); // The table still has the topics of the other point.
+        EVENTUALLY(lists(u"orders.old\\|2\\|.*\\|complete\\|not there\\|orders.old$"_s));
+        QVERIFY(!says(u"orders.old deleted"_s));
+
+        QVERIFY(m_rig->trigger("restore-form"));
+        QCOMPARE(m_rig->named<QLineEdit>("Topics")->text(), u"orders.old"_s);
         m_rig->named<ui::widgets::Button>("Choose: Messages up to")->click();
         auto* times = m_rig->dialog()->findChild<QMenu*>();
         times->actions().first()->trigger();
         times->close();
-        auto* until = m_rig->named<QLineEdit>("Messages up to");
-        QVERIFY(models::parseMoment(until->text()));
-        until->clear();
-        m_rig->named<QPlainTextEdit>("New names")->setPlainText(u"orders=again"_s);
-        QVERIFY(m_rig->confirm());
-        VERIFY_SCRIPT("same $(get again) 1,2,3,4,5");
-        EVENTUALLY(m_rig->row("Backups", u"\\|intact\\|"_s) == 0);
+        QVERIFY(models::parseMoment(m_rig->named<QLineEdit>("Messages up to")->text()));
+        m_rig->dialog()->dismiss();
+        QVERIFY(press(u"Review restore\u2026"_s) && m_rig->confirm());
+        VERIFY_SCRIPT("same $(get orders.old) 1,2");
+        EVENTUALLY(m_rig->dialog() == nullptr);
+    }
+
+    void anEncryptedBackupNeedsItsPassphraseAndShowsItsDamage() {
+        VERIFY_SCRIPT("echo 'a long passphrase' >secret; dev backup create sealed -t again --passphrase-file secret\n"
+                      "truncate -s 20 sealed/data/*");
+        openBackup(u"sealed"_s);
+        EVENTUALLY(std::ranges::any_of(m_rig->dialog()->findChildren<QLabel*>(), [](const QLabel* label) {
+            return label->text().contains(u"it is encrypted") &&
+                   label->contentsRect().height() >= label->fontMetrics().height();
+        }));
+        m_rig->named<QLineEdit>("Passphrase")->setText(u"a long passphrase"_s);
+        QVERIFY(press(u"Open"_s));
+        EVENTUALLY(lists(u"again\\|5\\|"_s) && m_rig->trigger("verify"));
+        EVENTUALLY(m_rig->dialogText().contains(u"The backup is damaged"));
+        QVERIFY(press(u"Close"_s));
+        EVENTUALLY(lists(u"again\\|5\\|.*\\|damaged\\|"_s) && says(u"found damage in again"_s));
+
+        m_rig->open<RiggedPage>(u"backups"_s);
+        EVENTUALLY(says(u"This backup is encrypted"_s));
+        QVERIFY(m_rig->trigger("forget") && m_rig->confirm());
+        EVENTUALLY(lists(u"orders.old"_s) && m_rig->dialog() == nullptr);
+    }
+
+    void aPlaceThatIsGoneIsReportedUntilItReturns() {
+        VERIFY_SCRIPT("mv nightly away");
+        QVERIFY(m_rig->trigger("reload"));
+        EVENTUALLY(says(u"The backup cannot be read"_s));
+        VERIFY_SCRIPT("mv away nightly");
+        QVERIFY(press(u"Refresh"_s));
+        EVENTUALLY(lists(u"orders.old"_s));
     }
 
     void aPlanThatDeletesMessagesOffersACopy() {
@@ -107,17 +201,55 @@ private slots:
             QCOMPARE(m_rig->dialog()->findChild<QLineEdit*>()->text(), u"ord"_s);
         }
         QVERIFY(m_rig->confirm(u"orders"_s));
-        EVENTUALLY(m_rig->row("Kept copies", u"^orders\\|dev\\|5\\|"_s) == 0 && m_rig->dialog() == nullptr);
-        flow->undoLast();
-        QVERIFY(m_rig->confirm());
+        EVENTUALLY(m_rig->row("Kept copies", u"^Delete topic: orders\\|.*\\|can be undone\\|5\\|"_s) == 0 &&
+                   m_rig->dialog() == nullptr);
+        QVERIFY(press(u"Restore copy\u2026"_s) && m_rig->confirm());
         VERIFY_SCRIPT("same $(get orders) 1,2,3,4,5");
+        EVENTUALLY(m_rig->row("Kept copies", u"\\|undone\\|"_s) == 0 && m_rig->dialog() == nullptr);
+        QVERIFY(press(u"Restore copy\u2026"_s));
+        EVENTUALLY(strip()->count() > 0 && lists(u"^\\|orders\\|5\\|.*\\|created again\\|"_s) &&
+                   !lists(u"orders.old"_s));
+        EVENTUALLY(m_rig->named<QComboBox>("Saved in", m_rig->page)->currentText().startsWith(u"Kept copy"));
+    }
+
+    void hundredsOfPointsAreReadOnlyAsTheyComeIntoView() {
+        constexpr int kPoints = 300, kTopics = 2000;
+        auto archive = models::backup::Archive::open({m_home->path() + u"/large"_s}, true).value();
+        QVERIFY(archive.initialize());
+        models::backup::Point point{u"id"_s, u"elsewhere"_s};
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        for (int age = kPoints - 1; age >= 0; --age) {
+            for (int i = 0; i < (age == 0 ? kTopics : 1); ++i)
+                point.topics.insert(u"t%1"_s.arg(i), {.name = u"t%1"_s.arg(i), .partitions = {{}}});
+            QVERIFY(archive.write(point, nowMs - age * qint64{3'600'000}, models::backup::Archive::Folder::Points));
+        }
+        openBackup(u"large"_s);
+        auto* table = m_rig->table("Saved topics");
+        const auto isRead = [this](int row) {
+            return strip()->item(row)->data(Qt::AccessibleDescriptionRole).isValid();
+        };
+        EVENTUALLY(table->shownCount() == kTopics && strip()->count() == kPoints && isRead(kPoints - 5));
+        QVERIFY(!isRead(0) && !isRead(kPoints / 2));
+        m_rig->page->findChild<ui::widgets::SearchField*>()->setText(u"t199"_s);
+        EVENTUALLY(table->shownCount() == 11);
+        QVERIFY(press(u"Tick all"_s) && says(u"Restore 11 topic"_s));
+        QTest::keyClick(strip(), Qt::Key_Home);
+        EVENTUALLY(isRead(0) && says(u"0 of 1 ticked"_s));
+        openBackup(u"nightly"_s);
+        EVENTUALLY(lists(u"orders.old"_s));
     }
 
     void itFitsASmallWindowInGerman() {
         const tests::InGerman german;
         m_rig->open<RiggedPage>(u"backups"_s);
         EVENTUALLY(tests::filledTables(m_rig->page) == 2);
+        tick(u"orders"_s);
         QCOMPARE(tests::faultsInASmallWindow(m_rig->page), QString());
+        const auto buttons = m_rig->page->findChildren<ui::widgets::Button*>();
+        const auto review = std::ranges::find_if(buttons, [](const auto* each) {
+            return each->isVisible() && ui::theme::buttonKind(each) == ui::theme::ButtonKind::Primary;
+        });
+        QVERIFY(review != buttons.end() && (*review)->visibleRegion() == (*review)->rect());
     }
 };
 
