@@ -139,7 +139,8 @@ struct BringBack {
         }
         plan.warnings = sentencesOf(gaps) + plan.warnings;
         // Messages that were written since are no obstacle, so only the other changes have expectations.
-        plan.assumptions = first.assumptions;
+        if (messages)
+            plan.assumptions += first.assumptions;
         plan.expectation = operations::fingerprint({restore.address.place, first.expectation});
         plan.change = BringBack{messages ? *messages->change.as<RestoreBackup>() : restore,
                                 first.change ? first.change : others, gaps};
