@@ -28,10 +28,9 @@ int openBackup(const Options& options) {
         words.insert(words.end(), {"--passphrase-file", "-"});
     }
     words.insert(words.end(), {"--", *options.backup});
-    const auto output = runSamsa("--from-backup", words, passphrase);
+    const auto output = runSamsa("--from-backup", words, passphrase, true);
     if (!output)
         return report(output.error());
-    fmt::print(stderr, "{}", output->err);
     if (auto answer = nlohmann::json::parse(output->out, nullptr, false); output->code == kOk && answer.is_object())
         for (const auto& warning : answer["plan"]["warnings"])
             fmt::print(stderr, "samsa: {}\n", printable(warning.get<std::string>()));

@@ -10,6 +10,26 @@
 
 namespace app::cli {
 
+namespace {
+
+/// Like platform::outputOf(), but the program keeps our standard error.
+std::optional<platform::Output> standardOutputOf(platform::Launch launch, const std::string& input) {
+    constexpr std::size_t kBytesMax = 1 << 30;
+    const auto in = platform::anonymousFile(), out = platform::anonymousFile();
+    if (!in || !out || !platform::writeAll(in.get(), input) || !platform::seek(in.get(), 0))
+        return std::nullopt;
+    launch.descriptors = {in.get(), out.get(), platform::kStandardError};
+    const auto child = platform::spawn(launch);
+    if (child < 0)
+        return std::nullopt;
+    platform::Output output{platform::reap(child)};
+    if (!platform::seek(out.get(), 0) || !platform::readAll(out.get(), output.out, kBytesMax))
+        return std::nullopt;
+    return output;
+}
+
+} // namespace
+
 broker::Result<std::string> commandsProgram(std::string_view feature) {
     std::string program = platform::besideThisProgram("samsa-commands").data();
     if (!platform::mayExecute(program))
@@ -22,10 +42,11 @@ broker::Result<std::string> commandsProgram(std::string_view feature) {
 }
 
 broker::Result<CommandOutput> runSamsa(std::string_view feature, std::vector<std::string> words,
-                                       const std::string& input) {
+                                       const std::string& input, bool showsErrors) {
     const std::string program = TRY(commandsProgram(feature));
     words.insert(words.begin(), "samsa");
-    auto output = platform::outputOf({program, std::move(words)}, input);
+    const platform::Launch launch{program, std::move(words)};
+    auto output = showsErrors ? standardOutputOf(launch, input) : platform::outputOf(launch, input);
     if (!output)
         return std::unexpected(broker::systemError("start", program, errno));
     return CommandOutput{output->ending.signal == 0 ? output->ending.code : kFailure, std::move(output->out),

@@ -16,8 +16,9 @@ struct CommandOutput {
 
 /// Fails in a build without Qt. `feature` names what needs it, such as "--state".
 broker::Result<std::string> commandsProgram(std::string_view feature);
-/// Runs `samsa WORDS` to its end, with `input` as its standard input.
+/// Runs `samsa WORDS` to its end, with `input` as its standard input. With `showsErrors`, it prints to our
+/// standard error as it runs.
 broker::Result<CommandOutput> runSamsa(std::string_view feature, std::vector<std::string> words,
-                                       const std::string& input = {});
+                                       const std::string& input = {}, bool showsErrors = false);
 
 } // namespace app::cli

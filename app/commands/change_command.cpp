@@ -5,6 +5,7 @@
 #include "app/common/apply_plan.h"
 #include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
+#include "app/common/progress_line.h"
 #include "app/common/terminal.h"
 #include "app/common/text.h"
 #include "embedded-broker/platform/program_end.h"
@@ -13,7 +14,9 @@
 #include "models/changes/outcome_text.h"
 #include "models/operations/shell_text.h"
 #include "models/serdes/decode.h"
+#include "models/store/backup_notes.h"
 
+#include <QDateTime>
 #include <cstdio>
 #include <thread>
 
@@ -55,6 +58,24 @@ void stopApplying(models::workbench::Cluster& cluster, const Plan& plan) {
         platform::ProgramEnd::abandon(kInterrupted);
     });
     cluster.cancel();
+}
+
+/// A backup or a restore notes its progress for the window, and the command reads the same note. Null for other
+/// changes.
+std::function<QString()> progressOf(const Plan& plan, const QString& clusterKey) {
+    const QJsonObject json = plan.change && plan.change->isLongRunning() ? plan.change->toJson() : QJsonObject();
+    const QString place = json[u"restore"].toObject(json).value(u"place").toString();
+    if (place.isEmpty())
+        return {};
+    const QString key = plan.change->type().needs.kafka ? clusterKey : u"local:"_s + plan.subject;
+    return [key, place, startMs = QDateTime::currentMSecsSinceEpoch()] {
+        using Activity = models::store::BackupNote::Activity;
+        const auto note = models::store::readBackupNote(key, place);
+        if (note.activity == Activity::None || note.activeMs < startMs)
+            return QString();
+        return (note.activity == Activity::Restoring ? Text::tr("%1 % restored") : Text::tr("%1 % saved"))
+            .arg(static_cast<int>(note.share * 100));
+    };
 }
 
 QString appliedText(const Plan& plan, const models::changes::Applied& applied, const QStringList& clusterOptions) {
@@ -109,6 +130,9 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
             interrupted = true;
             stopApplying(cluster, plan);
         });
+        std::optional<common::ProgressLine> progress;
+        if (const auto line = progressOf(plan, pipeline.setup().cluster.key))
+            progress.emplace(line);
         return common::unlockAndApply(cluster, plan, unlock);
     }();
     if (!applied) {

@@ -19,7 +19,10 @@ ProgressLine::ProgressLine(std::function<QString()> line, std::function<void()> 
             if (!line || Clock::now() < nextLine)
                 continue;
             nextLine = Clock::now() + (terminal ? 200ms : 2000ms);
-            std::fprintf(stderr, terminal ? "\r\033[K%s" : "samsa: %s\n", line().toUtf8().constData());
+            const QString text = line();
+            if (text.isEmpty())
+                continue;
+            std::fprintf(stderr, terminal ? "\r\033[K%s" : "samsa: %s\n", text.toUtf8().constData());
             lineOpen = terminal;
         }
         if (lineOpen)

@@ -8,6 +8,7 @@
 #include "embedded-broker/cluster/preflight.h"
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/wire.h"
+#include "embedded-broker/platform/files.h"
 #include "embedded-broker/platform/socket.h"
 
 #include <algorithm>
@@ -58,6 +59,20 @@ void removeAbandonedClusters() {
         if (const auto lock = lockFile(paths.lock(), false))
             static_cast<void>(removeTree(paths.directory)); // a failure must not keep the new cluster from starting
     }
+}
+
+/// Half a backup must not pass for the whole.
+Result<void> checkNotHalfFilled(const ClusterPaths& paths, const std::string& name, bool exists) {
+    auto mark = platform::openFile(paths.directory + '/' + kUnfinishedBackupFile, platform::Open::ReadWrite);
+    if (!mark || !platform::lock(mark.get(), platform::Lock::Shared, false))
+        return {};
+    mark.reset();
+    if (!exists)
+        return removeTree(paths.directory);
+    return fail(ErrorCode::InvalidArgument,
+                fmt::format("the cluster '{0}' has only a part of its backup, because --from-backup was interrupted; "
+                            "run that command again, or 'samsa cluster down {0} --delete'",
+                            name));
 }
 
 Result<void> saveNewCluster(const ClusterFile& file, const ClusterPaths& paths, Descriptor allClusters,
@@ -164,6 +179,7 @@ Result<ClusterClient> ClusterClient::start(const ClusterSpec& spec) {
     auto existing = loadCluster(paths, spec.name);
     if (!existing && existing.error().code != ErrorCode::NoSuchCluster)
         return std::unexpected(existing.error());
+    TRY(checkNotHalfFilled(paths, spec.name, existing.has_value()));
     auto running = connectSocket(paths, spec.name);
     PortReservations reservations;
     if (!existing || fork) {

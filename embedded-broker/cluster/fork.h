@@ -28,6 +28,10 @@ private:
     ClusterSpec m_spec;
 };
 
+/// This file is in the directory of a cluster that is being filled from a backup, and the process that fills it locks
+/// it.
+inline constexpr const char* kUnfinishedBackupFile = "unfinished-backup";
+
 /// AlreadyExists, with the names that are taken, unless `name` is valid and free.
 Result<void> checkNameIsFree(const std::string& name);
 

@@ -2,6 +2,7 @@
 
 #include "models/backup/batches.h"
 #include "models/backup/keep_copy.h"
+#include "models/backup/restore.h"
 #include "models/backup/text.h"
 #include "models/backup/work.h"
 #include "models/changes/cluster_reads.h"
@@ -206,6 +207,7 @@ Result<Answer> backupStatus(const Arguments&, Context& context) {
                                 .table = table,
                                 .emptyText = Text::tr("No backup of this cluster was made on this computer.")},
                                copySection(context.cluster().name)},
+                  .notes = liftedSettings(context.cluster().key),
                   .detail = notes};
 }
 

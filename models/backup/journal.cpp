@@ -59,14 +59,20 @@ Result<std::optional<Journal>> readJournal(const QString& path) {
     }
     journal.lineage = json[u"lineage"].toString();
     for (const QJsonValue each : json[u"deliveries"].toArray())
-        journal.deliveries.insert(each[0].toInt(), {each[1].toString(), readStretch(each[2]), each[3].toInteger()});
+        journal.deliveries.insert(each[0].toInt(), {each[1].toString(), readStretch(each[2]), each[3].toInteger(),
+                                                    each[4].toInteger(-1), each[5].toInteger(-1)});
+    journal.validGroups = json[u"validGroups"].toVariant().toStringList();
+    journal.staleGroups = json[u"staleGroups"].toVariant().toStringList();
+    journal.clusterKey = json[u"clusterKey"].toString();
+    journal.topic = json[u"topic"].toString();
     return journal;
 }
 
 Result<void> writeJournal(const QString& path, const Journal& journal) {
     QJsonArray putBack, partitions, deliveries;
     for (const auto& [partition, each] : journal.deliveries.asKeyValueRange())
-        deliveries.append(QJsonArray{partition, each.lineage, stretchJson(each.stretch), each.targetNext});
+        deliveries.append(QJsonArray{partition, each.lineage, stretchJson(each.stretch), each.targetNext,
+                                     each.targetStart, each.firstSent});
     for (const auto& [name, value] : journal.putBack.asKeyValueRange())
         putBack.append(QJsonArray{name, value ? QJsonValue(*value) : QJsonValue()});
     for (const auto& each : journal.partitions) {
@@ -97,6 +103,10 @@ Result<void> writeJournal(const QString& path, const Journal& journal) {
                            {u"placedGroups"_s, QJsonArray::fromStringList(journal.placedGroups)},
                            {u"lineage"_s, journal.lineage},
                            {u"deliveries"_s, deliveries},
+                           {u"validGroups"_s, QJsonArray::fromStringList(journal.validGroups)},
+                           {u"staleGroups"_s, QJsonArray::fromStringList(journal.staleGroups)},
+                           {u"clusterKey"_s, journal.clusterKey},
+                           {u"topic"_s, journal.topic},
                            {u"finished"_s, journal.isFinished}};
     const QFileInfo file(path);
     return openPlace(file.path())->write(file.fileName(), QJsonDocument(json).toJson(QJsonDocument::Compact));

@@ -14,6 +14,8 @@ struct Delivery {
     QString lineage = {}; ///< Identifies the topic that was saved, whichever backup it came from.
     Stretch stretch = {};
     qint64 targetNext = 0;
+    qint64 targetStart = -1; ///< It is -1 if other messages may lie between these.
+    qint64 firstSent = -1;   ///< It sent all of `stretch` from this offset on, and no more. It is -1 otherwise.
 };
 
 struct PartitionProgress {
@@ -44,6 +46,10 @@ struct Journal {
     bool isFinished = false; ///< Only groups may be left.
     QString lineage = {};
     QMultiMap<int, Delivery> deliveries = {}; ///< By partition, as far as the target still has them.
+    QStringList validGroups = {};             ///< Before the restore, their offsets were positions in the target.
+    QStringList staleGroups = {};             ///< Their offsets were meant for other messages.
+    QString clusterKey = {};                  ///< Of the target, like the next member.
+    QString topic = {};
 };
 
 /// One target topic has one journal.

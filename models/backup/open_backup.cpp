@@ -1,5 +1,7 @@
 // The change `backup open`. A producer cannot choose offsets, so the topics are created empty, and their segments are
 // written while the cluster is stopped.
+#include "embedded-broker/cluster/fork.h"
+#include "embedded-broker/platform/files.h"
 #include "models/backup/batches.h"
 #include "models/backup/originals.h"
 #include "models/backup/segments.h"
@@ -9,6 +11,7 @@
 #include "models/base/format.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/masked_messages.h"
 #include "models/localcluster/local_control.h"
 #include "models/localcluster/new_cluster.h"
 #include "models/masking/saved_masks.h"
@@ -41,15 +44,42 @@ struct OpenBackup {
     int brokers = 1;
     int port = 0; ///< Of the first broker. With 0, a free one is found.
     std::shared_ptr<Stopper> stopper = std::make_shared<Stopper>();
+    QJsonArray differences = {}; ///< What its plan has found, for the plan's JSON.
     void stop() const { stopper->stop(); }
     SAMSA_CHANGE(OpenBackup);
 };
+
+QString folderOfCluster(const QString& name) {
+    return QString::fromStdString(broker::cluster::clusterDirectory(name.toStdString()));
+}
+
+QString unfinishedMark(const QString& name) {
+    return folderOfCluster(name) + u'/' + QLatin1String(broker::cluster::kUnfinishedBackupFile);
+}
+
+/// The name of a cluster that was left unfinished can be used again.
+Result<void> checkClusterName(const QString& name) {
+    auto checked = localcluster::checkNewName(name);
+    if (!checked && checked.error().code == ErrorCode::AlreadyExists && QFileInfo::exists(unfinishedMark(name)))
+        return {};
+    return checked;
+}
+
+void removeUnfinished(const client::ApprovedPlan& approved, const QString& name) {
+    if (!QFileInfo::exists(unfinishedMark(name)))
+        return;
+    const auto removed = localcluster::LocalControl().remove(approved, name);
+    if (!removed && !localcluster::clusterNames().contains(name)) // It never became a cluster.
+        platform::removeTree(folderOfCluster(name).toStdString());
+}
 
 /// The records of the registry's topic, as Confluent's registry and ours write them.
 QList<client::Record> registryRecords(const Selection& selection) {
     QMap<std::tuple<int, QString, int>, registry::SchemaVersion> versions; // References have the lower IDs.
     QMap<QString, QString> levels;
+    QList<std::pair<QString, int>> deleted;
     for (const auto& chosen : selection.topics) {
+        deleted += chosen.topic.deletedSchemas;
         levels.insert(chosen.topic.levels);
         for (auto schema : chosen.topic.schemas) {
             if (schema.subject.isEmpty()) // The registry did not say, and an ID needs a subject.
@@ -67,12 +97,15 @@ QList<client::Record> registryRecords(const Selection& selection) {
                         QJsonDocument(value).toJson(QJsonDocument::Compact),
                         {}});
     };
-    for (const auto& schema : std::as_const(versions))
+    for (const auto& schema : std::as_const(versions)) {
+        QJsonObject value = schemaJson(schema);
+        value.insert(u"deleted"_s, deleted.contains(std::pair(schema.subject, schema.version)));
         add({{u"keytype"_s, u"SCHEMA"_s},
              {u"subject"_s, schema.subject},
              {u"version"_s, schema.version},
              {u"magic"_s, 1}},
-            schemaJson(schema));
+            value);
+    }
     for (const auto& [subject, level] : levels.asKeyValueRange())
         add({{u"keytype"_s, u"CONFIG"_s}, {u"subject"_s, subject}, {u"magic"_s, 0}},
             {{u"compatibilityLevel"_s, level}});
@@ -82,31 +115,45 @@ QList<client::Record> registryRecords(const Selection& selection) {
 class Opening {
 public:
     Opening(const client::ApprovedPlan& approved, const OpenBackup& request, const Archive& archive,
-            const Selection& selection)
+            const Selection& selection, Activity& activity)
         : m_approved(approved)
         , m_request(request)
         , m_archive(archive)
-        , m_selection(selection) {
+        , m_selection(selection)
+        , m_activity(activity) {
         // A backup of the registry's own topic is more complete than the schemas of some topics.
         if (!selection.topics.contains(registryTopic()))
             m_schemas = registryRecords(selection);
     }
 
-    Result<localcluster::LocalCluster> run() {
+    /// If this process is killed, the cluster stops, and its mark keeps it from starting again.
+    Result<localcluster::LocalCluster> run(operations::Context& context) {
+        const QString markFile = unfinishedMark(m_request.name);
+        platform::makeDirectories(folderOfCluster(m_request.name).toStdString());
+        auto mark = platform::openFile(markFile.toStdString(), platform::Open::Create);
+        if (!mark || !platform::lock(mark.get(), platform::Lock::Exclusive, true))
+            return fail(ErrorCode::Storage, {}, Text::tr("%1 cannot be written").arg(markFile));
         localcluster::StartOptions options;
         options.name = m_request.name;
         options.brokers = m_request.brokers;
         if (m_request.port > 0)
             options.firstPort = static_cast<quint16>(m_request.port);
-        m_cluster = TRY(localcluster::startCluster(m_approved, options));
+        auto started = TRY(localcluster::startCluster(m_approved, options));
+        m_cluster = started.cluster;
         TRY(createTopics());
         TRY(localcluster::stopCluster(m_approved, m_request.name));
         TRY(writeSegments());
         options.registry = !m_schemas.isEmpty() || m_selection.topics.contains(registryTopic());
-        m_cluster = TRY(localcluster::startCluster(m_approved, options));
+        started = TRY(localcluster::startCluster(m_approved, options));
+        m_cluster = started.cluster;
         wire::AdminClient admin(config());
         TRY(awaitPartitions(admin, true));
         TRY(placeGroups(admin));
+        TRY(rememberMasked(context, admin));
+        TRY(started.keepRunning());
+        mark.reset();
+        if (!QFile::remove(markFile))
+            return fail(ErrorCode::Storage, {}, Text::tr("%1 cannot be written").arg(markFile));
         return m_cluster;
     }
 
@@ -174,6 +221,8 @@ private:
 
     Result<void> writeSegments() {
         const auto partitions = m_ends.keys();
+        for (const auto& chosen : m_selection.topics)
+            m_activity.expect(chosen.topic.sum(&Chunk::messages));
         TRY(inParallel(partitions.size(), QThread::idealThreadCount() + 1, [&](qsizetype i, int) -> Result<void> {
             const auto& [topic, number] = partitions[i];
             if (const auto chosen = m_selection.topics.constFind(topic); chosen != m_selection.topics.cend())
@@ -209,8 +258,22 @@ private:
                 return addRecords(writer, records, batch.codec());
             }));
             wanted.first = std::max(wanted.first, chunk.next); // The chunks of two points may overlap.
+            m_activity.advance(chunk.messages);
         }
         return writer.finish(partition.end);
+    }
+
+    Result<void> rememberMasked(operations::Context& context, wire::AdminClient& admin) const {
+        QStringList ids;
+        const auto metadata = TRY(admin.metadata());
+        for (const auto& topic : metadata.topics)
+            if (const auto chosen = m_selection.topics.constFind(topic.name);
+                chosen != m_selection.topics.cend() &&
+                (chosen->isMasked || TRY(changes::holdsMaskedMessages(context, chosen->topic.id))))
+                ids.append(topic.topicId);
+        if (ids.isEmpty())
+            return {};
+        return changes::rememberMaskedTopics(*TRY(context.backend<store::Database>()), ids);
     }
 
     Result<void> placeGroups(wire::AdminClient& admin) {
@@ -236,6 +299,7 @@ private:
     const OpenBackup& m_request;
     const Archive& m_archive;
     const Selection& m_selection;
+    Activity& m_activity;
     QList<client::Record> m_schemas;
     QMap<client::TopicPartition, qint64> m_ends;
     localcluster::LocalCluster m_cluster;
@@ -256,21 +320,20 @@ operations::ChangeType OpenBackup::type() {
 }
 
 QJsonObject OpenBackup::toJson() const {
-    QJsonObject json{{u"kind"_s, u"OpenBackup"_s},
-                     {u"place"_s, address.place},
-                     {u"name"_s, name},
-                     {u"brokers"_s, brokers},
-                     {u"port"_s, port}};
+    QJsonObject json{{u"kind"_s, u"OpenBackup"_s}, {u"place"_s, address.place}, {u"name"_s, name},
+                     {u"brokers"_s, brokers},      {u"port"_s, port},           {u"differences"_s, differences}};
     choice.addTo(json);
     return json;
 }
 
 Result<OpenBackup> OpenBackup::fromJson(const QJsonObject& json) {
-    return OpenBackup{{json[u"place"].toString()},
+    OpenBackup change{{json[u"place"].toString()},
                       Choice::fromJson(json),
                       json[u"name"].toString(),
                       json[u"brokers"].toInt(),
                       json[u"port"].toInt()};
+    change.differences = json[u"differences"].toArray();
+    return change;
 }
 
 QList<QStringList> OpenBackup::commands() const {
@@ -282,11 +345,14 @@ QList<QStringList> OpenBackup::commands() const {
 }
 
 Result<operations::Plan> OpenBackup::plan(operations::Context& context) const {
-    TRY(localcluster::checkNewName(name));
+    TRY(checkClusterName(name));
     const Archive archive = TRY(Archive::open(address));
     const Selection selection = TRY(select(archive, choice));
     operations::Plan plan;
     plan.warnings = selection.warnings;
+    OpenBackup decided = *this;
+    decided.choice.newestPoint = selection.newestPoint;
+    decided.differences = {};
     qint64 bytes = 0;
     QStringList facts{u"open"_s, name};
     for (const auto& chosen : selection.topics) {
@@ -301,6 +367,13 @@ Result<operations::Plan> OpenBackup::plan(operations::Context& context) const {
                            Text::tr("%1 as saved at %2").arg(saved.name, format::dateTime(saved.readMs))});
         bytes += saved.sum(&Chunk::batchBytes) * std::min(brokers, kReplicasMax);
         facts += chosen.points;
+        auto found = chosen.differences;
+        for (const auto& [group, position] : saved.groups.asKeyValueRange())
+            if (position.mayRepeat)
+                found.append({u"repeats"_s,
+                              Text::tr("These groups may read some messages of %1 again: %2.").arg(saved.name, group),
+                              group});
+        addDifferences(saved.name, found, plan, decided.differences);
     }
     const qint64 free = openPlace(store::stateDirectory())->freeBytes();
     if (free >= 0 && bytes > free)
@@ -312,8 +385,8 @@ Result<operations::Plan> OpenBackup::plan(operations::Context& context) const {
         Text::tr("It has no ACLs and no retention, and keeps running until you stop it.")};
     if (!TRY(rulesToKeep(context, selection)).isEmpty())
         plan.consequences.append(Text::tr("It gets the masking rules of the cluster that was saved."));
-    OpenBackup decided = *this;
-    decided.choice.newestPoint = selection.newestPoint;
+    if (QFileInfo::exists(unfinishedMark(name)))
+        plan.consequences.append(Text::tr("It replaces the unfinished cluster of an earlier attempt."));
     plan.change = decided;
     plan.title = Text::tr("Open the backup as the local cluster %1").arg(name);
     plan.action = Text::tr("Open");
@@ -327,15 +400,18 @@ Result<operations::Plan> OpenBackup::plan(operations::Context& context) const {
 
 Result<QString> OpenBackup::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     const auto lock = TRY(lockFor(name, u"local:"_s + name));
+    removeUnfinished(approved, name);
     TRY(localcluster::checkNewName(name));
-    const Archive archive = TRY(Archive::open(address));
+    const Archive archive = TRY(Archive::open(address, false, stopper.get()));
     const Selection selection = TRY(select(archive, choice));
     if (const auto rules = TRY(rulesToKeep(context, selection)); !rules.isEmpty())
         TRY(masking::saveRules(*TRY(context.backend<store::Database>()), u"local:"_s + name, rules, {}));
-    const auto cluster = Opening(approved, *this, archive, selection).run();
+    Activity activity(u"local:"_s + name, address.place, store::BackupNote::Activity::Restoring);
+    const auto cluster = Opening(approved, *this, archive, selection, activity).run(context);
+    activity.finish([](store::BackupNote&) {});
     if (cluster)
         return cluster->bootstrapServers;
-    (void)localcluster::LocalControl().remove(approved, name); // Half a backup must not pass for the whole.
+    removeUnfinished(approved, name); // Half a backup must not pass for the whole.
     return std::unexpected(Error{cluster.error().code, {}, cluster.error().toString(), 0, true});
 }
 

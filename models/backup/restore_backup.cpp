@@ -7,12 +7,12 @@
 #include "models/base/format.h"
 #include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
+#include "models/changes/masked_messages.h"
 #include "models/client/registry_settings.h"
 #include "models/masking/saved_masks.h"
 #include "models/registry/subject_client.h"
 #include "models/topics/alter_config.h"
 #include "models/topics/setting_arguments.h"
-#include "models/wire/admin_client.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -27,7 +27,7 @@ using operations::Safety;
 
 namespace {
 
-constexpr int kGroupsAskedMax = 200;
+using Differences = QList<Difference>;
 
 QStringList pairsOf(const QMap<QString, QString>& values) {
     QStringList pairs;
@@ -43,23 +43,25 @@ QMap<QString, QString> valuesOf(const QStringList& pairs) {
     return values;
 }
 
+QMap<QString, QString> ownSettings(Context& context, const TopicRestore& topic) {
+    return settingValues(changes::settingsOf(context, {client::ResourceKind::Topic, topic.target})
+                             .value_or(QList<client::ConfigEntry>()));
+}
+
 /// The settings under which the restored messages will be kept.
 QMap<QString, QString> targetSettings(Context& context, const RestoreBackup& request, const TopicRestore& topic) {
     if (topic.takesSettings || request.survivors.contains(topic.target))
         return topic.settingsWith(request);
-    QMap<QString, QString> values;
-    for (const auto& entry : changes::settingsOf(context, {client::ResourceKind::Topic, topic.target})
-                                 .value_or(QList<client::ConfigEntry>()))
-        values.insert(entry.name, entry.value.value_or(QString()));
-    return values;
+    return ownSettings(context, topic);
 }
 
-void warnOfRetention(const TopicRestore& topic, const QMap<QString, QString>& settings, Plan& plan) {
+void warnOfRetention(const TopicRestore& topic, const QMap<QString, QString>& settings, Differences& differences) {
     if (!settings.value(u"cleanup.policy"_s, u"delete"_s).contains("delete"_L1))
         return;
     if (!settings.contains(u"retention.ms"_s))
-        return plan.warnings.append(
-            Text::tr("The retention of %1 is unknown, so it may delete the restored messages.").arg(topic.target));
+        return differences.append(
+            {u"retention"_s,
+             Text::tr("The retention of %1 is unknown, so it may delete the restored messages.").arg(topic.target)});
     const qint64 retentionMs = settings.value(u"retention.ms"_s).toLongLong();
     const qint64 retentionBytes = settings.value(u"retention.bytes"_s, u"-1"_s).toLongLong();
     bool isTooOld = false, isTooLarge = false;
@@ -75,12 +77,14 @@ void warnOfRetention(const TopicRestore& topic, const QMap<QString, QString>& se
         isTooLarge = isTooLarge || (retentionBytes >= 0 && bytes > retentionBytes);
     }
     const auto warn = [&](const QString& setting, const QString& limit) {
-        plan.warnings.append(Text::tr("Retention will delete restored messages of %1, because its %2 is %3.")
-                                 .arg(topic.target, setting, limit) +
-                             u' ' +
-                             (topic.journal.createsTopic
-                                  ? Text::tr("To keep them, give the new topic the setting %1=-1 (--set).").arg(setting)
-                                  : Text::tr("To keep them, raise that setting first.")));
+        differences.append(
+            {u"retention"_s,
+             Text::tr("Retention will delete restored messages of %1, because its %2 is %3.")
+                     .arg(topic.target, setting, limit) +
+                 u' ' +
+                 (topic.journal.createsTopic
+                      ? Text::tr("To keep them, give the new topic the setting %1=-1 (--set).").arg(setting)
+                      : Text::tr("To keep them, raise that setting first."))});
     };
     if (isTooOld)
         warn(u"retention.ms"_s, format::duration(retentionMs));
@@ -88,45 +92,82 @@ void warnOfRetention(const TopicRestore& topic, const QMap<QString, QString>& se
         warn(u"retention.bytes"_s, format::bytes(retentionBytes));
 }
 
-void describeMixing(const TopicRestore& topic, const QMap<QString, QString>& settings, Plan& plan) {
+void describeLimits(const TopicRestore& topic, const QMap<QString, QString>& settings, Differences& differences) {
+    const Demands demands = notedDemands(topic, settings);
+    if (!topic.journal.putBack.isEmpty())
+        differences.append({u"lifted"_s, Text::tr("The interrupted restore has left settings of %1 changed, and this "
+                                                  "puts them back: %2.")
+                                             .arg(topic.target, topic.journal.putBack.keys().join(u", "))});
+    else if (const auto lifted = settingsToLift(settings, demands); !lifted.isEmpty())
+        differences.append({u"lifted"_s, Text::tr("Until the restore ends, %1 has other settings, so that it accepts "
+                                                  "its old messages: %2. They apply to all producers.")
+                                             .arg(topic.target, pairsOf(lifted).join(u", "))});
+    if (!demands.areComplete && !topic.journal.createsTopic)
+        differences.append({u"lifted"_s, Text::tr("If %1 would refuse a saved message for its size or a missing key, "
+                                                  "that limit is lifted until the restore ends.")
+                                             .arg(topic.target)});
+}
+
+void describeReplicas(const TopicRestore& topic, const QMap<QString, QString>& settings, int brokers,
+                      Differences& differences) {
+    const int saved = topic.chosen.topic.replicas;
+    if (!topic.existing && brokers < saved) {
+        QString sentence =
+            Text::tr("%1 gets %n replica(s) instead of %2, because no more brokers are up.", nullptr, brokers)
+                .arg(topic.target)
+                .arg(saved);
+        if (settings.value(u"min.insync.replicas"_s).toInt() >= brokers)
+            sentence += u' ' + Text::tr("Its min.insync.replicas is %1, so writes need all of them.").arg(brokers);
+        differences.append({u"replicas"_s, sentence});
+    } else if (topic.existing && topic.takesSettings && topic.existing->partitions.first().replicas.size() < saved) {
+        const auto replicas = static_cast<int>(topic.existing->partitions.first().replicas.size());
+        differences.append(
+            {u"replicas"_s, Text::tr("%1 keeps its %n replica(s). The saved topic had %2.", nullptr, replicas)
+                                .arg(topic.target)
+                                .arg(saved)});
+    }
+}
+
+void describeMixing(const TopicRestore& topic, const QMap<QString, QString>& settings, Plan& plan,
+                    Differences& differences) {
     if (topic.existing && topic.existing->partitions.size() > topic.bounds.size())
-        plan.warnings.append(
-            Text::tr("%1 has more partitions than the backup. Each message keeps its partition, so new "
-                     "messages with the same key may go to another one.")
-                .arg(topic.target));
-    if (!topic.journal.createsTopic && settings.value(u"message.timestamp.type"_s) == u"LogAppendTime")
-        plan.warnings.append(
-            Text::tr("While the restore runs, %1 keeps the timestamps of all producers instead of setting its own.")
-                .arg(topic.target));
+        differences.append({u"partitions"_s,
+                            Text::tr("%1 has more partitions than the backup. Each message keeps its partition, so new "
+                                     "messages with the same key may go to another one.")
+                                .arg(topic.target)});
     if (topic.heldOffsets == 0 || topic.isResumed)
         return;
     plan.safety = std::max(plan.safety, Safety::Disruptive);
-    plan.warnings.append(Text::tr("%1 has up to %2. The restored messages come after them, even though they are older.")
-                             .arg(topic.target, messageCount(topic.heldOffsets)));
+    differences.append(
+        {u"mixed"_s, Text::tr("%1 has up to %2. The restored messages come after them, even if they are older.")
+                         .arg(topic.target, messageCount(topic.heldOffsets))});
     if (settings.value(u"cleanup.policy"_s).contains("compact"_L1)) {
         plan.safety = Safety::Destructive;
         plan.losses.append(Text::tr("%1 is compacted, so a restored message replaces a newer one with the same key.")
                                .arg(topic.target));
+        differences.append({u"replaces"_s, plan.losses.last()});
     }
 }
 
 /// A topic that exists may have other settings than the one that was saved.
-Result<void> describeSettings(Context& context, const RestoreBackup& request, const TopicRestore& topic, Plan& plan) {
+Result<void> describeSettings(Context& context, const RestoreBackup& request, const TopicRestore& topic, Plan& plan,
+                              Differences& differences) {
     if (topic.journal.createsTopic || topic.isSameTopic || topic.isResumed)
         return {};
     topics::AlterConfig change{{client::ResourceKind::Topic, topic.target}, {}};
-    QStringList differences;
+    QStringList others;
     const auto saved = topic.settingsWith(request);
     for (const auto& entry : changes::settingsOf(context, change.resource).value_or(QList<client::ConfigEntry>()))
         if (saved.contains(entry.name) && entry.value != saved.value(entry.name)) {
             change.changes.append({client::ConfigChange::Op::Set, entry.name, saved.value(entry.name)});
-            differences.append(entry.name + u'=' + saved.value(entry.name));
+            others.append(entry.name + u'=' + saved.value(entry.name));
         }
-    if (differences.isEmpty())
+    if (others.isEmpty())
         return {};
     if (!topic.takesSettings) {
-        plan.warnings.append(
-            Text::tr("%1 keeps its own settings. The saved topic had %2.").arg(topic.target, differences.join(u", ")));
+        differences.append(
+            {u"settings"_s,
+             Text::tr("%1 keeps its own settings. The saved topic had %2.").arg(topic.target, others.join(u", "))});
         return {};
     }
     const Plan settings = TRY(change.plan(context));
@@ -163,7 +204,7 @@ Result<bool> reveals(Context& context, const TopicRestore& topic, const QString&
            (!fieldsOf(covering, false).contains(masked) || !fieldsOf(rules, true).contains(fieldsOf(covering, true)));
 }
 
-Result<void> describeSchemas(Context& context, const TopicRestore& topic, Plan& plan) {
+Result<void> describeSchemas(Context& context, const TopicRestore& topic, Plan& plan, Differences& differences) {
     if (!TRY(context.backend<registry::SubjectClient>())->isNamed())
         return fail(ErrorCode::Refused, topic.target,
                     Text::tr("its backup has schemas, but this cluster has no schema registry; add one, or leave out "
@@ -178,6 +219,14 @@ Result<void> describeSchemas(Context& context, const TopicRestore& topic, Plan& 
     plan.warnings += schemas->plan().warnings;
     if (schemas->changesIds())
         plan.consequences.append(Text::tr("The messages get the IDs that their schemas have in this registry."));
+    if (schemas->changesKeys() && topic.bounds.size() > 1)
+        differences.append(
+            {u"key-schema"_s,
+             Text::tr(
+                 "The keys of %1 may get another schema ID, but each message keeps its partition. A new message "
+                 "with the same key may then go to another partition, where it does not replace or delete the "
+                 "old one. To avoid that, import the schemas with their IDs, and leave them out here (--skip schemas).")
+                 .arg(topic.target)});
     plan.servers = {client::Server::named(context.cluster().config, client::kSchemaRegistry.prefix)};
     return {};
 }
@@ -196,35 +245,24 @@ void describeAcls(Context& context, const QList<client::AclRule>& rules, Plan& p
         }
 }
 
-/// `mixed` are the groups of topics that have other messages.
-void describeGroups(Context& context, QStringList groups, QStringList mixed, Plan& plan) {
-    groups.removeDuplicates();
-    mixed.removeDuplicates();
-    const auto admin = context.backend<wire::AdminClient>();
-    QStringList running = groups.mid(0, kGroupsAskedMax);
-    running.removeIf([&admin](const QString& group) {
-        return !admin || (*admin)->group(group).value_or(client::GroupDescription()).members.isEmpty();
-    });
-    mixed.removeIf([&running](const QString& group) { return running.contains(group); });
-    groups.removeIf([&](const QString& group) { return running.contains(group) || mixed.contains(group); });
-    if (!groups.isEmpty())
+/// Names those of the restored groups that no difference names.
+void describeGroups(QStringList unchanged, const QJsonArray& differences, Plan& plan) {
+    unchanged.removeDuplicates();
+    for (const QJsonValue each : differences)
+        unchanged.removeAll(each[u"group"].toString());
+    if (!unchanged.isEmpty())
         plan.consequences.append(Text::tr("These groups continue at the same message as when they were saved: %1.")
-                                     .arg(changes::someOf(groups)));
-    if (!mixed.isEmpty())
-        plan.warnings.append(Text::tr("Unless they have read the other messages, these groups read all restored "
-                                      "messages, even those that they had read before: %1.")
-                                 .arg(changes::someOf(mixed)));
-    if (!running.isEmpty())
-        plan.warnings.append(Text::tr("These groups are running, so their positions cannot be set, and they may read "
-                                      "all restored messages: %1. Stop them first.")
-                                 .arg(changes::someOf(running)));
+                                     .arg(changes::someOf(unchanged)));
 }
 
 /// Returns whether anything is left to do for the topic.
-Result<bool> describeTopic(Context& context, const RestoreBackup& request, const TopicRestore& topic, Plan& plan) {
+Result<bool> describeTopic(Context& context, const RestoreBackup& request, const TopicRestore& topic, int brokers,
+                           Plan& plan, Differences& differences) {
     const SavedTopic& saved = topic.chosen.topic;
     if (topic.journal.isFinished || topic.lacksNothing())
         return topic.journal.isFinished && !topic.groupsLeft(request).isEmpty();
+    if (topic.movesGroups)
+        return true;
     bool isExact = !topic.isResumed;
     const qint64 count = topic.count(isExact);
     const QString messages = isExact ? messageCount(count) : Text::tr("up to %1").arg(messageCount(count));
@@ -237,15 +275,26 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
                                       : u"%1, %2"_s.arg(messages, changes::partitionCount(saved.partitions.size())),
                        Text::tr("%1 as saved at %2").arg(saved.name, format::dateTime(saved.readMs))});
     const auto settings = targetSettings(context, request, topic);
-    warnOfRetention(topic, settings, plan);
-    describeMixing(topic, settings, plan);
+    warnOfRetention(topic, settings, differences);
+    describeMixing(topic, settings, plan, differences);
+    describeReplicas(topic, settings, brokers, differences);
+    auto meanwhile = topic.existing ? ownSettings(context, topic) : settings;
+    if (topic.takesSettings)
+        meanwhile.insert(settings);
+    describeLimits(topic, meanwhile, differences);
     if (!request.skipped.contains(u"schemas") && !saved.schemas.isEmpty())
-        TRY(describeSchemas(context, topic, plan));
+        TRY(describeSchemas(context, topic, plan, differences));
     describeAcls(context, topic.acls(request), plan);
     if (topic.chosen.isMasked)
         plan.safety = std::max(plan.safety, Safety::Disruptive);
-    TRY(describeSettings(context, request, topic, plan));
-    if (!TRY(reveals(context, topic, TRY(changes::metadataOf(context)).clusterId)))
+    TRY(describeSettings(context, request, topic, plan, differences));
+    const QString clusterId = TRY(changes::metadataOf(context)).clusterId;
+    TRY(changes::admitMessages(context, plan,
+                               {.topics = {topic.target},
+                                .areMasked = topic.chosen.isMasked,
+                                .sourceTopicId = clusterId == topic.chosen.clusterId ? QString() : saved.id,
+                                .isAllowed = request.allowsMasked}));
+    if (!TRY(reveals(context, topic, clusterId)))
         return true;
     if (!request.mayReveal)
         return fail(ErrorCode::Refused, {},
@@ -268,6 +317,7 @@ Result<operations::Change> makeRestore(const operations::Arguments& arguments, C
     change.skipped = arguments.texts(u"skip"_s);
     change.appends = arguments.flag(u"append"_s);
     change.mayReveal = arguments.flag(masking::kShowOriginals);
+    change.allowsMasked = arguments.flag(u"allow-masked"_s);
     return change;
 }
 
@@ -286,16 +336,21 @@ QJsonObject RestoreBackup::toJson() const {
                      {u"survivors"_s, QJsonArray::fromStringList(survivors)},
                      {u"append"_s, appends},
                      {u"originals"_s, mayReveal},
-                     {u"undo"_s, isUndo}};
+                     {u"undo"_s, isUndo},
+                     {u"allowMasked"_s, allowsMasked},
+                     {u"differences"_s, differences}};
     choice.addTo(json);
     return json;
 }
 
 Result<RestoreBackup> RestoreBackup::fromJson(const QJsonObject& json) {
     const auto list = [&json](QStringView key) { return json[key].toVariant().toStringList(); };
-    return RestoreBackup{{json[u"place"].toString()}, Choice::fromJson(json), valuesOf(list(u"renames")),
+    RestoreBackup change{{json[u"place"].toString()}, Choice::fromJson(json), valuesOf(list(u"renames")),
                          valuesOf(list(u"settings")), list(u"skipped"),       json[u"append"].toBool(),
                          json[u"originals"].toBool(), json[u"undo"].toBool(), list(u"survivors")};
+    change.allowsMasked = json[u"allowMasked"].toBool();
+    change.differences = json[u"differences"].toArray();
+    return change;
 }
 
 QList<QStringList> RestoreBackup::commands() const {
@@ -308,6 +363,8 @@ QList<QStringList> RestoreBackup::commands() const {
         words << u"--append"_s;
     if (mayReveal)
         words << u"--"_s + masking::kShowOriginals;
+    if (allowsMasked)
+        words << u"--allow-masked"_s;
     return {words};
 }
 
@@ -316,16 +373,27 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
     const Restore restore = TRY(prepareRestore(context, archive, *this));
     Plan plan;
     plan.warnings = restore.selection.warnings;
-    QStringList targets, groups, mixed, facts{u"restore"_s};
+    RestoreBackup decided = *this;
+    decided.choice.newestPoint = restore.selection.newestPoint;
+    decided.differences = {};
+    QStringList targets, groups, facts{u"restore"_s};
     for (const auto& topic : restore.topics) {
         facts << topic.target << topic.journal.source;
-        if (!TRY(describeTopic(context, *this, topic, plan)))
+        Differences found = topic.chosen.differences;
+        const bool hasWork = TRY(describeTopic(context, *this, topic, restore.brokers, plan, found));
+        if (hasWork)
+            found += TRY(groupDifferences(context, archive, *this, topic));
+        addDifferences(topic.target, found, plan, decided.differences);
+        if (!hasWork)
             continue;
         targets.append(topic.target);
-        groups += topic.groupsLeft(*this);
-        if (topic.isResumed ? !std::ranges::all_of(topic.journal.partitions, &PartitionProgress::wasEmpty)
-                            : topic.heldOffsets > 0)
-            mixed += topic.groupsLeft(*this);
+        for (const auto& group : topic.groupsLeft(*this))
+            if (topic.chosen.topic.groups.contains(group))
+                groups.append(group);
+            else
+                plan.consequences.append(
+                    Text::tr("%1 has outdated offsets in %2, which are moved back so that it skips nothing.")
+                        .arg(group, topic.target));
         if (topic.existing && !topic.journal.createsTopic && !settings.isEmpty())
             return fail(ErrorCode::Invalid, u"--set"_s,
                         Text::tr("it applies only to new topics, and %1 exists").arg(topic.target));
@@ -339,10 +407,8 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
             why.append(Text::tr("Earlier points may have others; choose a point (--point) or a time (--until)."));
         return fail(ErrorCode::NothingToDo, {}, why.join(u' ').chopped(1));
     }
-    describeGroups(context, groups, mixed, plan);
+    describeGroups(groups, decided.differences, plan);
     plan.consequences.removeDuplicates();
-    RestoreBackup decided = *this;
-    decided.choice.newestPoint = restore.selection.newestPoint;
     plan.change = decided;
     plan.title = targets.size() == 1 ? Text::tr("Restore %1").arg(targets.first())
                                      : Text::tr("Restore %n topic(s)", nullptr, static_cast<int>(targets.size()));
@@ -364,7 +430,7 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
 Result<QString> RestoreBackup::apply(const client::ApprovedPlan& approved, Context& context) const {
     const QString clusterId = TRY(changes::metadataOf(context)).clusterId;
     const auto lock = TRY(lockFor(context.cluster().name, u"restore:"_s + clusterId));
-    const Archive archive = TRY(Archive::open(address));
+    const Archive archive = TRY(Archive::open(address, false, stopper.get()));
     const Restore restore = TRY(prepareRestore(context, archive, *this));
     for (const auto& topic : restore.topics)
         if (mayReveal && TRY(reveals(context, topic, clusterId)))
@@ -427,6 +493,10 @@ void declareRestoreBackup(operations::Registry& registry) {
                   .help = Text::tr("Restore the originals of masked fields although no rule covers them here. "
                                    "The audit log records that."),
                   .label = Text::tr("Restore the originals")},
+                 {.name = u"allow-masked"_s,
+                  .type = Parameter::Type::Flag,
+                  .help = Text::tr("Restore masked messages even if the cluster is marked production or read-only."),
+                  .label = Text::tr("Allow masked messages")},
                  {.name = u"append"_s,
                   .type = Parameter::Type::Flag,
                   .help = Text::tr("Add to the end of a topic that already has messages."),

@@ -29,6 +29,12 @@ constexpr qint64 kRecordOverheadBytes = 32;
 constexpr qint64 kSequenceMask = 0x7fffffff;
 constexpr auto kStallTimeMax = 90s;
 
+std::unexpected<Error> otherWriter(const QString& topic) {
+    return fail(ErrorCode::Refused, topic,
+                Text::tr("another producer or restore is writing to it; stop that, delete the topic and restore it "
+                         "again, or continue among the other messages (--append)"));
+}
+
 /// Consecutive messages of the restore that the target has.
 struct Arrival {
     qint64 index = 0; ///< Of the first one, counted from the journal's position.
@@ -71,6 +77,7 @@ struct Sending {
     const Archive& archive;
     TopicRestore& topic;
     SchemaTranslation* schemas;
+    bool mustBeAlone;
     Stopper& stopper;
     Activity& activity;
     qint64 batchBytesMax = kBatchBytesMax;
@@ -154,7 +161,8 @@ private:
         } else {
             m_batch->append(record.timestamp, record.key, record.value, record.headers());
         }
-        return {};
+        // The first message goes alone, so that two restores find each other before they have doubled more.
+        return m_sending.mustBeAlone && m_progress.messages == 0 ? send() : Result<void>();
     }
 
     /// Counts a message that has arrived before. If compaction has removed its batch, it uses the next batch.
@@ -198,7 +206,10 @@ private:
         m_progress.sequence += count;
         m_progress.messages += count;
         m_progress.targetNext = *offset + count;
-        return m_sending.publish(m_number, m_progress, false);
+        TRY(m_sending.publish(m_number, m_progress, false));
+        if (m_sending.mustBeAlone && m_progress.targetNext - m_progress.targetStart != m_progress.messages)
+            return otherWriter(m_sending.topic.target);
+        return {};
     }
 
     Sending& m_sending;
@@ -216,7 +227,8 @@ private:
     QMap<qint64, qint64> m_marks; ///< The positions in the batch, with the index of their message.
 };
 
-Result<std::vector<std::vector<Arrival>>> findArrivals(operations::Context& context, const TopicRestore& topic) {
+Result<std::vector<std::vector<Arrival>>> findArrivals(operations::Context& context, const TopicRestore& topic,
+                                                       bool mustBeAlone) {
     const auto& partitions = topic.journal.partitions;
     const auto scan = TRY(wire::TopicScan::open(context.cluster().config));
     const auto spans = TRY(scan->spans(topic.target, {}));
@@ -237,6 +249,14 @@ Result<std::vector<std::vector<Arrival>>> findArrivals(operations::Context& cont
         TRY(scan->run(topic.target, ranges, {.leavesCompressed = true}, sink));
     if (sink.failure)
         return std::unexpected(*sink.failure);
+    for (int i = 0; mustBeAlone && i < partitions.size(); ++i) {
+        const auto& arrivals = sink.arrivals.at(static_cast<std::size_t>(i));
+        const qint64 own =
+            partitions[i].messages + (arrivals.empty() ? 0 : arrivals.back().index + arrivals.back().count);
+        const qint64 end = arrivals.empty() ? partitions[i].targetNext : arrivals.back().offset + arrivals.back().count;
+        if (end - partitions[i].targetStart != own)
+            return otherWriter(topic.target);
+    }
     return sink.arrivals;
 }
 
@@ -265,7 +285,7 @@ Result<void> attempt(operations::Context& context, Sending& sending) {
     TRY(writeJournal(topic.journalFile, topic.journal));
     sending.sinceKept.start();
     const QList<PartitionProgress> partitions = topic.journal.partitions;
-    const auto arrivals = mayHaveSent ? TRY(findArrivals(context, topic))
+    const auto arrivals = mayHaveSent ? TRY(findArrivals(context, topic, sending.mustBeAlone))
                                       : std::vector<std::vector<Arrival>>(static_cast<std::size_t>(partitions.size()));
     sending.hasFailed = false;
     std::optional<Error> failure;
@@ -294,12 +314,13 @@ Result<void> attempt(operations::Context& context, Sending& sending) {
 } // namespace
 
 Result<void> sendMessages(const client::ApprovedPlan& approved, operations::Context& context, const Archive& archive,
-                          TopicRestore& topic, SchemaTranslation* schemas, Stopper& stopper, Activity& activity) {
-    Sending sending{approved, archive, topic, schemas, stopper, activity};
-    for (const auto& entry : changes::settingsOf(context, {client::ResourceKind::Topic, topic.target})
-                                 .value_or(QList<client::ConfigEntry>()))
-        if (entry.name == u"max.message.bytes" && entry.value) // Compression can make a batch a little larger.
-            sending.batchBytesMax = std::min(kBatchBytesMax, entry.value->toLongLong() * 9 / 10);
+                          TopicRestore& topic, SchemaTranslation* schemas, bool mustBeAlone, Stopper& stopper,
+                          Activity& activity) {
+    Sending sending{approved, archive, topic, schemas, mustBeAlone, stopper, activity};
+    const auto settings = settingValues(changes::settingsOf(context, {client::ResourceKind::Topic, topic.target})
+                                            .value_or(QList<client::ConfigEntry>()));
+    // Compression can make a batch a little larger.
+    sending.batchBytesMax = std::min(kBatchBytesMax, batchBytesLimit(settings) * 9 / 10);
     const auto arrived = [&topic] {
         qint64 total = 0;
         for (const auto& partition : std::as_const(topic.journal.partitions))

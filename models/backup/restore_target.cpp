@@ -1,4 +1,6 @@
 // Compares the chosen topics with the target cluster, and with the journals of earlier restores.
+#include "models/backup/batches.h"
+#include "models/backup/probes.h"
 #include "models/backup/restore.h"
 #include "models/backup/text.h"
 #include "models/base/names.h"
@@ -28,6 +30,76 @@ Result<QList<std::pair<qint64, qint64>>> extentsOf(operations::Context& context,
         }
     }
     return extents;
+}
+
+/// Reads one message from each partition in `offsets`, if the target still has that offset.
+Result<QList<client::Record>> messagesAt(operations::Context& context, const TopicRestore& topic,
+                                         const QMap<int, qint64>& offsets) {
+    QList<client::Record> messages;
+    Probe probe{.readCommitted = false};
+    for (const auto& [number, offset] : offsets.asKeyValueRange())
+        if (const auto [first, end] = topic.extents.value(number); offset >= first && offset < end)
+            probe.ranges.append({number, offset, offset + 1});
+    probe.take = [&](const wire::ScanBatch& batch) -> Result<void> {
+        const auto view = broker::protocol::RecordBatchView::parse(broker::asBytes(batch.wire));
+        if (!view) // Only librdkafka gives no batch, and a restore does not write through it.
+            return {};
+        return forEachMessage(*view, [&](const broker::protocol::RecordView& record) -> Result<void> {
+            if (record.offset == offsets.value(batch.partition)) {
+                messages.append(recordOf(record));
+                messages.last().partition = batch.partition;
+                messages.last().producerId = batch.producerId;
+            }
+            return {};
+        });
+    };
+    const auto scan = TRY(wire::TopicScan::open(context.cluster().config));
+    TRY(probe.run(*scan, topic.target));
+    return messages;
+}
+
+/// A log that was rewound or truncated lacks what the journal has counted, even if it has grown again.
+Result<bool> hasLostRestored(operations::Context& context, const TopicRestore& topic, const Journal& journal) {
+    QMap<int, qint64> lastOffsets;
+    for (int i = 0; i < journal.partitions.size(); ++i) {
+        if (topic.extents.value(i).second < journal.partitions[i].targetNext)
+            return true;
+        if (journal.partitions[i].sequence > 0)
+            lastOffsets.insert(i, journal.partitions[i].targetNext - 1);
+    }
+    return std::ranges::any_of(TRY(messagesAt(context, topic, lastOffsets)), [&journal](const client::Record& each) {
+        return each.producerId != journal.partitions[each.partition].producerId;
+    });
+}
+
+/// The saved topic itself is taken to have a message if it has the offset. After a rewind, that may be wrong.
+Result<void> checkSameLog(operations::Context& context, const Archive& archive, const TopicRestore& topic) {
+    QMap<int, qint64> offsets;
+    QMap<int, client::Record> saved;
+    for (int i = 0; i < topic.bounds.size(); ++i) {
+        const SavedPartition& partition = topic.chosen.topic.partitions[i];
+        const Stretch shared{std::max(partition.start, topic.extents[i].first),
+                             std::min(partition.end, topic.extents[i].second)};
+        const auto note = [&](const broker::protocol::RecordView& record) -> Result<void> {
+            if (shared.has(record.offset, record.timestamp)) {
+                offsets.insert(i, record.offset);
+                saved.insert(i, recordOf(record));
+            }
+            return {};
+        };
+        for (auto chunk = partition.chunks.crbegin(); chunk != partition.chunks.crend() && !saved.contains(i); ++chunk)
+            if (shared.first < shared.next && shared.reaches(*chunk))
+                TRY(archive.forEachBatch(*chunk, [&note](const auto& batch) { return forEachMessage(batch, note); }));
+    }
+    for (const auto& now : TRY(messagesAt(context, topic, offsets)))
+        if (const client::Record& then = saved[now.partition];
+            now.timestampMs != then.timestampMs ||
+            (!topic.chosen.isMasked && (now.key != then.key || now.value != then.value)))
+            return fail(ErrorCode::Refused, topic.target,
+                        Text::tr("it was rewound or truncated after the backup, and has other messages at the saved "
+                                 "offsets; restore it from %1 under another name (--rename)")
+                            .arg(archive.name()));
+    return {};
 }
 
 /// Returns nothing if the journal belongs to a topic that has been deleted since.
@@ -77,6 +149,19 @@ Result<Selection> selectToContinue(const Archive& archive, const RestoreBackup& 
     return selection;
 }
 
+/// The offset from which a restore has sent all that it wanted, or -1 if it has left out messages after its first one.
+qint64 firstSentOf(Stretch stretch, QList<Stretch> held) {
+    std::ranges::sort(held, {}, &Stretch::first);
+    for (const auto& each : std::as_const(held)) {
+        if (each.next <= stretch.first || each.first >= stretch.next)
+            continue;
+        if (each.first > stretch.first || each.untilMs)
+            return -1;
+        stretch.first = each.next;
+    }
+    return stretch.first;
+}
+
 /// Carries over what earlier restores have delivered, so that no later one adds the same messages.
 void keepDeliveries(const Journal& finished, const QList<std::pair<qint64, qint64>>& extents, Journal& next) {
     next.deliveries = finished.deliveries;
@@ -87,14 +172,17 @@ void keepDeliveries(const Journal& finished, const QList<std::pair<qint64, qint6
         for (const auto& held : progress.bounds.held)
             if (held.first > stretch.first && held.next >= stretch.next && !held.untilMs)
                 stretch.next = std::min(stretch.next, held.first);
+        const bool wasAlone = progress.targetNext - progress.targetStart == progress.messages;
         if (progress.messages > 0)
-            next.deliveries.insert(i, {finished.lineage, stretch, progress.targetNext});
+            next.deliveries.insert(i,
+                                   {finished.lineage, stretch, progress.targetNext,
+                                    wasAlone ? progress.targetStart : -1, firstSentOf(stretch, progress.bounds.held)});
     }
     next.deliveries.removeIf(
         [&extents](const auto& each) { return each.value().targetNext <= extents.value(each.key()).first; });
 }
 
-Result<void> compareWithTarget(operations::Context& context, const RestoreBackup& request, const QString& clusterId,
+Result<void> compareWithTarget(operations::Context& context, const Archive& archive, const RestoreBackup& request,
                                TopicRestore& topic) {
     const SavedTopic& saved = topic.chosen.topic;
     const client::TopicState& existing = *topic.existing;
@@ -105,18 +193,16 @@ Result<void> compareWithTarget(operations::Context& context, const RestoreBackup
                 "it has %1, but the backup has %2; add partitions, or restore it from %3 under another name (--rename)")
                 .arg(changes::partitionCount(existing.partitions.size()),
                      changes::partitionCount(saved.partitions.size()), request.address.place));
-    const auto extents = TRY(extentsOf(context, existing));
+    const auto& extents = topic.extents = TRY(extentsOf(context, existing));
     auto journal = TRY(journalOf(topic.journalFile, &existing));
-    // Without topic IDs, only its offsets show that a topic was created again.
-    for (int i = 0; journal && i < journal->partitions.size(); ++i)
-        if (extents.value(i).second < journal->partitions[i].targetNext) {
-            if (!existing.topicId.isEmpty() && !journal->isFinished)
-                return fail(ErrorCode::Refused, topic.target,
-                            Text::tr("it has lost messages that were restored; delete it, and restore it again"));
-            journal.reset();
-        }
-    topic.isSameTopic = clusterId == topic.chosen.clusterId && topic.target == saved.name &&
-                        existing.topicId == saved.id && (!saved.id.isEmpty() || request.survivors.contains(saved.name));
+    if (journal && TRY(hasLostRestored(context, topic, *journal))) {
+        if (!existing.topicId.isEmpty() && !journal->isFinished) // A topic without an ID may have been created again.
+            return fail(ErrorCode::Refused, topic.target,
+                        Text::tr("it has lost messages that were restored; delete it, and restore it again"));
+        journal.reset();
+    }
+    topic.isSameTopic = topic.isAtHome && existing.topicId == saved.id &&
+                        (!saved.id.isEmpty() || request.survivors.contains(saved.name));
     for (const auto& [first, end] : extents)
         topic.heldOffsets += end - first;
     // A finished restore can be repeated once the target has deleted messages, unless it still has groups to place.
@@ -124,12 +210,18 @@ Result<void> compareWithTarget(operations::Context& context, const RestoreBackup
     for (int i = 0; journal && i < journal->partitions.size(); ++i)
         hasDeleted = hasDeleted || extents.value(i).first > journal->partitions[i].targetFirst;
     const bool hasGroupsLeft =
-        journal && topic.heldOffsets > 0 && topic.groupsLeft(request).size() > journal->placedGroups.size();
+        journal && topic.heldOffsets > 0 &&
+        std::ranges::any_of(topic.groupsLeft(request) + journal->staleGroups, [&](const QString& each) {
+            return !request.skipped.contains(u"groups") && !journal->placedGroups.contains(each);
+        });
     if (journal && journal->source == topic.journal.source && (!journal->isFinished || !hasDeleted || hasGroupsLeft)) {
         topic.journal = *journal;
         topic.isResumed = true;
         if (!journal->partitions.isEmpty())
             return {};
+    } else if (journal && !journal->putBack.isEmpty()) {
+        journal->topic = topic.target;
+        return fail(ErrorCode::Refused, topic.target, liftedSentence(*journal, topic.journalFile));
     } else if (journal && !journal->isFinished) {
         return fail(ErrorCode::Refused, topic.target,
                     Text::tr("another restore to it is unfinished; continue it with %1, or give it up by deleting the "
@@ -150,11 +242,50 @@ Result<void> compareWithTarget(operations::Context& context, const RestoreBackup
             ErrorCode::Refused, topic.target,
             Text::tr(
                 "it already has messages; restore it under another name (--rename), or add to its end (--append)"));
+    noteStaleGroups(topic);
+    return topic.isSameTopic ? checkSameLog(context, archive, topic) : Result<void>();
+}
 
-    return {};
+/// Identifies the log that was saved, whichever backup it came from.
+QString lineageOf(const Archive& archive, const ChosenTopic& chosen) {
+    const SavedTopic& saved = chosen.topic;
+    QStringList parts{chosen.clusterId, saved.name,
+                      saved.id.isEmpty() || chosen.isMasked ? archive.id() + saved.id : saved.id};
+    int rewinds = 0;
+    for (const auto& partition : saved.partitions)
+        rewinds += partition.rewinds;
+    if (rewinds > 0)
+        parts << archive.id() << QString::number(rewinds);
+    return parts.join(u' ');
+}
+
+/// The offsets are read before the ends of the targets, so that none is beyond an end unless it is stale.
+Result<QHash<QString, QMap<QString, SavedGroup>>> readersOfTargets(operations::Context& context,
+                                                                   const RestoreBackup& request,
+                                                                   const Selection& selection,
+                                                                   const client::ClusterMetadata& metadata) {
+    QMap<QString, bool> groups;
+    bool anyExists = false;
+    for (const auto& [name, chosen] : selection.topics.asKeyValueRange()) {
+        anyExists = anyExists || existingTopic(metadata, request.renames.value(name, name)) != nullptr;
+        for (const auto& [group, saved] : chosen.topic.groups.asKeyValueRange())
+            groups.insert(group, saved.isShare);
+    }
+    if (!anyExists)
+        return {};
+    return readPositions(context, groups);
 }
 
 } // namespace
+
+PartitionProgress TopicRestore::progressOf(int partition) const {
+    const auto [first, end] = extents.value(partition);
+    return journal.partitions.value(partition, {.bounds = bounds[partition],
+                                                .next = bounds[partition].wanted.first,
+                                                .targetFirst = first,
+                                                .targetStart = end,
+                                                .targetNext = end});
+}
 
 qint64 TopicRestore::count(bool& isExact) const {
     qint64 total = 0;
@@ -165,7 +296,7 @@ qint64 TopicRestore::count(bool& isExact) const {
 
 bool TopicRestore::lacksNothing() const {
     bool isExact = true;
-    return !isResumed && (isSameTopic || !journal.deliveries.isEmpty()) && count(isExact) == 0;
+    return !isResumed && !movesGroups && (isSameTopic || !journal.deliveries.isEmpty()) && count(isExact) == 0;
 }
 
 QMap<QString, QString> TopicRestore::settingsWith(const RestoreBackup& request) const {
@@ -176,7 +307,9 @@ QMap<QString, QString> TopicRestore::settingsWith(const RestoreBackup& request) 
 }
 
 QStringList TopicRestore::groupsLeft(const RestoreBackup& request) const {
-    QStringList groups = request.skipped.contains(u"groups") ? QStringList() : chosen.topic.groups.keys();
+    QStringList groups =
+        request.skipped.contains(u"groups") ? QStringList() : chosen.topic.groups.keys() + journal.staleGroups;
+    groups.removeDuplicates();
     groups.removeIf([this](const QString& group) { return journal.placedGroups.contains(group); });
     return groups;
 }
@@ -204,6 +337,7 @@ Result<Restore> prepareRestore(operations::Context& context, const Archive& arch
     Restore restore{TRY(selectToContinue(archive, request, metadata))};
     TRY(checkRenames(request, restore.selection));
     restore.brokers = static_cast<int>(metadata.brokers.size());
+    const auto readers = TRY(readersOfTargets(context, request, restore.selection, metadata));
     for (const auto& chosen : std::as_const(restore.selection.topics)) {
         const SavedTopic& saved = chosen.topic;
         TopicRestore topic{chosen, request.renames.value(saved.name, saved.name)};
@@ -213,9 +347,8 @@ Result<Restore> prepareRestore(operations::Context& context, const Archive& arch
                          request.skipped.contains(u"schemas") || saved.schemas.isEmpty() ? u"ids"_s : u"schemas"_s} +
              chosen.points)
                 .join(u' ');
-        topic.journal.lineage = QStringList{chosen.clusterId, saved.name,
-                                            saved.id.isEmpty() || chosen.isMasked ? archive.id() + saved.id : saved.id}
-                                    .join(u' ');
+        topic.journal.lineage = lineageOf(archive, chosen);
+        topic.isAtHome = metadata.clusterId == chosen.clusterId && topic.target == saved.name;
         topic.journal.options = operations::shellLine(QStringList{u"samsa"_s} + request.commands().first() +
                                                       context.cluster().commandOptions);
         topic.journal.newestPoint = restore.selection.newestPoint;
@@ -223,7 +356,8 @@ Result<Restore> prepareRestore(operations::Context& context, const Archive& arch
             topic.bounds.append(Bounds{{partition.start, partition.end, request.choice.untilMs}});
         if (const auto* existing = existingTopic(metadata, topic.target)) {
             topic.existing = *existing;
-            TRY(compareWithTarget(context, request, metadata.clusterId, topic));
+            topic.readers = readers.value(topic.target);
+            TRY(compareWithTarget(context, archive, request, topic));
         } else {
             topic.journal.createsTopic = true;
         }
@@ -232,6 +366,11 @@ Result<Restore> prepareRestore(operations::Context& context, const Archive& arch
             topic.bounds[i].wanted.first = topic.journal.partitions[i].next;
         }
         topic.takesSettings = topic.journal.createsTopic || (request.isUndo && !request.survivors.contains(saved.name));
+        topic.journal.clusterKey = context.cluster().key;
+        topic.journal.topic = topic.target;
+        for (const auto& name : topic.lacksNothing() && !topic.isSameTopic ? topic.groupsLeft(request) : QStringList())
+            topic.movesGroups =
+                topic.movesGroups || !TRY(placementOf(archive, topic, name, topic.readers.value(name))).moves.isEmpty();
         restore.topics.append(topic);
     }
     return restore;

@@ -6,9 +6,7 @@
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/batch_writer.h"
-#include "models/wire/maintenance_client.h"
 
-#include <QDateTime>
 #include <QDeadlineTimer>
 
 namespace models::backup {
@@ -23,31 +21,14 @@ constexpr auto kTopicWaitMax = 60s;
 /// Brokers hear of a setting one after the other, and a leader that has not would replace timestamps.
 constexpr auto kSettingsSpreadTime = 1s;
 
-/// The values that let a topic take messages with any timestamp, and keep it.
-QMap<QString, QString> openSettings(const QList<client::ConfigEntry>& entries, qint64 newestMs) {
-    const QString unlimited = QString::number(std::numeric_limits<qint64>::max());
-    QMap<QString, QString> needed;
-    for (const auto& entry : entries) {
-        const QString value = entry.value.value_or(QString());
-        if (entry.name == u"message.timestamp.type" && value == u"LogAppendTime")
-            needed.insert(entry.name, u"CreateTime"_s);
-        const bool limitsPast =
-            entry.name == u"message.timestamp.before.max.ms" || entry.name == u"message.timestamp.difference.max.ms";
-        const bool limitsFuture = entry.name == u"message.timestamp.after.max.ms" &&
-                                  value.toLongLong() < newestMs - QDateTime::currentMSecsSinceEpoch() + 60'000;
-        if ((limitsPast || limitsFuture) && entry.value && value != unlimited)
-            needed.insert(entry.name, unlimited);
-    }
-    return needed;
-}
-
 class TopicRun {
 public:
     TopicRun(const client::ApprovedPlan& approved, operations::Context& context, wire::AdminClient& admin,
-             const RestoreBackup& request, TopicRestore& topic)
+             const Archive& archive, const RestoreBackup& request, TopicRestore& topic)
         : m_approved(approved)
         , m_context(context)
         , m_admin(admin)
+        , m_archive(archive)
         , m_request(request)
         , m_topic(topic)
         , m_journal(topic.journal)
@@ -67,20 +48,30 @@ public:
         return persistently([this] { return prepare(); });
     }
 
-    Result<void> finishMessages() {
+    /// The journal is written only when the groups have been placed.
+    void beginWithoutMessages() {
+        QList<PartitionProgress> partitions;
+        for (int i = 0; i < m_topic.bounds.size(); ++i)
+            partitions.append(m_topic.progressOf(i));
+        m_journal.partitions = partitions;
+        m_journal.topicId = m_topic.existing->topicId;
+    }
+
+    Result<void> putSettingsBack() {
         QList<ConfigChange> changes;
         for (const auto& [name, value] : m_journal.putBack.asKeyValueRange())
             changes.append({value ? ConfigChange::Op::Set : ConfigChange::Op::Reset, name, value.value_or(QString())});
-        if (!changes.isEmpty())
-            TRY(persistently([&] { return m_admin.alterConfigs(m_approved, m_resource, changes); }));
+        if (changes.isEmpty())
+            return {};
+        TRY(persistently([&] { return m_admin.alterConfigs(m_approved, m_resource, changes); }));
         m_journal.putBack.clear();
-        return {};
+        return keep();
     }
 
     Result<void> placeGroups() {
         for (const auto& group : m_topic.groupsLeft(m_request)) {
             TRY(m_approved.checkUnlocked());
-            if (const auto placed = persistently([&] { return placeGroup(group); }); placed)
+            if (const auto placed = persistently([&] { return place(group); }); placed)
                 m_journal.placedGroups.append(group);
             else
                 notes.append(Text::tr("The position of %1 in %2 was not restored: %3. Stop the group, and run: %4")
@@ -114,7 +105,7 @@ private:
         if (m_topic.takesSettings && m_journal.partitions.isEmpty() && m_journal.putBack.isEmpty())
             TRY(giveSettings(static_cast<int>(state.partitions.first().replicas.size())));
         TRY(giveAcls());
-        TRY(openForOldMessages());
+        TRY(liftLimits());
         return m_journal.partitions.isEmpty() ? begin() : Result<void>();
     }
 
@@ -145,10 +136,12 @@ private:
     }
 
     Result<void> awaitSettings(const QList<ConfigChange>& changes) {
-        const auto isShown = [&changes](const QList<client::ConfigEntry>& entries) {
-            return std::ranges::all_of(changes, [&entries](const ConfigChange& change) {
+        const auto isShown = [&](const QList<client::ConfigEntry>& entries) {
+            return std::ranges::all_of(changes, [&](const ConfigChange& change) {
                 const auto entry = std::ranges::find(entries, change.name, &client::ConfigEntry::name);
-                return entry == entries.end() || entry->source == client::ConfigSource::Topic;
+                return entry == entries.end() ||
+                       (entry->source == client::ConfigSource::Topic &&
+                        (!m_journal.putBack.contains(change.name) || entry->value == change.value));
             });
         };
         for (const QDeadlineTimer deadline(5s);
@@ -198,17 +191,31 @@ private:
         return rules.isEmpty() ? Result<void>() : m_admin.access().createAcls(m_approved, rules, 20s);
     }
 
-    Result<void> openForOldMessages() {
+    /// Fails before the first message is written if the topic cannot be made to accept all of them.
+    Result<void> liftLimits() {
         const auto entries = settings();
         if (!entries) // The writer notices if the broker replaces a timestamp.
             return entries.error().code == ErrorCode::NotAuthorized ? Result<void>() : std::unexpected(entries.error());
-        qint64 newestMs = 0;
-        for (const auto& partition : std::as_const(m_topic.chosen.topic.partitions))
-            for (const auto& chunk : partition.chunks)
-                newestMs = std::max(newestMs, chunk.newestMs);
+        const auto values = settingValues(*entries);
+        if (const Demands noted = notedDemands(m_topic, values); noted.areComplete)
+            if (const auto done = lift(*entries, settingsToLift(values, noted)); done || !isRefused(done.error()))
+                return done;
+        // The messages themselves may ask for less than the manifest suggests.
+        const auto needed = settingsToLift(values, TRY(readDemands(m_archive, m_topic, values, *m_request.stopper)));
+        auto done = lift(*entries, needed);
+        if (!done && isRefused(done.error()))
+            done.error().why = Text::tr("no message was written, because the topic would refuse some, and its "
+                                        "settings (%1) could not be changed: %2")
+                                   .arg(needed.keys().join(u", "), done.error().why);
+        return done;
+    }
+
+    static bool isRefused(const Error& error) { return error.isRefusal() && !wire::BatchWriter::mayPass(error); }
+
+    Result<void> lift(const QList<client::ConfigEntry>& entries, const QMap<QString, QString>& needed) {
+        const auto before = m_journal.putBack;
         QList<ConfigChange> changes;
-        const auto needed = openSettings(*entries, newestMs);
-        for (const auto& entry : *entries) {
+        for (const auto& entry : entries) {
             if (!needed.contains(entry.name))
                 continue;
             changes.append({ConfigChange::Op::Set, entry.name, needed.value(entry.name)});
@@ -219,7 +226,12 @@ private:
         if (changes.isEmpty())
             return {};
         TRY(keep());
-        TRY(m_admin.alterConfigs(m_approved, m_resource, changes));
+        const auto done = m_admin.alterConfigs(m_approved, m_resource, changes);
+        if (!done && isRefused(done.error())) {
+            m_journal.putBack = before;
+            TRY(keep());
+        }
+        TRY(done);
         TRY(awaitSettings(changes));
         return m_request.stopper->wait(kSettingsSpreadTime);
     }
@@ -248,50 +260,18 @@ private:
         return keep();
     }
 
-    /// A group never skips a message that others have written.
-    Result<void> placeGroup(const QString& name) {
-        const SavedGroup& saved = m_topic.chosen.topic.groups[name];
-        const auto now = changes::groupOffsets(m_context, name, saved.isShare);
-        if (!now && now.error().code != ErrorCode::NotFound)
-            return std::unexpected(now.error());
-        QHash<int, qint64> committed;
-        for (const auto& offset : now.value_or(QList<client::CommittedOffset>()))
-            if (offset.partition.topic == m_topic.target)
-                committed.insert(offset.partition.partition, offset.offset);
-        QList<client::CommittedOffset> targets;
-        bool readsAgain = false;
-        for (const auto& [number, offset] : saved.offsets.asKeyValueRange()) {
-            const auto& progress = m_journal.partitions.at(number);
-            const qint64 current = committed.value(number, -1);
-            const qint64 target = progress.marks.value(offset.offset, progress.targetNext);
-            const bool isAlone = progress.targetNext - progress.targetStart == progress.messages;
-            if ((progress.messages == 0 && (m_topic.isSameTopic || !progress.wasEmpty())) ||
-                (current >= target && current <= progress.targetNext))
-                continue;
-            const bool hasReadOthers = isAlone && (progress.wasEmpty() || current >= progress.targetStart);
-            readsAgain = readsAgain || (!hasReadOthers && target > progress.targetStart);
-            // Without a valid offset, auto.offset.reset could skip everything.
-            if (hasReadOthers || current < progress.targetFirst)
-                targets.append(
-                    {{m_topic.target, number}, hasReadOthers ? target : progress.targetFirst, -1, offset.metadata, {}});
-        }
-        if (readsAgain)
+    Result<void> place(const QString& group) {
+        if (TRY(placeGroup(m_approved, m_context, m_archive, m_topic, group)).readsAll)
             notes.append(
                 Text::tr("%1 has other messages to read in %2, so it reads them and then all restored messages.")
-                    .arg(name, m_topic.target));
-        if (targets.isEmpty())
-            return {};
-        if (saved.isShare)
-            return m_admin.maintenance().setStartOffsets(m_approved, name, targets);
-        for (const auto& answer : TRY(m_admin.commitOffsets(m_approved, name, targets)))
-            if (answer.error)
-                return std::unexpected(*answer.error);
+                    .arg(group, m_topic.target));
         return {};
     }
 
     const client::ApprovedPlan& m_approved;
     operations::Context& m_context;
     wire::AdminClient& m_admin;
+    const Archive& m_archive;
     const RestoreBackup& m_request;
     TopicRestore& m_topic;
     Journal& m_journal;
@@ -304,26 +284,34 @@ Result<QStringList> restoreTopic(const client::ApprovedPlan& approved, operation
                                  const Archive& archive, const RestoreBackup& request, TopicRestore topic, int brokers,
                                  Activity& activity, qint64& messages) {
     TRY(approved.checkUnlocked());
-    TopicRun run(approved, context, *TRY(context.backend<wire::AdminClient>()), request, topic);
-    if (!topic.journal.isFinished) {
+    TopicRun run(approved, context, *TRY(context.backend<wire::AdminClient>()), archive, request, topic);
+    if (topic.movesGroups) {
+        run.beginWithoutMessages();
+    } else if (!topic.journal.isFinished) {
         std::unique_ptr<SchemaTranslation> schemas;
         if (!request.skipped.contains(u"schemas") && !topic.chosen.topic.schemas.isEmpty())
             schemas = TRY(SchemaTranslation::open(context, topic, &approved));
-        TRY(run.makeReady(brokers));
-        const auto sent =
-            sendMessages(approved, context, archive, topic, schemas && schemas->changesIds() ? schemas.get() : nullptr,
-                         *request.stopper, activity);
-        const auto closed = run.finishMessages(); // A topic that others write to gets its settings back in any case.
-        if (!sent && sent.error().kafkaCode > 0 && sent.error().code != ErrorCode::NotAuthorized &&
-            sent.error().isRefusal())
-            return fail(sent.error().code, sent.error().what,
-                        Text::tr("%1; change the topic's setting that refuses this, and run the restore again")
-                            .arg(sent.error().why.left(300)));
+        auto sent = run.makeReady(brokers);
+        const bool mustBeAlone =
+            !request.appends && std::ranges::all_of(topic.journal.partitions, &PartitionProgress::wasEmpty);
+        if (sent)
+            sent = sendMessages(approved, context, archive, topic,
+                                schemas && schemas->changesIds() ? schemas.get() : nullptr, mustBeAlone,
+                                *request.stopper, activity);
+        if (const auto closed = run.putSettingsBack(); !closed) {
+            const Error& error = sent ? closed.error() : sent.error();
+            return fail(error.code, error.what, error.why + u". "_s + liftedSentence(topic.journal, topic.journalFile));
+        }
         TRY(sent);
-        TRY(closed);
     }
-    for (const auto& partition : std::as_const(topic.journal.partitions))
+    qint64 others = 0;
+    for (const auto& partition : std::as_const(topic.journal.partitions)) {
         messages += partition.messages;
+        others += partition.targetNext - partition.targetStart - partition.messages;
+    }
+    if (others > 0)
+        run.notes.append(Text::tr("Other producers wrote up to %1 to %2 between the restored ones.")
+                             .arg(messageCount(others), topic.target));
     TRY(run.placeGroups());
     return run.notes;
 }

@@ -1,6 +1,5 @@
 #include "models/backup/selection.h"
 
-#include "models/backup/survey.h"
 #include "models/backup/text.h"
 #include "models/base/format.h"
 #include "models/base/moment.h"
@@ -23,26 +22,91 @@ Result<Point> readChosen(const Archive& archive, const Manifest& manifest) {
     return point;
 }
 
-ChosenTopic chosenFrom(const Point& point, const QString& id, const SavedTopic& topic) {
-    return {topic, {id}, point.clusterId, point.maskRules, !point.maskedWith.isEmpty(), point.clusterKey, topic.readMs};
+Difference gapDifference(const QString& kind, const QString& sentence) {
+    return {.kind = u"gap"_s, .sentence = sentence, .gap = kind};
 }
 
-/// Adds the messages that `later` has after those of `chosen`. Returns false if it is another topic.
-bool extend(ChosenTopic& chosen, const SavedTopic& later, const QString& id, QStringList& warnings) {
+/// Whether compaction had removed messages from `offset` on before they were saved.
+bool isCompactedAfter(const SavedTopic& topic, const SavedPartition& partition, qint64 offset) {
+    if (partition.last || partition.compactedTo > 0)
+        return partition.compactedTo > offset;
+    // An older manifest does not say, but compaction leaves offsets without messages.
+    qint64 messages = 0, first = offset;
+    for (const auto& chunk : partition.chunks)
+        if (chunk.next > offset) {
+            messages += chunk.messages;
+            first = std::min(first, chunk.first);
+        }
+    return topic.setting(u"cleanup.policy"_s).contains("compact"_L1) && messages < partition.end - first;
+}
+
+Difference compactedDifference(const QString& topic) {
+    return {u"compacted"_s, Text::tr("Compaction had removed messages of %1 before they were saved, so some keys may "
+                                     "get older values than they had at that time, or none. A whole point (--point) "
+                                     "does not have this problem.")
+                                .arg(topic)};
+}
+
+/// `isLate` says that the point is from after the chosen time.
+ChosenTopic chosenFrom(const Point& point, const QString& id, const SavedTopic& topic, bool isLate) {
+    ChosenTopic chosen{
+        topic, {id}, point.clusterId, point.maskRules, !point.maskedWith.isEmpty(), point.clusterKey, topic.readMs};
+    if (isLate && std::ranges::any_of(topic.partitions, [&topic](const SavedPartition& each) {
+            return isCompactedAfter(topic, each, each.start);
+        }))
+        chosen.differences.append(compactedDifference(topic.name));
+    if (isLate && std::ranges::any_of(topic.partitions, [](const SavedPartition& each) { return each.start > 0; }))
+        chosen.differences.append(gapDifference(
+            u"missed"_s, Text::tr("%1 was saved only at %2, so messages that it had deleted by then are missing.")
+                             .arg(topic.name, format::dateTime(topic.readMs))));
+    return chosen;
+}
+
+bool continues(const SavedTopic& later, const SavedTopic& earlier) {
+    bool isSame = later.id == earlier.id && later.partitions.size() >= earlier.partitions.size();
+    for (int i = 0; isSame && i < earlier.partitions.size(); ++i)
+        isSame = later.partitions[i].end >= earlier.partitions[i].end &&
+                 later.partitions[i].rewinds == earlier.partitions[i].rewinds;
+    return isSame;
+}
+
+/// Takes the schemas of the later messages, and the gaps that concern those messages.
+void extendDescription(SavedTopic& topic, const SavedTopic& later) {
+    topic.withheld = std::max(topic.withheld, later.withheld);
+    topic.schemaIds = later.schemaIds + topic.schemaIds;
+    topic.schemaIds.removeDuplicates();
+    for (const auto& schema : later.schemas) {
+        if (topic.schemas.contains(schema))
+            continue;
+        topic.schemas.append(schema);
+        if (const std::pair version(schema.subject, schema.version); later.deletedSchemas.contains(version))
+            topic.deletedSchemas.append(version);
+    }
+    const auto isOfMessages = [](const QString& kind) { return kind.endsWith(u"transaction") || kind == u"schemas"; };
+    topic.unread.removeAll(u"open-transaction"_s);
+    std::ranges::copy_if(later.unread, std::back_inserter(topic.unread), isOfMessages);
+    topic.unread.removeDuplicates();
+}
+
+/// Adds the messages that `later` has after those of `chosen`. Returns false if it has another log.
+bool extend(ChosenTopic& chosen, const SavedTopic& later, const QString& id) {
     SavedTopic& topic = chosen.topic;
-    bool continues = later.id == topic.id && later.partitions.size() >= topic.partitions.size();
-    for (int i = 0; continues && i < topic.partitions.size(); ++i)
-        continues = later.partitions[i].end >= topic.partitions[i].end;
-    if (!continues)
+    if (!continues(later, topic)) {
+        chosen.differences.append(
+            {u"recreated"_s, Text::tr("%1 was created again or lost messages later on, and this takes the earlier "
+                                      "topic. For the later one, choose the point %2 (--point).")
+                                 .arg(topic.name, id)});
         return false;
+    }
     chosen.points.append(id);
-    bool hasGap = false, mayRepeat = false;
+    bool hasGap = false, mayRepeat = false, isCompacted = false;
     for (int i = 0; i < later.partitions.size(); ++i) {
         const SavedPartition& more = later.partitions[i];
         if (i == topic.partitions.size())
             topic.partitions.append({more.start, more.start});
         SavedPartition& partition = topic.partitions[i];
         hasGap = hasGap || more.missed > 0 || more.start > partition.end;
+        isCompacted = isCompacted || (more.end > partition.end && isCompactedAfter(later, more, partition.end));
         qint64 deletedUntilMs = -1;
         for (const auto& chunk : std::as_const(partition.chunks))
             if (more.start > std::max(chunk.first, partition.start))
@@ -54,27 +118,55 @@ bool extend(ChosenTopic& chosen, const SavedTopic& later, const QString& id, QSt
             }
         partition.end = more.end;
     }
-    topic.withheld = std::max(topic.withheld, later.withheld);
-    topic.schemaIds = later.schemaIds + topic.schemaIds;
-    topic.schemaIds.removeDuplicates();
-    for (const auto& schema : later.schemas)
-        if (!topic.schemas.contains(schema))
-            topic.schemas.append(schema);
+    extendDescription(topic, later);
+    const QString since = format::dateTime(chosen.reachesMs);
     if (hasGap)
-        warnings.append(Text::tr("%1 deleted messages that had arrived after %2, and they are in no backup.")
-                            .arg(topic.name, format::dateTime(chosen.reachesMs)));
+        chosen.differences.append(gapDifference(
+            u"missed"_s, Text::tr("%1 deleted messages that had arrived after %2, and they are in no backup.")
+                             .arg(topic.name, since)));
     if (mayRepeat)
-        warnings.append(Text::tr("%1 got old messages after %2, as from an undo or a restore, so some may come twice. "
-                                 "To avoid that, choose one point (--point).")
-                            .arg(topic.name, format::dateTime(chosen.reachesMs)));
+        chosen.differences.append(
+            {u"doubled"_s, Text::tr("%1 got old messages after %2, as from an undo or a restore, so some may come "
+                                    "twice. To avoid that, choose one point (--point).")
+                               .arg(topic.name, since)});
+    if (isCompacted)
+        chosen.differences.append(compactedDifference(topic.name));
     chosen.reachesMs = later.readMs;
     return true;
+}
+
+void describeTime(ChosenTopic& chosen, qint64 untilMs, QStringList& warnings) {
+    const SavedTopic& topic = chosen.topic;
+    bool hasEarlier = false, cutsTransactions = false;
+    for (const auto& partition : topic.partitions)
+        for (const auto& chunk : partition.chunks) {
+            hasEarlier = hasEarlier || chunk.oldestMs <= untilMs;
+            cutsTransactions = cutsTransactions || (chunk.hasTransactions && chunk.newestMs > untilMs);
+        }
+    if (topic.sum(&Chunk::messages) > 0 && !hasEarlier)
+        warnings.append(Text::tr("Few or none of the saved messages of %1 are from before the time that you chose.")
+                            .arg(topic.name));
+    if (cutsTransactions) // A backup has no markers, so nothing says where a transaction ends.
+        chosen.differences.append(
+            {u"transaction"_s, Text::tr("If a transaction was writing to %1 at that time, only a part of it is "
+                                        "restored. To avoid that, choose a whole point (--point).")
+                                   .arg(topic.name)});
+    if (chosen.reachesMs < untilMs)
+        chosen.differences.append(
+            {u"ends-early"_s, Text::tr("The backup of %1 ends at %2, before the time that you chose.")
+                                  .arg(topic.name, format::dateTime(chosen.reachesMs))});
 }
 
 Result<QList<Manifest>> visiblePoints(const Archive& archive, const Choice& choice) {
     auto points = TRY(archive.manifests());
     if (points.isEmpty())
         return fail(ErrorCode::NotFound, archive.name(), Text::tr("no backup has been completed here yet"));
+    const QString newest = points.last().id;
+    if (const QString missing = missingPointAfter(newest, archive.name());
+        !missing.isEmpty() && choice.point.isEmpty() && (!choice.untilMs || *choice.untilMs > timeOfPoint(newest)))
+        return fail(ErrorCode::NotFound, archive.name(),
+                    Text::tr("its newest point, %1, is missing; to take the one before it, choose %2 (--point)")
+                        .arg(missing, newest));
     points.removeIf([&choice](const Manifest& each) {
         return !each.id.startsWith(choice.point) || (!choice.newestPoint.isEmpty() && each.id > choice.newestPoint);
     });
@@ -112,6 +204,20 @@ Choice Choice::fromJson(const QJsonObject& json) {
             json[u"newestPoint"].toString()};
 }
 
+void addDifferences(const QString& topic, const QList<Difference>& differences, operations::Plan& plan,
+                    QJsonArray& json) {
+    const auto orNull = [](const QString& text) { return text.isEmpty() ? QJsonValue() : QJsonValue(text); };
+    for (const auto& each : differences) {
+        if (!plan.warnings.contains(each.sentence) && !plan.losses.contains(each.sentence))
+            plan.warnings.append(each.sentence);
+        json.append(QJsonObject{{u"topic"_s, topic},
+                                {u"kind"_s, each.kind},
+                                {u"group"_s, orNull(each.group)},
+                                {u"gap"_s, orNull(each.gap)},
+                                {u"text"_s, each.sentence}});
+    }
+}
+
 QList<operations::Parameter> choiceParameters() {
     return {{.name = u"topic"_s,
              .help = Text::tr("Take only these topics, such as orders, pay*."),
@@ -144,9 +250,13 @@ Result<Selection> select(const Archive& archive, const Choice& choice) {
         return std::ranges::any_of(patterns, [&name](const QString& each) { return matchesGlob(each, name); });
     };
     const auto take = [&](const Point& point, const QString& id, const QStringList& patterns) {
+        for (const auto& gap : point.gaps())
+            if (gap.topic.isEmpty() && choice.topics.isEmpty())
+                selection.warnings.append(gap.sentence);
         for (const auto& topic : point.topics)
             if ((choice.topics.isEmpty() || matches(patterns, topic.name)) && !selection.topics.contains(topic.name)) {
-                selection.topics.insert(topic.name, chosenFrom(point, id, topic));
+                selection.topics.insert(topic.name,
+                                        chosenFrom(point, id, topic, choice.untilMs && topic.readMs > *choice.untilMs));
                 unmatched.removeIf([&topic](const QString& each) { return matchesGlob(each, topic.name); });
             }
     };
@@ -162,13 +272,7 @@ Result<Selection> select(const Archive& archive, const Choice& choice) {
         const Point later = TRY(readChosen(archive, points[i]));
         open.removeIf([&](const QString& name) {
             const auto more = later.topics.constFind(name);
-            if (more == later.topics.cend() || extend(selection.topics[name], *more, points[i].id, selection.warnings))
-                return false;
-            selection.warnings.append(
-                Text::tr("%1 was created again or lost messages later on, and this takes the earlier "
-                         "topic. For the later one, choose the point %2 (--point).")
-                    .arg(name, points[i].id));
-            return true;
+            return more != later.topics.cend() && !extend(selection.topics[name], *more, points[i].id);
         });
         if (i == before) {
             const QStringList earlier = selection.topics.keys();
@@ -189,26 +293,19 @@ Result<Selection> select(const Archive& archive, const Choice& choice) {
         return fail(ErrorCode::NotFound, archive.name(),
                     Text::tr("no saved topic matches %1").arg(unmatched.join(u", ")));
     const QStringList damaged = store::readBackupNote({}, archive.name()).damagedFiles;
-    for (const auto& chosen : std::as_const(selection.topics)) {
+    for (auto& chosen : selection.topics) {
         const SavedTopic& topic = chosen.topic;
         if (topic.needsAnyOf(damaged))
             selection.warnings.append(Text::tr("The last verification found damage in %1 at this point, so this will "
                                                "probably fail. The list of points shows which others are damaged.")
                                           .arg(topic.name));
-        const auto isNewer = [&choice](const SavedPartition& each) {
-            return std::ranges::all_of(each.chunks,
-                                       [&choice](const Chunk& chunk) { return chunk.oldestMs > choice.untilMs; });
-        };
-        if (choice.untilMs && topic.sum(&Chunk::messages) > 0 && std::ranges::all_of(topic.partitions, isNewer))
-            selection.warnings.append(
-                Text::tr("Few or none of the saved messages of %1 are from before the time that you chose.")
-                    .arg(topic.name));
-        if (choice.untilMs && chosen.reachesMs < *choice.untilMs)
-            selection.warnings.append(Text::tr("The backup of %1 ends at %2, before the time that you chose.")
-                                          .arg(topic.name, format::dateTime(chosen.reachesMs)));
+        if (choice.untilMs)
+            describeTime(chosen, *choice.untilMs, selection.warnings);
         if (chosen.isMasked)
-            selection.warnings.append(Text::tr("The backup is masked, so it cannot bring back the original values."));
-        selection.warnings += gapsOf(topic);
+            chosen.differences.append(
+                {u"masked"_s, Text::tr("The backup is masked, so it cannot bring back the original values.")});
+        for (const auto& gap : topic.gaps())
+            chosen.differences.append(gapDifference(gap.kind, gap.sentence));
     }
     selection.warnings.removeDuplicates();
     return selection;

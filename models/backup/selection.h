@@ -20,6 +20,18 @@ struct Choice {
 QList<operations::Parameter> choiceParameters();
 Result<Choice> choiceIn(const operations::Arguments& arguments);
 
+/// One way in which a restored topic will not be what was saved. docs/backups.md lists the kinds.
+struct Difference {
+    QString kind = {};
+    QString sentence = {};
+    QString group = {};
+    QString gap = {}; ///< The gap's own kind, if `kind` is "gap".
+};
+
+/// Adds the sentences that the plan lacks to its warnings, and the differences of `topic` to `json`.
+void addDifferences(const QString& topic, const QList<Difference>& differences, operations::Plan& plan,
+                    QJsonArray& json);
+
 struct ChosenTopic {
     SavedTopic topic = {};
     QStringList points = {}; ///< The one with its settings and groups, and later ones with more messages.
@@ -28,13 +40,14 @@ struct ChosenTopic {
     bool isMasked = false;
     QString clusterKey = {};
     qint64 reachesMs = 0; ///< It has the messages that had arrived by then.
+    QList<Difference> differences = {};
 };
 
 struct Selection {
     QMap<QString, ChosenTopic> topics = {};
     QString newestPoint = {};
     bool hasEarlierPoints = false;
-    QStringList warnings = {};
+    QStringList warnings = {}; ///< About the choice. Each topic has its own differences.
 };
 
 /// A pattern that the newest point does not match takes the newest earlier point that it does, as for a deleted topic.

@@ -147,13 +147,16 @@ Result<void> checkNewName(const QString& name) {
     return outcomeOf(name, door::checkNameIsFree(name.toStdString()));
 }
 
-Result<LocalCluster> startCluster(const client::ApprovedPlan&, StartOptions options) {
-    options.lease = false;
+Result<StartedCluster> startCluster(const client::ApprovedPlan&, StartOptions options) {
+    options.lease = true;
     auto client = door::ClusterClient::start(specOf(options));
     TRY(outcomeOf(options.name, client));
     const auto status = client->call({.action = door::Action::Start}, kStartTimeout);
     TRY(outcomeOf(options.name, status));
-    return clusterOf(*status);
+    const auto lease = std::make_shared<door::ClusterClient>(std::move(*client));
+    return StartedCluster{clusterOf(*status), [lease, name = options.name] {
+                              return outcomeOf(name, lease->call({.action = door::Action::KeepRunning}, kStartTimeout));
+                          }};
 }
 
 Result<void> stopCluster(const client::ApprovedPlan&, const QString& name) {

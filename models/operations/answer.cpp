@@ -102,23 +102,28 @@ QJsonObject toJson(const Plan& plan) {
                                     {u"name"_s, each.name},
                                     {u"effect"_s, each.effect},
                                     {u"isHarmed"_s, each.isHarmed}});
-    return {{u"kind"_s, plan.change ? QJsonValue(plan.change->auditKind()) : QJsonValue()},
-            {u"title"_s, plan.title},
-            {u"target"_s, plan.target},
-            {u"safety"_s, safetyName(plan.safety)},
-            {u"headline"_s, plan.headline},
-            {u"lines"_s, lines},
-            {u"affected"_s, affected},
-            {u"losses"_s, QJsonArray::fromStringList(plan.losses)},
-            {u"warnings"_s, QJsonArray::fromStringList(plan.warnings)},
-            {u"consequences"_s, QJsonArray::fromStringList(plan.consequences + plan.details)},
-            {u"assumptions"_s, assumptions},
-            {u"canUndo"_s, static_cast<bool>(plan.undo)},
-            {u"undoText"_s, plan.undoText},
-            {u"undoes"_s, plan.undoes != 0 ? QJsonValue(plan.undoes) : QJsonValue()},
-            {u"typeToConfirm"_s, textOrNull(plan.typeToConfirm)},
-            {u"samsaCommand"_s, textOrNull(plan.samsaCommand)},
-            {u"kafkaCommand"_s, textOrNull(plan.command)}};
+    QJsonObject json{{u"kind"_s, plan.change ? QJsonValue(plan.change->auditKind()) : QJsonValue()},
+                     {u"title"_s, plan.title},
+                     {u"target"_s, plan.target},
+                     {u"safety"_s, safetyName(plan.safety)},
+                     {u"headline"_s, plan.headline},
+                     {u"lines"_s, lines},
+                     {u"affected"_s, affected},
+                     {u"losses"_s, QJsonArray::fromStringList(plan.losses)},
+                     {u"warnings"_s, QJsonArray::fromStringList(plan.warnings)},
+                     {u"consequences"_s, QJsonArray::fromStringList(plan.consequences + plan.details)},
+                     {u"assumptions"_s, assumptions},
+                     {u"canUndo"_s, static_cast<bool>(plan.undo)},
+                     {u"undoText"_s, plan.undoText},
+                     {u"undoes"_s, plan.undoes != 0 ? QJsonValue(plan.undoes) : QJsonValue()},
+                     {u"typeToConfirm"_s, textOrNull(plan.typeToConfirm)},
+                     {u"samsaCommand"_s, textOrNull(plan.samsaCommand)},
+                     {u"kafkaCommand"_s, textOrNull(plan.command)}};
+    // A restore says in its decided change how the result will differ from the backup.
+    if (const QJsonValue differences = plan.change ? plan.change->toJson().value(u"differences") : QJsonValue();
+        differences.isArray())
+        json.insert(u"differences"_s, differences);
+    return json;
 }
 
 PlainCell flagCell(bool value) {

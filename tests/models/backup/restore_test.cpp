@@ -2,9 +2,26 @@
 #include "tests/models/backup/backup_home.h"
 #include "tests/support/test_registry.h"
 
+#include <librdkafka/rdkafka.h>
+
 class RestoreTest : public QObject {
     Q_OBJECT
     std::unique_ptr<tests::BackupHome> m_home;
+
+    /// Unlike `samsa group reset`, a consumer can commit an offset beyond the end.
+    static bool commit(const char* group, const char* topic, qint64 offset) {
+        auto* config = rd_kafka_conf_new();
+        const QByteArray servers = tests::BackupHome::shell("echo -n $BOOTSTRAP_SERVERS").out;
+        rd_kafka_conf_set(config, "bootstrap.servers", servers.constData(), nullptr, 0);
+        rd_kafka_conf_set(config, "group.id", group, nullptr, 0);
+        auto* consumer = rd_kafka_new(RD_KAFKA_CONSUMER, config, nullptr, 0);
+        auto* offsets = rd_kafka_topic_partition_list_new(1);
+        rd_kafka_topic_partition_list_add(offsets, topic, 0)->offset = offset;
+        const auto error = rd_kafka_commit(consumer, offsets, 0);
+        rd_kafka_topic_partition_list_destroy(offsets);
+        rd_kafka_destroy(consumer);
+        return error == RD_KAFKA_RESP_ERR_NO_ERROR;
+    }
 
 private slots:
     void initTestCase() { m_home = std::make_unique<tests::BackupHome>(QStringLiteral("--brokers 3")); }
@@ -62,6 +79,124 @@ private slots:
             "60 ]; done\n"
             "says 'was not restored' dev backup restore v --rename live=alive; kill $!; wait\n"
             "dev backup restore v --rename live=alive; same $(get alive) 1,2,3,4,5; same $(at app alive) 4\n");
+    }
+
+    // A consumer that closes commits its old offset to the topic that was created again.
+    void aStaleOffsetSkipsNothing() {
+        VERIFY_SCRIPT("put stale 1 30; dev topic purge stale --offset 0:10; dev group reset closing --topic stale "
+                      "--to-offset 12\n"
+                      "dev backup create s -t stale; dev topic delete stale; dev topic create stale --partitions 1\n");
+        QVERIFY(commit("closing", "stale", 12));
+        QVERIFY(commit("unsaved", "stale", 15));
+        VERIFY_SCRIPT("says '\"kind\": \"skips\"' dev backup restore s --skip groups --plan --json\n"
+                      "says 'same message as when they were saved: closing.' dev backup restore s\n"
+                      "same $(at closing stale) 13; same $(at unsaved stale) 11\n");
+    }
+
+    // Transaction markers make the saved offsets differ from the restored ones.
+    void groupsFollowALaterRestore() {
+        VERIFY_SCRIPT("put book 1 3 -X transactional.id=book; put book 4 6 -X transactional.id=book; dev backup create "
+                      "k -t book\n"
+                      "again() { dev backup restore k --rename book=standby --append \"$@\"; }; again\n"
+                      "put book 7 9; dev group reset early --topic book --to-offset 5; dev group reset late --topic "
+                      "book --to-offset 9\n"
+                      "dev backup create k -t book; says 'when they were saved: early, late' again\n"
+                      "same $(get standby) $(seq -s, 9); same $(at early standby) 5; same $(at late standby) 8\n"
+                      "dev group reset early --topic book --to-offset 8; dev backup create k -t book; again; same $(at "
+                      "early standby) 7\n");
+    }
+
+    void aGroupThatWillRepeatMessagesIsNamed() {
+        VERIFY_SCRIPT("put read 1 4; dev backup create n -t read; dev group reset newer --topic read --to-latest\n"
+                      "dev topic purge read --offset 0:2; says 'some messages of read again: newer' dev backup restore "
+                      "n --append --plan\n"
+                      "says '\"group\": \"newer\"' dev backup restore n --append --plan --json\n");
+    }
+
+    void aTimeSaysWhatItCannotRebuild() {
+        VERIFY_SCRIPT("dev topic create keys --partitions 1 --set cleanup.policy=compact; keyed() { kcat -P -b "
+                      "$BOOTSTRAP_SERVERS -t keys -K: \"$@\"; }\n"
+                      "echo a:1 | keyed; dev backup create y -t keys; echo a:2 | keyed; time=$(date +%s%3N)\n"
+                      "echo a:666 | keyed -X transactional.id=keys; samsa cluster "
+                      "compact dev keys\n"
+                      "dev backup create y -t keys; says '\"kind\": \"compacted\"' dev backup restore y --rename "
+                      "keys=k1 --until $time --plan --json\n"
+                      "grep -q '\"kind\": \"transaction\"' out\n"
+                      "says 'Compaction had' samsa backup open y --name never --until $time --plan\n"
+                      "dev backup restore y --rename keys=k1 --plan --json >out; same \"$(grep -E "
+                      "'\"(compacted|transaction)\"' out)\" ''\n");
+    }
+
+    void aTopicAcceptsWhatItOnceAccepted() {
+        VERIFY_SCRIPT("dev topic create strict --partitions 1; put strict 1 1; head -c 30000 /dev/urandom | base64 -w0 "
+                      "| kcat -P -b $BOOTSTRAP_SERVERS -t strict\n"
+                      "dev topic set strict max.message.bytes=10000 cleanup.policy=compact min.compaction.lag.ms=1d; "
+                      "sum=$(fetch strict | cksum)\n"
+                      "before=$(samsa state export -c dev); dev topic delete strict --keep-copy\n"
+                      "says 'accepts its old messages: cleanup.policy=delete, max.message.bytes=' dev undo\n"
+                      "same \"$(fetch strict | cksum)\" \"$sum\"; same \"$(samsa state export -c dev)\" \"$before\"\n");
+    }
+
+    void aKilledRestoreLeavesNoSettingUnnoticed() {
+        VERIFY_SCRIPT("put stamped 1 3; dev backup create m -t stamped; dev topic create clock --partitions 1 --set "
+                      "message.timestamp.type=LogAppendTime\n"
+                      "before=$(samsa state export -c dev); \"$0\" backup restore m --rename stamped=clock -c dev "
+                      "--yes >/dev/null &\n"
+                      "until grep -qs 'putBack\":\\[\\[' backups/restore-*; do kill -0 $!; done; kill -9 $!; wait\n"
+                      "says 'has yet to put back message.timestamp.type=LogAppendTime' samsa backup status -c dev\n"
+                      "says 'puts them back' dev backup restore m --rename stamped=clock\n"
+                      "same $(get clock) 1,2,3; same \"$(samsa state export -c dev)\" \"$before\"\n");
+    }
+
+    void aRestoreStopsAtAnotherWriter() {
+        VERIFY_SCRIPT(
+            "put sole 1 3; dev backup create o -t sole; first=$(ls o/data); put sole 4 6; dev backup create o -t sole\n"
+            "second=$(ls o/data | grep -v $first); mv o/data/$second aside; fails $second dev backup restore o "
+            "--rename sole=shared\n"
+            "mv aside o/data/$second; put shared 0 0\n"
+            "for run in 1 2; do fails 'another producer or restore' dev backup restore o --rename sole=shared; done\n"
+            "says 'Other producers wrote' dev backup restore o --rename sole=shared --append; same $(get shared) "
+            "1,0,2,3,4,5,6\n");
+    }
+
+    void aKeyThatGetsAnotherSchemaIdIsNamed() {
+        VERIFY_SCRIPT(
+            "samsa cluster up there --brokers 1 --registry; eval \"$(samsa cluster env there)\"; there() { samsa "
+            "\"$@\" -c there --yes; }\n"
+            "there topic create typed --partitions 2; there schema add typed-key --text '\"string\"'\n"
+            "printf '\\0\\0\\0\\0\\1\\2a:v' | kcat -P -b $BOOTSTRAP_SERVERS -t typed -K:; there backup create e -t "
+            "typed\n"
+            "there backup restore e --rename typed=home --plan --json >out; same \"$(grep key-schema out)\" ''\n"
+            "there schema delete typed-key --permanent\n"
+            "says '\"kind\": \"key-schema\"' there backup restore e --rename typed=away --plan --json; samsa cluster "
+            "down there --delete\n");
+    }
+
+    void aRewoundTopicIsNotTakenForTheSavedOne() {
+        VERIFY_SCRIPT(
+            "samsa cluster up lab --brokers 1; eval \"$(samsa cluster env lab)\"; lab() { samsa \"$@\" -c lab --yes; "
+            "}\n"
+            "add() { seq $1 $2 | kcat -P -b $BOOTSTRAP_SERVERS -t log; }; lab topic create log --partitions 1\n"
+            "add 1 1; samsa cluster snapshot lab one; add 2 2; lab backup create g -t log; samsa cluster rewind lab "
+            "one\n"
+            "add 3 4; fails 'was rewound or truncated' lab backup restore g --append; samsa cluster down lab "
+            "--delete\n");
+    }
+
+    void aKilledOpeningDoesNotPassForACluster() {
+        VERIFY_SCRIPT("put half 1 3; dev backup create h -t half; \"$0\" backup open h --name half --yes >/dev/null &\n"
+                      "until [ -e clusters/half/cluster.json ]; do kill -0 $!; done; kill -9 $!; wait\n"
+                      "fails 'only a part of its backup' samsa cluster up half\n"
+                      "samsa cluster up half --from-backup h; samsa cluster down half; samsa cluster up half\n"
+                      "eval \"$(samsa cluster env half)\"; same $(get half) 1,2,3; samsa cluster down half --delete\n");
+    }
+
+    void fewerReplicasAreNamed() {
+        VERIFY_SCRIPT("dev topic create wide --partitions 1 --replicas 3 --set min.insync.replicas=2; put wide 1 1; "
+                      "dev backup create f -t wide\n"
+                      "samsa cluster up small --brokers 1\n"
+                      "says 'instead of 3, because no more brokers are up' samsa backup restore f -c small --plan; "
+                      "samsa cluster down small --delete\n");
     }
 
     void aRestoreIsRepeatedAfterAnotherDeletion() {
