@@ -15,6 +15,8 @@ struct ObserverText {
 
 /// Requests are repeated only while a look waits for something that failed or was inconclusive.
 constexpr Cadence kLookCadence{500, 1000, 1000, 15'000};
+constexpr Cadence kFollowCadence{1000, 1000, 1000, 5000};
+constexpr std::chrono::seconds kFollowPatience(5);
 /// Counting only turns "at most" into an exact lag, and a large cluster has more backlogs than are worth the wait.
 constexpr std::chrono::seconds kCountingTime(3);
 /// Once a broker is known not to respond, the others get this long to finish.
@@ -34,15 +36,17 @@ struct Observer::Look {
 
     void take(const PollThread::Round& round) {
         const std::lock_guard lock(mutex);
-        if (round.state == SessionState::Failed || round.state == SessionState::Stale)
+        if (!isCancelled && (round.state == SessionState::Failed || round.state == SessionState::Stale))
             error = round.stateError;
         if (round.brokers) {
             seen.brokers = round.brokers;
             seen.topics = round.topics;
             awaitsDetails = round.awaitsDetails;
         }
-        if (round.groups)
+        if (round.groups) {
             seen.groups = round.groups;
+            seen.takenMs = QDateTime::currentMSecsSinceEpoch();
+        }
         if (!round.groupErrors.isEmpty())
             groupError = round.groupErrors.first().error;
         changed.notify_all();
@@ -51,7 +55,18 @@ struct Observer::Look {
     void cancel() {
         const std::lock_guard lock(mutex);
         error = Error{ErrorCode::Cancelled, {}, ObserverText::tr("the request was cancelled")};
+        isCancelled = true;
         changed.notify_all();
+    }
+
+    /// librdkafka's requests only time out; its last event says why.
+    [[nodiscard]] Error reason(const client::ClusterHandle& handle) const {
+        return error->code != ErrorCode::Cancelled && !handle.lastError().why.isEmpty() ? handle.lastError() : *error;
+    }
+
+    [[nodiscard]] Error timeout(const client::ClientConfig& config) const {
+        return groupError.value_or(Error{ErrorCode::TimedOut, config.bootstrapServers,
+                                         ObserverText::tr("the cluster did not answer in time")});
     }
 
     [[nodiscard]] bool isHealthSettled() const {
@@ -84,6 +99,7 @@ struct Observer::Look {
     std::condition_variable changed;
     Observation seen;
     bool awaitsDetails = true;
+    bool isCancelled = false;
     std::optional<Error> error;
     std::optional<Error> groupError;
     Clock::time_point deadline;
@@ -105,16 +121,52 @@ void Observer::cancel() {
             look->cancel();
 }
 
-Result<Observation> Observer::observe(bool withGroups, const QString& only) {
-    const auto look = std::make_shared<Look>();
+Result<std::shared_ptr<Observer::Look>> Observer::beginLook() {
+    auto look = std::make_shared<Look>();
     look->deadline = Look::Clock::now() + m_timeout;
-    {
-        const std::lock_guard lock(m_mutex);
-        if (m_cancelled)
-            return fail(ErrorCode::Cancelled, {}, ObserverText::tr("the request was cancelled"));
-        m_looks.removeIf([](const auto& each) { return each.expired(); });
-        m_looks.append(look);
+    const std::lock_guard lock(m_mutex);
+    if (m_cancelled)
+        return fail(ErrorCode::Cancelled, {}, ObserverText::tr("the request was cancelled"));
+    m_looks.removeIf([](const auto& each) { return each.expired(); });
+    m_looks.append(look);
+    return look;
+}
+
+Result<void> Observer::follow(const QString& only, const std::function<bool(const Observation&)>& take) {
+    const auto look = TRY(beginLook());
+    const auto handle = TRY(handleFor(m_config));
+    handle->setTimeout(std::chrono::seconds(5));
+    const auto poll =
+        std::make_shared<PollThread>(handle, m_config, kFollowCadence,
+                                     [look](const std::shared_ptr<PollThread::Round>& round) { look->take(*round); });
+    poll->countOnly(only);
+    poll->start();
+    const auto finish = qScopeGuard([&] {
+        poll->stop();
+        handle->close();
+    });
+
+    for (Observation seen;;) {
+        {
+            std::unique_lock lock(look->mutex);
+            const auto hasEnded = [&] { return look->isCancelled || (look->error && !seen.groups); };
+            const auto hasNews = [&] { return look->seen.brokers && look->seen.groups != seen.groups; };
+            look->changed.wait_until(lock, seen.groups ? Look::Clock::now() + kFollowPatience : look->deadline,
+                                     [&] { return hasEnded() || hasNews(); });
+            if (hasEnded())
+                return std::unexpected(look->reason(*handle));
+            if (!look->seen.brokers || !look->seen.groups)
+                return std::unexpected(look->timeout(m_config));
+            // Without news, the caller must still be able to stop. The snapshot keeps the time at which it was true.
+            seen = look->seen;
+        }
+        if (!take(seen))
+            return {};
     }
+}
+
+Result<Observation> Observer::observe(bool withGroups, const QString& only) {
+    const auto look = TRY(beginLook());
     const auto handle = TRY(handleFor(m_config));
     handle->setTimeout(std::chrono::seconds(5));
     const auto poll =
@@ -131,14 +183,10 @@ Result<Observation> Observer::observe(bool withGroups, const QString& only) {
     while (!look->error && !(withGroups ? look->areGroupsSettled(only) : look->isHealthSettled()) &&
            Look::Clock::now() < look->deadline)
         look->changed.wait_until(lock, look->deadline);
-    if (look->error) {
-        // librdkafka's requests only time out; its last event says why.
-        const bool hasReason = look->error->code != ErrorCode::Cancelled && !handle->lastError().why.isEmpty();
-        return std::unexpected(hasReason ? handle->lastError() : *look->error);
-    }
+    if (look->error)
+        return std::unexpected(look->reason(*handle));
     if (!look->seen.brokers || (withGroups && !look->seen.groups))
-        return std::unexpected(look->groupError.value_or(Error{
-            ErrorCode::TimedOut, m_config.bootstrapServers, ObserverText::tr("the cluster did not answer in time")}));
+        return std::unexpected(look->timeout(m_config));
     look->seen.takenMs = QDateTime::currentMSecsSinceEpoch();
     return look->seen;
 }

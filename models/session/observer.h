@@ -6,6 +6,7 @@
 #include "models/session/snapshots.h"
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <mutex>
 
@@ -31,11 +32,15 @@ public:
     /// Waits until the groups are listed and their unread messages are counted. If `only` names a group, the messages
     /// of the others are not counted.
     Result<Observation> observeGroups(const QString& only = {});
+    /// Polls as a session does, and passes each new snapshot of the groups to `take` until that returns false. If the
+    /// cluster stops answering, `take` gets stale snapshots. Only the unread messages of the group `only` are counted.
+    Result<void> follow(const QString& only, const std::function<bool(const Observation&)>& take);
     /// Ends the looks that are under way, and makes later ones fail.
     void cancel();
 
 private:
     struct Look;
+    Result<std::shared_ptr<Look>> beginLook();
     Result<Observation> observe(bool withGroups, const QString& only);
 
     const client::ClientConfig m_config;

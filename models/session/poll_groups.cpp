@@ -13,15 +13,20 @@ namespace {
 
 constexpr int kGroupsPerRound = 50;
 
-bool standsStill(const Assessment& assessment) {
-    return assessment.verdict == Verdict::Stall || assessment.verdict == Verdict::Stop;
+constexpr auto kStableOffsetsInterval = 8s;
+
+/// Whether a message has been waiting for longer than a few commits take.
+bool mayBeHeld(const GroupPartition& partition, qint64 nowMs) {
+    constexpr qint64 kWaitingMs = 12'000;
+    return partition.lag > 0 && (partition.unreadAtLeast || nowMs - partition.unreadSinceMs > kWaitingMs);
 }
 
 void noteOpenTransactions(Group& group, const QHash<client::TopicPartition, qint64>& stableOffsets) {
     for (auto& each : group.partitions) {
-        const qint64 stable = standsStill(each.judgement) ? stableOffsets.value(each.partition, -1) : -1;
-        // The marker of the transaction before may lie in between.
-        if (stable < 0 || stable >= each.end || stable < each.position() || stable > each.position() + 1)
+        const qint64 stable = each.lag > 0 ? stableOffsets.value(each.partition, -1) : -1;
+        // Markers and aborted messages may lie in between. They are not part of a lag that has been counted.
+        const bool isReached = stable <= each.position() + 1 || each.lag <= each.end - stable;
+        if (stable < 0 || stable >= each.end || stable < each.position() || !isReached)
             continue;
         each.judgement.openTransactionAt = stable;
         if (group.judgement.partition == each.partition)
@@ -68,6 +73,7 @@ void PollThread::pollGroups() {
 
 void PollThread::pollGroupsPerBroker() {
     m_groups.at = Clock::now() + std::chrono::milliseconds(groupsMs());
+    const bool isRoundUnfinished = !m_groupsInFlight.isEmpty();
     for (const int broker : m_brokers.keys()) {
         if (m_groupsInFlight.contains(broker))
             continue;
@@ -91,7 +97,7 @@ void PollThread::pollGroupsPerBroker() {
     pollBacklogs();
     pollStableOffsets();
     // A broker that hangs must not keep the news of the others: what came is shown one beat later.
-    if (!m_groupsInFlight.isEmpty() && m_groupsReceived)
+    if (isRoundUnfinished && m_groupsReceived)
         publishGroups();
 }
 
@@ -147,13 +153,16 @@ void PollThread::pollBacklogs() {
 }
 
 void PollThread::pollStableOffsets() {
-    if (!m_groupsBefore || !m_topicsBefore)
+    if (!m_groupsBefore || !m_topicsBefore || m_singleLook || Clock::now() < m_stableOffsetsAt)
         return;
+    const qint64 nowMs = wallMs();
     QSet<client::TopicPartition> still;
     for (const auto& group : m_groupsBefore->groups)
         for (const auto& each : group.partitions)
-            if (standsStill(each.judgement))
+            if (mayBeHeld(each, nowMs))
                 still.insert(each.partition);
+    if (!still.isEmpty())
+        m_stableOffsetsAt = Clock::now() + kStableOffsetsInterval;
     m_stableOffsets.removeIf([&still](auto it) { return !still.contains(it.key()); });
     std::map<int, QList<client::OffsetQuery>> byLeader;
     for (const auto& partition : std::as_const(still))
@@ -163,10 +172,15 @@ void PollThread::pollStableOffsets() {
         const auto ask = [queries](wire::WireClient& client, const wire::Address& address) {
             return client.listOffsets(address, queries, 3s, true);
         };
-        const auto take = [leader](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
+        // The ends will be read again sooner, and must not make an old answer look like an open transaction.
+        QHash<client::TopicPartition, qint64> ends;
+        for (const auto& [partition, at, timestampMs] : queries)
+            ends.insert(partition, m_topicsBefore->find(partition.topic)->partitions.value(partition.partition).end);
+        const auto take = [leader, ends](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
             self->m_stableInFlight.remove(leader);
             for (const auto& each : answer.value_or(QList<client::OffsetResult>()))
-                self->m_stableOffsets.insert(each.partition, each.offset);
+                self->m_stableOffsets.insert(each.partition,
+                                             each.offset < ends.value(each.partition) ? each.offset : -1);
         };
         if (leader >= 0 && !m_stableInFlight.contains(leader) && askBroker(leader, ask, take))
             m_stableInFlight.insert(leader);

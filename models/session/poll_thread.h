@@ -44,6 +44,8 @@ public:
     /// Call it before start(). Every answer is then followed up and published at once, instead of with the next round.
     /// If `only` names a group, the unread messages of the others are not counted.
     void prepareSingleLook(bool withGroups, const QString& only);
+    /// Call it before start(). The unread messages of other groups are then not counted.
+    void countOnly(const QString& group) { m_view.countOnly(group); }
     void start();
     void stop();    ///< any thread; returns at once, nothing is published afterwards
     void refresh(); ///< any thread: everything is due now
@@ -210,6 +212,7 @@ private:
     int m_nextGroup = 0;
     QHash<client::TopicPartition, qint64> m_stableOffsets;
     QSet<int> m_stableInFlight;
+    Clock::time_point m_stableOffsetsAt{};
     std::shared_ptr<const BrokersSnapshot> m_brokersBefore;
     std::shared_ptr<const TopicsSnapshot> m_topicsBefore;
     std::shared_ptr<const GroupsSnapshot> m_groupsBefore;
