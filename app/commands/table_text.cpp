@@ -26,7 +26,7 @@ QString recordText(const models::PlainTable& table) {
     QList<QStringList> rows;
     const auto& cells = table.rows.first().cells;
     for (qsizetype i = 0; i < table.columns.size() && i < cells.size(); ++i) {
-        if (table.columns[i].picture)
+        if (table.columns[i].picture || table.columns[i].title.isEmpty()) // A field without a title is for programs.
             continue;
         // A value of several lines, such as a schema, continues below its first line.
         QString name = safeText(table.columns[i].title) + u':';

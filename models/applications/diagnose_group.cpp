@@ -1,0 +1,243 @@
+// `group diagnose`. It is declared above models/diagnosis, because it also reads messages.
+#include "models/applications/text.h"
+#include "models/base/moment.h"
+#include "models/client/admin_types.h"
+#include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/watch.h"
+#include "models/masking/saved_masks.h"
+#include "models/messages/lag_evidence.h"
+#include "models/operations/operation.h"
+#include "models/session/observer.h"
+
+#include <QJsonArray>
+
+namespace models::applications {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using diagnosis::Cause;
+using diagnosis::Diagnosis;
+using diagnosis::Finding;
+
+/// A record that is filled field by field.
+struct DiagnosisRecord {
+    operations::Section section;
+
+    DiagnosisRecord(const QString& id, const QString& title)
+        : section{id, title, {{}, {PlainRow{id, {}}}}, {}, true} {}
+    /// A field without a text is only in the JSON.
+    void add(const QString& id, const QString& title, const QString& text, const QJsonValue& json) {
+        section.table.columns.append({id, text.isEmpty() ? QString() : title});
+        section.table.rows.first().cells.append({.text = text, .json = json});
+    }
+    void addRest(const QJsonObject& json) {
+        for (auto it = json.begin(); it != json.end(); ++it)
+            if (std::ranges::count(section.table.columns, it.key(), &Column::id) == 0)
+                add(it.key(), {}, {}, it.value());
+    }
+    void addFinding(const Finding& finding) {
+        const QJsonObject json = toJson(finding);
+        add(u"cause"_s, Text::tr("Cause"), nameOf(finding.cause), json[u"cause"]);
+        add(u"summary"_s, Text::tr("Summary"), finding.sentence, json[u"summary"]);
+        add(u"evidence"_s, Text::tr("Evidence"), finding.evidence, json[u"evidence"]);
+        add(u"nextStep"_s, Text::tr("Next step"), finding.next.text, json[u"nextStep"]);
+        add(u"command"_s, Text::tr("Command"), json[u"command"].toString(), json[u"command"]);
+        addRest(json);
+    }
+    void addRate(const QString& id, const QString& title, double perSecond) {
+        add(id, title, perSecond < 0 ? QString() : format::rate(perSecond),
+            perSecond < 0 ? QJsonValue() : QJsonValue(perSecond));
+    }
+    void addEstimate(const QString& id, const QString& title, const diagnosis::Estimate& estimate) {
+        add(id, title, estimate.detail.isEmpty() ? estimate.text : u"%1 (%2)"_s.arg(estimate.text, estimate.detail),
+            toJson(estimate));
+    }
+};
+
+operations::Section diagnosisSection(const Diagnosis& found) {
+    DiagnosisRecord record(u"diagnosis"_s, Text::tr("Diagnosis"));
+    record.add(u"group"_s, Text::tr("Group"), found.group, found.group);
+    record.add(u"topic"_s, Text::tr("Topic"), found.topic, found.topic.isEmpty() ? QJsonValue() : found.topic);
+    record.addFinding(found.first());
+    record.add(u"causes"_s, {}, {}, summaryJson(found)[u"causes"]);
+    record.add(u"lag"_s, Text::tr("Lag"), operations::figureCell(found.lag).text, models::toJson(found.lag));
+    record.addRate(u"writtenPerSecond"_s, Text::tr("Written"), found.writtenPerSecond);
+    record.addRate(u"readPerSecond"_s, Text::tr("Read"), found.readPerSecond);
+    record.addEstimate(u"catchUp"_s, Text::tr("Catches up"), found.catchUp);
+    record.addEstimate(u"expiry"_s, Text::tr("Unread messages expire"), found.expiry);
+    record.add(u"watchedMs"_s, Text::tr("Watched for"), format::duration(found.watchedMs / 1000 * 1000),
+               found.watchedMs);
+    return record.section;
+}
+
+operations::Section otherCausesSection(const Diagnosis& found) {
+    PlainTable table;
+    for (const auto& finding : found.findings.mid(1)) {
+        DiagnosisRecord record(nameOf(finding.cause), {});
+        record.addFinding(finding);
+        table = {record.section.table.columns, table.rows + record.section.table.rows};
+    }
+    for (auto& column : table.columns)
+        column.shownAtFirst = column.id == u"cause" || column.id == u"summary" || column.id == u"evidence";
+    return {.id = u"otherCauses"_s, .title = Text::tr("Also fits"), .table = table};
+}
+
+operations::Section memberLagSection(const Diagnosis& found) {
+    PlainTable table{{{u"member"_s, Text::tr("Member")},
+                      {.id = u"memberId"_s, .title = Text::tr("Member ID"), .shownAtFirst = false},
+                      {u"host"_s, Text::tr("Host")},
+                      {u"lag"_s, Text::tr("Lag"), true},
+                      {u"share"_s, Text::tr("Share"), true}}};
+    for (const auto& each : found.members)
+        table.rows.append({each.memberId,
+                           {{each.name},
+                            each.memberId.isEmpty() ? operations::nullCell() : PlainCell{each.memberId},
+                            each.host.isEmpty() ? operations::nullCell() : PlainCell{each.host},
+                            countCell(each.lag),
+                            shareCell(each.share)}});
+    return {.id = u"members"_s, .title = Text::tr("Lag by member"), .table = table};
+}
+
+operations::Section verdictSection(const Diagnosis& found, const diagnosis::History& history) {
+    PlainTable table{{{u"topic"_s, Text::tr("Topic")},
+                      {u"partition"_s, Text::tr("Partition"), true},
+                      {u"lag"_s, Text::tr("Lag"), true},
+                      {u"cause"_s, Text::tr("State")}}};
+    for (const auto& each : history.partitions)
+        if (const auto* verdict = found.verdictOf(each.partition))
+            table.rows.append({client::partitionName(each.partition),
+                               {{each.partition.topic},
+                                idCell(each.partition.partition),
+                                countCell(each.lag),
+                                {.text = verdict->text, .json = nameOf(verdict->cause)}}});
+    return {.id = u"partitions"_s, .title = Text::tr("Partitions"), .table = table};
+}
+
+Result<messages::EvidenceSource> sourceOf(const operations::Context& context, const QString& topic) {
+    return messages::EvidenceSource{context.cluster().config, topic,
+                                    TRY(masking::masksForReading(context, topic, false))};
+}
+
+/// A member that blocks stops in all its partitions. If the next message is unusual in one of them, the finding's
+/// command becomes the one that skips it.
+Result<operations::Section> messageSection(const operations::Context& context, const diagnosis::History& history,
+                                           Finding& finding) {
+    constexpr qsizetype kPartitionsMax = 8;
+    std::optional<messages::StuckMessage> chosen;
+    for (const auto& partition : finding.partitions.mid(0, kPartitionsMax)) {
+        const auto& stalled =
+            *std::ranges::find(history.partitions, partition, &diagnosis::PartitionHistory::partition);
+        const auto message =
+            messages::readStuckMessage(TRY(sourceOf(context, partition.topic)), partition.partition, stalled.position);
+        if (!chosen)
+            chosen = TRY(message);
+        if (message && !message->difference.found.isEmpty()) {
+            chosen = *message;
+            finding.next.command = diagnosis::skipCommand(history.group, stalled);
+            break;
+        }
+    }
+    DiagnosisRecord record(u"message"_s, Text::tr("The first uncommitted message of %1")
+                                             .arg(client::partitionName({chosen->topic, chosen->record.partition})));
+    record.add(u"offset"_s, Text::tr("Offset"), format::count(chosen->record.offset), chosen->record.offset);
+    record.add(u"summary"_s, Text::tr("Compared"), chosen->difference.summary, chosen->difference.summary);
+    record.addRest(toJson(*chosen));
+    return record.section;
+}
+
+Result<operations::Section> keysSection(const operations::Context& context, const Finding& finding) {
+    const auto& [topic, partition] = finding.partitions.first();
+    const auto keys = TRY(messages::readHotKeys(TRY(sourceOf(context, topic)), partition));
+    QStringList lines;
+    for (const auto& each : keys.keys)
+        lines.append(u"%1: %2"_s.arg(each.key, format::count(each.count)));
+    DiagnosisRecord record(u"hotKeys"_s, Text::tr("The keys of %1").arg(client::partitionName({topic, partition})));
+    record.add(u"summary"_s, Text::tr("Summary"), keys.summary, keys.summary);
+    record.add(u"keys"_s, Text::tr("Most frequent"), lines.join(u'\n'), toJson(keys)[u"keys"]);
+    record.addRest(toJson(keys));
+    return record.section;
+}
+
+Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments, operations::Context& context) {
+    // The longer one stays below the minute after which assistants commonly give up on a tool.
+    constexpr qint64 kWatchMinMs = 10'000, kWatchMaxMs = 55'000;
+    const QString group = arguments.text(u"group"_s), topic = arguments.text(u"topic"_s);
+    const qint64 watchMs = arguments.has(u"watch"_s) ? TRY(parseDuration(arguments.text(u"watch"_s))) : -1;
+    const auto lacksTopic = [&topic](const diagnosis::History& history) {
+        return !topic.isEmpty() && !history.partitions.isEmpty() && history.problem.isEmpty() &&
+               std::ranges::none_of(history.partitions,
+                                    [&](const auto& each) { return each.partition.topic == topic; });
+    };
+    const auto isEnough = [&](const diagnosis::History& history, qint64 watchedMs) {
+        if (lacksTopic(history) || watchedMs >= (watchMs >= 0 ? watchMs : kWatchMaxMs))
+            return true;
+        return watchMs < 0 && watchedMs >= kWatchMinMs && diagnose(history, topic).cause() != Cause::Unknown;
+    };
+    auto* observer = TRY(context.backend<session::Observer>());
+    const auto history = TRY(diagnosis::watchGroup(*observer, context.cluster().config, group, isEnough));
+    if (lacksTopic(history))
+        return fail(ErrorCode::NotFound, Text::tr("diagnose group %1").arg(group),
+                    Text::tr("the group does not read the topic %1").arg(topic));
+
+    Diagnosis found = diagnose(history, topic);
+    operations::Answer answer;
+    for (auto& finding : found.findings) {
+        using Kind = diagnosis::NextStep::Kind;
+        if (finding.next.kind == Kind::Message || finding.next.kind == Kind::Keys) {
+            const auto section = finding.next.kind == Kind::Message ? messageSection(context, history, finding)
+                                                                    : keysSection(context, finding);
+            if (!section)
+                answer.notes.append(Text::tr("The messages could not be read: %1").arg(section.error().why));
+            else if (std::ranges::count(answer.sections, section->id, &operations::Section::id) == 0)
+                answer.sections.append(*section);
+        }
+        if (!finding.next.command.isEmpty())
+            finding.next.command += context.cluster().commandOptions;
+    }
+    if (found.findings.size() > 1)
+        answer.sections.prepend(otherCausesSection(found));
+    answer.sections.prepend(diagnosisSection(found));
+    if (!history.isShare)
+        answer.sections.append(memberLagSection(found));
+    answer.sections.append(verdictSection(found, history));
+    if (arguments.flag(u"history"_s)) {
+        DiagnosisRecord record(u"history"_s, {});
+        record.addRest(toJson(history));
+        answer.sections.append(record.section);
+    }
+    return answer;
+}
+
+} // namespace
+
+void declareDiagnoseGroup(operations::Registry& registry) {
+    using operations::Parameter;
+    registry.add({
+        .id = u"group diagnose"_s,
+        .title = Text::tr("Say why a group is behind"),
+        .description = Text::tr("Watches the group, and gives the cause, the evidence, a forecast and the next step. "
+                                "A group that commits nothing may take three minutes to tell from one that commits "
+                                "rarely."),
+        .parameters = {{.name = u"group"_s,
+                        .help = Text::tr("The group."),
+                        .positional = true,
+                        .required = true,
+                        .completion = Parameter::Names::Groups},
+                       {.name = u"watch"_s,
+                        .help = Text::tr("Watch for this long, such as 3m. By default it stops when it knows the "
+                                         "cause, and within a minute."),
+                        .chooser = Parameter::Chooser::Duration},
+                       {.name = u"topic"_s,
+                        .help = Text::tr("Report only on this topic."),
+                        .completion = Parameter::Names::Topics},
+                       {.name = u"history"_s,
+                        .type = Parameter::Type::Flag,
+                        .help = Text::tr("Add the recorded offsets and members to the JSON, for a bug report.")}},
+        .examples = {{u"billing"_s, u"--watch"_s, u"2s"_s}, {u"billing"_s}, {u"billing"_s, u"--watch"_s, u"3m"_s}},
+        .query = diagnoseGroup,
+    });
+}
+
+} // namespace models::applications

@@ -1,0 +1,7 @@
+samsa_qt_library(models_diagnosis
+  SOURCES diagnose.cpp diagnoser.cpp diagnoser.h diagnosis.cpp examination.cpp forecast.cpp history.cpp inquiry.cpp
+          obstacles.cpp reader.cpp recorder.cpp standstill.cpp surge.cpp throttling.cpp throughput.cpp trail.cpp
+          watch.cpp
+  LINKS models_base models_client models_session Qt6::Core
+  PRIVATE_LINKS models_maintenance models_operations models_wire)
+samsa_warm(models_diagnosis)

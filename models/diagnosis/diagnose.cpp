@@ -1,0 +1,335 @@
+#include "models/diagnosis/diagnose.h"
+
+#include "models/client/admin_types.h"
+#include "models/diagnosis/examination.h"
+#include "models/diagnosis/text.h"
+
+#include <QMap>
+#include <limits>
+
+namespace models::diagnosis {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// What can be said about readers that no rule has found fault with. Only the first kind that occurs is reported.
+enum class Remainder { Unseen, Uncommitted, Silent, Steady, Unclear, Reset, CatchingUp, CommitsRarely };
+
+std::optional<Remainder> remainderOf(const History& history, const Reader& reader, const PartitionHistory& partition) {
+    constexpr qint64 kResetExplainsMs = 60'000;
+    constexpr qint64 kTurnMs = 60'000;
+    if (!isWaiting(history, partition))
+        return partition.lag > 0 && !partition.hasCommit && partition.log.ends.last() > partition.position + 2
+                   ? std::optional(Remainder::Uncommitted)
+                   : std::nullopt;
+    if (reader.trend == Trend::KeepingUp)
+        return std::nullopt;
+    if (reader.trend == Trend::CommitsRarely)
+        return Remainder::CommitsRarely;
+    const bool isStill = stillMs(history, partition) >= std::max(kTurnMs, 2 * reader.usualWaitMs());
+    // An offset that keeps going back is a consumer's retry, and no reset.
+    if (partition.resetMs >= reader.behindSinceMs - kResetExplainsMs && partition.resetMs > partition.clearMs &&
+        partition.resets < 3 && !isStill &&
+        (reader.trend == Trend::Falling || history.nowMs - reader.behindSinceMs < kResetExplainsMs))
+        return Remainder::Reset;
+    if (!partition.hasCommit)
+        return Remainder::Uncommitted;
+    if (reader.trend == Trend::Falling && !isStill)
+        return Remainder::CatchingUp;
+    if (reader.trend == Trend::Steady)
+        return Remainder::Steady;
+    return stillMs(history, partition) >= 10'000 ? Remainder::Silent : Remainder::Unclear;
+}
+
+QString verdictText(Remainder remainder) {
+    switch (remainder) {
+    case Remainder::Unseen:
+        return Text::tr("unknown");
+    case Remainder::Uncommitted:
+        return Text::tr("nothing committed");
+    case Remainder::Steady:
+        return Text::tr("staying behind");
+    case Remainder::Reset:
+        return Text::tr("reading again");
+    case Remainder::CatchingUp:
+        return Text::tr("catching up");
+    case Remainder::CommitsRarely:
+        return Text::tr("commits rarely");
+    case Remainder::Silent:
+    case Remainder::Unclear:
+        break;
+    }
+    return Text::tr("not known yet");
+}
+
+Finding remainderFinding(const Examination& examination, Remainder remainder, const Partitions& partitions,
+                         const QList<Reader>& readers) {
+    const History& history = examination.history;
+    const PartitionHistory& first = *partitions.first();
+    const auto owner =
+        std::ranges::find_if(readers, [&](const Reader& each) { return each.partitions.contains(&first); });
+    const Reader reader = owner == readers.end() ? Reader() : *owner;
+    const QString names = Examination::namesOf(partitions);
+    const NextStep wait{.text = Text::tr("Keep watching."),
+                        .command = {u"group"_s, u"diagnose"_s, history.group, u"--watch"_s, u"3m"_s}};
+    const NextStep relax{.text = Text::tr("This is no emergency.")};
+    const QString watching = Text::tr("Samsa is still watching this group.");
+    switch (remainder) {
+    case Remainder::Unseen:
+        return {Cause::Unknown, Text::tr("The lag of %1 is not known.").arg(names), history.problem};
+    case Remainder::Uncommitted:
+        return {Cause::Unknown, Text::tr("Nothing is committed in %1.").arg(names),
+                Text::tr("Samsa sees reading only by commits. The consumers may have started at the end, or keep their "
+                         "positions elsewhere.")};
+    case Remainder::Silent: {
+        QString evidence = Text::tr("Nothing has been committed in %1 for %2.")
+                               .arg(client::partitionName(first.partition), spanText(stillMs(history, first)));
+        if (reader.member == nullptr && !history.isShare)
+            evidence +=
+                u' ' + Text::tr("No member has it, but a consumer may be restarting, or may commit without joining.");
+        else if (!history.isShare)
+            evidence +=
+                u' ' + Text::tr("Its member may be stuck, may be busy with other partitions, or may commit rarely.");
+        const qint64 neededMs =
+            reader.member != nullptr ? stuckAfterMs(reader, readers) : abandonedAfterMs(history, reader);
+        if (const qint64 leftMs = neededMs - stillMs(history, first); leftMs > 0 && !history.isShare)
+            evidence += u' ' + Text::tr("If that does not change, Samsa can tell in about %1.").arg(spanText(leftMs));
+        return {Cause::Unknown, watching, evidence, {{u"stillMs"_s, stillMs(history, first)}}, wait};
+    }
+    case Remainder::Steady:
+        return {
+            Cause::Unknown,
+            Text::tr("The lag of %1 neither grows nor falls.").arg(names),
+            Text::tr("%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.")
+                .arg(reader.name, format::rate(reader.read)),
+            {{u"readPerSecond"_s, reader.read}},
+            wait};
+    case Remainder::Unclear:
+        break;
+    case Remainder::Reset:
+        return {Cause::Harmless,
+                Text::tr("The group's offsets were reset, so it reads messages again."),
+                Text::tr("At %1, the offset of %2 went back by %3.")
+                    .arg(format::clock(first.resetMs, false), client::partitionName(first.partition),
+                         format::count(first.resetBy)),
+                {{u"reason"_s, u"reset"_s}, {u"resetBy"_s, first.resetBy}},
+                relax,
+                first.resetMs};
+    case Remainder::CatchingUp:
+        return {Cause::Harmless,
+                Text::tr("The group is catching up."),
+                Text::tr("%1 holds %2 of the lag. It reads %3, while %4 are written.")
+                    .arg(reader.name, format::percent(examination.shareOf(examination.reported(reader.partitions))),
+                         format::rate(reader.read), format::rate(reader.written)),
+                {{u"reason"_s, u"catching-up"_s},
+                 {u"readPerSecond"_s, reader.read},
+                 {u"writtenPerSecond"_s, reader.written}},
+                relax};
+    case Remainder::CommitsRarely:
+        return {Cause::Harmless,
+                Text::tr("The group only looks behind, because it commits rarely."),
+                Text::tr("Its commits are at least %1 apart, and at the last one it had read everything.")
+                    .arg(spanText(reader.usualWaitMs())),
+                {{u"reason"_s, u"commits-rarely"_s}, {u"intervalMs"_s, reader.usualWaitMs()}},
+                relax};
+    }
+    return {Cause::Unknown,
+            watching,
+            Text::tr("After %1, it is not yet clear whether the lag of %2 grows or falls. That takes at least 30 s and "
+                     "three commits.")
+                .arg(spanText(history.nowMs - reader.behindSinceMs), names),
+            {},
+            wait};
+}
+
+/// Gives the remaining partitions their verdicts, and the group a finding if it has none.
+void conclude(Examination& examination, const QList<Reader>& readers) {
+    const History& history = examination.history;
+    const Partitions open = examination.unexplained();
+    const QSet<const PartitionHistory*> isOpen(open.begin(), open.end());
+    QMap<Remainder, Partitions> remainders;
+    for (const auto* each : open)
+        if (each->lag < 0 && !history.problem.isEmpty())
+            remainders[Remainder::Unseen].append(each);
+    for (const auto& reader : readers)
+        for (const auto* each : reader.partitions)
+            if (const auto remainder = remainderOf(history, reader, *each); remainder && isOpen.contains(each))
+                remainders[*remainder].append(each);
+    for (const auto& [remainder, partitions] : remainders.asKeyValueRange()) {
+        const Partitions shown = examination.explain(
+            partitions, remainder < Remainder::Reset ? Cause::Unknown : Cause::Harmless, verdictText(remainder));
+        if (!shown.isEmpty() && examination.findings.isEmpty())
+            examination.add(remainderFinding(examination, remainder, shown, readers), shown);
+    }
+    if (!examination.findings.isEmpty() && examination.findings.first().cause != Cause::Harmless)
+        return;
+    // Good news needs the whole picture.
+    if (!history.problem.isEmpty() || history.fromMs == 0)
+        examination.findings = {
+            {Cause::Unknown, Text::tr("Samsa cannot tell whether this group keeps up."),
+             history.problem.isEmpty() ? Text::tr("It has not seen the group yet.") : history.problem}};
+    if (!examination.findings.isEmpty())
+        return;
+    if (!history.idleNote.isEmpty())
+        examination.findings = {{Cause::None, Text::tr("The group reads no topic."), history.idleNote}};
+    else if (lagOf(examination.reported(examination.all())) == 0)
+        examination.findings = {{Cause::None, Text::tr("The group has read everything.")}};
+    else
+        examination.findings = {
+            {Cause::None, Text::tr("The group keeps up."), Text::tr("The unread messages have only just arrived.")}};
+}
+
+QList<MemberLag> lagByMember(const Examination& examination) {
+    if (examination.history.isShare)
+        return {};
+    QMap<QString, Partitions> byMember;
+    for (const auto* each : examination.reported(examination.all()))
+        byMember[examination.member(each->memberId) != nullptr ? each->memberId : QString()].append(each);
+    QList<MemberLag> members;
+    for (const auto& [id, partitions] : byMember.asKeyValueRange()) {
+        const Member* member = examination.member(id);
+        MemberLag row{id, member != nullptr ? examination.nameOf(*member) : Text::tr("no member"),
+                      member != nullptr ? member->host : QString(), lagOf(partitions), examination.shareOf(partitions)};
+        for (const auto* each : std::as_const(partitions)) {
+            row.partitions.append(each->partition);
+            row.cause = std::max(row.cause, examination.verdictOf(each).cause);
+        }
+        std::sort(row.partitions.begin(), row.partitions.end());
+        members.append(row);
+    }
+    std::ranges::stable_sort(members, std::greater(), &MemberLag::lag);
+    return members;
+}
+
+Figure lagFigureOf(const History& history, const Partitions& partitions) {
+    if (partitions.size() == history.partitions.size())
+        return history.lag;
+    const bool isKnown = std::ranges::any_of(partitions, [](const auto* each) { return each->lag >= 0; });
+    return isKnown ? Figure{lagOf(partitions), history.lag.certainty}
+                   : Figure{-1, Certainty::unknown(history.lag.certainty.reason)};
+}
+
+/// Each member's rate is taken between two of its commits. One that is silent for longer than it should be reads
+/// nothing.
+void measureGroup(const Examination& examination, const QList<Reader>& readers, Diagnosis& diagnosis) {
+    const History& history = examination.history;
+    const Partitions all = examination.reported(examination.all());
+    const qint64 fromMs = std::max(history.fromMs, history.nowMs - 30'000);
+    if (history.nowMs - fromMs < 3000 || history.lag.certainty.kind >= Certainty::Kind::Stale)
+        return;
+    diagnosis.writtenPerSecond = writeRate(all, fromMs, history.nowMs);
+    double read = 0;
+    for (const auto& reader : readers) {
+        const Partitions own = examination.reported(reader.partitions);
+        if (reader.trend <= Trend::CommitsRarely)
+            read += writeRate(own, fromMs, history.nowMs);
+        else if (reader.trend != Trend::Unclear)
+            read += readRate(own, reader.fromMs, reader.toMs);
+        else if (diagnosis.cause() == Cause::Unknown)
+            return;
+        else
+            read += readRate(own, fromMs, history.nowMs);
+    }
+    diagnosis.readPerSecond = read;
+}
+
+} // namespace
+
+Diagnosis diagnose(const History& history, const QString& topic) {
+    Examination examination(history, topic);
+    findUnavailable(examination);
+    findOpenTransactions(examination);
+    const Partitions beforeRebalancing = examination.unexplained();
+    QList<Reader> readers = examination.readers();
+    // A partition that stands still says nothing about how fast its member is.
+    const auto measureAgainAfter = [&](const auto& rule) {
+        const qsizetype before = examination.unexplained().size();
+        rule();
+        if (examination.unexplained().size() != before)
+            readers = examination.readers();
+    };
+    findRebalancing(examination);
+    const bool isRebalancing = examination.unexplained().size() != beforeRebalancing.size();
+    if (!isRebalancing) {
+        measureAgainAfter([&] { findMissingMembers(examination); });
+        measureAgainAfter([&] { findStuckPartitions(examination, readers); });
+        findThrottling(examination, readers, QuotaFit::Close);
+        findStuckMembers(examination, readers);
+        QList<Reader> unthrottled = readers;
+        unthrottled.removeIf([&](const Reader& reader) {
+            return std::ranges::any_of(reader.partitions, [&](const auto* each) {
+                return examination.verdictOf(each).cause == Cause::Throttled;
+            });
+        });
+        findBottlenecks(examination, unthrottled);
+        findThrottling(examination, readers, QuotaFit::Loose);
+    }
+    conclude(examination, readers);
+
+    const Partitions reported = examination.reported(examination.all());
+    Diagnosis diagnosis{.group = history.group,
+                        .topic = topic,
+                        .findings = examination.findings,
+                        .lag = lagFigureOf(history, reported),
+                        .catchUp = forecastCatchUp(examination, readers),
+                        .expiry = forecastExpiry(examination, readers),
+                        .members = lagByMember(examination),
+                        .takenMs = history.nowMs,
+                        .watchedMs = history.fromMs > 0 ? history.nowMs - history.fromMs : 0};
+    measureGroup(examination, readers, diagnosis);
+    const QString keepingUp = Text::tr("keeping up");
+    for (const auto* each : reported) {
+        PartitionVerdict& verdict = diagnosis.partitions.emplaceBack(examination.verdictOf(each));
+        if (verdict.cause == Cause::None)
+            verdict.text = each->lag < 0 ? Text::tr("deleted") : keepingUp;
+    }
+    std::ranges::sort(diagnosis.partitions, std::less(), &PartitionVerdict::partition);
+    return diagnosis;
+}
+
+QList<RatePoint> ratesOf(const History& history, const QString& topic) {
+    constexpr qint64 kPointsMax = 200;
+    constexpr qint64 kAveragedMs = 10'000;
+    const Examination examination(history, topic);
+    const Partitions partitions = examination.reported(examination.all());
+    if (partitions.isEmpty() || history.fromMs == 0)
+        return {};
+    // A commit stands for the reading since the one before, so the curve joins the commits with straight lines.
+    QList<Trail> reads;
+    qint64 knownUntilMs = history.nowMs;
+    const qint64 patienceMs = std::max<qint64>(15'000, 2 * Reader{.commits = commitsOf(partitions)}.usualWaitMs());
+    for (const auto* each : partitions) {
+        Trail& read = reads.emplaceBack();
+        for (const auto& point : each->commits.points) {
+            if (!read.isEmpty() && point.offset > read.last()) {
+                const qint64 beganMs =
+                    std::max(point.timeMs - patienceMs, each->log.ends.timeOf(read.last() + 1) - 1000);
+                if (beganMs > read.points.last().timeMs && beganMs < point.timeMs)
+                    read.points.append({beganMs, read.last()});
+            }
+            if (read.isEmpty() || point.offset > read.last())
+                read.points.append(point);
+        }
+        if (const qint64 waitedMs = uncommittedMs(history, *each); waitedMs < patienceMs)
+            knownUntilMs = std::min(knownUntilMs, history.nowMs - waitedMs);
+    }
+    const qint64 fromMs = std::max(history.fromMs, history.nowMs - 30 * 60'000);
+    const qint64 stepMs = std::max<qint64>(2, (history.nowMs - fromMs) / kPointsMax / 1000) * 1000;
+    QList<RatePoint> points;
+    for (qint64 toMs = (fromMs / stepMs + 2) * stepMs; toMs <= history.nowMs; toMs += stepMs) {
+        const qint64 sinceMs = std::max(fromMs, toMs - std::max(stepMs, kAveragedMs));
+        double read = 0;
+        for (const auto& trail : std::as_const(reads))
+            read += trail.at(toMs) - trail.at(sinceMs);
+        const bool isSeen = std::ranges::all_of(partitions, [&](const auto* each) {
+            return each->log.ends.isEmpty() || each->log.ends.points.last().timeMs >= toMs;
+        });
+        constexpr double kGap = std::numeric_limits<double>::quiet_NaN();
+        points.append({toMs, isSeen ? writeRate(partitions, sinceMs, toMs) : kGap,
+                       isSeen && toMs <= knownUntilMs ? read * 1000 / static_cast<double>(toMs - sinceMs) : kGap});
+    }
+    return points;
+}
+
+} // namespace models::diagnosis

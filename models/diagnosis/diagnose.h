@@ -1,0 +1,23 @@
+#pragma once
+// From a group's history to its diagnosis. Pure, but for the language of the sentences. README.md has the rules.
+
+#include "models/diagnosis/diagnosis.h"
+#include "models/diagnosis/history.h"
+
+namespace models::diagnosis {
+
+/// With a topic, only what concerns that topic is reported.
+Diagnosis diagnose(const History& history, const QString& topic = {});
+/// Each rate is averaged over the time between two commits, or it would be a row of spikes.
+QList<RatePoint> ratesOf(const History& history, const QString& topic = {});
+
+/// The words of the command that moves the group past its next message in this partition.
+QStringList skipCommand(const QString& group, const PartitionHistory& partition);
+
+/// The cause and its sentences for a notification: {"cause", "causes", "summary", "evidence", "nextStep", "command",
+/// "catchUp"}.
+QJsonObject summaryJson(const Diagnosis& diagnosis);
+QJsonObject toJson(const Finding& finding);
+QJsonObject toJson(const Estimate& estimate);
+
+} // namespace models::diagnosis

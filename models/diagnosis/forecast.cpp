@@ -1,0 +1,164 @@
+// How bad it is: when the group will have caught up, and when retention will begin to delete what it has not read.
+#include "models/diagnosis/examination.h"
+
+#include "models/client/admin_types.h"
+#include "models/diagnosis/text.h"
+
+#include <cmath>
+
+namespace models::diagnosis {
+namespace {
+
+/// Rates drift, so a range is never narrower than this.
+constexpr double kRateMargin = 1.15;
+constexpr double kLongestForecastMs = 1e13;
+
+Estimate unknownEstimate(const QString& detail) {
+    return {.text = Text::tr("Not known yet"), .detail = detail};
+}
+
+qint64 durationMs(double amount, double perSecond) {
+    return static_cast<qint64>(std::min(kLongestForecastMs, 1000 * amount / perSecond));
+}
+
+const Reader* readerOf(const QList<Reader>& readers, const PartitionHistory* partition) {
+    const auto found =
+        std::ranges::find_if(readers, [&](const Reader& each) { return each.partitions.contains(partition); });
+    return found == readers.end() ? nullptr : &*found;
+}
+
+/// The earliest time from now at which a message of this partition can be deleted unread. -1 stands for never at this
+/// rate, and no value for unknown.
+std::optional<qint64> expiryMs(const History& history, const PartitionHistory& partition, const Reader* reader) {
+    const Retention& retention = partition.log.retention;
+    if (!retention.isKnown)
+        return std::nullopt;
+    const double written =
+        writeRate({&partition}, std::max(partition.log.ends.firstMs(), history.nowMs - 120'000), history.nowMs);
+    // The part of what is written that is left unread. Unless that was measured, the group may read nothing at all.
+    double unread = 1;
+    if (reader != nullptr && reader->trend <= Trend::Steady)
+        unread = 0;
+    else if (reader != nullptr && reader->trend == Trend::Growing && written > 0)
+        unread =
+            std::clamp(kRateMargin * (1 - readRate({&partition}, reader->fromMs, reader->toMs) / written), 0.01, 1.0);
+    qint64 earliestMs = -1;
+    const auto consider = [&earliestMs](double room, double perSecond) {
+        if (room > 0 && perSecond <= 0)
+            return;
+        const qint64 ms = room > 0 ? durationMs(room, perSecond) : 0;
+        earliestMs = earliestMs < 0 ? ms : std::min(earliestMs, ms);
+    };
+    if (retention.ms >= 0) {
+        if (partition.unreadSinceMs == 0)
+            return std::nullopt;
+        consider(static_cast<double>(retention.ms - (history.nowMs - partition.unreadSinceMs)) / 1000, unread);
+    }
+    if (retention.bytes >= 0) {
+        if (partition.log.bytesPerOffset <= 0 || history.nowMs - partition.log.ends.firstMs() < 5000)
+            return std::nullopt;
+        consider(static_cast<double>(retention.bytes) / partition.log.bytesPerOffset -
+                     static_cast<double>(partition.log.ends.last() - partition.position),
+                 kRateMargin * written * unread);
+    }
+    return earliestMs;
+}
+
+} // namespace
+
+std::pair<qint64, qint64> catchUpMs(const Reader& reader) {
+    const auto gainBetween = [&reader](qint64 fromMs, qint64 toMs) {
+        return readRate(reader.partitions, fromMs, toMs) - writeRate(reader.partitions, fromMs, toMs);
+    };
+    const double gain = std::max(0.001, reader.read - reader.written);
+    double fastest = gain * kRateMargin, slowest = gain / kRateMargin;
+    const auto middle =
+        std::ranges::lower_bound(reader.commits, (reader.fromMs + reader.toMs) / 2, {}, &Commit::timeMs);
+    if (middle != reader.commits.end() && middle->timeMs < reader.toMs)
+        for (const double half :
+             {gainBetween(reader.fromMs, middle->timeMs), gainBetween(middle->timeMs, reader.toMs)}) {
+            fastest = std::max(fastest, half);
+            slowest = std::min(slowest, half);
+        }
+    // The reader has gone on since its last commit, so the lag at that commit is the most that remains.
+    double remaining = 0;
+    qint64 sinceCommitMs = 0;
+    for (const auto* each : reader.partitions) {
+        remaining += std::max(0.0, each->log.ends.at(reader.toMs) - each->commits.at(reader.toMs));
+        if (!each->commits.isEmpty())
+            sinceCommitMs = each->commits.points.last().timeMs - reader.toMs;
+    }
+    return {std::max<qint64>(0, durationMs(remaining, fastest) - sinceCommitMs),
+            slowest > 0 ? durationMs(remaining, slowest) + reader.usualWaitMs() : -1};
+}
+
+Estimate forecastCatchUp(const Examination& examination, const QList<Reader>& readers) {
+    Estimate estimate{.kind = Estimate::Kind::Already, .text = Text::tr("It keeps up")};
+    bool isUnknown = !examination.history.problem.isEmpty() || examination.history.fromMs == 0;
+    for (const auto* partition : examination.reported(examination.all())) {
+        const PartitionVerdict verdict = examination.verdictOf(partition);
+        if (verdict.cause == Cause::None)
+            continue;
+        const Reader* reader = readerOf(readers, partition);
+        const Trend trend = reader != nullptr ? reader->trend : Trend::Unclear;
+        if (trend == Trend::Falling && verdict.cause != Cause::Unknown) {
+            const auto [earliestMs, latestMs] = catchUpMs(*reader);
+            const bool isOpen = latestMs < 0 || (estimate.kind == Estimate::Kind::Within && estimate.latestMs < 0);
+            estimate = {Estimate::Kind::Within, std::max(estimate.earliestMs, earliestMs),
+                        isOpen ? -1 : std::max(estimate.latestMs, latestMs)};
+        } else if (trend == Trend::Growing || trend == Trend::Steady ||
+                   (isAlarming(verdict.cause) && verdict.cause != Cause::Rebalancing &&
+                    verdict.cause != Cause::Throttled)) {
+            return {.kind = Estimate::Kind::Never,
+                    .text = Text::tr("Not at this rate"),
+                    .detail = Text::tr("%1: %2", "a partition and its verdict")
+                                  .arg(client::partitionName(partition->partition), verdict.text)};
+        } else if (trend != Trend::CommitsRarely) {
+            isUnknown = true;
+        }
+    }
+    if (isUnknown)
+        return unknownEstimate({});
+    if (estimate.kind == Estimate::Kind::Within) {
+        estimate.text = estimate.latestMs < 0
+                            ? Text::tr("in %1 or more").arg(spanText(estimate.earliestMs))
+                            : Text::tr("in %1 to %2").arg(spanText(estimate.earliestMs), spanText(estimate.latestMs));
+        estimate.detail = Text::tr("at the present rates");
+    }
+    return estimate;
+}
+
+Estimate forecastExpiry(const Examination& examination, const QList<Reader>& readers) {
+    const History& history = examination.history;
+    const PartitionHistory* first = nullptr;
+    qint64 earliestMs = -1;
+    bool isUnknown = !history.problem.isEmpty() || history.fromMs == 0;
+    for (const auto* partition : examination.reported(examination.all())) {
+        if (partition->deletedUnread > 0)
+            return {.kind = Estimate::Kind::Already,
+                    .text = Text::tr("Some already have"),
+                    .detail = Text::tr("Messages of %1 were deleted before the group read them.")
+                                  .arg(client::partitionName(partition->partition))};
+        if (examination.verdictOf(partition).cause == Cause::None || partition->lag == 0)
+            continue;
+        const auto ms = partition->lag < 0 ? std::nullopt : expiryMs(history, *partition, readerOf(readers, partition));
+        isUnknown = isUnknown || !ms;
+        if (ms && *ms >= 0 && (first == nullptr || *ms < earliestMs)) {
+            first = partition;
+            earliestMs = *ms;
+        }
+    }
+    if (first != nullptr && earliestMs == 0)
+        return {
+            Estimate::Kind::Within, 0, -1, Text::tr("At any moment"),
+            Text::tr("Unread messages of %1 are beyond its retention.").arg(client::partitionName(first->partition))};
+    if (isUnknown)
+        return unknownEstimate({});
+    if (first == nullptr)
+        return {.kind = Estimate::Kind::Never, .text = Text::tr("Not at this rate")};
+    // Kafka deletes whole segments, some time after their last message has expired.
+    return {Estimate::Kind::Within, earliestMs, -1, Text::tr("in %1").arg(spanText(earliestMs)),
+            Text::tr("at the earliest, in %1").arg(client::partitionName(first->partition))};
+}
+
+} // namespace models::diagnosis

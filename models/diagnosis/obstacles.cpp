@@ -1,0 +1,312 @@
+// The causes that keep a group from reading at all: brokers, transactions, rebalances and missing members.
+#include "models/diagnosis/examination.h"
+
+#include "models/client/admin_types.h"
+#include "models/diagnosis/text.h"
+
+namespace models::diagnosis {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// An election, or a member's restart, takes less.
+constexpr qint64 kOutageMinMs = 8000;
+constexpr qint64 kUnreadMinMs = 20'000;
+constexpr qint64 kHeldMinMs = 30'000;
+/// A rebalance may wait for a dead member's session of 45 seconds to end.
+constexpr qint64 kLongRebalanceMs = 52'000;
+/// Consumers that pick their own partitions show only by their commits, which may be rare.
+constexpr qint64 kMemberlessMinMs = 150'000;
+
+Finding unavailableFinding(const QString& sentence, const QString& evidence, int broker, qint64 sinceMs) {
+    return {.cause = Cause::Unavailable,
+            .sentence = sentence,
+            .evidence = evidence,
+            .figures = {{u"broker"_s, broker}},
+            .next = {NextStep::Kind::Broker,
+                     Text::tr("Check the brokers. The group continues by itself afterwards."),
+                     {u"broker"_s, u"health"_s}},
+            .sinceMs = sinceMs,
+            .broker = broker};
+}
+
+void findUnavailableCoordinator(Examination& examination) {
+    const History& history = examination.history;
+    const auto [broker, downSinceMs] = history.coordinator;
+    const qint64 sinceMs = downSinceMs > 0 ? downSinceMs : history.commitsRefusedSinceMs;
+    if (sinceMs == 0 || history.nowMs - sinceMs < kOutageMinMs)
+        return;
+    Partitions affected = examination.all();
+    if (downSinceMs == 0) {
+        affected.removeIf([&](const auto* each) { return uncommittedMs(history, *each) < kOutageMinMs; });
+        if (examination.reported(affected).isEmpty())
+            return;
+    }
+    const QString lasted = spanText(history.nowMs - sinceMs);
+    const QString evidence =
+        downSinceMs == 0 ? Text::tr("Its partition of __consumer_offsets has had fewer replicas in sync than "
+                                    "min.insync.replicas for at least %1.")
+        : history.fromMs == 0
+            ? Text::tr("It has not answered for at least %1, so Samsa cannot see the group or confirm "
+                       "that it exists.")
+            : Text::tr("It has not answered for at least %1, so members can neither join nor commit.");
+    const QString sentence = downSinceMs > 0 ? Text::tr("The group's coordinator, broker %1, is unavailable.")
+                                             : Text::tr("The group's coordinator, broker %1, cannot store commits.");
+    examination.add(unavailableFinding(sentence.arg(broker), evidence.arg(lasted), broker, sinceMs),
+                    examination.explain(affected, Cause::Unavailable, Text::tr("cannot commit"), sinceMs));
+}
+
+/// The members that replaced others and soon left again. A deployment replaces each member once.
+QList<const Member*> shortLivedReplacements(const History& history) {
+    constexpr qint64 kLifeMaxMs = 6 * 60'000; // Clients give up after five minutes without a poll.
+    constexpr qint64 kLookBackMs = 20 * 60'000;
+    QList<const Member*> found;
+    for (const auto& member : history.departed) {
+        const bool isReplacement = std::ranges::any_of(history.departed, [&](const Member& earlier) {
+            return earlier.leftMs <= member.joinedMs && member.joinedMs - earlier.leftMs < kLifeMaxMs;
+        });
+        if (isReplacement && member.leftMs - member.joinedMs < kLifeMaxMs &&
+            history.nowMs - member.leftMs < kLookBackMs)
+            found.append(&member);
+    }
+    return found;
+}
+
+/// Returns the usual time between the events, or 0 unless there are `countMin` of them and they still go on.
+qint64 recurrenceMs(QList<qint64> timesMs, qsizetype countMin, qint64 nowMs) {
+    timesMs.erase(std::unique(timesMs.begin(), timesMs.end(), [](qint64 a, qint64 b) { return b - a < 3000; }),
+                  timesMs.end());
+    if (timesMs.size() < countMin)
+        return 0;
+    const qint64 intervalMs = (timesMs.last() - timesMs.first()) / (timesMs.size() - 1);
+    return nowMs - timesMs.last() <= std::max<qint64>(45'000, 2 * intervalMs) ? intervalMs : 0;
+}
+
+std::optional<Finding> churnOf(const Examination& examination) {
+    const History& history = examination.history;
+    Finding finding{.cause = Cause::Rebalancing,
+                    .next = {NextStep::Kind::Member,
+                             Text::tr("Look in the members' logs for crashes, and for work that takes longer than "
+                                      "max.poll.interval.ms."),
+                             {u"group"_s, u"describe"_s, history.group}}};
+    QList<qint64> timesMs;
+    QStringList names;
+    for (const auto* member : shortLivedReplacements(history)) {
+        timesMs.append(member->leftMs);
+        const QString name = member->instanceId.isEmpty() ? member->clientId : member->instanceId;
+        names.append(Text::tr("%1 on %2", "a member and its host").arg(name, member->host));
+    }
+    names.removeDuplicates();
+    if (const qint64 intervalMs = recurrenceMs(timesMs, 2, history.nowMs); intervalMs > 0) {
+        finding.sentence = Text::tr("Members keep joining and leaving.");
+        finding.evidence =
+            Text::tr("In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.", nullptr,
+                     plural(timesMs.size()))
+                .arg(spanText(history.nowMs - timesMs.first() + intervalMs), spanText(intervalMs), someNames(names));
+        finding.figures = {{u"departures"_s, timesMs.size()},
+                           {u"intervalMs"_s, intervalMs},
+                           {u"members"_s, QJsonValue::fromVariant(names)}};
+        finding.sinceMs = timesMs.first();
+        return finding;
+    }
+    timesMs = history.rebalancesMs;
+    timesMs.removeIf([&](qint64 each) { return history.nowMs - each > 5 * 60'000; });
+    // Cooperative members need a second round after each join or departure.
+    const auto changes = std::ranges::count_if(history.members + history.departed, [&](const Member& each) {
+        return history.nowMs - std::max(each.joinedMs, each.leftMs) < 6 * 60'000;
+    });
+    if (const qint64 intervalMs = recurrenceMs(timesMs, 3 + 2 * changes, history.nowMs); intervalMs > 0) {
+        finding.sentence = Text::tr("The group keeps rebalancing.");
+        finding.evidence =
+            Text::tr("Its members have joined again %Ln time(s), about every %1.", nullptr, plural(timesMs.size()))
+                .arg(spanText(intervalMs));
+        finding.figures = {{u"rebalances"_s, timesMs.size()}, {u"intervalMs"_s, intervalMs}};
+        finding.sinceMs = timesMs.first();
+        return finding;
+    }
+    const qint64 lastedMs = history.nowMs - history.rebalancingSinceMs;
+    if (history.rebalancingSinceMs == 0 || lastedMs < kLongRebalanceMs)
+        return std::nullopt;
+    finding.sentence = Text::tr("The group does not finish rebalancing.");
+    finding.evidence =
+        Text::tr("It has been rebalancing for at least %1. A rebalance waits until every member has polled again.")
+            .arg(spanText(lastedMs));
+    finding.figures = {{u"rebalancingMs"_s, lastedMs}};
+    finding.sinceMs = history.rebalancingSinceMs;
+    return finding;
+}
+
+/// A member may commit just before it leaves, so only a later commit counts.
+bool hasCommittedWithoutMember(const Reader& reader) {
+    return std::ranges::any_of(reader.partitions, [](const auto* each) {
+        return each->commits.stillSinceMs() > std::max(each->ownerSinceMs + 5000, each->commits.firstMs());
+    });
+}
+
+QString departureText(const Examination& examination) {
+    const History& history = examination.history;
+    if (history.departed.isEmpty())
+        return Text::tr("It has had no member in the %1 that Samsa has watched.")
+            .arg(spanText(history.nowMs - history.fromMs));
+    const Member& last = history.departed.last();
+    return Text::tr("The last member, %1 on %2, left at %3.")
+        .arg(examination.nameOf(last), last.host, format::clock(last.leftMs, false));
+}
+
+} // namespace
+
+void findUnavailable(Examination& examination) {
+    const History& history = examination.history;
+    findUnavailableCoordinator(examination);
+    Partitions down = examination.all();
+    down.removeIf([&](const auto* each) {
+        return each->log.leader.downSinceMs == 0 || history.nowMs - each->log.leader.downSinceMs < kOutageMinMs;
+    });
+    if (down.isEmpty())
+        return;
+    const qint64 sinceMs = down.first()->log.leader.downSinceMs;
+    down = examination.explain(down, Cause::Unavailable, Text::tr("unavailable"), sinceMs);
+    if (down.isEmpty())
+        return;
+    QStringList brokers;
+    for (const auto* each : std::as_const(down))
+        brokers.append(QString::number(each->log.leader.broker));
+    brokers.removeDuplicates();
+    const QString sentence = brokers.size() == 1
+                                 ? Text::tr("The group cannot read %1, because broker %2 is unavailable.")
+                                 : Text::tr("The group cannot read %1, because brokers %2 are unavailable.");
+    examination.add(unavailableFinding(sentence.arg(Examination::namesOf(down), someNames(brokers)),
+                                       Text::tr("For at least %1, no leader has answered for %Ln partition(s).",
+                                                nullptr, plural(down.size()))
+                                           .arg(spanText(history.nowMs - sinceMs)),
+                                       down.first()->log.leader.broker, sinceMs),
+                    down);
+}
+
+void findOpenTransactions(Examination& examination) {
+    const History& history = examination.history;
+    Partitions held = examination.unexplained();
+    held.removeIf([&](const auto* each) {
+        const bool isRead = !history.members.isEmpty() || !history.hasProtocol;
+        return !isRead || each->transactionAt < 0 || uncommittedMs(history, *each) < kHeldMinMs;
+    });
+    if (held.isEmpty())
+        return;
+    const qint64 sinceMs = history.nowMs - uncommittedMs(history, *held.first());
+    held = examination.explain(held, Cause::OpenTransaction, Text::tr("held by a transaction"), sinceMs);
+    if (held.isEmpty())
+        return;
+    const PartitionHistory& first = *held.first();
+    const QString name = client::partitionName(first.partition);
+    const auto open = first.log.transaction.offset == first.transactionAt ? first.log.transaction : OpenTransaction();
+    Finding finding{
+        .cause = Cause::OpenTransaction,
+        .sentence = Text::tr("An open transaction holds the group back in %1.").arg(Examination::namesOf(held)),
+        .evidence = Text::tr("It begins at offset %1 of %2, and read_committed consumers cannot get past it.")
+                        .arg(format::count(first.transactionAt), name),
+        .figures = {{u"startOffset"_s, first.transactionAt}},
+        .next = {NextStep::Kind::Transaction,
+                 Text::tr("Find the transaction's producer."),
+                 {u"transaction"_s, u"list"_s}},
+        .sinceMs = sinceMs,
+        .transactionalId = open.id};
+    if (open.hanging) {
+        finding.evidence += u' ' + Text::tr("Its coordinator does not know it, so it will never end by itself.");
+        finding.next.text = Text::tr("Abort the hanging transaction.");
+        finding.next.command = {
+            u"transaction"_s, u"abort"_s, u"--partition"_s, name, u"--start-offset"_s, QString::number(open.offset)};
+    } else if (open.startMs > 0) {
+        finding.evidence += u' ' + Text::tr("Its ID is %1. It has been open for %2, and times out after %3.")
+                                       .arg(open.id, spanText(history.nowMs - open.startMs), spanText(open.timeoutMs));
+        finding.figures.insert(u"ageMs"_s, history.nowMs - open.startMs);
+        finding.next.text = Text::tr("Let its producer finish, or abort the transaction.");
+        finding.next.command = {u"transaction"_s, u"abort"_s, open.id};
+    }
+    examination.add(finding, held);
+}
+
+void findRebalancing(Examination& examination) {
+    const History& history = examination.history;
+    const auto churn = history.isShare ? std::nullopt : churnOf(examination);
+    if (!churn)
+        return;
+    // A message that makes its consumer crash causes both: members come and go, and its offset stays.
+    Partitions still = examination.unexplained();
+    still.removeIf([&](const auto* each) { return uncommittedMs(history, *each) < kLongRebalanceMs; });
+    const Partitions open = examination.unexplained();
+    const bool othersMove = std::ranges::any_of(open, [&](const auto* each) {
+        return !still.contains(each) && each->commits.stillSinceMs() > history.nowMs - kLongRebalanceMs / 2;
+    });
+    const auto addChurn = [&] {
+        Partitions affected = open;
+        affected.removeIf([&](const auto* each) { return othersMove && still.contains(each); });
+        examination.add(*churn,
+                        examination.explain(affected, Cause::Rebalancing, Text::tr("rebalancing"), churn->sinceMs));
+    };
+    if (!othersMove)
+        addChurn();
+    if (!still.isEmpty())
+        addStuck(examination, still, Text::tr("One message in %1 may make its members fail."),
+                 Text::tr("The committed offset has not moved for %1, while members came and went."));
+    if (othersMove)
+        addChurn();
+}
+
+qint64 abandonedAfterMs(const History& history, const Reader& reader) {
+    const bool hasCommitted = hasCommittedWithoutMember(reader);
+    if (hasCommitted && reader.patienceMs() >= 0)
+        return std::max(kLongRebalanceMs, reader.patienceMs());
+    return hasCommitted || !history.hasProtocol ? std::max(kMemberlessMinMs, 2 * reader.usualWaitMs()) : kUnreadMinMs;
+}
+
+void findMissingMembers(Examination& examination) {
+    const History& history = examination.history;
+    const bool isEmpty = history.members.isEmpty();
+    if (history.rebalancingSinceMs > 0 || (history.isShare && !isEmpty))
+        return;
+    Partitions unowned = examination.unexplained();
+    unowned.removeIf([&](const auto* each) { return examination.member(each->memberId) != nullptr || each->lag < 0; });
+    const Reader reader = measureReader(history, nullptr, unowned);
+    const bool commitsWithoutMember = hasCommittedWithoutMember(reader);
+    const qint64 patienceMs = abandonedAfterMs(history, reader);
+    const auto isAbandoned = [&](const auto* each) {
+        return uncommittedMs(history, *each) >= patienceMs && history.nowMs - each->ownerSinceMs >= kOutageMinMs;
+    };
+    if (std::ranges::none_of(unowned, isAbandoned))
+        return;
+    // A job that still commits other partitions is running.
+    if (commitsWithoutMember && history.nowMs - reader.commits.last().timeMs < patienceMs)
+        return;
+    const qint64 sinceMs = std::ranges::min(unowned, {}, &PartitionHistory::ownerSinceMs)->ownerSinceMs;
+    unowned = examination.explain(examination.waiting(unowned), Cause::NoMembers, Text::tr("not being read"), sinceMs);
+    if (unowned.isEmpty())
+        return;
+    const qint64 lag = lagOf(unowned);
+    Finding finding{.cause = Cause::NoMembers,
+                    .sentence = Text::tr("No consumer of this group is running."),
+                    .evidence = departureText(examination),
+                    .figures = {{u"lag"_s, lag}},
+                    .next = {.text = Text::tr("Start its consumers. If nobody needs the group any more, delete it."),
+                             .command = {u"group"_s, u"describe"_s, history.group}},
+                    .sinceMs = sinceMs};
+    if (!isEmpty) {
+        finding.sentence = Text::tr("No member reads %1.").arg(Examination::namesOf(unowned));
+        finding.evidence = Text::tr("The group has %Ln member(s), but none has that assignment.", nullptr,
+                                    plural(history.members.size()));
+        finding.next.text = Text::tr("Check what the members subscribe to. If they no longer need the topic, these "
+                                     "offsets are only left over.");
+    } else if (commitsWithoutMember || !history.hasProtocol) {
+        finding.sentence = Text::tr("Nothing commits for this group.");
+        finding.evidence = Text::tr("It has no members, and no offset has moved for %1. Consumers that pick their own "
+                                    "partitions and commit less often than that would look the same.")
+                               .arg(spanText(uncommittedMs(history, *unowned.first())));
+    } else if (!history.departed.isEmpty()) {
+        finding.figures.insert(u"leftAgoMs"_s, history.nowMs - history.departed.last().leftMs);
+    }
+    if (const qint64 resetMs = unowned.first()->resetMs; resetMs > 0)
+        finding.evidence += u' ' + Text::tr("Its offsets were reset at %1.").arg(format::clock(resetMs, false));
+    examination.add(finding, unowned);
+}
+
+} // namespace models::diagnosis
