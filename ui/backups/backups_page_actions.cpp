@@ -16,7 +16,6 @@
 #include "ui/changes/operation_form.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
-#include "ui/widgets/fields.h"
 
 namespace ui::backups {
 
@@ -94,9 +93,6 @@ void BackupsPage::addActions() {
             readPlace();
         },
         shell::Safety::Harmless, QKeySequence(tr("F5")));
-    add(
-        u"filter"_s, tr("Filter topics"), {}, [this] { m_filter->setFocus(Qt::ShortcutFocusReason); },
-        shell::Safety::Harmless, QKeySequence(Qt::Key_Slash));
 }
 
 void BackupsPage::updateActions() {
@@ -189,6 +185,7 @@ void BackupsPage::restore() {
     auto change = m_panel->change();
     change.address = m_reader->catalog().address;
     change.choice.point = m_point.id;
+    change.allowsMasked = true; // The plan then warns, and asks for the name.
     QStringList targets;
     for (const auto& name : std::as_const(change.choice.topics))
         targets.append(change.renames.value(name, name));
