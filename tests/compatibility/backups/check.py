@@ -1,8 +1,9 @@
 """Backs topics up from Apache Kafka and restores them to our engine, and the other way round.
 
-    SAMSA=... KAFKA_HOME=... python check.py --engine samsa [--kills 100] [--seed N]
+    SAMSA=... KAFKA_HOME=... python check.py --engine samsa [--kills 100] [--seed N] [--only places]
 
-librdkafka compares both sides. One direction uses a folder, and the other an encrypted bucket in a real MinIO.
+librdkafka compares both sides. One direction uses a folder, and the other an encrypted bucket in a real SeaweedFS.
+`places` checks what buckets and other computers do to a place, and needs no Apache Kafka.
 """
 import argparse
 import contextlib
@@ -11,17 +12,16 @@ import os
 import pathlib
 import random
 import shutil
-import socket
 import subprocess
 import tempfile
 import time
-import urllib.request
 
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, ConfigResource, NewTopic
 from confluent_kafka.schema_registry import Schema, SchemaReference, SchemaRegistryClient
+from places import Places
+from seaweed import INSTALLED, seaweed
 
-WORK = pathlib.Path(__file__).resolve().parents[3] / "build/compatibility"
 SAMSA = os.environ["SAMSA"]
 PATIENCE = 300
 PARTITIONS = 3
@@ -243,32 +243,9 @@ def broker_kills(source, target, place, draw):
     print(f"PASS restores to {target.name} outlive a broker", flush=True)
 
 
-@contextlib.contextmanager
-def minio(folder):
-    """Yields the process, and the address of its bucket."""
-    program = WORK / "minio/bin/minio"
-    if not program.exists():
-        subprocess.run(["micromamba", "create", "-q", "-y", "-p", WORK / "minio", "-c", "conda-forge", "minio-server"],
-                       check=True, timeout=1200)
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        address = f"127.0.0.1:{probe.getsockname()[1]}"
-    (folder / "backups").mkdir(parents=True)
-    os.environ.update(AWS_ACCESS_KEY_ID="samsa", AWS_SECRET_ACCESS_KEY="a secret/+key")
-    settings = {"MINIO_ROOT_USER": "samsa", "MINIO_ROOT_PASSWORD": "a secret/+key", "MINIO_BROWSER": "off", "MINIO_UPDATE": "off"}
-    with subprocess.Popen([program, "server", "--quiet", "--address", address, folder], env=os.environ | settings,
-                          stdout=subprocess.DEVNULL) as server:
-        try:
-            for _ in range(PATIENCE * 10):
-                with contextlib.suppress(OSError), urllib.request.urlopen(f"http://{address}/minio/health/cluster", timeout=5):
-                    break
-                time.sleep(0.1)
-            yield server, f"s3://backups/{{}}?endpoint=http://{address}"
-        finally:
-            server.kill()
-
-
 def bucket_failures(cluster, server, place):
-    create = ("backup", "create", *place, "-t", cluster.name + ".*", "-c", cluster.name, "--yes")
+    create = ("backup", "create", *place, "-t", "left", "-c", cluster.name, "--yes")
+    samsa(*create)
     os.environ["AWS_SECRET_ACCESS_KEY"] += "?"
     assert "check the AWS credentials" in samsa(*create, code=1)
     os.environ["AWS_SECRET_ACCESS_KEY"] = os.environ["AWS_SECRET_ACCESS_KEY"][:-1]
@@ -286,28 +263,31 @@ def main():
     parser.add_argument("--engine", help="ignored, because both engines take part")
     parser.add_argument("--kills", type=int, default=100)
     parser.add_argument("--seed", type=int, default=random.randrange(2**31))
+    parser.add_argument("--only", choices=["places"])
     options = parser.parse_args()
-    if not shutil.which("micromamba") and not (WORK / "minio").exists():
-        print("SKIP backups: micromamba is not installed, so there is no MinIO")
+    if not shutil.which("micromamba") and not INSTALLED.exists():
+        print("SKIP backups: micromamba is not installed, so there is no SeaweedFS")
         return
     print(f"seed {options.seed}", flush=True)
     draw = random.Random(options.seed)
     small = ("--registry", "--set", "offsets.topic.num.partitions=1", "--set", "transaction.state.log.num.partitions=1",
              "--set", "log.cleaner.backoff.ms=200")
-    with tempfile.TemporaryDirectory() as name, minio(pathlib.Path(name, "minio")) as (server, bucket):
+    with tempfile.TemporaryDirectory() as name, seaweed(pathlib.Path(name, "seaweed")) as service:
         folder = pathlib.Path(name)
         os.environ["SAMSA_HOME"] = str(folder / "home")
         (folder / "passphrase").write_text("correct horse battery\n")
         secret = ("--passphrase-file", folder / "passphrase")
         try:
-            apache = Cluster("apache", "--brokers", "1", "--engine", "apache", "--kafka-home", os.environ["KAFKA_HOME"], *small)
-            ours = Cluster("ours", *small)
-            round_trip(apache, ours, (folder / "from Apache",), draw)
-            round_trip(ours, apache, (bucket.format("nächtlich/a+b"), *secret), draw)
-            kills(apache, ours, (bucket.format("bulk"),), draw, options.kills / 2)
-            kills(ours, apache, (folder / "bulk",), draw, options.kills / 2)
-            broker_kills(ours, ours, (folder / "bulk",), draw)
-            bucket_failures(ours, server, (bucket.format("nächtlich/a+b"), *secret))
+            ours = Cluster("ours", *small, *(("--brokers", "1") if options.only else ()))
+            if not options.only:
+                apache = Cluster("apache", "--brokers", "1", "--engine", "apache", "--kafka-home", os.environ["KAFKA_HOME"], *small)
+                round_trip(apache, ours, (folder / "from Apache",), draw)
+                round_trip(ours, apache, (service.place("backups/nächtlich/a+b"), *secret), draw)
+                kills(apache, ours, (service.place("backups/bulk"),), draw, options.kills / 2)
+                kills(ours, apache, (folder / "bulk",), draw, options.kills / 2)
+                broker_kills(ours, ours, (folder / "bulk",), draw)
+            Places(ours, service, folder, secret).check()
+            bucket_failures(ours, service.process, (service.place("backups/täglich/a+b"), *secret))
         finally:
             samsa("cluster", "down", "--all", "--delete")
 
