@@ -52,9 +52,10 @@ def check_backups(folder: Path) -> None:
         (folder / "plain/samsa-backup.json").unlink()
         samsa("topic", "send", "orders", "order 13", "-c", "old", "--yes")
         for name, place in places.items():
-            said = samsa("backup", "create", *place, "-t", "orders", "-c", "old", "--yes")
-            assert "with 1 message " in said, said
+            samsa("backup", "create", *place, "-t", "orders", "-c", "old", "--yes")
             (folder / name / "samsa-backup.json").unlink()
+            points = json.loads(samsa("backup", "list", *place, "--json"))["points"]
+            assert [point["messages"] for point in points] == [11, 14, 13], points
             check_restore(place, f"{name}-later", 13)
     finally:
         samsa("cluster", "down", "--all", "--delete")
