@@ -29,6 +29,10 @@ def refusal(status: int, code: str) -> Answer:
 class Relay(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
 
+    def handle(self) -> None:
+        with contextlib.suppress(ConnectionError):  # A backup that is stopped drops its connections.
+            super().handle()
+
     def relay(self) -> None:
         service = self.server.service
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
