@@ -20,7 +20,7 @@ struct Choice {
 QList<operations::Parameter> choiceParameters();
 Result<Choice> choiceIn(const operations::Arguments& arguments);
 
-/// One way in which a restored topic will not be what was saved. docs/backups.md lists the kinds.
+/// One way in which a restored topic will not be what was saved. FORMAT.md lists the kinds.
 struct Difference {
     QString kind = {};
     QString sentence = {};
