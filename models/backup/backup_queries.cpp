@@ -24,6 +24,43 @@ namespace {
 /// Work notes its progress every second while data flows, and waits for a broker or a bucket far less than this.
 constexpr qint64 kSilentActivityMsMax = 360'000;
 
+PlainTable emptyPlaceTable() {
+    return {{{u"place"_s, Text::tr("Place")},
+             {u"topics"_s, Text::tr("Topics")},
+             {u"state"_s, Text::tr("Last run")},
+             {u"saved"_s, Text::tr("Last backup")},
+             {u"verified"_s, Text::tr("Last verified")},
+             {u"verdict"_s, Text::tr("Verification")},
+             {u"note"_s, Text::tr("Note")}}};
+}
+
+PlainTable emptyCopyTable() {
+    return {{{u"topics"_s, Text::tr("Topics")},
+             {u"cluster"_s, Text::tr("Cluster")},
+             {u"messages"_s, Text::tr("Messages"), true},
+             {u"bytes"_s, Text::tr("Size"), true},
+             {u"kept"_s, Text::tr("Kept")},
+             {u"expires"_s, Text::tr("Expires")},
+             {u"place"_s, Text::tr("Place")}}};
+}
+
+PlainTable emptyPointTable() {
+    return {{{u"point"_s, Text::tr("Point")},
+             {u"time"_s, Text::tr("Time")},
+             {u"topics"_s, Text::tr("Topics")},
+             {u"messages"_s, Text::tr("Messages"), true},
+             {u"bytes"_s, Text::tr("Size"), true},
+             {u"gaps"_s, Text::tr("Gaps"), true},
+             {u"note"_s, Text::tr("Note")}}};
+}
+
+PlainTable emptyDamageTable() {
+    return {{{u"file"_s, Text::tr("File")},
+             {u"problem"_s, Text::tr("Problem")},
+             {u"content"_s, Text::tr("Content")},
+             {u"points"_s, Text::tr("Points")}}};
+}
+
 PlainCell codedCell(const QString& text, const char* code, CellState state, std::optional<double> share = {}) {
     return {text, {}, state, share, QLatin1String(code)};
 }
@@ -137,80 +174,6 @@ PlainCell gapsCell(const QList<Gap>& gaps) {
     return cell;
 }
 
-/// A data file, with all points that need it.
-struct NeededFile {
-    Chunk chunk;
-    QString partition;
-    QStringList points = {};
-};
-
-} // namespace
-
-QString contentOfCopy(const QString& place) {
-    const auto point = newestPointIn(place);
-    return point ? u"%1: %2"_s.arg(changes::someOf(point->topics.keys()), messageCount(contentOf(*point).first))
-                 : Text::tr("unfinished");
-}
-
-PlainTable emptyPlaceTable() {
-    return {{{u"place"_s, Text::tr("Place")},
-             {u"topics"_s, Text::tr("Topics")},
-             {u"state"_s, Text::tr("Last run")},
-             {u"saved"_s, Text::tr("Last backup")},
-             {u"verified"_s, Text::tr("Last verified")},
-             {u"verdict"_s, Text::tr("Verification")},
-             {u"note"_s, Text::tr("Note")}}};
-}
-
-PlainTable emptyCopyTable() {
-    return {{{u"topics"_s, Text::tr("Topics")},
-             {u"cluster"_s, Text::tr("Cluster")},
-             {u"messages"_s, Text::tr("Messages"), true},
-             {u"bytes"_s, Text::tr("Size"), true},
-             {u"kept"_s, Text::tr("Kept")},
-             {u"expires"_s, Text::tr("Expires")},
-             {u"place"_s, Text::tr("Place")}}};
-}
-
-PlainTable emptyPointTable() {
-    return {{{u"point"_s, Text::tr("Point")},
-             {u"time"_s, Text::tr("Time")},
-             {u"topics"_s, Text::tr("Topics")},
-             {u"messages"_s, Text::tr("Messages"), true},
-             {u"bytes"_s, Text::tr("Size"), true},
-             {u"gaps"_s, Text::tr("Gaps"), true},
-             {u"note"_s, Text::tr("Note")}}};
-}
-
-PlainTable emptyDamageTable() {
-    return {{{u"file"_s, Text::tr("File")},
-             {u"problem"_s, Text::tr("Problem")},
-             {u"content"_s, Text::tr("Content")},
-             {u"points"_s, Text::tr("Points")}}};
-}
-
-Result<Answer> backupStatus(const Arguments&, Context& context) {
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    const auto notes = store::readBackupNotes(context.cluster().key);
-    PlainTable table = emptyPlaceTable();
-    for (const auto& note : notes)
-        table.rows.append({note.place,
-                           {{note.place},
-                            operations::listCell(note.topics),
-                            stateOf(note, nowMs),
-                            ageCell(note.savedMs, nowMs, Text::tr("never")),
-                            ageCell(note.verifiedMs, nowMs, Text::tr("never")),
-                            verdictOf(note),
-                            {remarksOn(note)}}});
-    return Answer{.sections = {{.id = u"places"_s,
-                                .title = Text::tr("Backups"),
-                                .table = table,
-                                .emptyText = Text::tr("No backup of this cluster was made on this computer.")},
-                               copySection(context.cluster().name)},
-                  .notes = liftedSettings(context.cluster().key),
-                  .detail = notes};
-}
-
 Result<Answer> listPoints(const Arguments& arguments, Context&) {
     const Archive archive = TRY(Archive::open(TRY(addressIn(arguments))));
     PlainTable table = emptyPointTable();
@@ -263,6 +226,43 @@ Result<Answer> listPoints(const Arguments& arguments, Context&) {
                         .table = table,
                         .emptyText = Text::tr("No backup has been completed here yet.")}};
     return answer;
+}
+
+/// A data file, with all points that need it.
+struct NeededFile {
+    Chunk chunk;
+    QString partition;
+    QStringList points = {};
+};
+
+} // namespace
+
+QString contentOfCopy(const QString& place) {
+    const auto point = newestPointIn(place);
+    return point ? u"%1: %2"_s.arg(changes::someOf(point->topics.keys()), messageCount(contentOf(*point).first))
+                 : Text::tr("unfinished");
+}
+
+Result<Answer> backupStatus(const Arguments&, Context& context) {
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    const auto notes = store::readBackupNotes(context.cluster().key);
+    PlainTable table = emptyPlaceTable();
+    for (const auto& note : notes)
+        table.rows.append({note.place,
+                           {{note.place},
+                            operations::listCell(note.topics),
+                            stateOf(note, nowMs),
+                            ageCell(note.savedMs, nowMs, Text::tr("never")),
+                            ageCell(note.verifiedMs, nowMs, Text::tr("never")),
+                            verdictOf(note),
+                            {remarksOn(note)}}});
+    return Answer{.sections = {{.id = u"places"_s,
+                                .title = Text::tr("Backups"),
+                                .table = table,
+                                .emptyText = Text::tr("No backup of this cluster was made on this computer.")},
+                               copySection(context.cluster().name)},
+                  .notes = liftedSettings(context.cluster().key),
+                  .detail = notes};
 }
 
 Result<Answer> verifyBackup(const Arguments& arguments, Context&) {

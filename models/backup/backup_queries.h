@@ -1,5 +1,5 @@
 #pragma once
-// The queries of `samsa backup`, and the tables that the window shares with them.
+// The queries of `samsa backup`, which the window uses too.
 
 #include "models/operations/operation.h"
 
@@ -7,14 +7,8 @@ namespace models::backup {
 
 /// The sections "places" and "copies". Each row's key is its place.
 Result<operations::Answer> backupStatus(const operations::Arguments& arguments, operations::Context& context);
-PlainTable emptyPlaceTable();
-PlainTable emptyCopyTable();
-
-/// These take PLACE and a passphrase.
-Result<operations::Answer> listPoints(const operations::Arguments& arguments, operations::Context& context);
+/// It takes PLACE and a passphrase.
 Result<operations::Answer> verifyBackup(const operations::Arguments& arguments, operations::Context& context);
-PlainTable emptyPointTable();
-PlainTable emptyDamageTable();
 
 operations::Change forgettingOf(const QString& place);
 /// "orders: 1,204 messages"

@@ -330,8 +330,4 @@ QString compactedSentence(const QString& topic) {
         .arg(topic);
 }
 
-QStringList gapsOf(const SavedTopic& topic) {
-    return sentencesOf(topic.gaps());
-}
-
 } // namespace models::backup

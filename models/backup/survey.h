@@ -46,7 +46,5 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
 /// Whether compaction may be at work in the topic, as far as its settings say.
 bool mayBeCompacted(const SavedTopic& topic);
 QString compactedSentence(const QString& topic);
-/// Sentences about what a saved topic lacks.
-QStringList gapsOf(const SavedTopic& topic);
 
 } // namespace models::backup
