@@ -212,7 +212,7 @@ private:
         GroupMember::Handler bill;
         if (m_stories) {
             bill = std::bind_front(&Stories::bill, &*m_stories);
-            m_accounting = TRY(join(kAccounting, 0, {kRefunds}, keepsUp, &Stories::account));
+            TRY(runAccounting(true));
         }
         for (int i = 0; i < kMembersPerGroup; ++i) {
             auto billing = TRY(join("billing", i, {kOrders, kPayments}, keepsUp, bill));
@@ -220,6 +220,16 @@ private:
             auto warehouse = TRY(join("warehouse", i, {kOrders, kShipments}, inWaves));
             m_warehouse.push_back(std::move(warehouse));
         }
+        return {};
+    }
+
+    /// The stuck group leaves during a pause, because its message can be skipped only while it has no members.
+    Result<void> runAccounting(bool runs) {
+        if (!runs)
+            m_accounting.reset();
+        else if (!m_accounting)
+            m_accounting =
+                TRY(join(kAccounting, 0, {kRefunds}, [](Clock::duration) { return 0.0; }, &Stories::account));
         return {};
     }
 
@@ -269,9 +279,11 @@ private:
                 owed = 0;
                 m_lastAcknowledged = now; // A pause is not a silence of the cluster.
             }
-            if (m_stories)
+            if (m_stories) {
+                TRY(runAccounting(!isPaused));
                 for (const auto& message : m_stories->due(wallMs(), isPaused))
                     produce(message);
+            }
             while (owed >= 1 && produce(m_shop.next(wallMs())))
                 owed -= 1;
             if (now >= nextReport) {
@@ -362,7 +374,7 @@ private:
     common::Handle m_checkout; ///< Null unless the cluster is local.
     std::vector<std::unique_ptr<GroupMember>> m_billing;
     std::vector<std::unique_ptr<GroupMember>> m_warehouse;
-    std::unique_ptr<GroupMember> m_accounting; ///< Null without stories.
+    std::unique_ptr<GroupMember> m_accounting; ///< Null without stories, and during a pause.
     Clock::time_point m_begin;
     Clock::time_point m_lastAcknowledged;
     Clock::duration m_longestSilence{0};

@@ -1,6 +1,9 @@
 #include "models/groups/group_table_model.h"
 
 #include "models/base/format.h"
+#include "models/base/time_zone.h"
+#include "models/client/admin_types.h"
+#include "models/diagnosis/diagnoser.h"
 #include "models/groups/text.h"
 #include "models/groups/verdict_text.h"
 #include "models/session/cluster_session.h"
@@ -10,7 +13,8 @@
 
 namespace models::groups {
 
-using client::GroupMember;
+using diagnosis::Cause;
+using diagnosis::Diagnosis;
 using session::ClusterSession;
 using session::Group;
 using session::GroupPartition;
@@ -19,21 +23,31 @@ namespace {
 
 bool isRebalancing(const QString& state) { return state.contains(QLatin1String("Rebalance")) || state == QLatin1String("Assigning") || state == QLatin1String("Reconciling"); }
 
-const Group* groupOf(const ClusterSession* session, const QString& id) { return session != nullptr && session->groups() ? session->groups()->find(id) : nullptr; }
-
 template <class Row>
 QVariant lagToolTip(const Row& row, bool inTime) {
     const Figure lag = inTime ? row.timeLagFigure(QDateTime::currentMSecsSinceEpoch()) : row.lagFigure();
     return lag.certainty.isExact() ? QVariant() : QVariant(explanation(lag.certainty));
 }
 
-/// "Not known yet" would promise that waiting helps.
-QString partitionVerdictText(const GroupPartition& row) {
-    if (row.judgement.isPastEnd())
+QString partitionVerdictText(const GroupPartitionRow& row) {
+    constexpr qint64 kSameDayMs = 20 * 3'600'000LL;
+    const auto& verdict = row.verdict;
+    if (row.state.judgement.isPastEnd() && !isAlarming(verdict.cause))
         return Text::tr("past the end");
-    const bool lasting = row.lagCertainty.kind == Certainty::Kind::Stale || row.judgement.uncommitted;
-    return row.judgement.verdict == session::Verdict::Unknown && lasting ? Text::tr("unknown")
-                                                                         : verdictText(row.judgement.verdict);
+    if (!isAlarming(verdict.cause) || verdict.sinceMs <= 0 ||
+        QDateTime::currentMSecsSinceEpoch() - verdict.sinceMs > kSameDayMs)
+        return verdict.text;
+    return Text::tr("%1 since %2").arg(verdict.text, zone::at(verdict.sinceMs).toString(QStringLiteral("HH:mm")));
+}
+
+QString assignmentText(const QList<client::TopicPartition>& partitions) {
+    QMap<QString, QStringList> byTopic;
+    for (const auto& partition : partitions)
+        byTopic[partition.topic].append(QString::number(partition.partition));
+    QStringList parts;
+    for (auto it = byTopic.cbegin(); it != byTopic.cend(); ++it)
+        parts.append(it.key() + u' ' + it->join(QStringLiteral(", ")));
+    return parts.join(QStringLiteral("  \u00b7  "));
 }
 
 } // namespace
@@ -61,7 +75,18 @@ QString stateText(const Group& group) {
     return group.lagCertainty.kind == Certainty::Kind::Stale ? qualifiedShort(text, group.lagCertainty) : text;
 }
 
-GroupTableModel::GroupTableModel(ClusterSession* session, QObject* parent)
+QString diagnosedVerdict(const Group& group, const Diagnosis& diagnosis) {
+    const Cause cause = diagnosis.cause();
+    if (isAlarming(cause))
+        return causeText(cause);
+    if (group.isReplay || group.readsNothing() || (diagnosis.topic.isEmpty() && group.judgement.isPastEnd()))
+        return groupHealthText(group);
+    // Waiting does not help if the lag cannot be read.
+    const bool isUnreadable = !group.pending && (group.error || !diagnosis.lag.certainty.isUpperBound());
+    return cause == Cause::Unknown && isUnreadable ? Text::tr("unknown") : causeText(cause);
+}
+
+GroupTableModel::GroupTableModel(QObject* parent)
     : SnapshotTableModel(
           {{QStringLiteral("id"), tr("Group")},
            {QStringLiteral("protocol"), tr("Protocol")},
@@ -72,49 +97,41 @@ GroupTableModel::GroupTableModel(ClusterSession* session, QObject* parent)
            {QStringLiteral("behind"), tr("Behind"), true, tr("Age of the oldest unread message")},
            {QStringLiteral("trend"), tr("Trend"), true, tr("Change in lag, in messages per second"), false},
            {QStringLiteral("verdict"), tr("Verdict")},
-           {QStringLiteral("reason"), tr("Why")},
+           {QStringLiteral("reason"), tr("Diagnosis")},
            {QStringLiteral("assignor"), tr("Assignor"), false, {}, false},
            {QStringLiteral("coordinator"), tr("Coordinator"), false, {}, false}},
           parent) {
     setCellFunction(cellOf);
-    if (session == nullptr)
+}
+
+void GroupTableModel::show(ClusterSession* session) {
+    if (!session->groups())
         return;
-    const auto take = [this, session] {
-        if (session->groups())
-            setRows(session->groups()->groups);
-    };
-    connect(session, &ClusterSession::groupsChanged, this, take);
-    take();
+    auto* diagnoser = diagnosis::Diagnoser::of(session);
+    QList<GroupRow> all;
+    all.reserve(session->groups()->groups.size());
+    for (const auto& group : session->groups()->groups) {
+        const auto summary = diagnoser->summary(group.id);
+        const bool showsError = group.error && !isAlarming(summary->cause());
+        all.append({group, summary->cause(), diagnosedVerdict(group, *summary),
+                    showsError ? group.error->why : summary->headline()});
+    }
+    setRows(all);
 }
 
-QHash<int, QByteArray> GroupTableModel::roleNames() const {
-    auto names = SnapshotTableModel::roleNames();
-    names.insert(GroupIdRole, "groupId");
-    names.insert(HealthRole, "standing");
-    return names;
+QString GroupTableModel::keyOf(const GroupRow& row) const {
+    return row.group.id;
 }
 
-QString GroupTableModel::keyOf(const Group& row) const { return row.id; }
-
-QVariant GroupTableModel::cellOf(const Group& row, int column, int role) {
+QVariant GroupTableModel::cellOf(const GroupRow& diagnosed, int column, int role) {
+    const Group& row = diagnosed.group;
     switch (role) {
-    case GroupIdRole: return row.id;
-    case HealthRole:
-        return static_cast<int>(groupHealth(row));
     case StateRole:
-        if (row.error)
-            return QStringLiteral("error");
-        if (const QString state = healthState(groupHealth(row));
-            state == QLatin1String("error") || state == QLatin1String("warning"))
-            return state;
-        if (isRebalancing(row.state) || row.judgement.isPastEnd())
-            return QStringLiteral("warning");
-        if (!row.lagCertainty.isUpperBound() || row.judgement.uncommitted)
-            return QStringLiteral("off");
-        return row.members.isEmpty() && !row.commitsWithoutMembers ? QStringLiteral("off") : QStringLiteral("ok");
+        return row.judgement.isPastEnd() && !isAlarming(diagnosed.cause) ? QStringLiteral("warning")
+                                                                         : stateOf(diagnosed.cause);
     case Qt::ToolTipRole:
         if (column == VerdictColumn || column == ReasonColumn)
-            return healthReason(row, QDateTime::currentMSecsSinceEpoch());
+            return diagnosed.headline;
         if (column == LagColumn || column == BehindColumn)
             return lagToolTip(row, column == BehindColumn);
         return column == StateColumn && row.error ? QVariant(row.error->why) : QVariant();
@@ -149,55 +166,57 @@ QVariant GroupTableModel::cellOf(const Group& row, int column, int role) {
         return number(age.value, qualifiedShort(lagTimeText(age), age.certainty));
     }
     case VerdictColumn:
-        return role == SortRole ? QVariant(static_cast<int>(groupHealth(row))) : words(groupHealthText(row));
-    case ReasonColumn: {
-        const QString reason = briefHealthReason(row, QDateTime::currentMSecsSinceEpoch());
-        return words(reason.isEmpty() && row.error ? row.error->why : reason);
-    }
+        return role == SortRole ? QVariant(static_cast<int>(diagnosed.cause)) : words(diagnosed.verdict);
+    case ReasonColumn:
+        return words(diagnosed.headline);
     case AssignorColumn: return words(row.assignor);
     case CoordinatorColumn: return number(row.coordinator, row.coordinator < 0 ? QString() : Text::tr("broker %1").arg(row.coordinator));
     default: return {};
     }
 }
 
-GroupPartitionTableModel::GroupPartitionTableModel(ClusterSession* session, QObject* parent)
+GroupPartitionTableModel::GroupPartitionTableModel(QObject* parent)
     : SnapshotTableModel({{QStringLiteral("topic"), tr("Topic")},
                           {QStringLiteral("partition"), tr("Partition"), true},
+                          {QStringLiteral("verdict"), tr("State")},
+                          {QStringLiteral("member"), tr("Member")},
                           {QStringLiteral("committed"), tr("Committed"), true},
                           {QStringLiteral("end"), tr("End"), true},
                           {QStringLiteral("lag"), tr("Lag"), true},
                           {QStringLiteral("behind"), tr("Behind"), true, tr("Age of the oldest unread message")},
-                          {QStringLiteral("verdict"), tr("Verdict")},
-                          {QStringLiteral("member"), tr("Read by")},
                           {QStringLiteral("host"), tr("Host"), false, {}, false}},
-                         parent)
-    , m_session(session) {
+                         parent) {
     setCellFunction(cellOf);
-    if (session != nullptr)
-        connect(session, &ClusterSession::groupsChanged, this, [this] { take(); });
 }
 
-void GroupPartitionTableModel::setGroup(const QString& group) {
-    m_group = group;
-    take();
+void GroupPartitionTableModel::show(const Group& group, const Diagnosis& diagnosis) {
+    QHash<QString, QString> names;
+    for (const auto& member : diagnosis.members)
+        names.insert(member.memberId, member.name);
+    const bool isShared = group.type.compare(u"share", Qt::CaseInsensitive) == 0 && !group.members.isEmpty();
+    QList<GroupPartitionRow> all;
+    for (const auto& each : group.partitions) {
+        const auto* verdict = diagnosis.verdictOf(each.partition);
+        all.append({each, verdict != nullptr ? *verdict : diagnosis::PartitionVerdict{.cause = Cause::Unknown},
+                    isShared                   ? tr("shared")
+                    : !each.memberId.isEmpty() ? names.value(each.memberId, each.clientId)
+                    : each.judgement.hasReader ? tr("not a member")
+                                               : tr("nobody")});
+    }
+    setRows(all);
 }
 
-void GroupPartitionTableModel::take() {
-    const auto* group = groupOf(m_session, m_group);
-    setRows(group == nullptr ? QList<GroupPartition>() : group->partitions);
+QString GroupPartitionTableModel::keyOf(const GroupPartitionRow& row) const {
+    return client::partitionName(row.state.partition);
 }
 
-QString GroupPartitionTableModel::keyOf(const GroupPartition& row) const { return m_group + u'/' + row.partition.topic + u'-' + QString::number(row.partition.partition); }
-
-QVariant GroupPartitionTableModel::cellOf(const GroupPartition& row, int column, int role) {
+QVariant GroupPartitionTableModel::cellOf(const GroupPartitionRow& diagnosed, int column, int role) {
+    const GroupPartition& row = diagnosed.state;
     switch (role) {
     case StateRole:
-        return row.judgement.isPastEnd() ? QStringLiteral("warning") : verdictState(row.judgement.verdict);
-    case TopicRole: return row.partition.topic;
-    case PartitionRole: return row.partition.partition;
+        return row.judgement.isPastEnd() && !isAlarming(diagnosed.verdict.cause) ? QStringLiteral("warning")
+                                                                                 : stateOf(diagnosed.verdict.cause);
     case Qt::ToolTipRole:
-        if (column == VerdictColumn)
-            return verdictReason(row.judgement, row.lag, QDateTime::currentMSecsSinceEpoch());
         if (column == LagColumn || column == BehindColumn)
             return lagToolTip(row, column == BehindColumn);
         return column == MemberColumn ? QVariant(row.memberId) : QVariant();
@@ -222,62 +241,82 @@ QVariant GroupPartitionTableModel::cellOf(const GroupPartition& row, int column,
     }
     case VerdictColumn:
         return role == NumberRole ? QVariant()
-               : role == SortRole ? QVariant(static_cast<int>(row.judgement.verdict))
-                                  : QVariant(partitionVerdictText(row));
+               : role == SortRole ? QVariant(static_cast<int>(diagnosed.verdict.cause))
+                                  : QVariant(partitionVerdictText(diagnosed));
     case MemberColumn:
-        if (role == NumberRole)
-            return {};
-        return !row.memberId.isEmpty() ? row.clientId : row.judgement.hasReader ? tr("not a member") : tr("nobody");
+        return role == NumberRole ? QVariant() : QVariant(diagnosed.reader);
     case HostColumn: return role == NumberRole ? QVariant() : QVariant(hostText(row.host));
     default: return {};
     }
 }
 
-GroupMemberTableModel::GroupMemberTableModel(ClusterSession* session, QObject* parent)
-    : SnapshotTableModel({{QStringLiteral("client"), tr("Client")}, {QStringLiteral("member"), tr("Member")}, {QStringLiteral("instance"), tr("Instance"), false, {}, false},
-                             {QStringLiteral("host"), tr("Host")}, {QStringLiteral("partitions"), tr("Partitions"), true}, {QStringLiteral("assignment"), tr("Reads")}},
-          parent),
-      m_session(session) {
+GroupMemberTableModel::GroupMemberTableModel(QObject* parent)
+    : SnapshotTableModel({{QStringLiteral("client"), tr("Member")},
+                          {QStringLiteral("bar"), tr("Part of the lag"), false, {}, true, true},
+                          {QStringLiteral("lag"), tr("Lag"), true},
+                          {QStringLiteral("share"), tr("Share"), true},
+                          {QStringLiteral("host"), tr("Host")},
+                          {QStringLiteral("assignment"), tr("Reads")},
+                          {QStringLiteral("member"), tr("Member ID"), false, {}, false},
+                          {QStringLiteral("instance"), tr("Instance"), false, {}, false}},
+                         parent) {
     setCellFunction(cellOf);
-    if (session != nullptr)
-        connect(session, &ClusterSession::groupsChanged, this, [this] { take(); });
 }
 
-void GroupMemberTableModel::setGroup(const QString& group) {
-    m_group = group;
-    take();
+void GroupMemberTableModel::show(const Group& group, const Diagnosis& diagnosis) {
+    QList<GroupMemberRow> all;
+    QHash<QString, qsizetype> rowOfMember;
+    for (const auto& member : group.members) {
+        rowOfMember.insert(member.memberId, all.size());
+        all.append({member, member.clientId});
+    }
+    QHash<QString, FigureSum> lags;
+    for (const auto& each : group.partitions)
+        lags[each.memberId].add(each.lagFigure());
+    for (const auto& each : diagnosis.members) {
+        if (!rowOfMember.contains(each.memberId))
+            all.emplace_back().member.assignment = each.partitions;
+        auto& row = all[rowOfMember.value(each.memberId, all.size() - 1)];
+        const Figure lag = lags.value(each.memberId).total();
+        row = {row.member, each.name, lag, lag.value < 0 ? -1 : each.share, each.cause};
+    }
+    setRows(all);
 }
 
-void GroupMemberTableModel::take() {
-    const auto* group = groupOf(m_session, m_group);
-    setRows(group == nullptr ? QList<GroupMember>() : group->members);
+QString GroupMemberTableModel::keyOf(const GroupMemberRow& row) const {
+    return row.member.memberId.isEmpty() ? QStringLiteral("/") : row.member.memberId;
 }
 
-QString GroupMemberTableModel::keyOf(const GroupMember& row) const { return m_group + u'/' + row.memberId; }
-
-QVariant GroupMemberTableModel::cellOf(const GroupMember& row, int column, int role) {
+QVariant GroupMemberTableModel::cellOf(const GroupMemberRow& row, int column, int role) {
     if (role == StateRole)
-        return row.assignment.isEmpty() ? QStringLiteral("off") : QStringLiteral("ok");
+        return stateOf(row.cause);
+    if (role == Qt::ToolTipRole && column == ClientColumn)
+        return row.member.memberId;
     if (role != Qt::DisplayRole && role != SortRole && role != NumberRole)
         return {};
-    const auto words = [role](const QString& text) -> QVariant { return role == NumberRole ? QVariant() : QVariant(text); };
-    const auto count = static_cast<int>(row.assignment.size());
+    const auto words = [role](const QString& text) { return role == NumberRole ? QVariant() : QVariant(text); };
+    const auto number = [role](auto value, const QString& text) {
+        return role == Qt::DisplayRole ? QVariant(text) : QVariant(value);
+    };
     switch (column) {
-    case ClientColumn: return words(row.clientId);
-    case MemberColumn: return words(row.memberId);
-    case InstanceColumn: return words(row.instanceId);
-    case HostColumn: return words(hostText(row.host));
-    case PartitionsColumn: return role == Qt::DisplayRole ? QVariant(format::count(count)) : QVariant(count);
-    case AssignmentColumn: {
-        QMap<QString, QStringList> byTopic;
-        for (const auto& partition : row.assignment)
-            byTopic[partition.topic].append(QString::number(partition.partition));
-        QStringList parts;
-        for (auto it = byTopic.cbegin(); it != byTopic.cend(); ++it)
-            parts.append(it.key() + u' ' + it->join(QStringLiteral(", ")));
-        return words(parts.join(QStringLiteral("  \u00b7  ")));
-    }
-    default: return {};
+    case ClientColumn:
+        return words(row.name);
+    case BarColumn:
+        return number(row.share, {});
+    case LagColumn:
+        return number(row.lag.value, qualifiedShort(format::count(row.lag.value), row.lag.certainty));
+    case ShareColumn:
+        return number(row.share, row.share < 0 ? format::count(-1) : format::percent(row.share));
+    case HostColumn:
+        return words(hostText(row.member.host));
+    case AssignmentColumn:
+        return words(assignmentText(row.member.assignment));
+    case MemberColumn:
+        return words(row.member.memberId);
+    case InstanceColumn:
+        return words(row.member.instanceId);
+    default:
+        return {};
     }
 }
 

@@ -2,6 +2,7 @@
 // Consumer groups, their members and their partitions as rows.
 
 #include "models/base/snapshot_table_model.h"
+#include "models/diagnosis/diagnosis.h"
 #include "models/session/snapshots.h"
 
 namespace models::session {
@@ -10,13 +11,22 @@ class ClusterSession;
 
 namespace models::groups {
 
+/// The one word for a group on every page: "stalled", "slow member", "no offsets".
+QString diagnosedVerdict(const session::Group& group, const diagnosis::Diagnosis& diagnosis);
+
+struct GroupRow {
+    session::Group group;
+    diagnosis::Cause cause = diagnosis::Cause::Unknown;
+    QString verdict;
+    QString headline;
+    bool operator==(const GroupRow&) const = default;
+};
+
 /// Columns: id, protocol, state, members, partitions (with offsets), lag, behind (the same in time), trend (per
-/// second), verdict, reason, assignor, coordinator. StateRole: "ok", "warning" (falling behind, went back,
-/// rebalancing), "error" (stalled, stopped), "off" (empty).
-class GroupTableModel : public SnapshotTableModel<session::Group> {
+/// second), verdict, reason (the diagnosis), assignor, coordinator. StateRole is that of the diagnosis.
+class GroupTableModel : public SnapshotTableModel<GroupRow> {
     Q_OBJECT
 public:
-    enum Role { GroupIdRole = FirstModelRole, HealthRole };
     enum ColumnIndex {
         IdColumn,
         ProtocolColumn,
@@ -31,12 +41,13 @@ public:
         AssignorColumn,
         CoordinatorColumn
     };
-    explicit GroupTableModel(session::ClusterSession* session, QObject* parent = nullptr);
-    QHash<int, QByteArray> roleNames() const override;
+    explicit GroupTableModel(QObject* parent = nullptr);
+    /// Shows the session's newest groups with their diagnoses.
+    void show(session::ClusterSession* session);
 
 protected:
-    QString keyOf(const session::Group& row) const override;
-    static QVariant cellOf(const session::Group& row, int column, int role); ///< any thread
+    QString keyOf(const GroupRow& row) const override;
+    static QVariant cellOf(const GroupRow& row, int column, int role); ///< any thread
 };
 
 /// Kafka's state in words: "stable", "empty", "rebalancing", ...
@@ -46,42 +57,65 @@ QString stateText(const session::Group& group);
 /// A member's host without the slash that Java puts before it.
 QString hostText(const QString& host);
 
-/// One group's partitions. Columns: topic, partition, committed, end, lag, behind (in time), verdict, member, host.
-/// StateRole: of the verdict, "off" where it has none.
-class GroupPartitionTableModel : public SnapshotTableModel<session::GroupPartition> {
-    Q_OBJECT
-public:
-    enum Role { TopicRole = FirstModelRole, PartitionRole };
-    enum ColumnIndex { TopicColumn, PartitionColumn, CommittedColumn, EndColumn, LagColumn, BehindColumn, VerdictColumn, MemberColumn, HostColumn };
-    explicit GroupPartitionTableModel(session::ClusterSession* session, QObject* parent = nullptr);
-    void setGroup(const QString& group);
-
-protected:
-    QString keyOf(const session::GroupPartition& row) const override;
-    static QVariant cellOf(const session::GroupPartition& row, int column, int role); ///< any thread
-
-private:
-    void take();
-    session::ClusterSession* m_session;
-    QString m_group;
+struct GroupPartitionRow {
+    session::GroupPartition state;
+    diagnosis::PartitionVerdict verdict;
+    QString reader; ///< The member, as the diagnosis calls it.
+    bool operator==(const GroupPartitionRow&) const = default;
 };
 
-/// One group's members. Columns: client, member, instance, host, partitions (count), assignment (text).
-class GroupMemberTableModel : public SnapshotTableModel<client::GroupMember> {
+/// One group's partitions. The verdict and StateRole come from the group's diagnosis, so they cannot contradict it.
+class GroupPartitionTableModel : public SnapshotTableModel<GroupPartitionRow> {
     Q_OBJECT
 public:
-    enum ColumnIndex { ClientColumn, MemberColumn, InstanceColumn, HostColumn, PartitionsColumn, AssignmentColumn };
-    explicit GroupMemberTableModel(session::ClusterSession* session, QObject* parent = nullptr);
-    void setGroup(const QString& group);
+    enum ColumnIndex {
+        TopicColumn,
+        PartitionColumn,
+        VerdictColumn,
+        MemberColumn,
+        CommittedColumn,
+        EndColumn,
+        LagColumn,
+        BehindColumn,
+        HostColumn
+    };
+    explicit GroupPartitionTableModel(QObject* parent = nullptr);
+    void show(const session::Group& group, const diagnosis::Diagnosis& diagnosis);
 
 protected:
-    QString keyOf(const client::GroupMember& row) const override;
-    static QVariant cellOf(const client::GroupMember& row, int column, int role); ///< any thread
+    QString keyOf(const GroupPartitionRow& row) const override;
+    static QVariant cellOf(const GroupPartitionRow& row, int column, int role); ///< any thread
+};
 
-private:
-    void take();
-    session::ClusterSession* m_session;
-    QString m_group;
+struct GroupMemberRow {
+    client::GroupMember member; ///< Its ID is empty in the row for the partitions that no member owns.
+    QString name;
+    Figure lag = {};
+    double share = -1;
+    diagnosis::Cause cause = diagnosis::Cause::None;
+    bool operator==(const GroupMemberRow&) const = default;
+};
+
+/// One group's members, each with its part of the lag. A row's key is the member's ID.
+class GroupMemberTableModel : public SnapshotTableModel<GroupMemberRow> {
+    Q_OBJECT
+public:
+    enum ColumnIndex {
+        ClientColumn,
+        BarColumn,
+        LagColumn,
+        ShareColumn,
+        HostColumn,
+        AssignmentColumn,
+        MemberColumn,
+        InstanceColumn
+    };
+    explicit GroupMemberTableModel(QObject* parent = nullptr);
+    void show(const session::Group& group, const diagnosis::Diagnosis& diagnosis);
+
+protected:
+    QString keyOf(const GroupMemberRow& row) const override;
+    static QVariant cellOf(const GroupMemberRow& row, int column, int role); ///< any thread
 };
 
 } // namespace models::groups

@@ -120,14 +120,6 @@ private slots:
         QVERIFY(keysOf(desk, u"payments"_s).contains(QString(load.progress().order)));
         QVERIFY(samsa(u"schema list -c demo"_s).contains(u"refunds-value"));
 
-        // During a pause, nothing is written and the groups keep their members.
-        shownButton(desk.main(), u"Pause sample data"_s)->click();
-        QSignalSpy reports(&load, &localcluster::DemoLoad::progressed);
-        const auto nextReports = [&reports] { return reports.wait(kWaitMs) && reports.wait(kWaitMs); };
-        QVERIFY(nextReports() && nextReports());
-        const qint64 produced = load.progress().produced;
-        QVERIFY(nextReports());
-        QCOMPARE(load.progress().produced, produced);
         const auto groupOf = [&desk](const QString& id) {
             if (const auto& groups = desk.services->session(u"local:demo"_s)->groups())
                 for (const auto& group : groups->groups)
@@ -135,14 +127,22 @@ private slots:
                         return group;
             return session::Group();
         };
-        QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"billing"_s).members.size(), 2, kWaitMs);
-        QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"accounting"_s).members.size(), 1, kWaitMs);
-
         // The next message for accounting is the one that is not JSON.
         const auto committed = [&] { return groupOf(u"accounting"_s).partitions.value(0).committed; };
         QTRY_COMPARE_WITH_TIMEOUT(committed(), 24, kWaitMs);
         QVERIFY(runLine(u"kcat"_s, u"-C -e -q -c 1 -o 24 -p 0 -t refunds -b "_s + cluster.bootstrapServers)
                     .out.ends_with(";damaged\n"));
+
+        // During a pause, nothing is written. Only accounting leaves, so that its message can be skipped.
+        shownButton(desk.main(), u"Pause sample data"_s)->click();
+        QSignalSpy reports(&load, &localcluster::DemoLoad::progressed);
+        const auto nextReports = [&reports] { return reports.wait(kWaitMs) && reports.wait(kWaitMs); };
+        QVERIFY(nextReports() && nextReports());
+        const qint64 produced = load.progress().produced;
+        QVERIFY(nextReports());
+        QCOMPARE(load.progress().produced, produced);
+        QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"billing"_s).members.size(), 2, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"accounting"_s).members.size(), 0, kWaitMs);
 
         // A dead letter is paid only after it has been sent again.
         QVERIFY(!keysOf(desk, u"payments"_s).contains(u"O-100001"));
@@ -170,6 +170,7 @@ private slots:
         const qint64 beforeResuming = load.progress().produced;
         shownButton(desk.main(), u"Resume sample data"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(load.progress().produced > beforeResuming + 20, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"accounting"_s).members.size(), 1, kWaitMs);
 
         // A second run doubles neither the stories nor the orders' IDs.
         load.stop();

@@ -3,25 +3,18 @@
 #include "models/changes/batch_change.h"
 #include "models/changes/change_service.h"
 #include "models/groups/delete_group.h"
-#include "models/groups/group_table_model.h"
-#include "models/groups/remove_member.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
 #include "ui/groups/alert_dialog.h"
+#include "ui/groups/group_view.h"
 #include "ui/groups/groups_page.h"
 #include "ui/groups/protocol_dialog.h"
 #include "ui/groups/reset_dialog.h"
 #include "ui/shell/error_text.h"
-#include "ui/widgets/button.h"
-#include "ui/widgets/card.h"
-#include "ui/widgets/chosen_row.h"
 #include "ui/widgets/many.h"
-
-#include <QMenu>
 
 namespace ui::groups {
 
-using models::groups::GroupPartitionTableModel;
 using models::session::SessionState;
 namespace format = models::format;
 
@@ -94,39 +87,8 @@ void GroupsPage::makeActions() {
                            .explanation = tr("Get a desktop notification when this group falls behind"),
                            .run = [this] { promptForAlert(); }},
                           this);
-    m_openTopic = actions.add(
-        {.id = QStringLiteral("groups.topic"),
-         .text = tr("Open topic"),
-         .key = QKeySequence(tr("Ctrl+Return")),
-         .context = here,
-         .explanation = tr("Open the topic of the selected partition"),
-         .run =
-             [this] {
-                 const QModelIndex current = m_partitionTable->sourceIndex(m_partitionTable->currentIndex());
-                 if (current.isValid())
-                     context().go({m_place.cluster,
-                                   QStringLiteral("partitions"),
-                                   current.siblingAtColumn(GroupPartitionTableModel::TopicColumn).data().toString(),
-                                   {}});
-             }},
-        this);
-}
-
-void GroupsPage::makeProtocolActions() {
-    const auto removeMember = [this] {
-        if (const int row = m_members->rowOfKey(widgets::chosenKey(m_memberTable)); row >= 0)
-            m_flow->start(models::groups::RemoveMember{m_place.name, m_members->rowAt(row)});
-    };
-    m_removeMember = context().actions().add(
-        {.id = QStringLiteral("groups.removeMember"),
-         .text = tr("Remove member"),
-         .context = QStringLiteral("groups"),
-         .safety = shell::Safety::Changes,
-         .explanation = tr("Hand its partitions to the other members without waiting for its session to time out"),
-         .run = removeMember},
-        this);
     const auto showDetails = [this] {
-        if (const auto* group = shown())
+        if (const auto* group = m_group->group())
             (new ProtocolDialog(m_session, m_changes, *group, this))->open();
     };
     m_details = context().actions().add({.id = QStringLiteral("groups.details"),
@@ -135,25 +97,12 @@ void GroupsPage::makeProtocolActions() {
                                          .explanation = tr("Show the details of a share or streams group"),
                                          .run = showDetails},
                                         this);
-    m_memberCard->head()->addWidget(
-        (new widgets::Button(m_removeMember, theme::ButtonKind::Quiet, m_memberCard))->small());
-    m_memberTable->setRowMenu([this](QMenu* menu, const QString&) { menu->addAction(m_removeMember); });
-    connect(m_memberTable->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] { refresh(); });
 }
 
 void GroupsPage::resetOffsets() {
     if (target().isEmpty())
         return;
-    QList<models::client::TopicPartition> chosen;
-    if (!m_place.name.isEmpty()) {
-        for (const auto& key : m_partitionTable->selectedKeys()) {
-            const QModelIndex row = m_partitions->index(m_partitions->rowOfKey(key), 0);
-            if (row.isValid())
-                chosen.append({row.data(GroupPartitionTableModel::TopicRole).toString(),
-                               row.data(GroupPartitionTableModel::PartitionRole).toInt()});
-        }
-    }
-    (new ResetDialog(m_session, target(), chosen, m_flow, this))->open();
+    (new ResetDialog(m_session, target(), m_group->selectedPartitions(), m_flow, this))->open();
 }
 
 void GroupsPage::promptForAlert() {
@@ -183,16 +132,10 @@ void GroupsPage::refreshActions() {
     m_access->setRefusal(target().isEmpty() ? tr("Select a group first") : notOne);
     m_again->setRefusal(m_session->state() == SessionState::Idle ? tr("The cluster is not connected") : QString());
     m_alert->setRefusal(target().isEmpty() ? tr("Select a group first") : notOne);
-    const QString protocol = shown() != nullptr ? shown()->type.toLower() : QString();
+    const QString protocol = m_group->group() != nullptr ? m_group->group()->type.toLower() : QString();
     const bool special = protocol == u"share" || protocol == u"streams";
     m_details->setText(protocol == u"share" ? tr("Deliveries") : tr("Topology and tasks"));
     m_details->setRefusal(special ? QString() : tr("Open a share or streams group first"));
-    m_removeMember->setRefusal(refusal   ? shell::whatFailed(*refusal)
-                               : special ? tr("Kafka cannot remove members of a %1 group").arg(protocol)
-                               : shown() == nullptr || m_memberTable->selectedKeys().size() != 1
-                                   ? tr("Select a single member")
-                                   : QString());
-    m_openTopic->setRefusal(m_place.name.isEmpty() ? tr("Open a group and select a partition first") : QString());
 }
 
 } // namespace ui::groups

@@ -1,5 +1,5 @@
 #pragma once
-// The consumer groups of one cluster: a list; a name in the Location opens that group with its partitions and members.
+// The consumer groups of one cluster: a list; a name in the Location opens that group (group_view.h).
 
 #include "ui/changes/list_state.h"
 #include "ui/shell/page.h"
@@ -9,27 +9,21 @@ class QStackedWidget;
 namespace models::changes {
 class ChangeService;
 }
+namespace models::masking {
+class ClusterMasks;
+}
 namespace models::session {
 class ClusterSession;
 struct Group;
 }
 namespace models::groups {
 class AlertService;
-class GroupMemberTableModel;
-class GroupPartitionTableModel;
 class GroupTableModel;
 } // namespace models::groups
 namespace ui::changes {
 class ChangeFlow;
 }
-namespace ui::charts {
-class TimeAxis;
-class TimeChart;
-} // namespace ui::charts
 namespace ui::widgets {
-class Card;
-class PillLabel;
-class PlainLabel;
 class SearchField;
 class StateStack;
 class TableView;
@@ -37,11 +31,14 @@ class TableView;
 
 namespace ui::groups {
 
+class GroupView;
+
 class GroupsPage : public shell::Page {
     Q_OBJECT
 public:
-    GroupsPage(shell::PageContext& context, models::session::ClusterSession* session, models::changes::ChangeService* changes, models::groups::AlertService* alerts,
-        QWidget* parent = nullptr);
+    GroupsPage(shell::PageContext& context, models::session::ClusterSession* session,
+               models::changes::ChangeService* changes, models::groups::AlertService* alerts,
+               models::masking::ClusterMasks* masks, QWidget* parent = nullptr);
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
@@ -57,51 +54,32 @@ protected:
 private:
     void takeGroups();
     QWidget* makeList();
-    QWidget* makeGroup();
-    QWidget* makeLag(QWidget* parent);
     void makeActions();
     void refresh();
     [[nodiscard]] bool onlyBehind() const; ///< only groups that do not keep up are listed
-    void showVerdict(const models::session::Group& group);
     void resetOffsets();
-    void makeProtocolActions();
     void refreshActions();
     void promptForAlert();
     [[nodiscard]] shell::Pill alertPill() const; ///< of the group that is open; empty = none
     [[nodiscard]] QStringList targets() const;   ///< all that are selected
     [[nodiscard]] QString target() const;
-    [[nodiscard]] const models::session::Group* shown() const;
 
     models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_changes;
     const models::groups::AlertService* m_alerts;
     changes::ChangeFlow* m_flow;
     models::groups::GroupTableModel* m_model;
-    models::groups::GroupPartitionTableModel* m_partitions;
-    models::groups::GroupMemberTableModel* m_members;
-    charts::TimeAxis* m_axis;
-    charts::TimeChart* m_lag = nullptr;
-    widgets::Card* m_lagCard = nullptr;
-    widgets::PillLabel* m_verdict = nullptr;
-    widgets::PlainLabel* m_reason = nullptr;
+    GroupView* m_group = nullptr;
     QStackedWidget* m_views;
     widgets::StateStack* m_list = nullptr;
-    widgets::StateStack* m_partitionStack = nullptr;
-    widgets::StateStack* m_memberStack = nullptr;
     widgets::SearchField* m_search;
     widgets::TableView* m_table = nullptr;
-    widgets::TableView* m_partitionTable = nullptr;
-    widgets::TableView* m_memberTable = nullptr;
-    widgets::Card* m_partitionCard = nullptr;
-    widgets::Card* m_memberCard = nullptr;
     shell::Action* m_delete = nullptr;
     shell::Action* m_reset = nullptr;
     shell::Action* m_undo = nullptr;
     shell::Action* m_alert = nullptr;
-    shell::Action* m_openTopic = nullptr;
     shell::Action* m_access = nullptr;
     shell::Action* m_again = nullptr;
-    shell::Action* m_removeMember = nullptr;
     shell::Action* m_details = nullptr;
     shell::Location m_place;
     changes::ListState m_listState;

@@ -14,7 +14,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     };
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
         return new GroupsPage(context, session, services.changes(session->key()), services.alerts(session->key()),
-                              parent);
+                              services.masks(session->key()), parent);
     };
     return {{.kind = u"groups"_s,
              .title = GroupsPage::tr("Consumers"),
@@ -25,7 +25,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .icon = u"group"_s,
              .subTab = {u"groups"_s, GroupsPage::tr("Groups"), 0,
                         [count](const QString& cluster, const QString&) { return count(cluster); }},
-             .keywords = u"group lag offset offsets behind stalled stuck rebalance commit"_s}};
+             .keywords = u"group lag offset offsets behind stalled stuck rebalance commit why diagnosis slow"_s}};
 }
 
 } // namespace ui::groups

@@ -3,6 +3,7 @@
 #include "models/alerts/monitor.h"
 #include "models/base/task.h"
 #include "models/changes/poller.h"
+#include "models/diagnosis/diagnoser.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
 
@@ -107,7 +108,10 @@ Attention ProblemWatch::attention() const {
         .local = m_sources.local != nullptr ? m_sources.local->cluster(m_sources.localName) : std::nullopt,
         .connectors = hasConnect() ? fresh(m_connectors) : models::connect::ConnectorList(),
         .letters = fresh(m_letters),
-        .backups = fresh(m_backups)};
+        .backups = fresh(m_backups),
+        .diagnosisOf = [diagnoser = models::diagnosis::Diagnoser::of(m_session)](const QString& group) {
+            return diagnoser->summary(group);
+        }};
     if (evidence.local && !evidence.local->up) // Somebody has stopped it on purpose.
         evidence = {.cluster = evidence.cluster};
     if (m_sources.alerts == nullptr)

@@ -1,6 +1,7 @@
 #include "ui/overview/problems.h"
 
 #include "models/base/format.h"
+#include "models/groups/group_table_model.h"
 #include "models/session/cluster_health.h"
 #include "ui/overview/text.h"
 #include "ui/shell/sidebar.h"
@@ -17,9 +18,9 @@ namespace {
 using AlertKind = models::alerts::Kind;
 using models::Certainty;
 using models::connect::Connector;
+using models::diagnosis::Cause;
 using models::replay::WaitingLetters;
 using models::session::Group;
-using models::session::GroupHealth;
 using models::store::BackupNote;
 using shell::Problem;
 using theme::Tone;
@@ -31,6 +32,20 @@ QString figureText(const models::Figure& figure) {
 /// "1 stalled", from "%1 stalled".
 QString badgeOf(const QString& text, const models::Figure& count) {
     return text.arg(models::qualifiedShort(models::format::count(count.value), count.certainty));
+}
+
+struct TroubledGroup {
+    const Group* group = nullptr;
+    std::shared_ptr<const models::diagnosis::Diagnosis> diagnosis;
+};
+
+/// Groups are counted and folded in these classes, the worst first.
+enum class Trouble { Stalled, Behind, Stopped };
+
+Trouble troubleOf(const Group& group, Cause cause) {
+    if (cause == Cause::Stuck)
+        return Trouble::Stalled;
+    return cause == Cause::NoMembers && group.members.isEmpty() ? Trouble::Stopped : Trouble::Behind;
 }
 
 class Assessor {
@@ -241,73 +256,64 @@ private:
                Text::tr("%1 not in sync"));
     }
 
-    [[nodiscard]] Problem problemOf(const Group& group, GroupHealth health, qsizetype count) const {
-        const auto& judgement = group.judgement;
-        const QString& topic = judgement.partition.topic;
-        const QString lag = figureText(group.lagFigure());
-        const int n = widgets::many(group.lag);
-        Problem problem{.label = {},
-                        .sentence = {},
-                        .names = {group.id},
-                        .sinceMs = judgement.sinceMs,
-                        .button = Text::tr("See why"),
-                        .place = at(u"groups"_s, group.id)};
-        switch (health) {
-        case GroupHealth::Stalled:
-            problem.tone = Tone::Bad;
-            problem.label = Text::tr("Stalled");
-            problem.badge = Text::tr("%1 stalled");
-            if (judgement.partitions > 1) {
-                problem.sentence = Text::tr("%1 is stuck in %2 partitions and is %3 message(s) behind.", nullptr, n)
-                                       .arg(group.id, models::format::count(judgement.partitions), lag);
-                break;
-            }
-            problem.names.append(topic);
-            problem.sentence = Text::tr("%1 is stuck in partition %2 of %3 and is %4 message(s) behind.", nullptr, n)
-                                   .arg(group.id, QString::number(judgement.partition.partition), topic, lag);
-            break;
-        case GroupHealth::LagGrowing:
-            problem.label = Text::tr("Lag growing");
-            problem.badge = Text::tr("%1 behind");
+    [[nodiscard]] Problem problemOf(const TroubledGroup& troubled, Trouble trouble, qsizetype count) const {
+        const Group& group = *troubled.group;
+        const auto& diagnosis = *troubled.diagnosis;
+        QString label = models::groups::diagnosedVerdict(group, diagnosis);
+        label[0] = label[0].toUpper();
+        const QString lead = group.lag > 0 && group.lagCertainty.kind != Certainty::Kind::Stale
+                                 ? Text::tr("%1 is %2 message(s) behind.", nullptr, widgets::many(group.lag))
+                                       .arg(group.id, figureText(group.lagFigure()))
+                                 : Text::tr("%1 needs attention.").arg(group.id);
+        return {.tone = stateOf(diagnosis.cause()) == u"error" ? Tone::Bad : Tone::Warn,
+                .label = label,
+                .sentence = lead + u' ' + diagnosis.headline(),
+                .names = {group.id},
+                .sinceMs = diagnosis.first().sinceMs,
+                .button = Text::tr("See why"),
+                .place = at(u"groups"_s, group.id),
+                .badge = badgeOf(trouble == Trouble::Stalled   ? Text::tr("%1 stalled")
+                                 : trouble == Trouble::Stopped ? Text::tr("%1 stopped")
+                                                               : Text::tr("%1 behind"),
+                                 {count, {}})};
+    }
+
+    void reportGroups(Trouble trouble, QList<TroubledGroup> groups) {
+        if (groups.size() > 2) // The order of two stays, so that their buttons do not trade places.
+            std::iter_swap(groups.begin(), std::ranges::max_element(
+                                               groups, {}, [](const TroubledGroup& each) { return each.group->lag; }));
+        const auto fold = [&](Problem& problem, const QString& count) {
             problem.sentence =
-                Text::tr("%1 reads more slowly than messages arrive, and is %2 message(s) behind.", nullptr, n)
-                    .arg(group.id, lag);
-            if (judgement.verdict != models::session::Verdict::Warn)
-                problem.sinceMs = group.paceSinceMs;
-            break;
-        case GroupHealth::Stopped:
-            problem.label = Text::tr("Stopped");
-            problem.badge = Text::tr("%1 stopped");
-            problem.names.append(topic);
-            problem.sentence = Text::tr("%1 has stopped reading %2 and is %3 message(s) behind.", nullptr, n)
-                                   .arg(group.id, topic, lag);
-            break;
-        default:
-            problem.label = Text::tr("Rewound");
-            problem.badge = Text::tr("%1 rewound");
-            problem.names.append(topic);
-            problem.sentence = Text::tr("%1 went back in %2 and gets those messages again.").arg(group.id, topic);
-            break;
-        }
-        problem.badge = badgeOf(problem.badge, {count, {}});
-        return problem;
+                (trouble == Trouble::Stalled   ? Text::tr("%1 groups are stalled, and %2 is furthest behind.")
+                 : trouble == Trouble::Stopped ? Text::tr("%1 groups have stopped reading, and %2 is furthest behind.")
+                                               : Text::tr("%1 groups do not keep up, and %2 is furthest behind."))
+                    .arg(count, groups.first().group->id);
+            if (trouble == Trouble::Behind) // Their causes may differ.
+                problem.label = Text::tr("Behind");
+            if (std::ranges::any_of(groups,
+                                    [](const auto& each) { return stateOf(each.diagnosis->cause()) == u"error"; }))
+                problem.tone = Tone::Bad;
+            problem.button = Text::tr("Show groups");
+            problem.place = at(u"groups"_s, {}, {{u"only"_s, u"behind"_s}});
+        };
+        addEach(groups, [&](const TroubledGroup& each) { return problemOf(each, trouble, groups.size()); }, fold);
     }
 
     void checkGroups() {
-        if (m_evidence.groups == nullptr || m_isStale)
+        if (m_evidence.groups == nullptr || !m_evidence.diagnosisOf || m_isStale)
             return leaveUnchecked(Text::tr("consumer groups"));
-        QMap<GroupHealth, QList<const Group*>> byHealth;
+        QMap<Trouble, QList<TroubledGroup>> troubled;
         int unknown = 0;
         QString reason;
         for (const auto& group : m_evidence.groups->groups) {
             if (group.isReplay || (group.readsNothing() && !group.pending))
                 continue;
-            const auto health = groupHealth(group);
-            if (health >= GroupHealth::Stopped) {
-                byHealth[health].append(&group);
+            const auto diagnosis = m_evidence.diagnosisOf(group.id);
+            if (isAlarming(diagnosis->cause())) {
+                troubled[troubleOf(group, diagnosis->cause())].append({&group, diagnosis});
                 m_reportedGroups.insert(group.id);
-            } else if (group.pending || !group.lagCertainty.isUpperBound() ||
-                       (health == GroupHealth::Unknown && (group.lag != 0 || group.judgement.isPastEnd()))) {
+            } else if (group.pending || !group.lagCertainty.isUpperBound() || group.judgement.isPastEnd() ||
+                       (diagnosis->cause() == Cause::Unknown && group.lag != 0)) {
                 ++unknown;
                 reason = reason.isEmpty() ? group.lagCertainty.reason : reason;
             }
@@ -318,27 +324,8 @@ private:
         else if (unknown > 0)
             leaveUnchecked(Text::tr("%Ln consumer group(s)", nullptr, unknown),
                            reason.isEmpty() ? Text::tr("Samsa has not seen enough commits") : reason);
-
-        for (const auto health :
-             {GroupHealth::Stalled, GroupHealth::LagGrowing, GroupHealth::Stopped, GroupHealth::Rewound}) {
-            auto& groups = byHealth[health];
-            if (groups.size() > 2) // The order of two stays, so that their buttons do not trade places.
-                std::iter_swap(groups.begin(), std::ranges::max_element(groups, {}, &Group::lag));
-            const auto fold = [&](Problem& problem, const QString& count) {
-                problem.names = {groups.first()->id};
-                problem.sentence =
-                    (health == GroupHealth::Stalled ? Text::tr("%1 groups are stalled, and %2 is furthest behind.")
-                     : health == GroupHealth::LagGrowing
-                         ? Text::tr("The lag of %1 groups is growing, and %2 is furthest behind.")
-                     : health == GroupHealth::Stopped
-                         ? Text::tr("%1 groups have stopped reading, and %2 is furthest behind.")
-                         : Text::tr("%1 groups were rewound, and %2 is furthest behind."))
-                        .arg(count, groups.first()->id);
-                problem.button = Text::tr("Show groups");
-                problem.place = isBehind(health) ? at(u"groups"_s, {}, {{u"only"_s, u"behind"_s}}) : at(u"groups"_s);
-            };
-            addEach(groups, [&](const Group* group) { return problemOf(*group, health, groups.size()); }, fold);
-        }
+        for (const auto& [trouble, groups] : troubled.asKeyValueRange())
+            reportGroups(trouble, groups);
     }
 
     void checkConnectors() {

@@ -3,6 +3,7 @@
 
 #include "models/alerts/watched_rule.h"
 #include "models/connect/connect_queries.h"
+#include "models/diagnosis/diagnosis.h"
 #include "models/replay/waiting_letters.h"
 #include "models/store/backup_notes.h"
 #include "ui/overview/broker_facts.h"
@@ -26,6 +27,8 @@ struct Evidence {
     std::optional<QList<models::replay::WaitingLetters>> letters = {};
     std::optional<QList<models::store::BackupNote>> backups = {};
     std::optional<QMap<QString, models::alerts::WatchedRule>> alerts = {};
+    /// Returns the diagnosis of one of `groups`, which is never null.
+    std::function<std::shared_ptr<const models::diagnosis::Diagnosis>(const QString& group)> diagnosisOf = {};
 };
 
 struct Attention {

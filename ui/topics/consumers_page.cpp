@@ -1,5 +1,6 @@
 #include "ui/topics/consumers_page.h"
 
+#include "models/diagnosis/diagnoser.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/verdict_text.h"
 #include "ui/shell/unreachable.h"
@@ -26,7 +27,8 @@ models::PlainCell figureCell(const models::Figure& figure, const QString& text) 
     return {models::qualifiedShort(text, figure.certainty), static_cast<double>(figure.value)};
 }
 
-models::PlainRow consumerRow(const models::session::Group& group, const QString& topic, qint64 nowMs) {
+models::PlainRow consumerRow(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
+                             const QString& topic, qint64 nowMs) {
     using models::CellState;
     models::FigureSum sum;
     models::Figure oldest;
@@ -48,22 +50,21 @@ models::PlainRow consumerRow(const models::session::Group& group, const QString&
     if (unknownAge)
         oldest.certainty = models::weakest(oldest.certainty, *unknownAge);
     const auto lag = sum.total();
-    const QString health = models::groups::healthState(groupHealth(group));
+    const QString health = stateOf(diagnosis.cause());
     return {group.id,
             {{group.id},
              {models::groups::stateText(group)},
              models::countCell(group.error ? -1 : members.size()),
              figureCell(lag, models::format::count(lag.value)),
              figureCell(oldest, models::groups::lagTimeText(oldest)),
-             models::stateCell(models::groups::groupHealthText(group), health == u"error"     ? CellState::Error
-                                                                       : health == u"warning" ? CellState::Warning
-                                                                                              : CellState::Quiet),
-             models::stateCell(models::groups::briefHealthReason(group, nowMs), CellState::Quiet)}};
+             models::stateCell(models::groups::diagnosedVerdict(group, diagnosis), health == u"error" ? CellState::Error
+                                                                                   : health == u"warning"
+                                                                                       ? CellState::Warning
+                                                                                       : CellState::Quiet),
+             models::stateCell(diagnosis.headline(), CellState::Quiet)}};
 }
 
-} // namespace
-
-models::PlainTable consumerTable(const models::session::GroupsSnapshot& groups, const QString& topic, qint64 nowMs) {
+models::PlainTable consumerTable(models::session::ClusterSession* session, const QString& topic) {
     models::PlainTable table{
         {{u"id"_s, ConsumersPage::tr("Group")},
          {u"state"_s, ConsumersPage::tr("State")},
@@ -71,14 +72,19 @@ models::PlainTable consumerTable(const models::session::GroupsSnapshot& groups, 
          {u"lag"_s, ConsumersPage::tr("Lag"), true, ConsumersPage::tr("Unread messages in this topic")},
          {u"behind"_s, ConsumersPage::tr("Behind"), true,
           ConsumersPage::tr("The age of the oldest unread message in this topic")},
-         {u"verdict"_s, ConsumersPage::tr("Verdict"), false,
-          ConsumersPage::tr("For the whole group, in all its topics")},
-         {u"reason"_s, ConsumersPage::tr("Why")}}};
-    for (const auto& group : groups.groups)
+         {u"verdict"_s, ConsumersPage::tr("Verdict"), false, ConsumersPage::tr("For this topic only")},
+         {u"reason"_s, ConsumersPage::tr("Diagnosis")}}};
+    if (topic.isEmpty() || !session->groups())
+        return table;
+    auto* diagnoser = models::diagnosis::Diagnoser::of(session);
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    for (const auto& group : session->groups()->groups)
         if (readsTopic(group, topic))
-            table.rows.append(consumerRow(group, topic, nowMs));
+            table.rows.append(consumerRow(group, *diagnoser->summary(group.id, topic), topic, nowMs));
     return table;
 }
+
+} // namespace
 
 QString consumerCount(const models::session::GroupsSnapshot& groups, const QString& topic) {
     const auto count =
@@ -93,9 +99,9 @@ ConsumersPage::ConsumersPage(shell::PageContext& context, models::session::Clust
                              models::changes::ChangeService* changes, QWidget* parent)
     : TopicPage(u"consumers"_s, context, session, changes, parent) {
     auto* card = new widgets::Card(this);
-    m_table = new widgets::PlainTableView(tr("Consumers"), consumerTable({}, {}, 0),
-                                          {{u"id"_s, 220}, {u"behind"_s, 126}, {u"verdict"_s, 120}}, u"reason"_s, card);
-    m_table->setNarrow({{u"id"_s, 150}, {u"behind"_s, 126}, {u"verdict"_s, 120}, {u"reason"_s, 300}},
+    m_table = new widgets::PlainTableView(tr("Consumers"), consumerTable(session, {}),
+                                          {{u"id"_s, 220}, {u"behind"_s, 126}, {u"verdict"_s, 140}}, u"reason"_s, card);
+    m_table->setNarrow({{u"id"_s, 150}, {u"behind"_s, 126}, {u"verdict"_s, 140}, {u"reason"_s, 300}},
                        {u"members"_s, u"state"_s, u"behind"_s});
     m_stack = new widgets::StateStack(m_table, card);
     card->fill(m_stack);
@@ -104,7 +110,7 @@ ConsumersPage::ConsumersPage(shell::PageContext& context, models::session::Clust
     m_open = context.actions().add({.id = u"consumers.open"_s,
                                     .text = tr("Open group"),
                                     .context = u"consumers"_s,
-                                    .explanation = tr("Show the group's partitions and members, or reset its offsets"),
+                                    .explanation = tr("Show the group's diagnosis, partitions and members"),
                                     .run = [this, openGroup] { openGroup(widgets::chosenKey(m_table)); }},
                                    this);
     m_table->setRowMenu([this](QMenu* menu, const QString&) { menu->addAction(m_open); });
@@ -120,8 +126,7 @@ void ConsumersPage::switchTopic() {
 
 void ConsumersPage::showTopic() {
     const auto groups = cluster()->groups();
-    const auto table = consumerTable(groups ? *groups.data : models::session::GroupsSnapshot(), place().name,
-                                     QDateTime::currentMSecsSinceEpoch());
+    const auto table = consumerTable(cluster(), place().name);
     m_table->setRows(table);
     updateOpenAction();
     if (!table.rows.isEmpty()) {

@@ -1,5 +1,5 @@
 #pragma once
-// The groups that read a topic, each with its lag in that topic. A row opens the group.
+// The groups that read a topic, each with its lag and its diagnosis in that topic alone. A row opens the group.
 
 #include "models/base/plain_table.h"
 #include "ui/topics/topic_page.h"
@@ -30,7 +30,6 @@ private:
     shell::Action* m_open;
 };
 
-models::PlainTable consumerTable(const models::session::GroupsSnapshot& groups, const QString& topic, qint64 nowMs);
 /// The sub-tab's count: "4", or "≥ 4" while groups may be missing. It is empty for none.
 QString consumerCount(const models::session::GroupsSnapshot& groups, const QString& topic);
 

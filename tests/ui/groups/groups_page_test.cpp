@@ -25,7 +25,7 @@ class GroupsPageTest : public QObject {
 private slots:
     void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
 
-    void aNarrowListKeepsWhy() {
+    void aNarrowListKeepsTheDiagnosis() {
         tests::FakePageContext context;
         session::ClusterSession session({});
         changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
@@ -33,7 +33,7 @@ private slots:
         session::GroupsSnapshot groups;
         groups.groups.emplaceBack().id = u"billing"_s;
         SessionFiller::show(session, {}, {}, groups, 1);
-        ui::groups::GroupsPage page(context, &session, &changes, &alerts);
+        ui::groups::GroupsPage page(context, &session, &changes, &alerts, nullptr);
         page.resize(1100 - 200, 600);
         page.open({u"here"_s, u"groups"_s, {}, {{u"selected"_s, u"billing"_s}}});
         page.show();
@@ -51,7 +51,7 @@ private slots:
         session::ClusterSession session(config);
         changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
         groups::AlertService alerts(&session, nullptr);
-        ui::groups::GroupsPage page(context, &session, &changes, &alerts);
+        ui::groups::GroupsPage page(context, &session, &changes, &alerts, nullptr);
         const auto said = [&page] {
             QStringList texts;
             for (const auto* label : page.findChildren<ui::widgets::PlainLabel*>())
@@ -85,7 +85,8 @@ private slots:
                  qPrintable(said()));
         QVERIFY2(!said().contains(u"No offsets committed yet"_s) && !said().contains(u"No active members"_s),
                  qPrintable(said()));
-        const groups::GroupTableModel model(&session);
+        groups::GroupTableModel model;
+        model.show(&session);
         QCOMPARE(model.index(0, groups::GroupTableModel::MembersColumn).data().toString(), u"\u2013"_s);
         QCOMPARE(model.index(0, groups::GroupTableModel::ReasonColumn).data().toString(),
                  u"Group authorization failed."_s);
@@ -93,7 +94,7 @@ private slots:
         groups.groups.first().state = u"Stable"_s;
         groups.groups.first().lagCertainty = Certainty::stale(1, u"its coordinator does not answer"_s);
         SessionFiller::show(session, {}, {}, groups, 1);
-        QCOMPARE(page.header().pills.first().text, qualifiedShort(u"stable"_s, groups.groups.first().lagCertainty));
+        QCOMPARE(page.header().pills.at(1).text, qualifiedShort(u"stable"_s, groups.groups.first().lagCertainty));
 
         context.registry.find(u"groups.access"_s)->trigger();
         QCOMPARE(context.went.kind, u"access"_s);

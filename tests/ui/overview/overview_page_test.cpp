@@ -3,7 +3,7 @@
 #include "models/session/cluster_session.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
-#include "tests/support/session_filler.h"
+#include "tests/support/played_group.h"
 #include "tests/support/test_registry.h"
 #include "ui/charts/time_axis.h"
 #include "ui/overview/attention_card.h"
@@ -138,10 +138,6 @@ private slots:
         BrokersSnapshot brokers;
         brokers.brokers.emplaceBack().id = 1;
         brokers.brokers[0].state = BrokerState::Up;
-        GroupsSnapshot groups;
-        groups.groups.emplaceBack().id = u"warehouse"_qs;
-        groups.groups[0].lag = 432;
-        groups.groups[0].judgement = {Verdict::Stall, {u"orders"_qs, 3}, 1, true};
         SessionFiller::setState(session, SessionState::Connected);
         SessionFiller::show(session, brokers, {}, {}, 1);
         auto* table = page.findChild<BrokersCard*>()->table();
@@ -153,7 +149,7 @@ private slots:
         };
         QCoreApplication::processEvents();
         const int topWithoutProblems = tableTop();
-        SessionFiller::show(session, brokers, {}, groups, 1);
+        tests::playGroup(session, u"warehouse"_qs, {{{u"orders"_qs, 3}, u"warehouse-1"_qs, 10, 0}}, brokers);
         QVERIFY(session.health().level == HealthLevel::Good);
         QTRY_VERIFY(page.findChild<AttentionCard*>()->tone() == ui::theme::Tone::Bad);
         QCOMPARE(std::ranges::count(page.header().pills, ui::theme::Tone::Good, &ui::shell::Pill::tone), 0);

@@ -12,7 +12,7 @@ class ProblemsTest : public QObject {
     Q_OBJECT
     using Tone = ui::theme::Tone;
     using Certainty = models::Certainty;
-    using Verdict = models::session::Verdict;
+    using Cause = models::diagnosis::Cause;
     using BrokerState = models::session::BrokerState;
     using NodeState = models::localcluster::NodeState;
     using AlertKind = models::alerts::Kind;
@@ -20,6 +20,7 @@ class ProblemsTest : public QObject {
     models::session::BrokersSnapshot m_brokers;
     models::session::TopicsSnapshot m_topics;
     models::session::GroupsSnapshot m_groups;
+    QHash<QString, Cause> m_causes; ///< By group.
     ui::overview::Evidence m_evidence;
 
     [[nodiscard]] ui::overview::Attention assess() const { return ui::overview::assess(m_evidence); }
@@ -30,11 +31,11 @@ class ProblemsTest : public QObject {
             all.append(problem.sentence.replace(u"(s)"_s, u"s"_s));
         return all;
     }
-    models::session::Group& addGroup(const QString& id, Verdict verdict, qint64 lag) {
+    models::session::Group& addGroup(const QString& id, Cause cause, qint64 lag) {
         auto& group = m_groups.groups.emplaceBack();
         group.id = id;
         group.lag = lag;
-        group.judgement = {verdict, {u"orders"_s, 3}, 1, true, 5000};
+        m_causes.insert(id, cause);
         return group;
     }
     void makeLocal(const QList<NodeState>& states) {
@@ -70,17 +71,23 @@ private slots:
         m_evidence.letters.emplace();
         m_evidence.backups.emplace();
         m_evidence.alerts.emplace();
+        m_evidence.diagnosisOf = [this](const QString& group) {
+            auto diagnosis = std::make_shared<models::diagnosis::Diagnosis>();
+            diagnosis->findings = {{.cause = m_causes.value(group), .sentence = u"This is why."_s, .sinceMs = 5000}};
+            return diagnosis;
+        };
     }
 
     void goodNewsNeedsEvidenceOfEverything() {
-        addGroup(u"billing"_s, Verdict::Ok, 3);
+        addGroup(u"billing"_s, Cause::None, 3);
+        addGroup(u"commits-rarely"_s, Cause::Harmless, 3000);
         QVERIFY(assess() == ui::overview::Attention());
         QCOMPARE(ui::overview::assess({}).unchecked.join(u'|'),
                  u"brokers|partitions|consumer groups|connectors|dead letters|backups|alerts"_s);
 
-        addGroup(u"new"_s, Verdict::Unknown, 40); // It may turn out to be stalled.
+        addGroup(u"new"_s, Cause::Unknown, 40); // It may turn out to be stalled.
         QCOMPARE(assess().unchecked, {u"1 consumer group(s)"_s});
-        m_groups.groups.last().judgement.verdict = Verdict::Ok;
+        m_causes[u"new"_s] = Cause::None;
         m_groups.groups.last().lagCertainty = Certainty::atLeast(u"broker 2 does not answer"_s);
         QVERIFY(assess().reasons.value(0).contains(u"broker 2 does not answer"));
         m_groups.completeness = std::exchange(m_groups.groups.last().lagCertainty, {});
@@ -97,13 +104,12 @@ private slots:
 
     void aStalledGroupComesFirstAndColorsTheSwitcher() {
         m_topics.underReplicated = 14;
-        addGroup(u"audit"_s, Verdict::Warn, 900);
-        addGroup(u"replay"_s, Verdict::Stop, 10).isReplay = true;
-        addGroup(u"warehouse"_s, Verdict::Stall, 432).lagCertainty = Certainty::atLeast({});
-        QCOMPARE(sentences(),
-                 QStringList({u"warehouse is stuck in partition 3 of orders and is at least 432 messages behind."_s,
-                              u"Replicas are out of sync in 14 partitions."_s,
-                              u"audit reads more slowly than messages arrive, and is 900 messages behind."_s}));
+        addGroup(u"audit"_s, Cause::SlowMember, 900);
+        addGroup(u"replay"_s, Cause::NoMembers, 10).isReplay = true;
+        addGroup(u"warehouse"_s, Cause::Stuck, 432).lagCertainty = Certainty::atLeast({});
+        QCOMPARE(sentences(), QStringList({u"warehouse is at least 432 messages behind. This is why."_s,
+                                           u"Replicas are out of sync in 14 partitions."_s,
+                                           u"audit is 900 messages behind. This is why."_s}));
         const auto stalled = assess().problems.first();
         QCOMPARE(stalled.place.toText(), u"samsa:shop/groups/warehouse"_s);
         QCOMPARE(stalled.badge, u"1 stalled"_s);
@@ -118,7 +124,7 @@ private slots:
 
     void manyOfOneKindAreOneRow() {
         for (int i = 0; i < 999; ++i) {
-            addGroup(u"group-%1"_s.arg(i), Verdict::Stall, i == 500 ? 9000 : 5);
+            addGroup(u"group-%1"_s.arg(i), Cause::Stuck, i == 500 ? 9000 : 5);
             m_evidence.letters->append({u"t%1.DLT"_s.arg(i), u"t%1"_s.arg(i), {i == 7 ? 80 : 1, {}}});
         }
         QCOMPARE(sentences(), QStringList({u"999 groups are stalled, and group-500 is furthest behind."_s,
@@ -160,7 +166,7 @@ private slots:
 
     void oldSnapshotsProveNothing() {
         m_topics.offline = 3;
-        addGroup(u"warehouse"_s, Verdict::Stall, 432);
+        addGroup(u"warehouse"_s, Cause::Stuck, 432);
         markStale(m_brokers, models::session::unansweredSince(9000));
         markStale(m_topics, m_brokers.certainty);
         markStale(m_groups, m_brokers.certainty);
@@ -202,7 +208,7 @@ private slots:
     }
 
     void anAlertIsListedUnlessItsProblemIs() {
-        addGroup(u"warehouse"_s, Verdict::Stall, 432);
+        addGroup(u"warehouse"_s, Cause::Stuck, 432);
         m_topics.underReplicated = 1;
         fire(AlertKind::Lag, u"432 messages behind"_s, u"warehouse"_s);
         fire(AlertKind::UnderReplicated, u"1 partition"_s);

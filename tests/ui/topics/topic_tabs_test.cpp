@@ -2,7 +2,7 @@
 #include "models/changes/change_service.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
-#include "tests/support/session_filler.h"
+#include "tests/support/played_group.h"
 #include "tests/support/test_registry.h"
 #include "ui/theme/style.h"
 #include "ui/topics/consumers_page.h"
@@ -59,6 +59,22 @@ private slots:
         QCOMPARE(ui::topics::consumerCount(cluster.groups, u"eu-orders"_s), u"2"_s);
         cluster.groups.completeness = Certainty::atLeast(u"broker 2 does not answer"_s);
         QVERIFY(ui::topics::consumerCount(cluster.groups, u"eu-orders"_s).startsWith(u'\u2265'));
+    }
+
+    void aVerdictIsAboutThisTopicOnly() {
+        Cluster cluster;
+        tests::playGroup(cluster.session, u"stuck-elsewhere"_s,
+                         {{{u"eu-orders"_s, 0}, u"member-1"_s, 10, 10}, {{u"payments"_s, 3}, u"member-1"_s, 10, 0}});
+        ui::topics::ConsumersPage page(cluster.context, &cluster.session, &cluster.changes);
+        const auto rowIn = [&page](const QString& topic) {
+            page.open({u"here"_s, u"consumers"_s, topic, {}});
+            page.show();
+            const auto* model = page.findChild<ui::widgets::TableView*>()->model();
+            return QStringList{model->index(0, 5).data().toString(), model->index(0, 6).data().toString()};
+        };
+        QCOMPARE(rowIn(u"payments"_s).first(), u"stalled"_s);
+        QCOMPARE(rowIn(u"eu-orders"_s).first(), u"keeping up"_s);
+        QVERIFY(!rowIn(u"eu-orders"_s).last().contains(u"payments"));
     }
 
     void aPartitionOpensItsMessagesAndEveryChangeIsOffered() {

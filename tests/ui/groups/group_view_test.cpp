@@ -1,0 +1,154 @@
+// One group's page: its headline, rows that agree with it, and the way to the message that it is stuck on.
+#include "models/changes/change_service.h"
+#include "models/groups/alert_service.h"
+#include "models/groups/group_table_model.h"
+#include "models/workbench/session_target.h"
+#include "tests/support/fake_page_context.h"
+#include "tests/support/played_group.h"
+#include "tests/support/test_registry.h"
+#include "ui/groups/diagnosis_card.h"
+#include "ui/groups/evidence_card.h"
+#include "ui/groups/evidence_choice.h"
+#include "ui/groups/groups_page.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/label.h"
+#include "ui/widgets/table_view.h"
+
+#include <QTest>
+#include <QTreeWidget>
+
+using namespace models;
+using namespace Qt::StringLiterals;
+
+class GroupViewTest : public QObject {
+    Q_OBJECT
+    using Partitions = groups::GroupPartitionTableModel;
+    using Members = groups::GroupMemberTableModel;
+    using Kind = ui::groups::EvidenceRequest::Kind;
+
+    static QString textOf(const QWidget& widget) {
+        QStringList texts;
+        for (const auto* label : widget.findChildren<ui::widgets::PlainLabel*>())
+            if (label->isVisible())
+                texts << label->text();
+        return texts.join(u'|');
+    }
+    struct OpenGroup {
+        tests::FakePageContext context;
+        session::ClusterSession session{{.key = u"here"_s, .name = u"here"_s, .client = {}}};
+        changes::ChangeService changes{workbench::targetOf(&session), nullptr};
+        groups::AlertService alerts{&session, nullptr};
+        ui::groups::GroupsPage page{context, &session, &changes, &alerts, nullptr};
+
+        /// warehouse-1 reads its two partitions at these rates, and warehouse-2 keeps up in two others.
+        OpenGroup(int first, int second, const QString& type = u"classic"_s) {
+            tests::playGroup(session, u"warehouse"_s,
+                             {{{u"orders"_s, 0}, u"warehouse-1"_s, 10, first},
+                              {{u"orders"_s, 1}, u"warehouse-1"_s, 10, second},
+                              {{u"orders"_s, 2}, u"warehouse-2"_s, 10, 10},
+                              {{u"orders"_s, 3}, u"warehouse-2"_s, 10, 10}},
+                             {}, {}, type);
+            page.resize(1240, 800);
+            page.open({u"here"_s, u"groups"_s, u"warehouse"_s, {}});
+            page.show();
+        }
+        ui::widgets::TableView* table(const QString& name) const {
+            const auto all = page.findChildren<ui::widgets::TableView*>();
+            return *std::ranges::find(all, name, &QWidget::accessibleName);
+        }
+        QStringList column(const QString& name, int column, int role = Qt::DisplayRole) const {
+            const auto* model = table(name)->source();
+            QStringList cells;
+            for (int row = 0; row < model->rowCount(); ++row)
+                cells.append(model->index(row, column).data(role).toString());
+            return cells;
+        }
+        QStringList states() const { return column(u"Lag by partition"_s, Partitions::VerdictColumn, StateRole); }
+    };
+
+private slots:
+    void initTestCase() { ui::theme::install(ui::theme::make(ui::theme::Scheme::Light)); }
+
+    void aHealthyGroupRaisesNoAlarm() {
+        const OpenGroup open(10, 10);
+        QVERIFY(open.page.header().pills.first().tone == ui::theme::Tone::Good);
+        QCOMPARE(open.states(), QStringList(4, u"ok"_s));
+        QVERIFY(!open.context.registry.find(u"groups.skip"_s)->isEnabled());
+    }
+
+    void theRowsOfASlowMemberAgreeWithTheHeadline() {
+        OpenGroup open(4, 4);
+        QCOMPARE(open.page.header().pills.first().text, u"slow member"_s);
+        const auto* card = open.page.findChild<ui::groups::DiagnosisCard*>();
+        QVERIFY2(textOf(*card).contains(u"warehouse-1") && textOf(*card).contains(u"2,160"), qPrintable(textOf(*card)));
+        QCOMPARE(open.states(), (QStringList{u"warning"_s, u"warning"_s, u"ok"_s, u"ok"_s}));
+        QCOMPARE(open.column(u"Members"_s, Members::LagColumn), (QStringList{u"2,160"_s, u"0"_s}));
+        card->findChild<ui::widgets::Button*>()->click();
+        QCOMPARE(open.table(u"Members"_s)->currentKey(), u"warehouse-1"_s);
+
+        open.page.open({u"here"_s, u"groups"_s, {}, {{u"only"_s, u"behind"_s}}});
+        QCOMPARE(open.table(u"Consumer groups"_s)->shownCount(), 1);
+        QCOMPARE(open.column(u"Consumer groups"_s, groups::GroupTableModel::VerdictColumn), {u"slow member"_s});
+    }
+
+    void aStalledPartitionLeadsToItsMessage() {
+        OpenGroup open(10, 0);
+        QCOMPARE(open.states(), (QStringList{u"ok"_s, u"error"_s, u"ok"_s, u"ok"_s}));
+        auto* table = open.table(u"Lag by partition"_s);
+        QVERIFY(table->selectKey(u"orders-1"_s));
+        QTest::keyClick(table, Qt::Key_Return);
+        QCOMPARE(open.context.went.toText(), u"samsa:here/messages/orders?offset=1000&partition=1"_s);
+        open.context.registry.find(u"groups.topic"_s)->trigger();
+        QCOMPARE(open.context.went.toText(), u"samsa:here/partitions/orders?selected=orders-1"_s);
+    }
+
+    void theMembersOfAShareGroupHaveNoLagOfTheirOwn() {
+        const OpenGroup open(4, 4, u"share"_s);
+        QCOMPARE(open.column(u"Members"_s, Members::ClientColumn), (QStringList{u"warehouse-1"_s, u"warehouse-2"_s}));
+        QCOMPARE(open.column(u"Members"_s, Members::LagColumn), QStringList(2, u"\u2013"_s));
+        QCOMPARE(open.column(u"Lag by partition"_s, Partitions::MemberColumn), QStringList(4, u"shared"_s));
+    }
+
+    void messagesAreReadOnlyWhereTheGroupWaits() {
+        session::Group group;
+        diagnosis::Diagnosis seen;
+        for (const int id : {0, 1}) {
+            group.partitions.append({{u"orders"_s, id}, 72, 100, 28, {}, {}, {}, -1, false, {}});
+            seen.partitions.emplaceBack().partition = {u"orders"_s, id};
+        }
+        ui::groups::EvidenceChoice choice;
+        const auto choose = [&](diagnosis::Cause cause, qint64 laterMs) {
+            seen.partitions[1].cause = cause;
+            seen.takenMs += laterMs;
+            return choice.choose(group, seen, {});
+        };
+        QVERIFY(choose(diagnosis::Cause::Unknown, 0).kind == Kind::None);
+        QVERIFY(choose(diagnosis::Cause::Harmless, 60000).kind == Kind::None);
+        const ui::groups::EvidenceRequest waiting{Kind::Message, {u"orders"_s, 1}, 72};
+        QVERIFY(choose(diagnosis::Cause::Unknown, 0) == waiting);
+        QVERIFY(choose(diagnosis::Cause::None, 1000) == waiting); // It stays while the group is being stopped.
+        ++group.partitions[1].committed;
+        QVERIFY(choose(diagnosis::Cause::Unknown, 1000).kind == Kind::None);
+        QVERIFY(choose(diagnosis::Cause::HotPartition, 1000).kind == Kind::Keys);
+    }
+
+    void theCardMarksTheFieldAndHidesSubstitutes() {
+        QAction action;
+        ui::groups::EvidenceCard card({&action, &action, &action});
+        messages::StuckMessage message;
+        message.record.value = R"({"total":"12,90","age":0})";
+        message.record.mask = std::make_shared<client::MaskNote>(client::MaskNote{{u"value.age"_s}});
+        message.value = serdes::Decoder().read({message.record.value->toStdString()});
+        message.difference.found = {{{}, u"Here total is text."_s, {}, {u"value"_s, u"total"_s}}};
+        card.showMessage(message, true);
+        card.show();
+        QVERIFY(textOf(card).contains(u"Here total is text."));
+        const auto* value = card.findChild<QTreeWidget*>()->topLevelItem(0);
+        QVERIFY(value->child(0)->background(1) != value->child(1)->background(1));
+        QCOMPARE(value->child(1)->text(1), u"(masked)"_s);
+    }
+};
+
+SAMSA_TEST(GroupViewTest)
+#include "group_view_test.moc"

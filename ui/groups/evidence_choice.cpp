@@ -1,0 +1,57 @@
+#include "ui/groups/evidence_choice.h"
+
+namespace ui::groups {
+
+namespace {
+
+/// Twice the default interval of automatic commits.
+constexpr qint64 kWaitBeforeReadingMs = 10'000;
+
+} // namespace
+
+EvidenceRequest EvidenceChoice::requestFor(const models::session::GroupPartition& partition,
+                                           const models::diagnosis::Diagnosis& diagnosis) const {
+    using models::diagnosis::Cause;
+    const auto* verdict = diagnosis.verdictOf(partition.partition);
+    const Cause cause = verdict != nullptr ? verdict->cause : Cause::Unknown;
+    if (cause == Cause::HotPartition)
+        return {EvidenceRequest::Kind::Keys, partition.partition};
+    const auto wait = m_waits.constFind(partition.partition);
+    if (wait == m_waits.cend() || cause == Cause::OpenTransaction)
+        return {};
+    const EvidenceRequest message{EvidenceRequest::Kind::Message, partition.partition, wait->offset};
+    // A message that crashes its consumer shows as rebalances, or as a group without members. One that is shown stays,
+    // because the cause changes when the user stops the group to skip it.
+    const bool hasWaited =
+        partition.lagCertainty.isUpperBound() && diagnosis.takenMs - wait->sinceMs >= kWaitBeforeReadingMs;
+    const bool isShown = message == m_last || cause == Cause::Stuck || cause == Cause::NoMembers ||
+                         (hasWaited && (cause == Cause::Unknown || cause == Cause::Rebalancing));
+    return isShown ? message : EvidenceRequest();
+}
+
+EvidenceRequest EvidenceChoice::choose(const models::session::Group& group,
+                                       const models::diagnosis::Diagnosis& diagnosis,
+                                       const std::optional<models::client::TopicPartition>& selected) {
+    const auto before = std::exchange(m_waits, {});
+    for (const auto& each : group.partitions)
+        if (each.lag > 0 && each.position() >= 0) {
+            const Wait known = before.value(each.partition);
+            m_waits.insert(each.partition,
+                           known.offset == each.position() ? known : Wait{each.position(), diagnosis.takenMs});
+        }
+    const auto& named = diagnosis.first().partitions;
+    EvidenceRequest best;
+    std::tuple<bool, bool, bool, bool, qint64> bestRank;
+    for (const auto& each : group.partitions) {
+        const auto request = requestFor(each, diagnosis);
+        if (request.kind == EvidenceRequest::Kind::None)
+            continue;
+        const std::tuple rank{selected == each.partition, named.contains(each.partition), request == m_last,
+                              !named.isEmpty() && named.first() == each.partition, each.lag};
+        if (best.kind == EvidenceRequest::Kind::None || rank > bestRank)
+            std::tie(best, bestRank) = std::pair(request, rank);
+    }
+    return m_last = best;
+}
+
+} // namespace ui::groups

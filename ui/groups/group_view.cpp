@@ -1,0 +1,307 @@
+#include "ui/groups/group_view.h"
+
+#include "models/base/format.h"
+#include "models/diagnosis/diagnoser.h"
+#include "models/groups/group_table_model.h"
+#include "models/masking/cluster_masks.h"
+#include "models/session/cluster_session.h"
+#include "ui/groups/diagnosis_card.h"
+#include "ui/groups/evidence_card.h"
+#include "ui/groups/rates_card.h"
+#include "ui/shell/error_text.h"
+#include "ui/shell/unreachable.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/state_view.h"
+#include "ui/widgets/table_view.h"
+
+#include <QDateTime>
+#include <QHeaderView>
+#include <QMenu>
+#include <QScrollArea>
+
+namespace ui::groups {
+
+using namespace Qt::StringLiterals;
+using MemberModel = models::groups::GroupMemberTableModel;
+using PartitionModel = models::groups::GroupPartitionTableModel;
+
+namespace {
+
+constexpr int kMemberRowsShownMax = 5;
+constexpr int kEvidenceWidthMin = 280, kEvidenceWidthMax = 420;
+
+widgets::CellStyle memberCellStyle(const QModelIndex& index) {
+    widgets::CellStyle look;
+    switch (index.column()) {
+    case MemberModel::BarColumn:
+        look.stack = {
+            {std::max(0.0, index.siblingAtColumn(MemberModel::ShareColumn).data(models::NumberRole).toDouble()),
+             toneOfState(index.data(models::StateRole).toString())}};
+        break;
+    case MemberModel::MemberColumn:
+    case MemberModel::InstanceColumn:
+        look.face = theme::Face::Mono;
+        break;
+    case MemberModel::ShareColumn:
+    case MemberModel::AssignmentColumn:
+    case MemberModel::HostColumn:
+        look.ink = theme::Ink::Secondary;
+        break;
+    default:
+        break;
+    }
+    return look;
+}
+
+widgets::CellStyle partitionCellStyle(const QModelIndex& index) {
+    widgets::CellStyle look;
+    const auto tone = toneOfState(index.data(models::StateRole).toString());
+    if (index.column() == PartitionModel::VerdictColumn && tone != theme::Tone::Neutral)
+        look.pill = tone;
+    else if (index.column() == PartitionModel::VerdictColumn || index.column() == PartitionModel::CommittedColumn ||
+             index.column() == PartitionModel::EndColumn)
+        look.ink = theme::Ink::Secondary;
+    else if (index.column() == PartitionModel::MemberColumn)
+        look.face = theme::Face::Mono;
+    return look;
+}
+
+} // namespace
+
+theme::Tone toneOfState(const QString& state) {
+    if (state == u"error")
+        return theme::Tone::Bad;
+    return state == u"warning" ? theme::Tone::Warn : theme::Tone::Neutral;
+}
+
+GroupView::GroupView(shell::PageContext& context, models::session::ClusterSession* session,
+                     models::masking::ClusterMasks* masks, changes::ChangeFlow* flow, const PageActions& actions,
+                     QWidget* parent)
+    : QWidget(parent)
+    , m_context(context)
+    , m_session(session)
+    , m_masks(masks)
+    , m_flow(flow)
+    , m_pageActions(actions)
+    , m_partitions(new PartitionModel(this))
+    , m_members(new MemberModel(this)) {
+    makeActions();
+    auto* scroll = widgets::pageScroll(this);
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins({});
+    outer->addWidget(scroll);
+    QWidget* content = scroll->widget();
+    m_diagnosisCard = new DiagnosisCard(content);
+    m_ratesCard = new RatesCard(session->metrics(), content);
+    m_ratesCard->setMinimumHeight(theme::scaled(this, 170));
+    m_memberCard = new widgets::Card(tr("Lag by member"), {}, content);
+    makeMembers();
+    m_partitionCard = new widgets::Card(tr("Lag by partition"), {}, content);
+    makePartitions();
+    auto* readAgain = widgets::localAction(this, tr("Try again"), [this] { readEvidence(); });
+    m_evidenceCard = new EvidenceCard({m_openEvidence, m_skip, readAgain}, content);
+    m_evidenceCard->hide();
+
+    auto* column = new QVBoxLayout;
+    column->setSpacing(theme::kCardGap);
+    column->addWidget(m_ratesCard, 4);
+    column->addWidget(m_memberCard);
+    column->addWidget(m_partitionCard, 5);
+    auto* row = widgets::cardRow();
+    row->addLayout(column, 1);
+    row->addWidget(m_evidenceCard);
+    auto* page = widgets::pageLayout(content);
+    page->addWidget(m_diagnosisCard);
+    page->addLayout(row, 1);
+
+    context.onTick(m_ratesCard, [this] { m_ratesCard->tick(QDateTime::currentMSecsSinceEpoch()); });
+    connect(m_diagnosisCard, &DiagnosisCard::stepChosen, this, &GroupView::takeStep);
+    if (masks != nullptr)
+        connect(masks, &models::masking::ClusterMasks::changed, this, &GroupView::readEvidence);
+    refreshActions();
+}
+
+void GroupView::makeMembers() {
+    m_memberTable = new widgets::TableView(m_memberCard);
+    m_memberTable->setSource(m_members);
+    m_memberTable->setAccessibleName(tr("Members"));
+    m_memberTable->setInitialWidths({{u"client"_s, 150},
+                                     {u"bar"_s, 200},
+                                     {u"lag"_s, 90},
+                                     {u"share"_s, 70},
+                                     {u"host"_s, 110},
+                                     {u"member"_s, 384},
+                                     {u"instance"_s, 120}},
+                                    u"assignment"_s);
+    m_memberTable->setNarrow({{u"client"_s, 120},
+                              {u"bar"_s, 80},
+                              {u"lag"_s, 90},
+                              {u"share"_s, 70},
+                              {u"host"_s, 100},
+                              {u"assignment"_s, 140}},
+                             {u"assignment"_s, u"host"_s});
+    m_memberTable->sortByColumn(MemberModel::LagColumn, Qt::DescendingOrder);
+    m_memberTable->setCellStyle(memberCellStyle);
+    m_memberTable->setRowMenu([this](QMenu* menu, const QString&) { menu->addAction(m_removeMember); });
+    connect(m_memberTable->selectionModel(), &QItemSelectionModel::selectionChanged, this, &GroupView::refreshActions);
+    m_memberCard->head()->addWidget(
+        (new widgets::Button(m_removeMember, theme::ButtonKind::Quiet, m_memberCard))->small());
+    m_memberStack = new widgets::StateStack(m_memberTable, m_memberCard);
+    m_memberCard->fill(m_memberStack);
+}
+
+void GroupView::makePartitions() {
+    m_partitionTable = new widgets::TableView(m_partitionCard);
+    m_partitionTable->setSource(m_partitions);
+    m_partitionTable->setAccessibleName(tr("Lag by partition"));
+    m_partitionTable->setInitialWidths({{u"topic"_s, 130},
+                                        {u"partition"_s, 76},
+                                        {u"verdict"_s, 160},
+                                        {u"committed"_s, 126},
+                                        {u"end"_s, 126},
+                                        {u"lag"_s, 96},
+                                        {u"behind"_s, 110},
+                                        {u"host"_s, 140}},
+                                       u"member"_s);
+    // Offsets name a place, so they are shown whole or not at all.
+    m_partitionTable->setNarrow({{u"topic"_s, 110},
+                                 {u"partition"_s, 76},
+                                 {u"verdict"_s, 156},
+                                 {u"member"_s, 110},
+                                 {u"committed"_s, 126},
+                                 {u"end"_s, 126},
+                                 {u"lag"_s, 96},
+                                 {u"behind"_s, 110}},
+                                {u"end"_s, u"committed"_s, u"behind"_s, u"member"_s});
+    m_partitionTable->sortByColumn(PartitionModel::LagColumn, Qt::DescendingOrder);
+    m_partitionTable->setCellStyle(partitionCellStyle);
+    m_partitionTable->setRowMenu([this](QMenu* menu, const QString&) {
+        menu->addAction(m_openMessages);
+        menu->addAction(m_openTopic);
+        menu->addAction(m_pageActions.reset);
+    });
+    connect(m_partitionTable, &widgets::TableView::rowActivated, this, [this](const QString& key) {
+        if (const int row = m_partitions->rowOfKey(key); row >= 0)
+            openMessages(m_partitions->rowAt(row).state.partition);
+    });
+    connect(m_partitionTable->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        chooseEvidence();
+        refreshActions();
+    });
+    m_partitionStack = new widgets::StateStack(m_partitionTable, m_partitionCard);
+    m_partitionStack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_partitionStack->setMinimumHeight(theme::scaled(this, 130));
+    m_partitionCard->fill(m_partitionStack);
+}
+
+void GroupView::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    m_evidenceCard->setFixedWidth(
+        std::clamp(width() * 3 / 10, theme::scaled(this, kEvidenceWidthMin), theme::scaled(this, kEvidenceWidthMax)));
+}
+
+void GroupView::open(const shell::Location& place) {
+    if (std::exchange(m_place, place).name == place.name)
+        return;
+    m_diagnosis = {};
+    m_choice = {};
+    m_evidence = {};
+    m_partitions->setRows({});
+    m_members->setRows({});
+    readEvidence();
+}
+
+const models::session::Group* GroupView::group() const {
+    const auto& groups = m_session->groups();
+    return groups && !m_place.name.isEmpty() ? groups->find(m_place.name) : nullptr;
+}
+
+QWidget* GroupView::firstFocus() const {
+    return m_partitionTable;
+}
+
+QList<models::client::TopicPartition> GroupView::selectedPartitions() const {
+    QList<models::client::TopicPartition> selected;
+    for (const auto& key : m_partitionTable->selectedKeys())
+        if (const int row = m_partitions->rowOfKey(key); row >= 0)
+            selected.append(m_partitions->rowAt(row).state.partition);
+    return selected;
+}
+
+void GroupView::refresh() {
+    if (m_place.name.isEmpty())
+        return refreshActions();
+    const auto* shown = group();
+    auto* diagnoser = models::diagnosis::Diagnoser::of(m_session);
+    m_diagnosis = shown != nullptr ? diagnoser->diagnose(shown->id) : models::diagnosis::Diagnosis();
+    // Of a group that is not known there is one thing to say, and it needs the room.
+    for (auto* card : std::initializer_list<QWidget*>{m_diagnosisCard, m_ratesCard, m_memberCard})
+        card->setVisible(shown != nullptr);
+    if (shown != nullptr) {
+        m_diagnosisCard->showDiagnosis(m_diagnosis);
+        m_ratesCard->showRates(m_diagnosis, diagnoser->rates(shown->id));
+        showMembers(*shown);
+    }
+    showPartitions();
+    chooseEvidence();
+    refreshActions();
+    m_partitionTable->viewport()->update(); // Ages grow without new rows.
+}
+
+void GroupView::showMembers(const models::session::Group& group) {
+    m_members->show(group, m_diagnosis);
+    const bool isShare = group.type.compare(u"share", Qt::CaseInsensitive) == 0;
+    m_memberCard->setTitle(isShare || group.members.isEmpty() ? tr("Members") : tr("Lag by member"));
+    QString note =
+        group.members.isEmpty() ? QString() : tr("%Ln member(s)", nullptr, static_cast<int>(group.members.size()));
+    if (group.error && group.members.isEmpty())
+        note = tr("The members could not be read: %1").arg(shell::whatFailed(*group.error));
+    else if (group.commitsWithoutMembers)
+        note = tr("In use without members: its consumers commit without joining, as those of Flink do.");
+    else if (group.members.isEmpty())
+        note = tr("No active members. The group's offsets are kept until they expire.");
+    else if (group.lagCertainty.kind == models::Certainty::Kind::Stale)
+        note = models::qualified(note, group.lagCertainty);
+    else if (isShare)
+        note = tr("%1, which share the partitions and their lag").arg(note);
+    m_memberCard->setNote(note);
+    m_memberStack->setVisible(!group.members.isEmpty());
+    const int rows = std::clamp(m_members->rowCount(), 1, kMemberRowsShownMax);
+    m_memberStack->setFixedHeight(m_memberTable->horizontalHeader()->sizeHint().height() +
+                                  rows * m_memberTable->verticalHeader()->defaultSectionSize() + 2);
+}
+
+void GroupView::showPartitions() {
+    const auto* shown = group();
+    const auto& groups = m_session->groups();
+    m_partitions->show(shown != nullptr ? *shown : models::session::Group(), m_diagnosis);
+    const auto troubled =
+        std::ranges::count_if(m_diagnosis.partitions, [](const auto& each) { return isAlarming(each.cause); });
+    m_partitionCard->setNote(troubled == 0 ? QString()
+                                           : tr("%1 of %2 affected")
+                                                 .arg(models::format::count(troubled),
+                                                      models::format::count(m_diagnosis.partitions.size())));
+    if (m_partitions->rowCount() > 0)
+        return m_partitionStack->showContent();
+    auto* state = m_partitionStack->state();
+    if (!groups)
+        shell::showNoAnswerYet(state, m_context.actions(), *m_session,
+                               tr("Loading the group from %1").arg(m_session->name()), m_pageActions.refresh);
+    else if (shown == nullptr && !groups->completeness.isExact())
+        state->showEmpty(tr("The group %1 was not found").arg(m_place.name),
+                         tr("It may still exist, because %1.").arg(groups->completeness.reason), nullptr, u"group"_s);
+    else if (shown == nullptr)
+        state->showEmpty(tr("There is no group %1").arg(m_place.name),
+                         tr("It may have been deleted, or has no members yet."), nullptr, u"group"_s);
+    else if (shown->error)
+        state->showFailed(tr("The offsets could not be read"), shell::whatFailed(*shown->error),
+                          shell::nextStep(*shown->error), m_pageActions.refresh);
+    else if (shown->isReplay || !shown->lagCertainty.isExact())
+        state->showEmpty(tr("No partitions to show"), models::explanation(shown->lagCertainty), nullptr, u"group"_s);
+    else
+        state->showEmpty(tr("No offsets committed yet"), tr("They appear with the group's first commit."), nullptr,
+                         u"group"_s);
+    m_partitionStack->showState();
+}
+
+} // namespace ui::groups

@@ -1,0 +1,115 @@
+#pragma once
+// One group: its diagnosis, rates, members and partitions, and the messages that explain its lag.
+
+#include "models/diagnosis/diagnosis.h"
+#include "ui/groups/evidence_choice.h"
+#include "ui/shell/page.h"
+
+#include <QPointer>
+
+namespace models::masking {
+class ClusterMasks;
+}
+namespace models::messages {
+struct EvidenceSource;
+}
+namespace models::session {
+class ClusterSession;
+}
+namespace models::groups {
+class GroupMemberTableModel;
+class GroupPartitionTableModel;
+} // namespace models::groups
+namespace ui::changes {
+class ChangeFlow;
+}
+namespace ui::widgets {
+class Card;
+class StateStack;
+class TableView;
+} // namespace ui::widgets
+
+namespace ui::groups {
+
+class DiagnosisCard;
+class EvidenceCard;
+class RatesCard;
+
+class GroupView : public QWidget {
+    Q_OBJECT
+public:
+    /// The page's commands that the view offers too.
+    struct PageActions {
+        QAction* reset;
+        QAction* refresh;
+    };
+    /// Without `masks`, no message is read.
+    GroupView(shell::PageContext& context, models::session::ClusterSession* session,
+              models::masking::ClusterMasks* masks, changes::ChangeFlow* flow, const PageActions& actions,
+              QWidget* parent = nullptr);
+
+    /// A place without a name shows no group, and turns the view's commands off.
+    void open(const shell::Location& place);
+    /// Shows the session's newest snapshot.
+    void refresh();
+
+    /// Null while the group is not known.
+    [[nodiscard]] const models::session::Group* group() const;
+    [[nodiscard]] const models::diagnosis::Diagnosis& diagnosis() const { return m_diagnosis; }
+    [[nodiscard]] QList<models::client::TopicPartition> selectedPartitions() const;
+    [[nodiscard]] shell::Action* openTopicAction() const { return m_openTopic; }
+    [[nodiscard]] QWidget* firstFocus() const;
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    // group_view.cpp
+    void makeMembers();
+    void makePartitions();
+    void showMembers(const models::session::Group& group);
+    void showPartitions();
+    // group_view_actions.cpp
+    void makeActions();
+    void refreshActions();
+    void takeStep(const models::diagnosis::Finding& finding);
+    void openMessages(const models::client::TopicPartition& partition);
+    [[nodiscard]] const models::client::GroupMember* selectedMember() const;
+    void chooseEvidence();
+    void readEvidence();
+    [[nodiscard]] models::messages::EvidenceSource evidenceSource() const;
+
+    shell::PageContext& m_context;
+    models::session::ClusterSession* m_session;
+    models::masking::ClusterMasks* m_masks;
+    changes::ChangeFlow* m_flow;
+    PageActions m_pageActions;
+    models::groups::GroupPartitionTableModel* m_partitions;
+    models::groups::GroupMemberTableModel* m_members;
+    DiagnosisCard* m_diagnosisCard = nullptr;
+    RatesCard* m_ratesCard = nullptr;
+    EvidenceCard* m_evidenceCard = nullptr;
+    widgets::Card* m_memberCard = nullptr;
+    widgets::Card* m_partitionCard = nullptr;
+    widgets::StateStack* m_memberStack = nullptr;
+    widgets::StateStack* m_partitionStack = nullptr;
+    widgets::TableView* m_memberTable = nullptr;
+    widgets::TableView* m_partitionTable = nullptr;
+    shell::Action* m_openTopic = nullptr;
+    shell::Action* m_openMessages = nullptr;
+    shell::Action* m_openEvidence = nullptr;
+    shell::Action* m_skip = nullptr;
+    shell::Action* m_removeMember = nullptr;
+
+    shell::Location m_place;
+    models::diagnosis::Diagnosis m_diagnosis;
+    EvidenceChoice m_choice;
+    EvidenceRequest m_evidence;
+    qint64 m_messageOffset = -1; ///< Of the message that is shown. Markers may lie between it and the group's offset.
+    QPointer<QObject> m_reading; ///< Receives the evidence that is being read. Deleting it drops the answer.
+};
+
+/// The tone of a state as models::StateRole has it.
+theme::Tone toneOfState(const QString& state);
+
+} // namespace ui::groups

@@ -1,0 +1,208 @@
+// The commands of one group's view, and the reading of the messages that they act on.
+#include "models/base/task.h"
+#include "models/changes/change_service.h"
+#include "models/client/admin_types.h"
+#include "models/groups/group_table_model.h"
+#include "models/groups/remove_member.h"
+#include "models/masking/cluster_masks.h"
+#include "models/messages/topic_decoding.h"
+#include "models/session/cluster_session.h"
+#include "ui/groups/diagnosis_card.h"
+#include "ui/groups/evidence_card.h"
+#include "ui/groups/group_view.h"
+#include "ui/groups/skip_dialog.h"
+#include "ui/shell/error_text.h"
+#include "ui/widgets/chosen_row.h"
+
+#include <QJsonDocument>
+
+namespace ui::groups {
+
+using namespace Qt::StringLiterals;
+using EvidenceKind = EvidenceRequest::Kind;
+
+namespace {
+
+QString protocolOf(const models::session::Group* group) {
+    return group != nullptr ? group->type.toLower() : QString();
+}
+
+} // namespace
+
+void GroupView::makeActions() {
+    auto& actions = m_context.actions();
+    const auto chosenPartition = [this]() -> std::optional<models::client::TopicPartition> {
+        if (m_partitions->rowCount() == 0)
+            return std::nullopt;
+        return m_partitions->rowAt(std::max(0, m_partitions->rowOfKey(widgets::chosenKey(m_partitionTable))))
+            .state.partition;
+    };
+    const auto openTopic = [this, chosenPartition] {
+        if (const auto partition = chosenPartition())
+            m_context.go({m_place.cluster,
+                          u"partitions"_s,
+                          partition->topic,
+                          {{u"selected"_s, models::client::partitionName(*partition)}}});
+    };
+    m_openTopic = actions.add({.id = u"groups.topic"_s,
+                               .text = tr("Open topic"),
+                               .key = QKeySequence(tr("Ctrl+Return")),
+                               .context = u"groups"_s,
+                               .explanation = tr("Open the topic of the selected partition"),
+                               .run = openTopic},
+                              this);
+    const auto openUnread = [this, chosenPartition] {
+        if (const auto partition = chosenPartition())
+            openMessages(*partition);
+    };
+    m_openMessages =
+        actions.add({.id = u"groups.messages"_s,
+                     .text = tr("Open the first unread message"),
+                     .context = u"groups"_s,
+                     .explanation = tr("Show the selected partition from where the group continues reading"),
+                     .run = openUnread},
+                    this);
+    m_openEvidence = actions.add({.id = u"groups.evidence"_s,
+                                  .text = tr("Open the messages behind the lag"),
+                                  .context = u"groups"_s,
+                                  .explanation = tr("Show the message that the group waits at, or its hot partition"),
+                                  .run = [this] { openMessages(m_evidence.partition); }},
+                                 this);
+    const auto skip = [this] {
+        new SkipDialog(m_session, {m_place.name, m_evidence.partition, m_messageOffset}, m_flow, this);
+    };
+    m_skip = actions.add({.id = u"groups.skip"_s,
+                          .text = tr("Skip the message"),
+                          .context = u"groups"_s,
+                          .safety = shell::Safety::Changes,
+                          .explanation = tr("Move the stopped group past this message. You see the plan first."),
+                          .run = skip},
+                         this);
+    const auto removeMember = [this] {
+        if (const auto* member = selectedMember())
+            m_flow->start(models::groups::RemoveMember{m_place.name, *member});
+    };
+    m_removeMember = actions.add(
+        {.id = u"groups.removeMember"_s,
+         .text = tr("Remove member"),
+         .context = u"groups"_s,
+         .safety = shell::Safety::Changes,
+         .explanation = tr("Hand its partitions to the other members without waiting for its session to time out"),
+         .run = removeMember},
+        this);
+}
+
+const models::client::GroupMember* GroupView::selectedMember() const {
+    const auto keys = m_memberTable->selectedKeys();
+    const int row = keys.size() == 1 ? m_members->rowOfKey(keys.first()) : -1;
+    return row < 0 || m_members->rowAt(row).member.memberId.isEmpty() ? nullptr : &m_members->rowAt(row).member;
+}
+
+void GroupView::refreshActions() {
+    const auto refusal = m_flow->service()->refusal();
+    const QString protocol = protocolOf(group());
+    const QString noPartition =
+        m_partitions->rowCount() == 0 ? tr("Open a group and select a partition first") : QString();
+    m_openTopic->setRefusal(noPartition);
+    m_openMessages->setRefusal(noPartition);
+    const QString noMessage = tr("Open a group that waits at a message first");
+    m_openEvidence->setRefusal(m_evidence.kind == EvidenceKind::None ? noMessage : QString());
+    m_skip->setRefusal(refusal                ? shell::whatFailed(*refusal)
+                       : protocol == u"share" ? tr("A share group skips a message by itself, at its delivery limit")
+                       : m_messageOffset < 0  ? noMessage
+                                              : QString());
+    m_removeMember->setRefusal(refusal ? shell::whatFailed(*refusal)
+                               : protocol == u"share" || protocol == u"streams"
+                                   ? tr("Kafka cannot remove members of a %1 group").arg(protocol)
+                               : selectedMember() == nullptr ? tr("Select a single member")
+                                                             : QString());
+}
+
+void GroupView::takeStep(const models::diagnosis::Finding& finding) {
+    if (const auto place = placeOfStep(m_place.cluster, finding); !place.isEmpty())
+        return m_context.go(place);
+    m_memberTable->selectKey(finding.memberId);
+    m_memberTable->setFocus(Qt::OtherFocusReason);
+}
+
+void GroupView::openMessages(const models::client::TopicPartition& partition) {
+    const auto& rows = m_partitions->rows();
+    const auto row = std::ranges::find(rows, partition, [](const auto& each) { return each.state.partition; });
+    if (row == rows.end())
+        return;
+    const bool isShown = m_evidence.partition == partition;
+    shell::Location place{m_place.cluster, u"messages"_s, partition.topic, {}};
+    if (row->state.lag > 0 && row->state.position() >= 0 && !(isShown && m_evidence.kind == EvidenceKind::Keys))
+        place.view = {
+            {u"partition"_s, QString::number(partition.partition)},
+            {u"offset"_s, QString::number(isShown && m_messageOffset >= 0 ? m_messageOffset : row->state.position())}};
+    else
+        place.view = {{u"partitions"_s, QString::number(partition.partition)}};
+    m_context.go(place);
+}
+
+void GroupView::chooseEvidence() {
+    const auto* shown = group();
+    const auto selected = selectedPartitions();
+    const auto request = shown == nullptr || m_masks == nullptr
+                             ? EvidenceRequest()
+                             : m_choice.choose(*shown, m_diagnosis,
+                                               selected.size() == 1 ? std::optional(selected.first()) : std::nullopt);
+    if (std::exchange(m_evidence, request) != request)
+        readEvidence();
+    const auto* verdict = m_diagnosis.verdictOf(request.partition);
+    m_evidenceCard->setTitle(request.kind == EvidenceKind::Keys ? tr("The keys that fill it")
+                             : verdict != nullptr && verdict->cause == models::diagnosis::Cause::Stuck
+                                 ? tr("The message it is stuck on")
+                                 : tr("The first unread message"));
+}
+
+/// The messages are decoded as the topic's Messages tab was told to decode them.
+models::messages::EvidenceSource GroupView::evidenceSource() const {
+    const shell::Location messages{m_place.cluster, u"messages"_s, {}, {}};
+    const QString& topic = m_evidence.partition.topic;
+    auto config = m_session->config().client;
+    if (const QString url = m_context.state(messages, u"registry"_s).toString();
+        m_session->config().local && !url.isEmpty())
+        config.set(u"schema.registry.url"_s, url);
+    models::messages::TopicDecoding decoding;
+    decoding.open(config, topic,
+                  QJsonDocument::fromJson(m_context.state(messages, u"decoding/"_s + topic).toByteArray()).object());
+    return {config, topic, m_masks->current(), decoding.choice(true), decoding.choice(false)};
+}
+
+void GroupView::readEvidence() {
+    using models::messages::HotKeys;
+    using models::messages::StuckMessage;
+    delete m_reading;
+    m_messageOffset = -1;
+    m_evidenceCard->showLoading();
+    m_evidenceCard->setVisible(m_evidence.kind != EvidenceKind::None);
+    refreshActions();
+    if (m_evidence.kind == EvidenceKind::None || !m_masks->isLoaded())
+        return;
+    m_reading = new QObject(this);
+    const auto source = evidenceSource();
+    const int partition = m_evidence.partition.partition;
+    if (m_evidence.kind == EvidenceKind::Keys) {
+        const auto show = [this](const models::Result<HotKeys>& keys) {
+            keys ? m_evidenceCard->showKeys(m_evidence.partition, *keys) : m_evidenceCard->showFailure(keys.error());
+        };
+        return models::task::run(
+            m_reading.data(), [source, partition] { return readHotKeys(source, partition); }, show,
+            models::task::Lane::Blocking);
+    }
+    const auto show = [this](const models::Result<StuckMessage>& message) {
+        if (!message)
+            return m_evidenceCard->showFailure(message.error());
+        m_messageOffset = message->record.offset;
+        m_evidenceCard->showMessage(*message, protocolOf(group()) != u"share");
+        refreshActions();
+    };
+    models::task::run(
+        m_reading.data(),
+        [source, partition, offset = m_evidence.offset] { return readStuckMessage(source, partition, offset); }, show,
+        models::task::Lane::Blocking);
+}
+
+} // namespace ui::groups

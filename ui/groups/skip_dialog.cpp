@@ -1,0 +1,67 @@
+#include "ui/groups/skip_dialog.h"
+
+#include "models/base/failure_names.h"
+#include "models/base/format.h"
+#include "models/changes/cluster_reads.h"
+#include "models/deadletters/dead_letter_topics.h"
+#include "models/groups/group_table_model.h"
+#include "models/session/cluster_session.h"
+#include "ui/widgets/label.h"
+
+#include <QCheckBox>
+#include <QLineEdit>
+#include <QVBoxLayout>
+
+namespace ui::groups {
+
+namespace {
+
+QString usualDeadLetterTopic(const models::session::ClusterSession& session, const QString& topic) {
+    const QString existing =
+        session.topics() ? models::deadletters::failureTopicsOf(*session.topics().data, topic).value(0) : QString();
+    return models::isDeadLetterTopicOf(existing, topic) ? existing : topic + QStringLiteral(".DLT");
+}
+
+} // namespace
+
+SkipDialog::SkipDialog(models::session::ClusterSession* session, const models::deadletters::SkipMessage& skip,
+                       changes::ChangeFlow* flow, QWidget* near)
+    : ChangeForm(tr("Skip the message"),
+                 tr("%1 will continue after offset %2 in partition %3 of %4. The message stays in the topic.")
+                     .arg(skip.group, models::format::count(skip.offset), QString::number(skip.partition.partition),
+                          skip.partition.topic),
+                 flow, near) {
+    auto* copies = new QCheckBox(tr("Copy it first, so that it can be sent back"), this);
+    copies->setChecked(true);
+    body()->insertWidget(0, copies);
+    auto* target = addLine(tr("Dead-letter topic"), {}, usualDeadLetterTopic(*session, skip.partition.topic));
+    connect(copies, &QCheckBox::toggled, target, &QWidget::setEnabled);
+
+    auto* running = new widgets::PlainLabel({}, this);
+    running->setWordWrap(true);
+    body()->addWidget(running);
+    const auto follow = [session, running, name = skip.group] {
+        const auto* group = session->groups() ? session->groups()->find(name) : nullptr;
+        QStringList members;
+        for (const auto& member : group != nullptr ? group->members : QList<models::client::GroupMember>())
+            members.append(tr("%1 on %2").arg(member.clientId, models::groups::hostText(member.host)));
+        running->setInk(members.isEmpty() ? theme::Ink::Secondary : theme::Ink::Warn);
+        running->setText(
+            members.isEmpty()
+                ? tr("Keep the group's consumers stopped until the message has been skipped.")
+                : tr("Stop the group's consumers first, because Kafka moves an offset only while the group "
+                     "has no members. Still running: %1.")
+                      .arg(models::changes::someOf(members)));
+    };
+    connect(session, &models::session::ClusterSession::groupsChanged, this, follow);
+    follow();
+    ask([skip, copies, target]() -> Outcome {
+        auto change = skip;
+        change.deadLetterTopic = copies->isChecked() ? target->text().trimmed() : QString();
+        if (copies->isChecked() && change.deadLetterTopic.isEmpty())
+            return wrong(tr("Enter the name of a dead-letter topic, or skip the message without a copy."));
+        return change;
+    });
+}
+
+} // namespace ui::groups
