@@ -151,6 +151,17 @@ Result<providers::AclDecision> decideGrantedAcls(const GrantRequest& request, co
     return provider.decideAcls(context, {{}, {{review.user.name, request.topic, permission}}}, {});
 }
 
+/// The new ACLs hold for every host, which ends a limit to some hosts.
+void warnOfHosts(const QList<AclRule>& missing, const Evaluator& before, GrantReview& review) {
+    QStringList hosts;
+    for (const auto& need : missing)
+        hosts += decideNeed(before, need).hostsThatDiffer;
+    hosts.removeDuplicates();
+    if (!hosts.isEmpty())
+        review.warnings.append(Text::tr("So far %1 has this access only from %2. The new ACLs allow every host.")
+                                   .arg(shown(review.user.name), shown(changes::someOf(hosts))));
+}
+
 void warnOfGrant(const GrantRequest& request, const Evaluator& before, bool isSuperUser, operations::Context& context,
                  GrantReview& review) {
     const QString user = shown(review.user.name);
@@ -220,6 +231,7 @@ Result<GrantReview> reviewGrant(const GrantRequest& request, operations::Context
     if (const auto missing = missingRules(job, before); !isSuperUser && !missing.isEmpty()) {
         const auto decision = TRY(providers::attempting(what, decideGrantedAcls(request, missing, context, review)));
         after = Evaluator(decision.after);
+        warnOfHosts(missing, before, review);
         review.acls = {.add = decision.add.native, .remove = {}, .addSimple = decision.add.simple};
         if (!decision.add.isEmpty()) {
             review.aclPlan = TRY(planAcls(review.acls, context, false));

@@ -195,8 +195,12 @@ private:
             m_progress.waitingFor = Text::tr("the target cannot start a transaction (%1)").arg(ready.error().why);
             tell();
             if (m_control.stopping())
-                return fail(ErrorCode::Cancelled, ready.error().what, Text::tr("it was stopped before anything was sent"));
-            if (ready.error().code != ErrorCode::TimedOut || Clock::now() >= until)
+                return fail(ErrorCode::Cancelled, ready.error().what,
+                            m_begun ? Text::tr("stopped") : Text::tr("it was stopped before anything was sent"));
+            const bool givesUp = ready.error().code != ErrorCode::TimedOut || Clock::now() >= until;
+            if (givesUp && m_begun) // Sending without transactions could double what has been committed.
+                return ready;
+            if (givesUp)
                 return fail(ready.error().code, ready.error().what,
                             Text::tr("%1. If the target does not support transactions, send without them.")
                                 .arg(ready.error().why),
@@ -293,7 +297,8 @@ private:
             tell();
             m_control.waitFor(500ms * failures);
             // A new producer fences the old one and ends its transaction, committed or not: the group says which.
-            TRY(openTarget(plan));
+            if (const auto opened = openTarget(plan); !opened)
+                return std::unexpected(withArrivals(opened.error()));
             m_positions = m_committed.positions;
             m_tally = m_committed.tally;
             TRY(positionFromTarget(false));
@@ -577,7 +582,7 @@ private:
         if (m_aborted)
             report.notes.append(
                 Text::tr("Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in "
-                         "Java clients, also read the aborted transaction, so they see some messages twice."));
+                         "Java clients, also read the aborted transaction, so they may see some messages twice."));
         m_progress.phase = Progress::Phase::Finishing;
         tell();
         m_committed = {m_positions, m_tally};

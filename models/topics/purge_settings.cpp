@@ -86,13 +86,14 @@ void PurgeSettings::describe(const operations::Context& context, operations::Pla
     plan.command = commands.join(u'\n');
 }
 
-/// The limits return only after the policy, so that no broker ever sees them together with "delete".
+/// The limits return only after the policy, so that no broker ever sees them together with "delete". Their request
+/// repeats the policy, because an unanswered switch may reach the controller between the two.
 Result<void> PurgeSettings::restore(const client::ApprovedPlan& approved, operations::Context& context) const {
     auto* admin = TRY(context.backend<wire::AdminClient>());
     const auto restoreSome = [&](qsizetype first, qsizetype count) {
-        Result<void> restored = admin->alterConfigs(approved, m_topic, m_after.sliced(first, count));
+        Result<void> restored = admin->alterConfigs(approved, m_topic, m_after.first(first + count));
         for (int attempt = 1; !restored && attempt < kRestoreAttempts; ++attempt)
-            restored = admin->alterConfigs(approved, m_topic, m_after.sliced(first, count));
+            restored = admin->alterConfigs(approved, m_topic, m_after.first(first + count));
         if (!restored)
             restored.error().why =
                 Text::tr("the settings could not be restored (%1), so %2 may still have %3. That deletes nothing. "

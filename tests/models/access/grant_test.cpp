@@ -154,6 +154,12 @@ private slots:
         QVERIFY(plan.warnings.join(u' ').contains(u"Deny User:alice Describe on every Group"));
     }
 
+    void aLimitToOneHostIsNotLiftedInSilence() {
+        m_cluster->rules = {aclOfAlice(AclOperation::Read, AclResource::Topic, u"orders"_s)};
+        m_cluster->rules.first().host = u"10.0.0.5"_s;
+        QVERIFY(review(m_reader).warnings.join(u' ').contains(u"only from 10.0.0.5"));
+    }
+
     void aSuperUserNeedsNoAcl() {
         const auto found = review({u"root"_s, u"orders"_s, true, false, u"g"_s});
         QVERIFY(!found.aclPlan && !found.isBlocked());

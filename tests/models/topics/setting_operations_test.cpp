@@ -43,13 +43,21 @@ public:
     using AdminClient::AdminClient;
     int firstRefusedAlter = 0; ///< Counted from 1.
     bool refusesDeletion = false;
+    bool delaysSwitch = false; ///< The first change gets no answer, and is applied after the second.
+    QList<client::ConfigChange> delayed;
     QHash<QString, QString> duringDeletion;
 
     Result<void> alterConfigs(const client::ApprovedPlan& plan, const client::ConfigResource& resource,
                               const QList<client::ConfigChange>& changes) override {
         if (firstRefusedAlter > 0 && ++m_alters >= firstRefusedAlter)
             return fail(ErrorCode::NotAuthorized, {}, u"denied"_s);
-        return AdminClient::alterConfigs(plan, resource, changes);
+        if (std::exchange(delaysSwitch, false)) {
+            delayed = changes;
+            return fail(ErrorCode::TimedOut, {}, u"no answer"_s);
+        }
+        TRY(AdminClient::alterConfigs(plan, resource, changes));
+        return delayed.isEmpty() ? Result<void>()
+                                 : AdminClient::alterConfigs(plan, resource, std::exchange(delayed, {}));
     }
     Result<QList<client::OffsetResult>> deleteRecords(const client::ApprovedPlan& plan,
                                                       const QList<client::DeleteBefore>& cuts) override {
@@ -294,6 +302,14 @@ private slots:
         QCOMPARE(outcome.error().changedNothing, firstRefusedAlter == 1);
         QTRY_COMPARE_WITH_TIMEOUT(ownSettings(), settings, 30'000);
         QCOMPARE(described()[u"topic"][u"messages"][u"value"].toInt(-1), messages);
+    }
+
+    void aSwitchThatArrivesLateNeverMeetsTheRetention() {
+        const auto admin = compactedWithOldMessages();
+        QVERIFY(admin);
+        admin->delaysSwitch = true;
+        QVERIFY(!m_rig->run(u"topic purge", {{"topic", m_topic}}));
+        QTRY_COMPARE_WITH_TIMEOUT(ownSettings(), u"cleanup.policy=compact retention.ms=3600000"_s, 30'000);
     }
 
     void aPurgeChangesNoSettingsThatItsPlanDidNotShow() {
