@@ -172,6 +172,23 @@ private slots:
             "down there --delete\n");
     }
 
+    void aDeletedSchemaDoesNotBecomeTheLatest() {
+        VERIFY_SCRIPT(
+            "samsa cluster up kept --brokers 1 --registry; eval \"$(samsa cluster env kept)\"; kept() { samsa \"$@\" "
+            "-c kept --yes; }\n"
+            "for doc in live withdrawn; do kept schema add typed-value --text "
+            "'{\"type\":\"record\",\"name\":\"T\",\"doc\":\"'$doc'\",\"fields\":[]}'; done\n"
+            "kept topic create typed --partitions 1; printf '\\0\\0\\0\\0\\2' >value; kcat -P -b $BOOTSTRAP_SERVERS -t "
+            "typed value\n"
+            "kept schema delete typed-value 2; kept backup create j -t typed\n"
+            "latest() { samsa schema describe $1-value -c $2 | grep -oE 'live|withdrawn' | sort -u; }\n"
+            "kept backup restore j --rename typed=home; same $(latest home kept) live\n"
+            "samsa cluster up seen --from-backup j; same $(latest typed seen) live; samsa cluster down seen --delete\n"
+            "kept schema delete typed-value 2 --permanent; kept backup restore j --rename typed=away; same $(latest "
+            "away kept) live\n"
+            "same $(fetch away | od -An -tu1 -j4 -N1) 3; samsa cluster down kept --delete\n");
+    }
+
     void aRewoundTopicIsNotTakenForTheSavedOne() {
         VERIFY_SCRIPT(
             "samsa cluster up lab --brokers 1; eval \"$(samsa cluster env lab)\"; lab() { samsa \"$@\" -c lab --yes; "
