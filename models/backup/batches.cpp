@@ -41,6 +41,40 @@ Result<void> forEachMessage(const protocol::RecordBatchView& batch,
     return outcome;
 }
 
+Result<void> describeMessages(const protocol::RecordBatchView& batch, Chunk& chunk, const SeeMessage& see) {
+    const auto count = [&chunk](qint64 offset, qint64 bytes, bool hasKey, bool hasValue) {
+        chunk.largestMessage = std::max(chunk.largestMessage, bytes);
+        chunk.keyless += hasKey ? 0 : 1;
+        if (hasKey && !hasValue && chunk.firstTombstone < 0)
+            chunk.firstTombstone = offset;
+    };
+    if (see || batch.codec() != protocol::Codec::None)
+        return forEachMessage(batch, [&](const protocol::RecordView& record) -> Result<void> {
+            count(record.offset, static_cast<qint64>(record.sizeInBytes), record.key.has_value(),
+                  record.value.has_value());
+            if (see)
+                see(record);
+            return {};
+        });
+    // The scan's cursor is faster, which matters in a backup that does nothing else with the messages.
+    const wire::ScanBatch plain{.baseOffset = batch.baseOffset(),
+                                .lastOffset = batch.lastOffset(),
+                                .recordCount = batch.recordCount(),
+                                .wire = {},
+                                .records = broker::asText(batch.compressedRecords()),
+                                .next = batch.nextOffset()};
+    wire::RecordCursor cursor(plain);
+    const char* begin = plain.records.data();
+    for (wire::RawRecord record; cursor.next(record);) {
+        const char* const end = record.body.data() + record.body.size();
+        count(record.offset, end - std::exchange(begin, end), record.hasKey(), record.hasValue());
+    }
+    if (cursor.broken())
+        return fail(ErrorCode::Corrupt, Text::tr("the batch at offset %1").arg(batch.baseOffset()),
+                    Text::tr("a message does not fit into its batch"));
+    return {};
+}
+
 Result<QList<client::Record>> recordsIn(const wire::ScanBatch& batch) {
     QList<client::Record> records;
     if (const auto view = protocol::RecordBatchView::parse(broker::asBytes(batch.wire))) {

@@ -2,6 +2,7 @@
 // Takes Kafka's record batches apart and builds them again, where a backup cannot pass them on as they are.
 
 #include "embedded-broker/protocol/record_batch.h"
+#include "models/backup/point.h"
 #include "models/client/kafka_types.h"
 #include "models/wire/record_cursor.h"
 
@@ -11,6 +12,9 @@ client::Record recordOf(const broker::protocol::RecordView& view);
 /// `visit` may fail, which ends the walk.
 Result<void> forEachMessage(const broker::protocol::RecordBatchView& batch,
                             const std::function<Result<void>(const broker::protocol::RecordView&)>& visit);
+using SeeMessage = std::function<void(const broker::protocol::RecordView&)>;
+/// Adds the batch to the chunk's largest message, keyless messages and first tombstone. `see` may be empty.
+Result<void> describeMessages(const broker::protocol::RecordBatchView& batch, Chunk& chunk, const SeeMessage& see);
 /// The wanted messages of a batch from a scan that leaves batches compressed.
 Result<QList<client::Record>> recordsIn(const wire::ScanBatch& batch);
 void appendRecord(broker::protocol::RecordBatchBuilder& builder, qint64 offset, const client::Record& record);

@@ -270,15 +270,8 @@ private:
             chunk.largestMessage = chunk.keyless = chunk.firstTombstone = -1;
             return {};
         }
-        return forEachMessage(batch, [&](const protocol::RecordView& record) -> Result<void> {
-            chunk.largestMessage = std::max(chunk.largestMessage, static_cast<qint64>(record.sizeInBytes));
-            chunk.keyless += record.key ? 0 : 1;
-            if (record.key && !record.value && chunk.firstTombstone < 0)
-                chunk.firstTombstone = record.offset;
-            if (m_hasRegistry)
-                m_samples->note(record);
-            return {};
-        });
+        const auto note = [this](const protocol::RecordView& record) { m_samples->note(record); };
+        return describeMessages(batch, chunk, m_hasRegistry ? SeeMessage(note) : SeeMessage());
     }
 
     Result<void> add(Lane& lane, const protocol::RecordBatchView& batch) {
