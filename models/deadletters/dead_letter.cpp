@@ -147,6 +147,7 @@ void readFailure(const QList<Header>& headers, DeadLetter& letter) {
         break;
     case Source::Samsa:
         letter.group = textOf(headers, "samsa-dlt-group");
+        letter.exception = QStringLiteral("Skipped");
         letter.message = textOf(headers, "samsa-dlt-reason");
         letter.timestampMs = numberOf(headers, "samsa-dlt-timestamp", true);
         break;

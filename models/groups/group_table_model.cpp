@@ -34,7 +34,7 @@ QString partitionVerdictText(const GroupPartitionRow& row) {
     const auto& verdict = row.verdict;
     if (row.state.judgement.isPastEnd() && !isAlarming(verdict.cause))
         return Text::tr("past the end");
-    if (!isAlarming(verdict.cause) || verdict.sinceMs <= 0 ||
+    if (verdict.cause != Cause::Stuck || verdict.sinceMs <= 0 ||
         QDateTime::currentMSecsSinceEpoch() - verdict.sinceMs > kSameDayMs)
         return verdict.text;
     return Text::tr("%1 since %2").arg(verdict.text, zone::at(verdict.sinceMs).toString(QStringLiteral("HH:mm")));

@@ -115,6 +115,7 @@ QJsonObject toJson(const StuckMessage& message) {
             {u"compared"_s, message.difference.compared},
             {u"differences"_s, differences},
             {u"laterOffset"_s, known(message.difference.laterOffset)},
+            {u"previousOffset"_s, known(message.difference.previousOffset)},
             {u"summary"_s, message.difference.summary}};
 }
 

@@ -183,6 +183,12 @@ public:
         return found.mid(0, kDifferencesMax);
     }
 
+    /// Among hundreds of messages, rare fields and sizes occur by chance, so only the graver kinds count here.
+    [[nodiscard]] std::optional<Difference> graveDifferenceOf(const MessageShape& shape) const {
+        const auto found = differencesOf(shape);
+        return found.isEmpty() || found.first().kind > Kind::FieldType ? std::nullopt : std::optional(found.first());
+    }
+
 private:
     using Kind = Difference::Kind;
     struct Field {
@@ -288,8 +294,13 @@ private:
 MessageDifference differenceOf(const client::Record& message, const QList<client::Record>& before,
                                const QList<client::Record>& after, const serdes::Decoder& valueDecoder) {
     UsualShape usual;
-    for (const auto& record : before)
-        usual.add(shapeOfMessage(record, valueDecoder));
+    std::optional<Difference> ofPrevious;
+    for (const auto& record : before) {
+        const auto earlier = shapeOfMessage(record, valueDecoder);
+        if (&record == &before.last())
+            ofPrevious = usual.graveDifferenceOf(earlier);
+        usual.add(earlier);
+    }
     const auto shape = shapeOfMessage(message, valueDecoder);
     MessageDifference difference{.compared = usual.readable(), .found = usual.differencesOf(shape)};
     if (!difference.found.isEmpty()) {
@@ -304,6 +315,15 @@ MessageDifference differenceOf(const client::Record& message, const QList<client
                 : DifferenceText::tr("It was not compared, because messages that cannot be masked are withheld.");
         return difference;
     }
+    if (ofPrevious) {
+        difference.previousOffset = before.last().offset;
+        difference.summary =
+            DifferenceText::tr("This message looks ordinary, but the one before it, at offset %1, does not. %2 If the "
+                               "consumer hangs on that one, it has committed it already: a restart passes it, and a "
+                               "skip would lose a good message.")
+                .arg(format::count(difference.previousOffset), ofPrevious->headline);
+        return difference;
+    }
     const int count = usual.readable();
     difference.summary =
         !shape.hasValue || !shape.fields.empty()
@@ -315,17 +335,16 @@ MessageDifference differenceOf(const client::Record& message, const QList<client
                   "Samsa found no difference from the %Ln message(s) before it in format, schema or size, "
                   "and could not compare its fields.",
                   nullptr, count);
-    // Among hundreds of messages, rare fields and sizes occur by chance, so only the graver kinds count here.
     for (const auto& record : after) {
-        const auto found = usual.differencesOf(shapeOfMessage(record, valueDecoder));
-        if (found.isEmpty() || found.first().kind > Difference::Kind::FieldType)
+        const auto found = usual.graveDifferenceOf(shapeOfMessage(record, valueDecoder));
+        if (!found)
             continue;
         difference.laterOffset = record.offset;
         difference.summary +=
             u' ' +
             DifferenceText::tr("The later message at offset %1 does differ, and may be the cause if the consumer "
                                "commits in batches. %2")
-                .arg(format::count(record.offset), found.first().headline);
+                .arg(format::count(record.offset), found->headline);
         break;
     }
     return difference;

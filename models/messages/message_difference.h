@@ -20,6 +20,9 @@ struct MessageDifference {
     QList<Difference> found = {}; ///< At most three, the likeliest cause first.
     /// If it does not differ, the first later message that does. A consumer that commits in batches may fail there.
     qint64 laterOffset = -1;
+    /// Or the message just before it, if that differs. By default librdkafka commits a message that it has handed to
+    /// the application, even while the application hangs on it.
+    qint64 previousOffset = -1;
     /// Translated sentences: the first difference, or that none was found, or why the messages could not be compared.
     QString summary = {};
 };

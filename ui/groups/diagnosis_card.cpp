@@ -140,7 +140,11 @@ void DiagnosisCard::addStepRow() {
 }
 
 void DiagnosisCard::showDiagnosis(const Diagnosis& diagnosis) {
-    m_findings = diagnosis.findings;
+    m_findings.clear();
+    for (const auto& finding : diagnosis.findings) // Two causes may call for the same step.
+        if (m_findings.isEmpty() || m_findings.last().next != finding.next ||
+            m_findings.last().broker != finding.broker)
+            m_findings.append(finding);
     m_headline->setText(diagnosis.headline());
     QStringList evidence;
     for (const auto& finding : diagnosis.findings)

@@ -113,6 +113,7 @@ EvidenceCard::EvidenceCard(const Actions& actions, QWidget* parent)
     m_fields->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_keys = new widgets::PlainTableView(tr("Keys"), hotKeyTable({}),
                                          {{u"key"_s, 90}, {u"count"_s, 84}, {u"share"_s, 64}}, u"key"_s, content);
+    m_keys->sortByColumn(1, Qt::DescendingOrder);
     for (auto* view : std::initializer_list<QWidget*>{m_fields, m_keys}) {
         view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         view->setMinimumHeight(theme::scaled(this, 96));
@@ -164,13 +165,14 @@ void EvidenceCard::showMessage(const models::messages::StuckMessage& message, bo
                                   ? tr("no timestamp")
                                   : format::clockOrDay(record.timestampMs, QDateTime::currentMSecsSinceEpoch())));
     const auto& found = message.difference.found;
-    QStringList sentences{found.isEmpty() ? message.difference.summary : found.first().usual};
-    for (const auto& other : found.mid(1))
-        sentences.append(other.headline);
-    m_callout->set(found.value(0).headline, sentences.join(u' '));
+    QStringList headlines;
+    for (const auto& each : found)
+        headlines.append(each.headline);
+    m_callout->set(headlines.join(u' '), found.isEmpty() ? message.difference.summary : found.first().usual);
     showParts(true);
     m_skip->setVisible(canSkip);
-    m_footer->setVisible(found.isEmpty() && message.difference.laterOffset < 0);
+    m_footer->setVisible(found.isEmpty() && message.difference.laterOffset < 0 &&
+                         message.difference.previousOffset < 0);
     const bool isWithheld = models::messages::isWithheld(record);
     const bool isPlain = record.value && !(message.value.hasTree && message.value.root.isGroup());
     m_plainValue->setVisible(isWithheld || isPlain);
@@ -245,7 +247,7 @@ void EvidenceCard::addFields(QTreeWidgetItem* parent, const models::serdes::Json
 
 void EvidenceCard::resizeEvent(QResizeEvent* event) {
     Card::resizeEvent(event);
-    m_fields->setColumnWidth(0, width() * 2 / 5);
+    m_fields->setColumnWidth(0, std::max(width() * 2 / 5, theme::scaled(this, 130)));
 }
 
 void EvidenceCard::changeEvent(QEvent* event) {

@@ -6,6 +6,7 @@ namespace {
 
 /// Twice the default interval of automatic commits.
 constexpr qint64 kWaitBeforeReadingMs = 10'000;
+constexpr qsizetype kPassedMessagesMax = 8;
 
 } // namespace
 
@@ -39,19 +40,34 @@ EvidenceRequest EvidenceChoice::choose(const models::session::Group& group,
             m_waits.insert(each.partition,
                            known.offset == each.position() ? known : Wait{each.position(), diagnosis.takenMs});
         }
+    m_passed.removeIf([this](const auto& passed) { return m_waits.value(passed.partition).offset != passed.offset; });
     const auto& named = diagnosis.first().partitions;
     EvidenceRequest best;
-    std::tuple<bool, bool, bool, bool, qint64> bestRank;
+    std::tuple<bool, bool, bool, bool, bool, bool, qint64> bestRank;
     for (const auto& each : group.partitions) {
         const auto request = requestFor(each, diagnosis);
         if (request.kind == EvidenceRequest::Kind::None)
             continue;
-        const std::tuple rank{selected == each.partition, named.contains(each.partition), request == m_last,
-                              !named.isEmpty() && named.first() == each.partition, each.lag};
+        const bool isNew = !m_passed.contains(request), isLast = request == m_last;
+        const bool isFirst = !named.isEmpty() && named.first() == each.partition;
+        const std::tuple rank{selected == each.partition,
+                              named.contains(each.partition),
+                              isNew,
+                              isNew && isLast,
+                              isFirst,
+                              isLast,
+                              each.lag};
         if (best.kind == EvidenceRequest::Kind::None || rank > bestRank)
             std::tie(best, bestRank) = std::pair(request, rank);
     }
     return m_last = best;
+}
+
+bool EvidenceChoice::passOver() {
+    if (m_passed.contains(m_last) || m_passed.size() >= kPassedMessagesMax)
+        return false;
+    m_passed.append(m_last);
+    return true;
 }
 
 } // namespace ui::groups

@@ -20,6 +20,9 @@ public:
     /// Call it for every snapshot of one group. The `selected` partition is preferred if it has something to show.
     EvidenceRequest choose(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
                            const std::optional<models::client::TopicPartition>& selected);
+    /// Notes that the chosen message does not differ from its neighbors. A member that hangs stops in all its
+    /// partitions, so the next choice prefers another one. Returns false if that was known, or enough were tried.
+    bool passOver();
 
 private:
     struct Wait {
@@ -31,6 +34,7 @@ private:
 
     QHash<models::client::TopicPartition, Wait> m_waits; ///< Of the partitions that have unread messages.
     EvidenceRequest m_last;
+    QList<EvidenceRequest> m_passed;
 };
 
 } // namespace ui::groups

@@ -28,6 +28,7 @@ using PartitionModel = models::groups::GroupPartitionTableModel;
 namespace {
 
 constexpr int kMemberRowsShownMax = 5;
+constexpr int kLowViewHeight = 680;
 constexpr int kEvidenceWidthMin = 280, kEvidenceWidthMax = 420;
 
 widgets::CellStyle memberCellStyle(const QModelIndex& index) {
@@ -93,7 +94,6 @@ GroupView::GroupView(shell::PageContext& context, models::session::ClusterSessio
     QWidget* content = scroll->widget();
     m_diagnosisCard = new DiagnosisCard(content);
     m_ratesCard = new RatesCard(session->metrics(), content);
-    m_ratesCard->setMinimumHeight(theme::scaled(this, 170));
     m_memberCard = new widgets::Card(tr("Lag by member"), {}, content);
     makeMembers();
     m_partitionCard = new widgets::Card(tr("Lag by partition"), {}, content);
@@ -102,13 +102,13 @@ GroupView::GroupView(shell::PageContext& context, models::session::ClusterSessio
     m_evidenceCard = new EvidenceCard({m_openEvidence, m_skip, readAgain}, content);
     m_evidenceCard->hide();
 
-    auto* column = new QVBoxLayout;
-    column->setSpacing(theme::kCardGap);
-    column->addWidget(m_ratesCard, 4);
-    column->addWidget(m_memberCard);
-    column->addWidget(m_partitionCard, 5);
+    m_column = new QVBoxLayout;
+    m_column->setSpacing(theme::kCardGap);
+    m_column->addWidget(m_ratesCard, 4);
+    m_column->addWidget(m_memberCard);
+    m_column->addWidget(m_partitionCard, 5);
     auto* row = widgets::cardRow();
-    row->addLayout(column, 1);
+    row->addLayout(m_column, 1);
     row->addWidget(m_evidenceCard);
     auto* page = widgets::pageLayout(content);
     page->addWidget(m_diagnosisCard);
@@ -160,7 +160,7 @@ void GroupView::makePartitions() {
                                         {u"committed"_s, 126},
                                         {u"end"_s, 126},
                                         {u"lag"_s, 96},
-                                        {u"behind"_s, 110},
+                                        {u"behind"_s, 126},
                                         {u"host"_s, 140}},
                                        u"member"_s);
     // Offsets name a place, so they are shown whole or not at all.
@@ -171,7 +171,7 @@ void GroupView::makePartitions() {
                                  {u"committed"_s, 126},
                                  {u"end"_s, 126},
                                  {u"lag"_s, 96},
-                                 {u"behind"_s, 110}},
+                                 {u"behind"_s, 126}},
                                 {u"end"_s, u"committed"_s, u"behind"_s, u"member"_s});
     m_partitionTable->sortByColumn(PartitionModel::LagColumn, Qt::DescendingOrder);
     m_partitionTable->setCellStyle(partitionCellStyle);
@@ -184,10 +184,16 @@ void GroupView::makePartitions() {
         if (const int row = m_partitions->rowOfKey(key); row >= 0)
             openMessages(m_partitions->rowAt(row).state.partition);
     });
-    connect(m_partitionTable->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+    const auto choose = [this](bool byUser) {
+        m_hasChosenPartition = m_hasChosenPartition || byUser;
         chooseEvidence();
         refreshActions();
-    });
+    };
+    connect(m_partitionTable->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            [choose](const QItemSelection& now, const QItemSelection& before) {
+                choose(!now.isEmpty() && !before.isEmpty());
+            });
+    connect(m_partitionTable, &QAbstractItemView::clicked, this, [choose] { choose(true); });
     m_partitionStack = new widgets::StateStack(m_partitionTable, m_partitionCard);
     m_partitionStack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_partitionStack->setMinimumHeight(theme::scaled(this, 130));
@@ -196,6 +202,13 @@ void GroupView::makePartitions() {
 
 void GroupView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
+    // In a low window the partitions come before the members, so that the row with the focus is in view.
+    const bool isLow = height() < theme::scaled(this, kLowViewHeight);
+    if (const int place = isLow ? 2 : 1; m_column->indexOf(m_memberCard) != place) {
+        m_column->removeWidget(m_memberCard);
+        m_column->insertWidget(place, m_memberCard);
+        setTabOrder(isLow ? m_partitionTable : m_memberTable, isLow ? m_memberTable : m_partitionTable);
+    }
     m_evidenceCard->setFixedWidth(
         std::clamp(width() * 3 / 10, theme::scaled(this, kEvidenceWidthMin), theme::scaled(this, kEvidenceWidthMax)));
 }
@@ -208,6 +221,7 @@ void GroupView::open(const shell::Location& place) {
     m_evidence = {};
     m_partitions->setRows({});
     m_members->setRows({});
+    m_hasChosenPartition = false;
     readEvidence();
 }
 
@@ -251,6 +265,9 @@ void GroupView::refresh() {
 void GroupView::showMembers(const models::session::Group& group) {
     m_members->show(group, m_diagnosis);
     const bool isShare = group.type.compare(u"share", Qt::CaseInsensitive) == 0;
+    if (std::exchange(m_hidesMemberLag, isShare) != isShare)
+        for (const int column : {MemberModel::BarColumn, MemberModel::LagColumn, MemberModel::ShareColumn})
+            m_memberTable->setColumnHidden(column, isShare);
     m_memberCard->setTitle(isShare || group.members.isEmpty() ? tr("Members") : tr("Lag by member"));
     QString note =
         group.members.isEmpty() ? QString() : tr("%Ln member(s)", nullptr, static_cast<int>(group.members.size()));

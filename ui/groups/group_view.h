@@ -5,7 +5,7 @@
 #include "ui/groups/evidence_choice.h"
 #include "ui/shell/page.h"
 
-#include <QPointer>
+class QVBoxLayout;
 
 namespace models::masking {
 class ClusterMasks;
@@ -86,6 +86,7 @@ private:
     PageActions m_pageActions;
     models::groups::GroupPartitionTableModel* m_partitions;
     models::groups::GroupMemberTableModel* m_members;
+    QVBoxLayout* m_column = nullptr;
     DiagnosisCard* m_diagnosisCard = nullptr;
     RatesCard* m_ratesCard = nullptr;
     EvidenceCard* m_evidenceCard = nullptr;
@@ -106,7 +107,9 @@ private:
     EvidenceChoice m_choice;
     EvidenceRequest m_evidence;
     qint64 m_messageOffset = -1; ///< Of the message that is shown. Markers may lie between it and the group's offset.
-    QPointer<QObject> m_reading; ///< Receives the evidence that is being read. Deleting it drops the answer.
+    quint64 m_readings = 0;      ///< Only the answer to the newest one is shown.
+    bool m_hasChosenPartition = false; ///< The table selects its first row by itself when it gets the focus.
+    bool m_hidesMemberLag = false;
 };
 
 /// The tone of a state as models::StateRole has it.

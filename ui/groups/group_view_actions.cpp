@@ -143,7 +143,7 @@ void GroupView::openMessages(const models::client::TopicPartition& partition) {
 
 void GroupView::chooseEvidence() {
     const auto* shown = group();
-    const auto selected = selectedPartitions();
+    const auto selected = m_hasChosenPartition ? selectedPartitions() : QList<models::client::TopicPartition>();
     const auto request = shown == nullptr || m_masks == nullptr
                              ? EvidenceRequest()
                              : m_choice.choose(*shown, m_diagnosis,
@@ -174,35 +174,43 @@ models::messages::EvidenceSource GroupView::evidenceSource() const {
 void GroupView::readEvidence() {
     using models::messages::HotKeys;
     using models::messages::StuckMessage;
-    delete m_reading;
+    const quint64 reading = ++m_readings;
     m_messageOffset = -1;
     m_evidenceCard->showLoading();
     m_evidenceCard->setVisible(m_evidence.kind != EvidenceKind::None);
     refreshActions();
     if (m_evidence.kind == EvidenceKind::None || !m_masks->isLoaded())
         return;
-    m_reading = new QObject(this);
     const auto source = evidenceSource();
     const int partition = m_evidence.partition.partition;
     if (m_evidence.kind == EvidenceKind::Keys) {
-        const auto show = [this](const models::Result<HotKeys>& keys) {
+        const auto show = [this, reading](const models::Result<HotKeys>& keys) {
+            if (reading != m_readings)
+                return;
             keys ? m_evidenceCard->showKeys(m_evidence.partition, *keys) : m_evidenceCard->showFailure(keys.error());
         };
         return models::task::run(
-            m_reading.data(), [source, partition] { return readHotKeys(source, partition); }, show,
-            models::task::Lane::Blocking);
+            this, [source, partition] { return readHotKeys(source, partition); }, show, models::task::Lane::Blocking);
     }
-    const auto show = [this](const models::Result<StuckMessage>& message) {
+    const auto show = [this, reading](const models::Result<StuckMessage>& message) {
+        if (reading != m_readings)
+            return;
         if (!message)
             return m_evidenceCard->showFailure(message.error());
+        const auto& difference = message->difference;
+        if (difference.found.isEmpty() && difference.previousOffset < 0 && m_choice.passOver()) {
+            const auto read = m_evidence;
+            chooseEvidence();
+            if (m_evidence != read)
+                return;
+        }
         m_messageOffset = message->record.offset;
         m_evidenceCard->showMessage(*message, protocolOf(group()) != u"share");
         refreshActions();
     };
     models::task::run(
-        m_reading.data(),
-        [source, partition, offset = m_evidence.offset] { return readStuckMessage(source, partition, offset); }, show,
-        models::task::Lane::Blocking);
+        this, [source, partition, offset = m_evidence.offset] { return readStuckMessage(source, partition, offset); },
+        show, models::task::Lane::Blocking);
 }
 
 } // namespace ui::groups

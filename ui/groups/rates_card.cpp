@@ -38,7 +38,7 @@ RatesCard::RatesCard(const models::metrics::MetricsStore* measured, QWidget* par
     m_lagMenu = m_lagChart->menuButton();
     for (auto* widget : std::initializer_list<QWidget*>{m_legend, choice, m_rateMenu, m_lagMenu})
         head()->addWidget(widget);
-    keepNoteInHead();
+    m_charts->setMinimumHeight(theme::scaled(this, 110));
     body()->addWidget(m_charts, 1);
     connect(choice, &widgets::SegmentedChoice::chosen, this, [this](int index) {
         m_charts->setCurrentIndex(index);
@@ -66,7 +66,10 @@ void RatesCard::showRates(const models::diagnosis::Diagnosis& diagnosis,
         m_lagChart->setLines({{m_group, {models::metrics::Quantity::Lag, models::metrics::Scope::Group, m_group}}});
     }
     // A later commit changes earlier rates, so the lines are made again. The store expects a sample in every step.
-    m_rates->clear();
+    {
+        const QSignalBlocker quiet(m_rates); // The chart would draw the empty store at once, and so flicker.
+        m_rates->clear();
+    }
     const qint64 step = m_rates->stepMs();
     for (qsizetype i = 0; i < rates.size(); ++i) {
         const auto& point = rates[i];

@@ -22,6 +22,14 @@ QString usualDeadLetterTopic(const models::session::ClusterSession& session, con
     return models::isDeadLetterTopicOf(existing, topic) ? existing : topic + QStringLiteral(".DLT");
 }
 
+QStringList runningMembers(const models::session::ClusterSession& session, const QString& name) {
+    QStringList members;
+    if (const auto* group = session.groups() ? session.groups()->find(name) : nullptr)
+        for (const auto& member : group->members)
+            members.append(SkipDialog::tr("%1 on %2").arg(member.clientId, models::groups::hostText(member.host)));
+    return members;
+}
+
 } // namespace
 
 SkipDialog::SkipDialog(models::session::ClusterSession* session, const models::deadletters::SkipMessage& skip,
@@ -41,10 +49,7 @@ SkipDialog::SkipDialog(models::session::ClusterSession* session, const models::d
     running->setWordWrap(true);
     body()->addWidget(running);
     const auto follow = [session, running, name = skip.group] {
-        const auto* group = session->groups() ? session->groups()->find(name) : nullptr;
-        QStringList members;
-        for (const auto& member : group != nullptr ? group->members : QList<models::client::GroupMember>())
-            members.append(tr("%1 on %2").arg(member.clientId, models::groups::hostText(member.host)));
+        const QStringList members = runningMembers(*session, name);
         running->setInk(members.isEmpty() ? theme::Ink::Secondary : theme::Ink::Warn);
         running->setText(
             members.isEmpty()
@@ -55,7 +60,10 @@ SkipDialog::SkipDialog(models::session::ClusterSession* session, const models::d
     };
     connect(session, &models::session::ClusterSession::groupsChanged, this, follow);
     follow();
-    ask([skip, copies, target]() -> Outcome {
+    ask([session, skip, copies, target]() -> Outcome {
+        if (!runningMembers(*session, skip.group).isEmpty())
+            return wrong(
+                tr("The group still has members. A consumer that was killed stays one until its session times out."));
         auto change = skip;
         change.deadLetterTopic = copies->isChecked() ? target->text().trimmed() : QString();
         if (copies->isChecked() && change.deadLetterTopic.isEmpty())

@@ -106,6 +106,12 @@ private slots:
         QCOMPARE(difference.laterOffset, 22);
     }
 
+    void noticesThatTheConsumerMayHaveCommittedTheBadMessage() {
+        const auto difference = messages::differenceOf(message(kUsual, 21), orders() << message("oops"), {}, m_decoder);
+        QVERIFY(difference.found.isEmpty());
+        QCOMPARE(difference.previousOffset, 20);
+    }
+
     void aWithheldMessageIsNoTombstone() {
         client::Record withheld;
         withheld.mask = std::make_shared<client::MaskNote>(client::MaskNote{{}, u"It is not JSON."_s});

@@ -6,15 +6,18 @@
 #include "tests/support/fake_page_context.h"
 #include "tests/support/played_group.h"
 #include "tests/support/test_registry.h"
+#include "ui/charts/time_chart.h"
 #include "ui/groups/diagnosis_card.h"
 #include "ui/groups/evidence_card.h"
 #include "ui/groups/evidence_choice.h"
 #include "ui/groups/groups_page.h"
+#include "ui/groups/rates_card.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
+#include <QSignalSpy>
 #include <QTest>
 #include <QTreeWidget>
 
@@ -106,7 +109,7 @@ private slots:
     void theMembersOfAShareGroupHaveNoLagOfTheirOwn() {
         const OpenGroup open(4, 4, u"share"_s);
         QCOMPARE(open.column(u"Members"_s, Members::ClientColumn), (QStringList{u"warehouse-1"_s, u"warehouse-2"_s}));
-        QCOMPARE(open.column(u"Members"_s, Members::LagColumn), QStringList(2, u"\u2013"_s));
+        QVERIFY(open.table(u"Members"_s)->isColumnHidden(Members::LagColumn));
         QCOMPARE(open.column(u"Lag by partition"_s, Partitions::MemberColumn), QStringList(4, u"shared"_s));
     }
 
@@ -131,6 +134,39 @@ private slots:
         ++group.partitions[1].committed;
         QVERIFY(choose(diagnosis::Cause::Unknown, 1000).kind == Kind::None);
         QVERIFY(choose(diagnosis::Cause::HotPartition, 1000).kind == Kind::Keys);
+    }
+
+    void aMessageThatDiffersIsPreferred() {
+        session::Group group;
+        diagnosis::Diagnosis seen;
+        for (const int id : {0, 1}) {
+            group.partitions.append({{u"orders"_s, id}, 72, 100, 28, {}, {}, {}, -1, false, {}});
+            seen.partitions.emplaceBack() = {{u"orders"_s, id}, diagnosis::Cause::Stuck};
+            seen.findings[0].partitions.append(group.partitions.last().partition);
+        }
+        ui::groups::EvidenceChoice choice;
+        const auto chosen = [&] { return choice.choose(group, seen, {}).partition.partition; };
+        QCOMPARE(chosen(), 0);
+        QVERIFY(choice.passOver());
+        QCOMPARE(chosen(), 1);
+        QVERIFY(choice.passOver());
+        QCOMPARE(chosen(), 0); // None differs, so the diagnosis decides.
+        QVERIFY(!choice.passOver());
+        QCOMPARE(choice.choose(group, seen, group.partitions[1].partition).partition.partition, 1);
+    }
+
+    void theChartNeverDrawsItselfEmpty() {
+        const metrics::MetricsStore measured;
+        ui::groups::RatesCard card(&measured);
+        card.show();
+        const auto charts = card.findChildren<ui::charts::TimeChart*>();
+        const auto* chart = *std::ranges::find(charts, u"Written and read"_s, &QWidget::accessibleName);
+        QSignalSpy reloads(chart, &ui::charts::TimeChart::tracesChanged);
+        card.showRates({}, {{100000, 57, 51}, {102000, 57, 51}});
+        card.tick(102000);
+        QCOMPARE(reloads.size(), 0);
+        const QString summary = chart->summary();
+        QVERIFY2(summary.contains(u"written now 57/s") && summary.contains(u"read now 51/s"), qPrintable(summary));
     }
 
     void theCardMarksTheFieldAndHidesSubstitutes() {
