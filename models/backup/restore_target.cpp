@@ -182,6 +182,46 @@ void keepDeliveries(const Journal& finished, const QList<std::pair<qint64, qint6
         [&extents](const auto& each) { return each.value().targetNext <= extents.value(each.key()).first; });
 }
 
+/// The saved offset before which the target, which now begins at `first`, may have deleted a delivery's messages.
+/// `isExact` is cleared if it may still have some of them.
+qint64 deletedUntil(const Delivery& delivery, qint64 first, bool& isExact) {
+    const Stretch& stretch = delivery.stretch;
+    const qint64 sent = std::max(stretch.first, delivery.firstSent);
+    if (first <= std::max<qint64>(0, delivery.targetStart))
+        return sent;
+    isExact = delivery.targetStart >= 0 && delivery.firstSent >= 0 &&
+              delivery.targetNext - delivery.targetStart == stretch.next - sent;
+    return isExact ? sent + first - delivery.targetStart : stretch.next;
+}
+
+/// Leaves out what earlier restores have brought. The saved topic itself gets those again that it has deleted since.
+/// Any other topic does not, or a standby would get its expired messages with each restore.
+void holdDeliveries(TopicRestore& topic) {
+    bool lacksSome = false;
+    for (int i = 0; i < topic.bounds.size(); ++i) {
+        auto deliveries = topic.journal.deliveries.values(i);
+        deliveries.removeIf([&topic](const Delivery& each) { return each.lineage != topic.journal.lineage; });
+        std::ranges::sort(deliveries, {}, &Delivery::targetNext);
+        const qsizetype heldBefore = topic.bounds[i].held.size();
+        for (const auto& each : std::as_const(deliveries)) {
+            bool isExact = true;
+            const qint64 until = deletedUntil(each, topic.extents[i].first, isExact);
+            Stretch stretch = each.stretch;
+            if (topic.isSameTopic && isExact)
+                stretch.first = until;
+            // What a later delivery has left out, the earlier ones account for.
+            const bool isOldest = topic.bounds[i].held.size() == heldBefore;
+            lacksSome = lacksSome || (isOldest && std::max(topic.bounds[i].wanted.first, stretch.first) < until);
+            topic.bounds[i].held.append(stretch);
+        }
+    }
+    if (lacksSome)
+        topic.chosen.differences.append(
+            {u"deleted-again"_s, Text::tr("%1 may have deleted messages that an earlier restore had brought, and they "
+                                          "are not restored again. To get them, choose another name (--rename).")
+                                     .arg(topic.target)});
+}
+
 Result<void> compareWithTarget(operations::Context& context, const Archive& archive, const RestoreBackup& request,
                                TopicRestore& topic) {
     const SavedTopic& saved = topic.chosen.topic;
@@ -230,13 +270,9 @@ Result<void> compareWithTarget(operations::Context& context, const Archive& arch
     }
     if (journal && journal->isFinished)
         keepDeliveries(*journal, extents, topic.journal);
-    for (int i = 0; i < topic.bounds.size(); ++i) {
-        if (topic.isSameTopic)
-            topic.bounds[i].held.append({extents[i].first, extents[i].second});
-        for (const auto& delivery : topic.journal.deliveries.values(i))
-            if (delivery.lineage == topic.journal.lineage)
-                topic.bounds[i].held.append(delivery.stretch);
-    }
+    for (int i = 0; topic.isSameTopic && i < topic.bounds.size(); ++i)
+        topic.bounds[i].held.append({extents[i].first, extents[i].second});
+    holdDeliveries(topic);
     if (topic.heldOffsets > 0 && !request.appends)
         return fail(
             ErrorCode::Refused, topic.target,

@@ -223,6 +223,16 @@ private slots:
                       "same $(get twice) 1,2,3,4,5,6\n");
     }
 
+    void aPartOfARestoreIsDeletedAgain() {
+        VERIFY_SCRIPT("put part 1 5; dev backup create x -t part; dev backup restore x --rename part=spare\n"
+                      "dev topic purge part; dev backup restore x --append; dev topic purge part --offset 0:7\n"
+                      "dev backup restore x --append; same $(get part) 3,4,5,1,2; says 'Nothing to change' dev backup "
+                      "restore x --append\n"
+                      "dev topic purge spare --offset 0:2; says 'are not restored again' dev backup restore x --rename "
+                      "part=spare --append\n"
+                      "same $(get spare) 3,4,5\n");
+    }
+
     void aTimeWarnsOfWhatHappenedBetweenItsPoints() {
         VERIFY_SCRIPT(
             "put z.undone 1 3; put z.redo 1 1; dev backup create z -t 'z.*'\n"
