@@ -93,9 +93,18 @@ Result<void> passDeliveries(const Archive& archive, const TopicRestore& topic, i
     return {};
 }
 
-/// `current` is the group's offset in the partition, or -1.
+/// A share group's start offset trails what it has finished, and only its lag shows that nothing else is left.
+qint64 currentOffset(const TopicRestore& topic, const QString& name, int number, const client::CommittedOffset& now) {
+    const PartitionProgress progress = topic.progressOf(number);
+    const bool hasFinishedOthers = now.offset >= 0 && now.lag == progress.targetNext - progress.targetStart &&
+                                   (topic.isResumed || topic.readers.value(name).offsets.value(number).lag == 0);
+    return hasFinishedOthers ? std::max(now.offset, progress.targetStart) : now.offset;
+}
+
+/// `now` is the group's entry for the partition. Its offset is -1 if there is none.
 Result<void> placeInPartition(const Archive& archive, const TopicRestore& topic, const QString& name, int number,
-                              qint64 current, Placement& placement) {
+                              const client::CommittedOffset& now, Placement& placement) {
+    const qint64 current = currentOffset(topic, name, number, now);
     const SavedGroup group = topic.chosen.topic.groups.value(name);
     const client::CommittedOffset saved = group.offsets.value(number);
     if (saved.offset < 0 && current < 0)
@@ -123,8 +132,12 @@ Result<void> placeInPartition(const Archive& archive, const TopicRestore& topic,
     placement.repeats = placement.repeats || (group.mayRepeat && position >= 0 && position < partition.end) ||
                         (!topic.journal.partitions.isEmpty() && current > std::max(offset, progress.targetStart) &&
                          !topic.journal.staleGroups.contains(name));
-    if (offset != current)
-        placement.moves.append({{topic.target, number}, offset, -1, saved.metadata, {}});
+    // A share group follows the start of the log by itself, and forgets what it has finished when it is moved.
+    const bool isShare = current >= 0 && (group.isShare || topic.readers.value(name).isShare);
+    if (offset == current || (isShare && offset == progress.targetFirst && current < offset))
+        return {};
+    placement.repeats = placement.repeats || (isShare && isValid && offset < progress.targetStart);
+    placement.moves.append({{topic.target, number}, offset, -1, saved.metadata, {}});
     return {};
 }
 
@@ -190,7 +203,7 @@ Result<Placement> placementOf(const Archive& archive, const TopicRestore& topic,
                               const SavedGroup& now) {
     Placement placement;
     for (int i = 0; i < topic.bounds.size(); ++i)
-        TRY(placeInPartition(archive, topic, name, i, now.offsets.value(i).offset, placement));
+        TRY(placeInPartition(archive, topic, name, i, now.offsets.value(i), placement));
     return placement;
 }
 
