@@ -237,9 +237,9 @@ void ProducerStates::expire(WallMs now, std::int64_t expirationMs, const DataClo
     for (auto& [id, entry] : m_producers)
         entry.silentSince = entry.silentSince.value_or(now);
     std::erase_if(m_producers, [&](const auto& item) {
-        const WallMs last = item.second.lastTimestamp;
-        const WallMs aged = item.second.silentSince < now - kRetriesMs ? clock.aged(last) : last;
-        return item.second.currentTxnFirstOffset < 0 && aged < now - expirationMs;
+        const ProducerEntry& entry = item.second;
+        const bool mayRetry = entry.silentSince >= now - std::min(kRetriesMs, expirationMs);
+        return !mayRetry && entry.currentTxnFirstOffset < 0 && clock.aged(entry.lastTimestamp) < now - expirationMs;
     });
 }
 

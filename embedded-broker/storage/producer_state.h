@@ -78,8 +78,8 @@ public:
     /// What a cleaned part [from, to) of the log still has.
     void replaceAborted(Offset from, Offset to, std::vector<AbortedTransaction> kept);
 
-    /// Forgets producers without an open transaction that have been silent for `expirationMs`. The lab's clock cannot
-    /// take one that may still be sending a batch again.
+    /// Forgets producers without an open transaction whose last timestamp is older than `expirationMs`. A producer that
+    /// may still be sending a batch again is kept, whatever its timestamps and the lab's clock say.
     void expire(WallMs now, std::int64_t expirationMs, const DataClock& clock = {});
     void clear();
     [[nodiscard]] bool empty() const { return m_producers.empty(); }

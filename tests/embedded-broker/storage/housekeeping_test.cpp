@@ -50,6 +50,28 @@ private slots:
         QVERIFY(states.empty());
     }
 
+    void aBackfillIsKeptUntilItHasBeenSilent() {
+        constexpr WallMs kNow = 1'700'000'000'000;
+        constexpr std::int64_t kMinuteMs = 60'000;
+        constexpr std::int64_t kDayMs = 1440 * kMinuteMs;
+        // A shorter producer.id.expiration.ms shortens the wait, too.
+        for (const auto& [expirationMs, keptMs] :
+             {std::pair(kDayMs, 15 * kMinuteMs), std::pair(kMinuteMs, kMinuteMs)}) {
+            for (const WallMs timestamp : {kNow - 2 * kDayMs, WallMs{-1}}) {
+                ProducerStates states;
+                BatchHeader header{};
+                header.producerId = 7;
+                header.maxTimestamp = timestamp;
+                states.apply(header, {});
+                states.expire(kNow, expirationMs);
+                states.expire(kNow + keptMs, expirationMs);
+                QVERIFY(!states.empty());
+                states.expire(kNow + keptMs + 1, expirationMs);
+                QVERIFY(states.empty());
+            }
+        }
+    }
+
     void retiredNamesKeepWhatTellsThemApart() {
         const std::string id(32, 'a');
         QCOMPARE(retiredDirectoryName({"orders", 3}, id, "-delete"), "orders-3." + id + "-delete");
