@@ -6,6 +6,7 @@
 #include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/path_values.h"
 #include "embedded-broker/cluster/registry_process.h"
+#include "embedded-broker/cluster/stored_marks.h"
 #include "embedded-broker/control/json_input.h"
 #include "embedded-broker/platform/device_names.h"
 #include "embedded-broker/platform/system.h"
@@ -184,6 +185,15 @@ Result<void> saveCluster(const ClusterPaths& paths, const ClusterFile& file) {
     return replaceFile(paths.file(), root.dump(2, ' ', false, json::error_handler_t::replace) + '\n');
 }
 
+control::RewindMarks loadRewindMarks(const ClusterPaths& paths) {
+    return control::RewindMarks::fromJson(
+        control::parseInput<json>(readFile(paths.directory + '/' + kRewindMarksFile, 1 << 16).value_or("")));
+}
+
+Result<void> saveRewindMarks(const ClusterPaths& paths, const control::RewindMarks& marks) {
+    return replaceFile(paths.directory + '/' + kRewindMarksFile, marks.toJson().dump(2) + '\n');
+}
+
 Result<ClusterFile> planCluster(const ClusterSpec& spec, std::uint16_t firstPort, std::string clusterId) {
     const int brokers = spec.brokers.value_or(kBrokersDefault);
     if (brokers < 1 || brokers > kBrokersMax)
@@ -273,8 +283,10 @@ std::string nodeProperties(const ClusterFile& file, const NodePlan& node, const 
         all.emplace_back("broker.rack", fmt::format("rack-{}", (node.id - 1) % file.racks + 1));
         all.emplace_back("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
     }
-    if (file.engine != Engine::Apache && pathExists(paths.directory + '/' + kRewindMarksFile))
+    if (file.engine != Engine::Apache && pathExists(paths.directory + '/' + kRewindMarksFile)) {
         all.emplace_back("samsa.rewound", "true");
+        all.emplace_back("samsa.first.producer.id", std::to_string(loadRewindMarks(paths).nextProducerId));
+    }
     const auto listeners = listenerProperties(file, node);
     all.insert(all.begin() + 2, listeners.begin(), listeners.end());
     for (const auto& [key, value] : extra)

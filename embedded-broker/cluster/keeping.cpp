@@ -2,12 +2,14 @@
 // files say.
 #include "embedded-broker/base/random.h"
 #include "embedded-broker/base/uuid.h"
+#include "embedded-broker/cluster/clocks.h"
 #include "embedded-broker/cluster/cluster.h"
 #include "embedded-broker/cluster/disks.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/preflight.h"
 #include "embedded-broker/cluster/rewind_commit.h"
 #include "embedded-broker/cluster/secrets.h"
+#include "embedded-broker/cluster/stored_marks.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -103,7 +105,11 @@ Result<void> resetCluster(const std::string& name) {
         TRY(finishRewind(paths, fresh)); // Otherwise the next start would.
         for (const auto& node : file.nodes)
             TRY(removeTree(paths.node(node.id)));
-        // Without its data it is another cluster: clients that remember the old one must notice.
+        // Without its data it is another cluster, but most clients ignore its new ID. A producer that stays connected
+        // keeps its producer ID, and its writes would pass for retries of a new producer with the same one.
+        auto marks = loadRewindMarks(paths);
+        marks.skipForReset(wallMs());
+        TRY(saveRewindMarks(paths, marks));
         fresh.clock = {};
         fresh.clusterId = Uuid::random(*makeSystemRandom()).toString();
         for (auto& node : fresh.nodes)

@@ -7,6 +7,7 @@
 #include "embedded-broker/cluster/program_output.h"
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/snapshot_copy.h"
+#include "embedded-broker/cluster/stored_marks.h"
 #include "embedded-broker/control/channel.h"
 #include "embedded-broker/control/json_input.h"
 
@@ -263,13 +264,9 @@ Result<void> stageSnapshot(const std::string& settled, const ClusterFile& file, 
         TRY(runSnapshotJob(job));
         return {};
     }
-    const std::string marksFile = rewound->directory + '/' + kRewindMarksFile;
-    // The abandoned logs usually hold the same marks, so a file that cannot be read is no reason to refuse.
-    const Json marks = control::parseInput<Json>(readFile(marksFile, kSmallJsonBytesMax).value_or(""));
-    job["marks"] = marks.is_object() ? marks : Json::object();
+    job["marks"] = loadRewindMarks(*rewound).toJson();
     job["abandoned"] = nodesForJob(file, *rewound);
-    const Json raised = TRY(runSnapshotJob(job));
-    return replaceFile(marksFile, raised.dump(2) + '\n');
+    return saveRewindMarks(*rewound, control::RewindMarks::fromJson(TRY(runSnapshotJob(job))));
 }
 
 } // namespace broker::cluster

@@ -178,12 +178,6 @@ OfflineLogs::OfflineLogs(const SnapshotSeams& seams, std::vector<std::string> di
     , loop(seams.now)
     , logs({disk, loop, loop}, offlineOptions(std::move(directories))) {}
 
-void RewindMarks::raiseTo(const RewindMarks& other) {
-    leaderEpoch = std::max(leaderEpoch, other.leaderEpoch);
-    nextProducerId = std::max(nextProducerId, other.nextProducerId);
-    generation = std::max(generation, other.generation);
-}
-
 Result<StoredMetadata> readStoredMetadata(Disk& disk, const std::string& directory, bool wholeHistory) {
     const auto files = TRY(listStoredFiles(disk, directory));
     StoredMetadata stored;

@@ -2,6 +2,7 @@
 // What the snapshot jobs (snapshot_job.h) share: reading and changing log directories without a broker. All of it
 // blocks.
 
+#include "embedded-broker/control/rewind_marks.h"
 #include "embedded-broker/groups/consumer_records.h"
 #include "embedded-broker/groups/share_group.h"
 #include "embedded-broker/groups/streams_records.h"
@@ -59,14 +60,7 @@ struct OfflineLogs {
     storage::LogManager logs;
 };
 
-/// Counters that a rewind must not take back. Each is the highest that clients may have seen.
-struct RewindMarks {
-    LeaderEpoch leaderEpoch = 0;
-    ProducerId nextProducerId = 0;
-    std::int32_t generation = 0; ///< Also the epochs of the other kinds of groups.
-
-    void raiseTo(const RewindMarks& other);
-};
+using control::RewindMarks;
 
 struct StoredMetadata {
     metadata::ImagePtr image; ///< After the last record, committed or not.

@@ -9,7 +9,6 @@
 #include "embedded-broker/raft/election_store.h"
 #include "embedded-broker/raft/storage_raft_log.h"
 #include "embedded-broker/raft/wire.h"
-#include "embedded-broker/storage/producer_state.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -21,8 +20,6 @@ using control::Json;
 
 namespace {
 
-/// Added to the marks if some of the abandoned history cannot be read, which must not prevent a rewind.
-constexpr RewindMarks kMarginForDamage{.leaderEpoch = 10'000, .nextProducerId = 1'000'000, .generation = 10'000};
 constexpr std::size_t kRestoredRecordsPerBatch = 500;
 
 struct RestoredNode {
@@ -106,9 +103,7 @@ Result<void> raiseMarksToNode(const SnapshotSeams& seams, std::vector<std::strin
 }
 
 Result<RewindMarks> abandonedMarks(const Json& job, const SnapshotSeams& seams) {
-    const Json& kept = job.at("marks");
-    RewindMarks marks{kept.value("leaderEpoch", LeaderEpoch{0}), kept.value("nextProducerId", ProducerId{0}),
-                      kept.value("generation", 0)};
+    auto marks = RewindMarks::fromJson(job.at("marks"));
     bool damaged = false;
     for (const auto& node : job.at("abandoned")) {
         const auto scratch = fmt::format("{}/marks-{}", job.at("work").get<std::string>(), node.at("id").get<NodeId>());
@@ -118,11 +113,8 @@ Result<RewindMarks> abandonedMarks(const Json& job, const SnapshotSeams& seams) 
             return std::unexpected(raised.error());
         damaged = damaged || !raised;
     }
-    if (damaged) {
-        marks.leaderEpoch += kMarginForDamage.leaderEpoch;
-        marks.nextProducerId += kMarginForDamage.nextProducerId;
-        marks.generation += kMarginForDamage.generation;
-    }
+    if (damaged) // That must not prevent a rewind.
+        marks.skipUnreadHistory();
     return marks;
 }
 
@@ -159,7 +151,7 @@ void resetPartition(protocol::PartitionRecord& record, const TopicPartition& par
 
 /// Registers the brokers at the addresses that they will have, and gives every partition the new leader epoch.
 std::vector<metadata::Record> forwardRecords(const metadata::MetadataImage& image, const RewindMarks& marks,
-                                             std::map<NodeId, RestoredNode>& nodes) {
+                                             std::map<NodeId, RestoredNode>& nodes, bool rewinds) {
     std::vector<metadata::Record> records;
     for (auto& record : metadata::imageRecords(image)) { // Brokers come before partitions.
         if (auto* broker = std::get_if<protocol::RegisterBrokerRecord>(&record.body)) {
@@ -180,6 +172,8 @@ std::vector<metadata::Record> forwardRecords(const metadata::MetadataImage& imag
         } else if (auto* partition = std::get_if<protocol::PartitionRecord>(&record.body)) {
             resetPartition(*partition, {image.topic(partition->topicId)->name, partition->partitionId},
                            marks.leaderEpoch, nodes);
+            if (rewinds)
+                metadata::setRewindEpochOf(*partition, marks.leaderEpoch);
             records.push_back(std::move(record));
         }
     }
@@ -224,16 +218,6 @@ Result<void> appendMetadata(OfflineLogs& open, const StoredMetadata& stored,
         raft::printElectionState({.epoch = epoch, .dynamic = !stored.voters.empty()}, staticVoters));
 }
 
-/// An unknown producer may start at any sequence. The empty producer snapshot begins a segment, so it is kept.
-Result<void> forgetStoredProducers(Disk& disk, const std::string& directory, Offset end) {
-    const auto entries = TRY(disk.list(directory));
-    for (const auto& entry : entries)
-        if (entry.name.ends_with(".snapshot") || entry.name.ends_with(".producers"))
-            TRY(disk.remove(directory + '/' + entry.name));
-    return writeFileAtomically(disk, fmt::format("{}/{:020}.snapshot", directory, end),
-                               storage::ProducerStates().encodeSnapshot());
-}
-
 /// Changes the single copy of each log in `logs`.
 Result<void> advanceLogs(const SnapshotSeams& seams, const std::string& logs, const StoredMetadata& stored,
                          std::map<NodeId, RestoredNode>& nodes, RewindMarks& marks, bool rewinds) {
@@ -253,18 +237,8 @@ Result<void> advanceLogs(const SnapshotSeams& seams, const std::string& logs, co
     for (const auto& [id, node] : nodes)
         if (node.controller)
             voters.push_back(id);
-    TRY(appendMetadata(open, stored, forwardRecords(*stored.image, marks, nodes), voters));
-    std::map<std::string, Offset> withProducers;
-    for (const auto& log : open.logs.logs()) {
-        if (!rewinds || log->activeProducers(0).empty())
-            continue;
-        TRY(log->roll());
-        withProducers.emplace(log->directory(), log->logEndOffset());
-    }
-    TRY(open.logs.shutdown(-1));
-    for (const auto& [directory, end] : withProducers)
-        TRY(forgetStoredProducers(seams.disk, directory, end));
-    return {};
+    TRY(appendMetadata(open, stored, forwardRecords(*stored.image, marks, nodes, rewinds), voters));
+    return open.logs.shutdown(-1);
 }
 
 struct RestoredSource {
@@ -353,8 +327,7 @@ Result<Json> restoreSnapshot(const Json& job, const SnapshotSeams& seams) {
     TRY(advanceLogs(seams, logs, stored, nodes, marks, rewinds));
     TRY(fillNodes(seams, nodes,
                   {logs, job.at("clusterId").get<std::string>(), stored.image, StoredOffsets::read(seams.disk, logs)}));
-    return Json{
-        {"leaderEpoch", marks.leaderEpoch}, {"nextProducerId", marks.nextProducerId}, {"generation", marks.generation}};
+    return marks.toJson();
 }
 
 } // namespace broker::lab

@@ -5,6 +5,7 @@
 #include "embedded-broker/protocol/messages/snapshot_header_record.h"
 #include "embedded-broker/protocol/record_batch.h"
 #include "embedded-broker/raft/storage_raft_log.h"
+#include "embedded-broker/settings/values.h"
 
 namespace broker::metadata {
 
@@ -42,6 +43,14 @@ std::vector<Record> bootstrapRecords(const ConfigMap& staticConfig) {
         record.name = it->first;
         record.value = it->second;
         records.emplace_back(std::move(record));
+    }
+    if (const auto it = staticConfig.find("samsa.first.producer.id"); it != staticConfig.end()) {
+        protocol::ProducerIdsRecord record;
+        record.brokerId = -1;
+        record.brokerEpoch = -1;
+        record.nextProducerId = settings::wholeNumber(it->second).value_or(0);
+        if (record.nextProducerId > 0) // Apache Kafka refuses a record that does not raise it.
+            records.emplace_back(std::move(record));
     }
     return records;
 }

@@ -11,6 +11,26 @@ namespace broker::metadata {
 namespace {
 
 constexpr std::uint32_t kUncleanEpochTag = 10'000; ///< far above the tags that Kafka assigns
+constexpr std::uint32_t kRewindEpochTag = 10'001;
+
+/// Tags must be set in ascending order.
+void setTaggedEpoch(protocol::PartitionRecord& record, std::uint32_t tag, LeaderEpoch epoch) {
+    std::erase_if(record.unknownTaggedFields, [tag](const auto& field) { return field.tag == tag; });
+    protocol::Writer writer;
+    writer.unsignedVarint(static_cast<std::uint32_t>(epoch));
+    record.unknownTaggedFields.push_back({tag, writer.finishAsSlice()});
+}
+
+std::optional<LeaderEpoch> taggedEpoch(const protocol::PartitionRecord& record, std::uint32_t tag) {
+    for (const auto& field : record.unknownTaggedFields) {
+        if (field.tag != tag)
+            continue;
+        protocol::Reader reader(field.bytes);
+        if (const auto epoch = static_cast<LeaderEpoch>(reader.unsignedVarint()); reader.ok())
+            return epoch;
+    }
+    return std::nullopt;
+}
 
 template <class Record>
 void putEndpoints(Record& record, const std::vector<BrokerEndpoint>& endpoints, const std::map<std::string, FeatureRange>& features) {
@@ -59,11 +79,10 @@ protocol::PartitionRecord partitionRecord(const Uuid& topic, PartitionIndex inde
         record.eligibleLeaderReplicas = state.elr;
     if (!state.lastKnownElr.empty())
         record.lastKnownElr = state.lastKnownElr;
-    if (state.uncleanEpoch != state.leaderEpoch) {
-        protocol::Writer writer;
-        writer.unsignedVarint(static_cast<std::uint32_t>(state.uncleanEpoch));
-        record.unknownTaggedFields.push_back({kUncleanEpochTag, writer.finishAsSlice()});
-    }
+    if (state.uncleanEpoch != state.leaderEpoch)
+        setTaggedEpoch(record, kUncleanEpochTag, state.uncleanEpoch);
+    if (state.rewindEpoch != 0)
+        setRewindEpochOf(record, state.rewindEpoch);
     return record;
 }
 
@@ -167,14 +186,15 @@ std::vector<Record> imageRecords(const MetadataImage& image) {
 }
 
 LeaderEpoch uncleanEpochOf(const protocol::PartitionRecord& record) {
-    for (const auto& field : record.unknownTaggedFields) {
-        if (field.tag != kUncleanEpochTag)
-            continue;
-        protocol::Reader reader(field.bytes);
-        if (const auto epoch = static_cast<LeaderEpoch>(reader.unsignedVarint()); reader.ok())
-            return epoch;
-    }
-    return record.leaderEpoch;
+    return taggedEpoch(record, kUncleanEpochTag).value_or(record.leaderEpoch);
+}
+
+LeaderEpoch rewindEpochOf(const protocol::PartitionRecord& record) {
+    return taggedEpoch(record, kRewindEpochTag).value_or(0);
+}
+
+void setRewindEpochOf(protocol::PartitionRecord& record, LeaderEpoch epoch) {
+    setTaggedEpoch(record, kRewindEpochTag, epoch);
 }
 
 } // namespace broker::metadata

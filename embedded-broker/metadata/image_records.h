@@ -17,5 +17,8 @@ std::vector<Record> imageRecords(const MetadataImage& image);
 /// PartitionState::uncleanEpoch, which snapshots keep in a tagged field that other readers ignore. Without that field,
 /// as in a snapshot by Apache Kafka, any election so far may have been unclean.
 [[nodiscard]] LeaderEpoch uncleanEpochOf(const protocol::PartitionRecord& record);
+/// PartitionState::rewindEpoch, which is kept in such a field too.
+[[nodiscard]] LeaderEpoch rewindEpochOf(const protocol::PartitionRecord& record);
+void setRewindEpochOf(protocol::PartitionRecord& record, LeaderEpoch epoch);
 
 } // namespace broker::metadata

@@ -287,6 +287,7 @@ void MetadataDelta::applyPartition(const protocol::PartitionRecord& r) {
     state->leaderEpoch = r.leaderEpoch;
     state->partitionEpoch = r.partitionEpoch;
     state->uncleanEpoch = uncleanEpochOf(r);
+    state->rewindEpoch = rewindEpochOf(r);
     const auto index = static_cast<std::size_t>(r.partitionId);
     if (index == topic->partitions.size()) {
         topic->partitions.push_back(std::move(state));

@@ -48,6 +48,8 @@ struct PartitionState {
     /// No election after this leader epoch accepted a loss of committed records. It is derived from the changes, and
     /// is too high rather than too low where they are not known (image_records.h).
     LeaderEpoch uncleanEpoch = 0;
+    /// The leader epoch that the lab's last rewind began, or 0 (storage/rewound_log.h).
+    LeaderEpoch rewindEpoch = 0;
 
     /// The last known leader was elected and nobody has accepted a loss, so the logs of all replicas count.
     /// `lastKnownElr` stays set until that recovery ends; an unclean election clears it.

@@ -33,6 +33,7 @@ struct PartitionFacts {
     LeaderEpoch uncleanEpoch = kNoEpoch; ///< no later election accepted a loss of committed records
     NodeId soleSurvivor = kNoNode;       ///< a reassignment completes once the leader confirms this replica's log
     bool reassigning = false;
+    LeaderEpoch rewindEpoch = 0; ///< The leader epoch that the lab's last rewind began, or 0.
     bool operator==(const PartitionFacts&) const = default;
 };
 

@@ -19,6 +19,7 @@ PartitionChange changeOf(NodeId self, const metadata::TopicImage& topic, Partiti
     change.facts.recovering = state.leaderRecoveryState != metadata::kRecovered;
     change.facts.lossless = state.recoversFromAllReplicas();
     change.facts.uncleanEpoch = state.uncleanEpoch;
+    change.facts.rewindEpoch = state.rewindEpoch;
     change.facts.reassigning = state.reassigning();
     if (state.reassigning())
         change.facts.soleSurvivor = metadata::soleSurvivor(metadata::Assignment::of(state), state.isr);

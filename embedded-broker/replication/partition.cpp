@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/protocol/record_batch.h"
+#include "embedded-broker/storage/rewound_log.h"
 
 #include <algorithm>
 #include <utility>
@@ -62,6 +63,7 @@ void Partition::lead(const PartitionFacts& facts) {
     m_isr.setLocalEnd(m_log->syncedEndOffset(), end);
     m_isr.setHighWatermark(m_highWatermark);
     m_log->assignEpochStart(facts.leaderEpoch, end);
+    storage::setRewindEpoch(*m_log, facts.rewindEpoch);
     m_log->keepTombstonesFrom(std::nullopt);
     m_role = Role::Leader;
     m_refusedTruncation = false;

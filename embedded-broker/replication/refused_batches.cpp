@@ -1,8 +1,7 @@
 #include "embedded-broker/replication/refused_batches.h"
 
 #include "embedded-broker/protocol/record_batch.h"
-
-#include <algorithm>
+#include "embedded-broker/storage/rewound_log.h"
 
 namespace broker::replication {
 namespace {
@@ -70,11 +69,13 @@ std::optional<AppendOutcome> RefusedBatches::beforeFirst(Bytes bytes, const stor
     auto* earlier = before(bytes, now);
     if (earlier == nullptr)
         return std::nullopt;
-    const auto producer = numbered(bytes)->producerId();
-    if (std::ranges::any_of(log.activeProducers(0),
-                            [producer](const auto& each) { return each.producerId == producer; }))
-        return std::nullopt; // the log knows what follows
-    --earlier->left;
+    if (storage::knowsNextSequence(log, numbered(bytes)->producerId()))
+        return std::nullopt;
+    // Another leader may have taken the earlier batch since. Then this refusal is what the next ones must not overtake.
+    if (--earlier->left == 0) {
+        earlier->sequence = numbered(bytes)->baseSequence();
+        earlier->left = kInFlightMax - 1;
+    }
     return AppendOutcome{.error = earlier->error, .message = earlier->message, .batchIndexes = {}, .info = {}};
 }
 

@@ -227,7 +227,9 @@ constexpr auto kNode = std::to_array<Setting>({
     {"telemetry.max.bytes", Int, "1048576", atLeast(1), Bytes, Low, ReadOnly,
      "The largest metrics report that a client may send.", kTelemetry},
     {"samsa.rewound", Boolean, "false", any(), None, Internal, ReadOnly,
-     "Set by the lab after a rewind: members of groups that no longer exist are told to join again."},
+     "Set after a rewind or a reset: members of groups that no longer exist are told to join again."},
+    {"samsa.first.producer.id", Long, "0", atLeast(0), None, Internal, ReadOnly,
+     "Set after a reset: the first producer ID that a newly formatted cluster gives out."},
     {"samsa.log.level", String, "info", oneOf("debug, info, warning, error"), None, Low, ReadOnly,
      "How much the node writes to standard error."},
 });

@@ -5,6 +5,7 @@
 #include "embedded-broker/storage/bytes.h"
 #include "embedded-broker/storage/flusher.h"
 #include "embedded-broker/storage/log_core.h"
+#include "embedded-broker/storage/rewound_log.h"
 
 #include <algorithm>
 #include <cstring>
@@ -134,7 +135,33 @@ private:
     std::unordered_map<ProducerId, ProducerEntry> m_staged;
 };
 
+bool wroteLastBeforeRewind(const LogCore& core, const ProducerEntry& entry) {
+    return core.rewindEpoch > 0 && !entry.batches.empty() &&
+           core.epochs.epochAt(entry.batches.back().lastOffset) < core.rewindEpoch;
+}
+
+/// Whether the batches between the producer's last one in the log and this one may have been taken back by a rewind.
+bool continuesAfterRewind(const LogCore& core, const BatchHeader& header) {
+    const auto* entry = core.producers.find(header.producerId);
+    if (entry == nullptr || header.transactional() || !wroteLastBeforeRewind(core, *entry))
+        return false;
+    constexpr std::uint32_t kSequences = 1U << 31; // They wrap around to 0.
+    const auto ahead =
+        (static_cast<std::uint32_t>(header.baseSequence) - static_cast<std::uint32_t>(entry->lastSequence())) %
+        kSequences;
+    return header.producerEpoch > entry->epoch || (ahead > 0 && ahead < kSequences / 2);
+}
+
 } // namespace
+
+void setRewindEpoch(Log& log, LeaderEpoch epoch) {
+    log.core()->rewindEpoch = epoch;
+}
+
+bool knowsNextSequence(const Log& log, ProducerId producer) {
+    const auto* entry = log.core()->producers.find(producer);
+    return entry != nullptr && !wroteLastBeforeRewind(*log.core(), *entry);
+}
 
 std::expected<AppendInfo, AppendFailure> Log::appendAsLeader(const Slice& batches, LeaderEpoch epoch, const AppendOptions& options) {
     auto& core = *m_core;
@@ -175,7 +202,8 @@ std::expected<AppendInfo, AppendFailure> Log::appendAsLeader(const Slice& batche
                 continue;
             }
             if (auto refused = ProducerStates::check(entry, header, options, batch->marker))
-                return Refused(std::move(*refused));
+                if (refused->kind != AppendRefusal::OutOfOrderSequence || !continuesAfterRewind(core, header))
+                    return Refused(std::move(*refused));
             if (fromClient && header.transactional())
                 if (auto refused = core.producers.checkFirst(header))
                     return Refused(std::move(*refused));

@@ -114,6 +114,7 @@ struct LogCore : std::enable_shared_from_this<LogCore> {
     std::map<Offset, std::unique_ptr<Segment>> segments; ///< never empty once loaded
     EpochCache epochs;
     ProducerStates producers;
+    LeaderEpoch rewindEpoch = 0;                ///< See rewound_log.h.
     std::set<Offset> snapshots;                 ///< offsets of valid producer snapshots, on disk or pending
     std::deque<HotBatch> hot;                   ///< contiguous, ends at logEnd
     std::uint64_t hotBytes = 0;

@@ -296,6 +296,23 @@ private slots:
         QCOMPARE(send(1), code(KafkaError::None));
     }
 
+    /// The first batch is never sent here again, because another leader has answered it.
+    void batchesBehindOneThatWentElsewhereKeepTheirOrder() {
+        ReplicaHandlersRig rig;
+        rig.createTopic("t");
+        rig.elect("t", 2, 1, {1});
+        const auto send = [&](std::int32_t sequence) {
+            const auto batch = makeBatch({.producerId = 7, .producerEpoch = 0, .sequence = sequence});
+            return only(rig.call<protocol::ProduceResponse>(produceOf("t", batch), kProduce)).errorCode;
+        };
+        QCOMPARE(send(0), code(KafkaError::NotLeaderOrFollower));
+        rig.elect("t", 1, 2, {1});
+        for (const std::int32_t sequence : {1, 2, 3, 1, 2, 3})
+            QCOMPARE(send(sequence), code(KafkaError::NotLeaderOrFollower));
+        for (const std::int32_t sequence : {1, 2, 3})
+            QCOMPARE(send(sequence), code(KafkaError::None));
+    }
+
     void aWaitingFetchIsWokenByTheAppend() {
         ReplicaHandlersRig rig;
         const auto id = rig.createTopic("t");

@@ -437,6 +437,57 @@ private slots:
         QVERIFY(LAB_VALUE(m_rig->call("snapshots")) == before);
     }
 
+    void countersGoForwardAcrossAReset() {
+        namespace cluster = broker::cluster;
+        cluster::ClusterSpec spec;
+        spec.name = "emptied";
+        spec.brokers = 1;
+        spec.lease = true;
+        spec.firstPort = tests::ClusterHome::freePorts();
+        const broker::TopicPartition orders{"orders", 0};
+        broker::ProducerId highestId = -1;
+        broker::LeaderEpoch firstEpoch = -1;
+        // The third life begins with a rewind to the first, whose logs the resets have removed.
+        for (int life = 0; life < 3; ++life) {
+            auto lease = LAB_VALUE(cluster::ClusterClient::start(spec));
+            LAB_OK(lease.call({.action = Action::Start}, tests::kLabTimeout));
+            const auto rig = tests::LabRig::attach(spec.name);
+            if (life < 2)
+                LAB_OK(rig->client().createTopic(orders.topic, {.partitions = 1}));
+            LAB_OK(rig->client().produce(orders, {.values = {"a"}}));
+            if (life == 0) {
+                LAB_OK(rig->call("snapshot", {{"tag", "first"}}));
+                LAB_OK(rig->call("rewind", {{"tag", "first"}}));
+                LAB_OK(rig->act(Action::RestartNode, 1));
+                LAB_OK(rig->client().produce(orders, {.values = {"b"}}));
+                firstEpoch = LAB_VALUE(rig->client().describe(orders)).leaderEpoch;
+            }
+            const auto id = LAB_VALUE(rig->client().initProducer()).id;
+            QVERIFY(id > std::exchange(highestId, id));
+            QVERIFY(life < 2 || LAB_VALUE(rig->client().describe(orders)).leaderEpoch > firstEpoch);
+            LAB_OK(rig->stop());
+            LAB_OK(cluster::resetCluster(spec.name));
+            if (life == 1)
+                LAB_OK(rig->call("rewind", {{"tag", "first"}}));
+        }
+    }
+
+    void aRewindKeepsWhatIdentifiesARetry() {
+        auto client = m_rig->client("app");
+        const auto producer = LAB_VALUE(client.initProducer());
+        const auto send = [&](const char* value, std::int32_t sequence) {
+            return client.produce(m_tp, {.values = {value}, .producer = producer, .sequence = sequence});
+        };
+        LAB_OK(send("a", 0));
+        LAB_OK(snapshot("retried"));
+        LAB_OK(rewind("retried"));
+        QCOMPARE(LAB_VALUE(send("a", 0)), 0);
+        QCOMPARE(LAB_VALUE(send("b", 5)), 1);
+        QVERIFY(!send("c", 7)); // Only the first new batch may skip sequences.
+        QCOMPARE(LAB_VALUE(send("c", 6)), 2);
+        LAB_OK(m_rig->call("delete-snapshot", {{"tag", "retried"}}));
+    }
+
     void secureClustersWithSeveralDirectoriesSurviveAResetAndGrowth() {
         broker::cluster::ClusterSpec spec;
         spec.name = "shaped";
