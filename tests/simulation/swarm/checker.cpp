@@ -346,11 +346,12 @@ bool mayHaveExpired(const History& history, const Write& write, Offset offset, I
         return true;
     const auto retentionMs = history.topics.at(write.place.topic).retentionMs;
     // A jump of the clock does not age an open transaction that later commits.
-    Instant ages = write.begin;
+    const Instant stamp{write.begin.sinceStart - broker::milliseconds(write.backdatedMs)};
+    Instant ages = stamp;
     if (write.transaction != 0)
         if (const auto& transaction = history.transactions.at(write.transaction); transaction.outcome == Outcome::Done)
             ages = transaction.commitAsked;
-    return retentionMs >= 0 && msOf(now) - msOf(write.begin) + kSkewMaxMs + jumpedMs(history, ages, now) > retentionMs;
+    return retentionMs >= 0 && msOf(now) - msOf(stamp) + kSkewMaxMs + jumpedMs(history, ages, now) > retentionMs;
 }
 
 std::optional<Finding> check(const History& history) {

@@ -65,6 +65,11 @@ bool Client::done() const {
     return std::ranges::all_of(m_work, &Async<>::done);
 }
 
+void Client::disconnect() {
+    for (const auto& [node, channel] : m_channels)
+        channel->reset("the brokers have stopped");
+}
+
 broker::node::PeerChannel& Client::channel(int node) {
     auto& channel = m_channels[node];
     if (!channel) {

@@ -28,7 +28,8 @@ struct Stage {
     bool tracing = false;
     History history = {};
     Id lastId = 0;
-    std::set<broker::ProducerId> producerIds = {}; ///< A rewind does not take them back.
+    std::set<broker::ProducerId> producerIds = {}; ///< Neither a rewind nor a reset takes them back.
+    int restarts = 0;                              ///< How many rewinds and resets there have been.
     bool finishing = false;                        ///< Everything has healed, and each client has to succeed once more.
     /// What each member of each group has owned since then, and the groups whose members have agreed.
     std::map<std::string, std::map<std::string, std::vector<int>>> owners = {};
@@ -62,6 +63,8 @@ public:
     void start() { spawn(main()); }
     /// Lets a client without a `pause` take its next action.
     void prompt() { ++m_prompts; }
+    /// Closes its connections, and fails the requests that are waiting for one.
+    void disconnect();
     /// Everything that was spawned has ended.
     [[nodiscard]] bool done() const;
     void spawn(Async<> work) { m_work.emplace_back(std::move(work)).start(); }
@@ -87,19 +90,23 @@ protected:
 
     /// A call to a node's ID plus this number goes to its controller listener.
     static constexpr int kControllerOf = 1000;
-    /// A request that times out closes its connection, and may still be carried out later.
+    /// A request that times out closes its connection, and may still be carried out later. No answer arrives after a
+    /// rewind or a reset, because it would belong to the abandoned history.
     template <class Response, class Request>
     Pending<Result<Response>> call(int node, const Request& request, int version, Duration extra = {}) {
         const Pending<Result<Response>> pending;
         const auto limit = m_timeout + extra + milliseconds(100);
-        channel(node).call<Response>(request, static_cast<std::int16_t>(version), limit,
-                                     [this, node, pending](Result<Response> answer) {
-                                         m_scheduler.post([this, node, pending, answer = std::move(answer)]() mutable {
-                                             if (!answer && answer.error().code == broker::ErrorCode::TimedOut)
-                                                 channel(node).reset("timed out");
-                                             pending.resolve(std::move(answer));
-                                         });
-                                     });
+        channel(node).call<Response>(
+            request, static_cast<std::int16_t>(version), limit,
+            [this, node, pending, restarts = stage.restarts](Result<Response> answer) {
+                m_scheduler.post([this, node, pending, restarts, answer = std::move(answer)]() mutable {
+                    if (restarts != stage.restarts)
+                        answer = broker::fail(broker::ErrorCode::Unavailable, "the brokers have restarted");
+                    if (!answer && answer.error().code == broker::ErrorCode::TimedOut)
+                        channel(node).reset("timed out");
+                    pending.resolve(std::move(answer));
+                });
+            });
         return pending;
     }
     Pending<bool> sleep(Duration time);

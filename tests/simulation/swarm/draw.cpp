@@ -306,6 +306,42 @@ void narrowToDamagedTail(Dice& dice, Plan& plan) {
     aim(2, dice.oneOf({"flip-header", "flip-header", "flip-bit"}), "leader", 0);
 }
 
+const std::vector<Family> kRewindFamilies{
+    {100, {"move-leader", "move-leader", "prompt", "rewind"}},
+    {50, {"reassign"}},
+    {50, {"replace-disk", "start", "start"}},
+    {50, {"error", "lose-response", "hold"}},
+    {30, {"snapshot", "crash-client", "kill", "start"}},
+};
+
+/// Idempotent producers write after a snapshot, and stay connected while it is restored and replicas are filled again.
+void narrowToRewinds(Dice& dice, Plan& plan) {
+    narrowToRetries(dice, plan);
+    plan.cluster.set("brokers", dice.between(3, 4)).set("voters", 3).set("replicas", dice.between(2, 3));
+    plan.cluster.set("minIsr", 1).set("partitions", dice.oneOf({1, 1, 2})).set("retentionMs", 0);
+    plan.steps = drawSteps(dice, plan, kRewindFamilies);
+    std::size_t index = 0;
+    for (const char* verb : {"prompt", dice.oneOf({"prompt", "error"}), "snapshot", "prompt", "rewind"}) {
+        plan.steps[index].verb = verb;
+        plan.steps[index++].set("after", dice.between(50, 800));
+    }
+    // An idle producer meets a new replica before it has written again.
+    for (auto& client : plan.clients)
+        if (dice.chance(60))
+            client.set("pause", 0);
+}
+
+/// Turns some rewinds into resets, and lets some producers backfill old records.
+void varyHistory(Dice& dice, Plan& plan) {
+    const int resetPercent = dice.oneOf({0, 20, 50});
+    for (auto& step : plan.steps)
+        if (step.verb == "rewind" && dice.chance(resetPercent))
+            step.verb = "reset";
+    for (auto& client : plan.clients)
+        if (const auto kind = client.word("kind"); (kind == "plain" || kind == "idempotent") && dice.chance(25))
+            client.set("backdate", 2);
+}
+
 } // namespace
 
 Plan Plan::draw(std::uint64_t seed) {
@@ -323,6 +359,8 @@ Plan Plan::draw(std::uint64_t seed) {
         narrowToLastDisk(dice, plan);
     } else if (seed % 37 == 0) {
         narrowToDamagedTail(dice, plan);
+    } else if (seed % 29 == 0) {
+        narrowToRewinds(dice, plan);
     } else if (mode < 20) {
         narrowToElections(dice, plan);
         plan.steps = drawSteps(dice, plan, kElectionFamilies);
@@ -346,6 +384,7 @@ Plan Plan::draw(std::uint64_t seed) {
     } else {
         plan.steps = drawSteps(dice, plan, kFamilies);
     }
+    varyHistory(dice, plan);
     return plan;
 }
 

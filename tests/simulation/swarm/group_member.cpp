@@ -85,9 +85,11 @@ Async<> GroupMember::stayAway() {
 }
 
 Async<> GroupMember::deleteOffsets() {
-    Deletion& deletion = stage.history.deletions.emplace_back(group(), between(-1, 0), stage.now());
+    const int partition = between(-1, 0);
+    // A rewind or a reset replaces the history, but then there is no answer to enter.
+    Deletion& deletion = stage.history.deletions.emplace_back(group(), partition, stage.now());
     auto error = KafkaError::NetworkException;
-    if (deletion.partition == Deletion::kAll) {
+    if (partition == Deletion::kAll) {
         protocol::DeleteGroupsRequest request;
         request.groupsNames = {group()};
         if (const auto answer = co_await call<protocol::DeleteGroupsResponse>(coordinator, request, 2))
@@ -96,13 +98,13 @@ Async<> GroupMember::deleteOffsets() {
         protocol::OffsetDeleteRequest request;
         request.groupId = group();
         request.topics.emplace_back().name = "log";
-        request.topics.back().partitions.emplace_back().partitionIndex = deletion.partition;
+        request.topics.back().partitions.emplace_back().partitionIndex = partition;
         const auto answer = co_await call<protocol::OffsetDeleteResponse>(coordinator, request, 0);
         error = errorOf(answer);
         if (error == KafkaError::None)
             error = static_cast<KafkaError>(answer->topics.at(0).partitions.at(0).errorCode);
     }
-    trace("deletion of partition {}'s offset on {}: {}", deletion.partition, coordinator, protocol::name(error));
+    trace("deletion of partition {}'s offset on {}: {}", partition, coordinator, protocol::name(error));
     if (isRetriable(error))
         co_return false;
     deletion.outcome = error == KafkaError::None ? Outcome::Done : Outcome::Refused;
@@ -130,8 +132,9 @@ Async<> GroupMember::commitOffsets() {
 
 Async<> GroupMember::commitOne() {
     const Id id = ++stage.lastId;
-    Commit& commit = stage.history.commits[id];
-    commit = {group(), owned[between(0, static_cast<int>(owned.size()) - 1)], memberId, epoch, 0, stage.now()};
+    const int partition = owned[between(0, static_cast<int>(owned.size()) - 1)];
+    Commit& commit = stage.history.commits[id]; // As above, it is used later only if there is an answer.
+    commit = {group(), partition, memberId, epoch, 0, stage.now()};
     commit.epochSince = m_epochSince;
     protocol::OffsetCommitRequest request;
     request.groupId = group();
@@ -139,13 +142,13 @@ Async<> GroupMember::commitOne() {
     request.groupInstanceId = instanceId();
     request.generationIdOrMemberEpoch = epoch;
     request.topics.emplace_back().name = "log";
-    request.topics.back().partitions.emplace_back().partitionIndex = commit.partition;
+    request.topics.back().partitions.emplace_back().partitionIndex = partition;
     request.topics.back().partitions.back().committedOffset = id;
     const int node = coordinator;
     const auto answer = co_await call<protocol::OffsetCommitResponse>(node, request, 9);
     const auto error = answer ? static_cast<KafkaError>(answer->topics.at(0).partitions.at(0).errorCode)
                               : KafkaError::NetworkException;
-    trace("commit {} for partition {} on {}: {}", id, commit.partition, node, protocol::name(error));
+    trace("commit {} for partition {} on {}: {}", id, partition, node, protocol::name(error));
     if (answer) // Even if it failed, it cannot overtake a later commit or deletion.
         commit.end = stage.now();
     if (isRetriable(error))

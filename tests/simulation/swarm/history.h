@@ -49,6 +49,7 @@ struct Write {
     Instant end = kNever;
     Outcome outcome = Outcome::Unknown; ///< Done means acknowledged with acks=all.
     Offset offset = -1;
+    std::int64_t backdatedMs = 0; ///< How far its timestamp is before `begin`.
 };
 
 struct Transaction {

@@ -1,4 +1,5 @@
-// Plain, idempotent and transactional producers. They retry as the clients of Kafka do.
+// Plain, idempotent and transactional producers. They retry as the clients of Kafka do. With `backdate`, a plain or
+// idempotent producer dates its records that many days back.
 
 #include "embedded-broker/protocol/messages/add_offsets_to_txn_request.h"
 #include "embedded-broker/protocol/messages/add_offsets_to_txn_response.h"
@@ -46,12 +47,14 @@ protected:
             Write& write = stage.history.writes[id];
             write = {place,      between(1, spec().number("keys", 5)), between(0, 3) == 0, session, transaction,
                      stage.now()};
+            write.backdatedMs = spec().number("backdate") * kDayMs;
             const std::string number = std::to_string(id);
             // Large batches bypass the journal.
             const int padding = spec().number("large") != 0 && between(0, 19) == 0 ? 270'000 : spec().number("bytes");
             const std::string value = number + std::string(padding, ' ');
             const protocol::HeaderView header{"write", broker::asBytes(number)};
-            builder.append(stage.nodes.world().wallNow(), broker::asBytes(std::to_string(write.key)),
+            builder.append(stage.nodes.world().wallNow() - write.backdatedMs,
+                           broker::asBytes(std::to_string(write.key)),
                            write.tombstone ? std::nullopt : std::optional(broker::asBytes(value)), {&header, 1});
             ++sequences[place];
             trace("write {} is {} of key {} for {}-{}", id, write.tombstone ? "a tombstone" : "a value", write.key,
@@ -109,10 +112,16 @@ protected:
 
     /// Sends the batches behind each other, and again until all are acknowledged or an error is final.
     Async<KafkaError> deliver(Place place, std::deque<Batch> batches, int version) {
+        const int restarts = stage.restarts;
+        Id acknowledged = 0;
         for (int refusals = 0; !batches.empty();) {
             const Route to = co_await route(place.topic, place.partition);
             if (to.place != place)
                 co_return KafkaError::UnknownTopicId;
+            // For librdkafka, an acknowledgement covers the earlier batches too. Until a rewind, this producer sends
+            // them again all the same, to learn their offsets.
+            if (restarts != stage.restarts)
+                std::erase_if(batches, [&](const Batch& batch) { return batch.writes.front() < acknowledged; });
             std::vector<Pending<Answer>> answers;
             answers.reserve(batches.size());
             for (const auto& batch : batches)
@@ -125,6 +134,8 @@ protected:
                 if (const auto error = settle(batches[i], answer); error != KafkaError::None) {
                     first = again.empty() ? error : first;
                     again.push_back(std::move(batches[i]));
+                } else {
+                    acknowledged = std::max(acknowledged, batches[i].writes.front());
                 }
             }
             batches = std::move(again);
@@ -237,6 +248,9 @@ private:
                 error = co_await deliver(to.place, batches, 13);
                 if (error == KafkaError::None && last)
                     co_return true;
+                // Only a reset or a rewind replaces the other topics, and librdkafka keeps its producer ID then.
+                if (error == KafkaError::UnknownTopicId && to.place.topic != "churn")
+                    error = KafkaError::None;
             }
         }
     }

@@ -15,6 +15,13 @@ const T& pickFrom(const std::vector<T>& choices, int pick) {
     return choices[static_cast<std::size_t>(pick) % choices.size()];
 }
 
+/// docs/lab.md tells users to restart transactional producers and Kafka Streams. A queue's member could stay, but it
+/// keeps positions in the history between its requests.
+bool staysConnected(const Line& client) {
+    const auto kind = client.word("kind");
+    return kind != "transactional" && kind != "streams" && kind != "queue";
+}
+
 } // namespace
 
 Steps::Steps(Stage& stage)
@@ -39,7 +46,8 @@ void Steps::startClient(std::size_t index) {
 void Steps::startClients() {
     clients.resize(m_stage.plan.clients.size());
     for (std::size_t index = 0; index < clients.size(); ++index)
-        startClient(index);
+        if (!clients[index])
+            startClient(index);
 }
 
 void Steps::forAllNodes(const std::function<void(int)>& action) {
@@ -240,6 +248,8 @@ Steps::Taken Steps::onData(const Target& target) {
         return snapshot(*target.random);
     if (verb == "rewind")
         return rewind(*target.random);
+    if (verb == "reset")
+        return reset(*target.random);
     if (verb == "clock") {
         const auto ms = pickFrom<std::int64_t>({kDayMs / 24, 2 * kDayMs, 8 * kDayMs}, target.pick);
         m_stage.history.jumps.push_back({lab.advance(ms), ms});
@@ -307,30 +317,67 @@ bool Steps::snapshot(broker::Random& random) {
     return taken.has_value();
 }
 
-bool Steps::rewind(broker::Random& random) {
-    if (!m_snapshot)
-        return false;
-    // The abandoned history is judged now. In the snapshot's, every call that was under way has an unknown outcome.
+void Steps::abandonHistory() {
     damage.excuseNoSilentLoss();
     if (const auto finding = check(m_stage.history))
         m_stage.fail(finding->rule, finding->text);
-    clients.clear();
+    for (auto& client : clients)
+        staysConnected(client->spec()) ? client->disconnect() : client.reset();
     admin = std::make_unique<Admin>(m_stage);
     forAllNodes([this](int node) { m_nodes.kill(node); });
-    const auto restored = simulation::rewind(m_snapshot->files, nodeFiles(), simulation::kSimulatedClusterId, m_marks,
-                                             random, m_nodes.world().wallNow());
-    if (!restored)
-        m_stage.fail("snapshot", "a rewind failed: " + restored.error().message);
-    if (!std::exchange(m_rewound, true))
-        m_nodes.addSetting("samsa.rewound=true");
-    m_stage.history = m_snapshot->history;
-    lab.clock = m_snapshot->clock;
+    ++m_stage.restarts;
+    m_nodes.changeSetting("samsa.rewound", "true");
+}
+
+void Steps::continueFrom(History history, const broker::DataClock& clock) {
+    // Connected producers may still be sending these.
+    for (const auto& [id, write] : m_stage.history.writes)
+        if (write.outcome == Outcome::Unknown && write.transaction == 0)
+            history.writes.try_emplace(id, write);
+    m_stage.history = std::move(history);
+    lab.clock = clock;
     lab.forgetImage();
     damage.forget();
     m_nodes.heal();
     forAllNodes([this](int node) { m_nodes.start(node); });
+}
+
+bool Steps::rewind(broker::Random& random) {
+    if (!m_snapshot)
+        return false;
+    abandonHistory();
+    const auto restored = simulation::rewind(m_snapshot->files, nodeFiles(), simulation::kSimulatedClusterId, m_marks,
+                                             random, m_nodes.world().wallNow());
+    if (!restored)
+        m_stage.fail("snapshot", "a rewind failed: " + restored.error().message);
+    // In the snapshot's history, every call that was under way has an unknown outcome.
+    continueFrom(m_snapshot->history, m_snapshot->clock);
     startClients();
     admin->spawn(admin->createTopics());
+    return true;
+}
+
+/// Does what resetCluster() in cluster/keeping.cpp does, except that the cluster keeps its ID, which no client reads.
+bool Steps::reset(broker::Random& random) {
+    abandonHistory();
+    forAllNodes([&](int node) {
+        auto& disk = m_nodes.disk(node);
+        disk.powerOn(random); // No unsynced change of the old files may come to light later.
+        disk.heal();
+        for (const auto& directory : logDirectories(2))
+            disk.removeTree(directory).value();
+        disk.syncDirectory("/").value();
+    });
+    m_marks.skipForReset(m_nodes.world().wallNow());
+    m_nodes.changeSetting("samsa.first.producer.id", std::to_string(m_marks.nextProducerId));
+    History empty;
+    empty.topics = m_stage.history.topics;
+    empty.queueCommittedOnly = m_stage.history.queueCommittedOnly;
+    continueFrom(std::move(empty), {});
+    admin->spawn(admin->setUp());
+    if (!m_nodes.runUntil(seconds(90), [this] { return admin->done(); }))
+        m_stage.fail("stalled", "the cluster that was reset is still waiting for " + admin->waitsFor());
+    startClients();
     return true;
 }
 

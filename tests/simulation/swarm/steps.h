@@ -11,6 +11,7 @@ class Steps {
 public:
     explicit Steps(Stage& stage);
 
+    /// Starts those that are not running.
     void startClients();
     /// Waits until the step is due, and takes it. Returns false if it does not apply to the cluster as it is then.
     bool take(const Line& step);
@@ -47,6 +48,11 @@ private:
     Taken onAssignments(const Target& target);
     bool snapshot(broker::Random& random);
     bool rewind(broker::Random& random);
+    bool reset(broker::Random& random);
+    /// Judges the history so far, and stops the nodes and the clients that cannot stay connected.
+    void abandonHistory();
+    /// Starts the nodes on their new disks.
+    void continueFrom(History history, const broker::DataClock& clock);
 
     void startClient(std::size_t index);
     void forAllNodes(const std::function<void(int)>& action);
@@ -60,8 +66,7 @@ private:
     Stage& m_stage;
     simulation::SimNodes& m_nodes;
     std::optional<Saved> m_snapshot;
-    simulation::SimRewindMarks m_marks;
-    bool m_rewound = false;
+    broker::control::RewindMarks m_marks;
     std::multiset<int> m_failedSyncs;
     std::set<int> m_filled;
 };

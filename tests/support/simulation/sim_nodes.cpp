@@ -69,6 +69,8 @@ std::string SimNodes::propertiesOf(int node) const {
     if (m_options.snapshotBytes > 0)
         text += fmt::format("metadata.log.max.record.bytes.between.snapshots={}\nmetadata.max.retention.bytes=1\n",
                             m_options.snapshotBytes);
+    for (const auto& [name, value] : m_changedSettings)
+        text += fmt::format("{}={}\n", name, value);
     return text + m_options.settings;
 }
 

@@ -64,8 +64,8 @@ public:
     void heal() { m_net.heal(); }
     /// Adds a broker without a vote, and returns its ID. It does not run yet.
     int addNode();
-    /// Applies from each node's next start on.
-    void addSetting(const std::string& line) { m_options.settings += line + '\n'; }
+    /// Applies from each node's next start on, and replaces what an earlier call has set.
+    void changeSetting(const std::string& name, const std::string& value) { m_changedSettings[name] = value; }
 
     [[nodiscard]] bool running(int node) const { return m_nodes.at(node).node != nullptr; }
     [[nodiscard]] bool ready(int node) const { return m_nodes.at(node).ready; }
@@ -107,6 +107,7 @@ private:
     void stopProcess(int node);
 
     ClusterOptions m_options;
+    std::map<std::string, std::string> m_changedSettings;
     SimWorld m_world;
     SimNet m_net;
     std::map<int, Process> m_nodes;

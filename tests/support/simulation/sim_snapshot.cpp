@@ -98,20 +98,18 @@ Result<SimSnapshot> takeSnapshot(std::span<const SimNodeFiles> nodes, Random& ra
 }
 
 Result<void> rewind(const SimSnapshot& snapshot, std::span<const SimNodeFiles> nodes, const std::string& clusterId,
-                    SimRewindMarks& marks, Random& random, WallMs now) {
+                    control::RewindMarks& marks, Random& random, WallMs now) {
     FakeDisk scratch;
     TRY(writeTree(scratch, "/snapshot", snapshot));
     TRY(runJob({{"job", "check"}, {"snapshot", "/snapshot"}}, scratch, random, now));
     TRY(copyNodes(nodes, scratch, "/old"));
-    const Json kept{
-        {"leaderEpoch", marks.leaderEpoch}, {"nextProducerId", marks.nextProducerId}, {"generation", marks.generation}};
     const Json job{{"job", "restore"},
                    {"snapshot", "/snapshot"},
                    {"work", "/work"},
                    {"clusterId", clusterId},
                    {"nodes", nodesForJob(nodes, "/new")},
                    {"abandoned", nodesForJob(nodes, "/old")},
-                   {"marks", kept}};
+                   {"marks", marks.toJson()}};
     const Json raised = TRY(runJob(job, scratch, random, now));
 
     // Nothing below can fail, because the disks' faults have ended.
@@ -124,8 +122,7 @@ Result<void> rewind(const SimSnapshot& snapshot, std::span<const SimNodeFiles> n
             TRY(writeTree(*node.disk, directory, TRY(readTree(scratch, scratchPath("/new", node, directory)))));
         }
     }
-    marks = {raised.at("leaderEpoch").get<std::int32_t>(), raised.at("nextProducerId").get<std::int64_t>(),
-             raised.at("generation").get<std::int32_t>()};
+    marks = control::RewindMarks::fromJson(raised);
     return {};
 }
 

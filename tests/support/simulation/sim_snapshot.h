@@ -3,7 +3,7 @@
 // disk in memory, and these functions do the copying that cluster/snapshot_calls.cpp does for real nodes. They take no
 // virtual time, and the same arguments give the same bytes.
 
-#include "embedded-broker/base/ids.h"
+#include "embedded-broker/control/rewind_marks.h"
 #include "tests/support/fake_disk.h"
 
 #include <map>
@@ -36,13 +36,6 @@ struct SimSnapshot {
     bool operator==(const SimSnapshot&) const = default;
 };
 
-/// The counters that the rewinds so far have raised. A cluster keeps one of these for its whole life.
-struct SimRewindMarks {
-    std::int32_t leaderEpoch = 0;
-    std::int64_t nextProducerId = 0;
-    std::int32_t generation = 0;
-};
-
 /// Settles a copy of the nodes' files as they are now, synced or not, and changes no disk. Nodes may be running or
 /// dead, and a disk may be empty. It fails while a disk is without power.
 broker::Result<SimSnapshot> takeSnapshot(std::span<const SimNodeFiles> nodes, broker::Random& random,
@@ -51,7 +44,7 @@ broker::Result<SimSnapshot> takeSnapshot(std::span<const SimNodeFiles> nodes, br
 /// Replaces the log directories of all nodes durably, and raises `marks`. No node may be running. It ends the disks'
 /// own faults, except for cutShort(). After a failure nothing has changed.
 broker::Result<void> rewind(const SimSnapshot& snapshot, std::span<const SimNodeFiles> nodes,
-                            const std::string& clusterId, SimRewindMarks& marks, broker::Random& random,
+                            const std::string& clusterId, broker::control::RewindMarks& marks, broker::Random& random,
                             broker::WallMs now);
 
 } // namespace tests::simulation
