@@ -159,7 +159,7 @@ void GroupView::makePartitions() {
                                         {u"verdict"_s, 160},
                                         {u"committed"_s, 126},
                                         {u"end"_s, 126},
-                                        {u"lag"_s, 96},
+                                        {u"lag"_s, 112},
                                         {u"behind"_s, 126},
                                         {u"host"_s, 140}},
                                        u"member"_s);
@@ -170,7 +170,7 @@ void GroupView::makePartitions() {
                                  {u"member"_s, 110},
                                  {u"committed"_s, 126},
                                  {u"end"_s, 126},
-                                 {u"lag"_s, 96},
+                                 {u"lag"_s, 112},
                                  {u"behind"_s, 126}},
                                 {u"end"_s, u"committed"_s, u"behind"_s, u"member"_s});
     m_partitionTable->sortByColumn(PartitionModel::LagColumn, Qt::DescendingOrder);
