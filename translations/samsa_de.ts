@@ -330,6 +330,8 @@
     <translation>ACLs anzeigen</translation></message>
   <message><source>Show user</source>
     <translation>Benutzer anzeigen</translation></message>
+  <message><source>So far %1 has this access only from %2. The new ACLs allow every host.</source>
+    <translation>Bisher hat %1 diesen Zugriff nur von %2 aus. Die neuen ACLs erlauben jeden Host.</translation></message>
   <message><source>Super users have full access too. The brokers do not report who they are: see super.users in their configuration files.</source>
     <translation>Auch Superuser haben vollen Zugriff. Die Broker melden nicht, wer sie sind: Siehe super.users in ihren Konfigurationsdateien.</translation></message>
   <message><source>Super users have full access, whatever the ACLs say: %1.</source>
@@ -1069,6 +1071,8 @@
     <translation>Beim Zurücksetzen bleibt ein solches Topic unberührt, sofern Sie es nicht einschließen</translation></message>
   <message><source>Add sasl.jaas.config: this login has no equivalent in Java's client.</source>
     <translation>Ergänzen Sie sasl.jaas.config: Diese Anmeldung hat im Java-Client keine Entsprechung.</translation></message>
+  <message><source>Add the recorded offsets and members to the JSON, for a bug report.</source>
+    <translation>Die aufgezeichneten Offsets und Mitglieder in das JSON aufnehmen, für einen Fehlerbericht.</translation></message>
   <message><source>Also delete this topic, which the plan would leave alone.</source>
     <translation>Auch dieses Topic löschen, das der Plan unberührt ließe.</translation></message>
   <message><source>Application</source>
@@ -1077,10 +1081,18 @@
     <translation>Anwendungen</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>Kann nicht rückgängig gemacht werden.</translation></message>
+  <message><source>Cause</source>
+    <translation>Ursache</translation></message>
+  <message><source>Command</source>
+    <translation>Befehl</translation></message>
+  <message><source>Compared</source>
+    <translation>Vergleich</translation></message>
   <message><source>Compile the topic's schema first: %1</source>
     <translation>Kompilieren Sie zuerst das Schema des Topics: %1</translation></message>
   <message numerus="yes"><source>Deletes %n internal topic(s), and with them the application's state.</source>
     <translation><numerusform>Löscht %n internes Topic und damit den Zustand der Anwendung.</numerusform><numerusform>Löscht %n interne Topics und damit den Zustand der Anwendung.</numerusform></translation></message>
+  <message><source>Evidence</source>
+    <translation>Belege</translation></message>
   <message><source>Fields that SQL cannot express, such as unions and recursive types, are left out: %1.</source>
     <translation>Felder, die SQL nicht ausdrücken kann, etwa Unions und rekursive Typen, werden weggelassen: %1.</translation></message>
   <message><source>Flink jobs and output topics are visible only with exactly-once delivery. Spark is never visible.</source>
@@ -1113,10 +1125,16 @@
     <translation>Kafka-Streams-Anwendung von vorn beginnen lassen</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
+  <message><source>Most frequent</source>
+    <translation>Am häufigsten</translation></message>
   <message><source>Needs %1.</source>
     <translation>Benötigt %1.</translation></message>
+  <message><source>Next step</source>
+    <translation>Nächster Schritt</translation></message>
   <message><source>No application was found.</source>
     <translation>Es wurde keine Anwendung gefunden.</translation></message>
+  <message><source>Offset</source>
+    <translation>Offset</translation></message>
   <message><source>Open application</source>
     <translation>Anwendung öffnen</translation></message>
   <message><source>Output topics are not changed, so their consumers get the results again.</source>
@@ -1127,6 +1145,8 @@
     <translation>Liest</translation></message>
   <message><source>Replace these placeholders before you run this: %1.</source>
     <translation>Ersetzen Sie vor dem Ausführen diese Platzhalter: %1.</translation></message>
+  <message><source>Report only on this topic.</source>
+    <translation>Nur über dieses Topic berichten.</translation></message>
   <message><source>Reset application</source>
     <translation>Anwendung zurücksetzen</translation></message>
   <message><source>Reset application %1</source>
@@ -1143,6 +1163,8 @@
     <translation>Samsa maskiert Felder dieses Topics. Diese Source liest die Originalwerte.</translation></message>
   <message><source>Samsa reaches this cluster through a proxy or ssh. The job needs direct access.</source>
     <translation>Samsa erreicht diesen Cluster über einen Proxy oder ssh. Der Job braucht direkten Zugriff.</translation></message>
+  <message><source>Say why a group is behind</source>
+    <translation>Erklären, warum eine Gruppe im Rückstand ist</translation></message>
   <message><source>Set these environment variables: %1.</source>
     <translation>Setzen Sie diese Umgebungsvariablen: %1.</translation></message>
   <message><source>Show an application's topics and transactional IDs</source>
@@ -1151,6 +1173,8 @@
     <translation>Manche Topics oder Gruppen sind möglicherweise nicht sichtbar. Verborgene Eingaben werden nicht zurückgespult und verborgene interne Topics nicht gelöscht.</translation></message>
   <message><source>Source</source>
     <translation>Source</translation></message>
+  <message><source>Summary</source>
+    <translation>Zusammenfassung</translation></message>
   <message><source>The application also writes to its input %1, so it reads its earlier results again.</source>
     <translation>Die Anwendung schreibt auch in ihre Eingabe %1 und liest daher ihre früheren Ergebnisse erneut.</translation></message>
   <message><source>The application.id, or a Flink job's transactional ID prefix.</source>
@@ -1163,8 +1187,16 @@
     <translation>Die Spalten stammen aus dem Schema des Topics oder aus seinen neuesten Nachrichten. Die Source liest nur committete Nachrichten und hat Platzhalter für Secrets.</translation></message>
   <message numerus="yes"><source>The fields come from the newest %Ln message(s). Older ones may have others.</source>
     <translation><numerusform>Die Felder stammen aus %Ln Nachricht, der neuesten. Ältere können andere haben.</numerusform><numerusform>Die Felder stammen aus den neuesten %Ln Nachrichten. Ältere können andere haben.</numerusform></translation></message>
+  <message><source>The first uncommitted message of %1</source>
+    <translation>Die erste nicht committete Nachricht von %1</translation></message>
   <message><source>The format is that of the subject, because no message could be read: %1</source>
     <translation>Das Format ist das des Subjects, weil keine Nachricht gelesen werden konnte: %1</translation></message>
+  <message><source>The group.</source>
+    <translation>Die Gruppe.</translation></message>
+  <message><source>The keys of %1</source>
+    <translation>Die Keys von %1</translation></message>
+  <message><source>The messages could not be read: %1</source>
+    <translation>Die Nachrichten konnten nicht gelesen werden: %1</translation></message>
   <message><source>The subject %1-value could not be read: %2</source>
     <translation>Das Subject %1-value konnte nicht gelesen werden: %2</translation></message>
   <message><source>The tool that will read the topic.</source>
@@ -1199,6 +1231,10 @@
     <translation>Grund der Unsicherheit</translation></message>
   <message><source>Updates and deletes need the whole old row. In PostgreSQL, set REPLICA IDENTITY FULL.</source>
     <translation>Updates und Löschungen brauchen die ganze alte Zeile. Setzen Sie in PostgreSQL REPLICA IDENTITY FULL.</translation></message>
+  <message><source>Watch for this long, such as 3m. By default it stops when it knows the cause, and within a minute.</source>
+    <translation>So lange beobachten, etwa 3m. Standardmäßig endet der Befehl, sobald die Ursache feststeht, spätestens nach einer Minute.</translation></message>
+  <message><source>Watches the group, and gives the cause, the evidence, a forecast and the next step. A group that commits nothing may take three minutes to tell from one that commits rarely.</source>
+    <translation>Beobachtet die Gruppe und nennt die Ursache, die Belege, eine Prognose und den nächsten Schritt. Es kann drei Minuten dauern, eine Gruppe, die nichts committet, von einer zu unterscheiden, die selten committet.</translation></message>
   <message><source>With flink-connector-kafka instead, remove org.apache.flink.kafka.shaded. from the class names.</source>
     <translation>Wenn Sie stattdessen flink-connector-kafka verwenden, entfernen Sie org.apache.flink.kafka.shaded. aus den Klassennamen.</translation></message>
   <message><source>Write a Flink SQL or Spark source for a topic</source>
@@ -1213,6 +1249,8 @@
     <translation>Changelog</translation></message>
   <message><source>describe application %1</source>
     <translation>Anwendung %1 beschreiben</translation></message>
+  <message><source>diagnose group %1</source>
+    <translation>Gruppe %1 diagnostizieren</translation></message>
   <message><source>foreign-key join</source>
     <translation>Foreign-Key-Join</translation></message>
   <message><source>input</source>
@@ -1253,6 +1291,8 @@
     <translation>manche Topics oder Gruppen sind für diese Anmeldung möglicherweise nicht sichtbar</translation></message>
   <message><source>the group %1 reads it</source>
     <translation>die Gruppe %1 liest es</translation></message>
+  <message><source>the group does not read the topic %1</source>
+    <translation>die Gruppe liest das Topic %1 nicht</translation></message>
   <message><source>there is no such application</source>
     <translation>diese Anwendung gibt es nicht</translation></message>
   <message><source>this is a share group, not a Kafka Streams application</source>
@@ -1269,6 +1309,8 @@
 </context>
 <context>
   <name>Backups</name>
+  <message><source>%1 (its default)</source>
+    <translation>%1 (Standardwert)</translation></message>
   <message><source>%1 as saved at %2</source>
     <translation>%1, Stand der Sicherung: %2</translation></message>
   <message><source>%1 cannot be written</source>
@@ -1281,14 +1323,18 @@
     <translation>%1 bezeichnet nicht genau einen Sicherungspunkt; „samsa backup list“ zeigt alle</translation></message>
   <message><source>%1 freed</source>
     <translation>%1 freigegeben</translation></message>
+  <message numerus="yes"><source>%1 gets %n replica(s) instead of %2, because no more brokers are up.</source>
+    <translation><numerusform>%1 erhält %n Replikat statt %2, weil nicht mehr Broker laufen.</numerusform><numerusform>%1 erhält %n Replikate statt %2, weil nicht mehr Broker laufen.</numerusform></translation></message>
   <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
     <translation>%1 erhält die Originale maskierter Felder. Das Audit-Log hält das fest.</translation></message>
   <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
     <translation>%1 hat nach %2 alte Nachrichten erhalten, etwa durch Rückgängigmachen oder eine Wiederherstellung, daher können manche doppelt kommen. Um das zu vermeiden, wählen Sie einen Sicherungspunkt (--point).</translation></message>
-  <message><source>%1 has an open transaction, so what follows its start is left for the next backup.</source>
-    <translation>%1 hat eine offene Transaktion. Alles ab ihrem Beginn bleibt daher für die nächste Sicherung.</translation></message>
-  <message><source>%1 has lost messages that were saved, so it is saved from its start. Earlier points still hold them.</source>
-    <translation>%1 hat bereits gesicherte Nachrichten verloren und wird daher von Anfang an gesichert. Frühere Sicherungspunkte enthalten sie noch.</translation></message>
+  <message><source>%1 has a gap that a newer version of Samsa has noted: %2.</source>
+    <translation>%1 hat eine Lücke, die eine neuere Version von Samsa vermerkt hat: %2.</translation></message>
+  <message><source>%1 has an open transaction, so the backup lacks the messages that follow its start.</source>
+    <translation>%1 hat eine offene Transaktion, daher fehlen in der Sicherung die Nachrichten nach deren Beginn.</translation></message>
+  <message><source>%1 has deleted up to %2 that arrived after the copy was made. Undo cannot bring them back.</source>
+    <translation>Aus %1 wurden nach dem Anlegen der Kopie eingetroffene Nachrichten gelöscht (bis zu %2). Rückgängigmachen bringt sie nicht zurück.</translation></message>
   <message><source>%1 has masking rules that do not cover %2 here; add such rules, or restore the originals (--show-originals)</source>
     <translation>%1 hat Maskierungsregeln, die %2 hier nicht abdecken; fügen Sie solche Regeln hinzu oder stellen Sie die Originale wieder her (--show-originals)</translation></message>
   <message><source>%1 has masking rules, so its originals cannot be saved here</source>
@@ -1297,16 +1343,24 @@
     <translation>%1 hat mehr Partitionen als die Sicherung. Jede Nachricht behält ihre Partition, daher können neue Nachrichten mit demselben Key in einer anderen landen.</translation></message>
   <message><source>%1 has other messages to read in %2, so it reads them and then all restored messages.</source>
     <translation>%1 hat in %2 noch andere Nachrichten zu lesen und liest daher erst diese und dann alle wiederhergestellten.</translation></message>
-  <message><source>%1 has up to %2. The restored messages come after them, even though they are older.</source>
-    <translation>%1 enthält bis zu %2. Die wiederhergestellten Nachrichten kommen dahinter, obwohl sie älter sind.</translation></message>
+  <message><source>%1 has outdated offsets in %2, which are moved back so that it skips nothing.</source>
+    <translation>%1 hat in %2 veraltete Offsets. Sie werden zurückgesetzt, damit die Gruppe nichts überspringt.</translation></message>
+  <message><source>%1 has up to %2. The restored messages come after them, even if they are older.</source>
+    <translation>%1 enthält bis zu %2. Die wiederhergestellten Nachrichten kommen dahinter, auch wenn sie älter sind.</translation></message>
   <message><source>%1 is compacted, and an undo writes the old messages after the newer ones. An old value then replaces a newer one with the same key.</source>
     <translation>%1 wird kompaktiert, und Rückgängigmachen schreibt die alten Nachrichten hinter die neueren. Ein alter Wert ersetzt dann einen neueren mit demselben Key.</translation></message>
   <message><source>%1 is compacted, so a restored message replaces a newer one with the same key.</source>
     <translation>%1 verwendet Compaction, daher ersetzt eine wiederhergestellte Nachricht eine neuere mit demselben Key.</translation></message>
+  <message><source>%1 is missing, and the points that an earlier version of Samsa has encrypted cannot be read without it; put it back, or choose a new place</source>
+    <translation>%1 fehlt, und ohne diese Datei lassen sich die Sicherungspunkte nicht lesen, die eine frühere Version von Samsa verschlüsselt hat; legen Sie sie zurück, oder wählen Sie einen neuen Speicherort</translation></message>
   <message><source>%1 is not among the restored topics</source>
     <translation>%1 gehört nicht zu den Topics, die wiederhergestellt werden</translation></message>
-  <message><source>%1 is saved from its start, because its tombstones may have been removed since the last backup.</source>
-    <translation>%1 wird von Anfang an gesichert, weil seit der letzten Sicherung Tombstones entfernt worden sein können.</translation></message>
+  <message><source>%1 is not the name of a region, such as eu-west-1</source>
+    <translation>%1 ist kein Name einer Region wie eu-west-1</translation></message>
+  <message><source>%1 is saved from its start, because the last point has too few details to build on.</source>
+    <translation>%1 wird von Anfang an gesichert, weil der letzte Sicherungspunkt zu wenige Angaben enthält, um darauf aufzubauen.</translation></message>
+  <message numerus="yes"><source>%1 keeps its %n replica(s). The saved topic had %2.</source>
+    <translation><numerusform>%1 behält sein %n Replikat. Das gesicherte Topic hatte %2.</numerusform><numerusform>%1 behält seine %n Replikate. Das gesicherte Topic hatte %2.</numerusform></translation></message>
   <message><source>%1 keeps its own settings. The saved topic had %2.</source>
     <translation>%1 behält seine eigenen Einstellungen. Das gesicherte Topic hatte %2.</translation></message>
   <message><source>%1 lacks %2 that could not be masked.</source>
@@ -1317,6 +1371,10 @@
     <translation>%1 mehr</translation></message>
   <message><source>%1 no longer exists, so only earlier points hold it.</source>
     <translation>%1 existiert nicht mehr und ist daher nur in früheren Sicherungspunkten enthalten.</translation></message>
+  <message><source>%1 removed</source>
+    <translation>%1 entfernt</translation></message>
+  <message><source>%1 was compacted, so it is saved from its start. Only earlier points hold the keys that it has erased.</source>
+    <translation>%1 wird nach einer Compaction von Anfang an gesichert. Die dabei gelöschten Keys stehen nur noch in früheren Sicherungspunkten.</translation></message>
   <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, choose the point %2 (--point).</source>
     <translation>%1 wurde später neu erstellt oder hat Nachrichten verloren, und hier wird das frühere Topic genommen. Für das spätere wählen Sie den Sicherungspunkt %2 (--point).</translation></message>
   <message><source>%1 was created again while it was being saved</source>
@@ -1327,12 +1385,16 @@
     <translation>%1 wurde gelöscht und neu erstellt.</translation></message>
   <message><source>%1 was removed while the backup ran</source>
     <translation>%1 wurde entfernt, während die Sicherung lief</translation></message>
+  <message><source>%1 was removed while the backup ran; run it again</source>
+    <translation>%1 wurde während der Sicherung entfernt; starten Sie sie erneut</translation></message>
+  <message><source>%1 was rewound or truncated, so it is saved from its start. Earlier points still hold what it has lost.</source>
+    <translation>%1 wurde zurückgespult oder gekürzt und wird daher von Anfang an gesichert. Frühere Sicherungspunkte enthalten noch, was verloren ging.</translation></message>
+  <message><source>%1 was saved only at %2, so messages that it had deleted by then are missing.</source>
+    <translation>%1 wurde erst zum Zeitpunkt %2 gesichert, daher fehlen die bis dahin gelöschten Nachrichten.</translation></message>
   <message><source>%1, offsets %2 to %3</source>
     <translation>%1, Offsets %2 bis %3</translation></message>
   <message><source>%1, so it is unknown which files are still needed</source>
     <translation>%1, daher ist unbekannt, welche Dateien noch gebraucht werden</translation></message>
-  <message><source>%1; change the topic's setting that refuses this, and run the restore again</source>
-    <translation>%1; ändern Sie die Einstellung des Topics, die das verhindert, und starten Sie die Wiederherstellung erneut</translation></message>
   <message><source>%1; check the AWS credentials and what they may do</source>
     <translation>%1; prüfen Sie die AWS-Zugangsdaten und ihre Berechtigungen</translation></message>
   <message><source>%1; choose another point (--point)</source>
@@ -1357,6 +1419,10 @@
     <translation>Ein Ordner oder s3://BUCKET/PREFIX. Hängen Sie für einen anderen Dienst als den von Amazon ?endpoint=URL an.</translation></message>
   <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
     <translation>Eine spätere Sicherung läuft oder wurde unterbrochen. Ein erneuter Start setzt sie fort.</translation></message>
+  <message><source>A partition that turns out to be compacted or rewound is saved again.</source>
+    <translation>Stellt sich heraus, dass eine Partition eine Compaction durchlaufen hat oder zurückgespult wurde, wird sie erneut gesichert.</translation></message>
+  <message><source>A topic is deleted only if the copy is complete, and no message has arrived for a second.</source>
+    <translation>Ein Topic wird nur gelöscht, wenn die Kopie vollständig ist und eine Sekunde lang keine Nachricht eingetroffen ist.</translation></message>
   <message><source>ACLs</source>
     <translation>ACLs</translation></message>
   <message><source>Add to existing messages</source>
@@ -1365,6 +1431,10 @@
     <translation>An das Ende eines Topics anhängen, das bereits Nachrichten enthält.</translation></message>
   <message><source>Afterwards, only the copy has these messages.</source>
     <translation>Danach gibt es diese Nachrichten nur noch in der Kopie.</translation></message>
+  <message><source>Allow masked messages</source>
+    <translation>Maskierte Nachrichten erlauben</translation></message>
+  <message><source>An unfinished restore has changed settings of %1, and has yet to put back %2. Put them back yourself and delete the file %3, or finish the restore with: %4</source>
+    <translation>Eine unvollendete Wiederherstellung hat Einstellungen von %1 geändert und muss noch %2 zurücksetzen. Setzen Sie sie selbst zurück und löschen Sie die Datei %3, oder schließen Sie die Wiederherstellung ab mit: %4</translation></message>
   <message><source>Apply the connection's masking rules to the saved messages.</source>
     <translation>Die Maskierungsregeln der Verbindung auf die gesicherten Nachrichten anwenden.</translation></message>
   <message><source>Back up</source>
@@ -1389,6 +1459,8 @@
     <translation>Cluster</translation></message>
   <message><source>Cluster name</source>
     <translation>Clustername</translation></message>
+  <message><source>Compaction had removed messages of %1 before they were saved, so some keys may get older values than they had at that time, or none. A whole point (--point) does not have this problem.</source>
+    <translation>Die Compaction hatte Nachrichten von %1 entfernt, bevor sie gesichert wurden. Daher erhalten manche Keys möglicherweise ältere Werte als zu jener Zeit, oder gar keine. Ein ganzer Sicherungspunkt (--point) hat dieses Problem nicht.</translation></message>
   <message><source>Content</source>
     <translation>Inhalt</translation></message>
   <message><source>Copy, then apply</source>
@@ -1425,14 +1497,24 @@
     <translation>Freier Speicherplatz: %1.</translation></message>
   <message numerus="yes"><source>Frees %1, and keeps %n point(s).</source>
     <translation><numerusform>Gibt %1 frei und behält %n Sicherungspunkt.</numerusform><numerusform>Gibt %1 frei und behält %n Sicherungspunkte.</numerusform></translation></message>
+  <message><source>Gap</source>
+    <translation>Lücke</translation></message>
+  <message><source>Gaps</source>
+    <translation>Lücken</translation></message>
   <message><source>Give new topics a setting instead of the saved one, as in retention.ms=-1.</source>
     <translation>Gibt neuen Topics eine Einstellung anstelle der gesicherten, etwa retention.ms=-1.</translation></message>
   <message><source>Groups</source>
     <translation>Gruppen</translation></message>
+  <message><source>If %1 would refuse a saved message for its size or a missing key, that limit is lifted until the restore ends.</source>
+    <translation>Falls %1 eine gesicherte Nachricht wegen ihrer Größe oder eines fehlenden Keys ablehnen würde, wird diese Beschränkung bis zum Ende der Wiederherstellung aufgehoben.</translation></message>
+  <message><source>If a transaction was writing to %1 at that time, only a part of it is restored. To avoid that, choose a whole point (--point).</source>
+    <translation>Falls zu jener Zeit eine Transaktion in %1 schrieb, wird nur ein Teil davon wiederhergestellt. Um das zu vermeiden, wählen Sie einen ganzen Sicherungspunkt (--point).</translation></message>
   <message><source>If you keep a copy of the messages first (--keep-copy), undo can bring them back.</source>
     <translation>Wenn Sie vorher eine Kopie der Nachrichten aufbewahren (--keep-copy), kann „Rückgängig“ sie zurückholen.</translation></message>
   <message><source>It also removes the files that no other point needs. The newest point always stays.</source>
     <translation>Entfernt auch die Dateien, die kein anderer Sicherungspunkt braucht. Der neueste Sicherungspunkt bleibt immer erhalten.</translation></message>
+  <message><source>It builds on older files, so a full backup (--full) would last longer.</source>
+    <translation>Er baut auf älteren Dateien auf, daher bliebe eine Vollsicherung (--full) länger erhalten.</translation></message>
   <message><source>It gets the masking rules of the cluster that was saved.</source>
     <translation>Er erhält die Maskierungsregeln des gesicherten Clusters.</translation></message>
   <message><source>It has no ACLs and no retention, and keeps running until you stop it.</source>
@@ -1445,10 +1527,14 @@
     <translation>Die Sicherung ist maskiert.</translation></message>
   <message><source>It knows the backups that were made on this computer.</source>
     <translation>Kennt die Sicherungen, die auf diesem Computer erstellt wurden.</translation></message>
+  <message><source>It replaces the unfinished cluster of an earlier attempt.</source>
+    <translation>Er ersetzt den unfertigen Cluster eines früheren Versuchs.</translation></message>
   <message><source>It takes about %1 before compression.</source>
     <translation>Der Platzbedarf beträgt vor der Komprimierung etwa %1.</translation></message>
   <message><source>Its manifest is damaged.</source>
     <translation>Sein Manifest ist beschädigt.</translation></message>
+  <message><source>Its min.insync.replicas is %1, so writes need all of them.</source>
+    <translation>Sein min.insync.replicas ist %1, daher werden zum Schreiben alle Replikate gebraucht.</translation></message>
   <message><source>Its size is unknown.</source>
     <translation>Die Größe ist unbekannt.</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
@@ -1459,6 +1545,8 @@
     <translation>Mindestens so viele der neuesten Sicherungspunkte behalten.</translation></message>
   <message><source>Kept</source>
     <translation>Aufbewahrt seit</translation></message>
+  <message><source>Kind</source>
+    <translation>Art</translation></message>
   <message><source>Last backup</source>
     <translation>Letzte Sicherung</translation></message>
   <message><source>Last run</source>
@@ -1487,8 +1575,6 @@
     <translation><numerusform>Nachrichten von %n Topic werden gelöscht.</numerusform><numerusform>Nachrichten von %n Topics werden gelöscht.</numerusform></translation></message>
   <message><source>Messages up to</source>
     <translation>Nachrichten bis</translation></message>
-  <message><source>More topics may match, because %1.</source>
-    <translation>Möglicherweise passen weitere Topics. Grund: %1.</translation></message>
   <message><source>New names</source>
     <translation>Neue Namen</translation></message>
   <message><source>No backup has been completed here yet.</source>
@@ -1499,6 +1585,8 @@
     <translation>Es wird keine Kopie aufbewahrt, weil keine Nachricht gelöscht wird.</translation></message>
   <message><source>No message has been deleted yet.</source>
     <translation>Bisher wurde keine Nachricht gelöscht.</translation></message>
+  <message><source>No point has a gap.</source>
+    <translation>Kein Sicherungspunkt hat eine Lücke.</translation></message>
   <message><source>No point will hold these topics any more: %1.</source>
     <translation>Diese Topics sind danach in keinem Sicherungspunkt mehr enthalten: %1.</translation></message>
   <message><source>No topic matches %1.</source>
@@ -1531,6 +1619,8 @@
     <translation>die Verschlüsselung mit OpenSSL ist fehlgeschlagen</translation></message>
   <message><source>Opened the backup as %1</source>
     <translation>Sicherung als %1 geöffnet</translation></message>
+  <message><source>Other producers wrote up to %1 to %2 between the restored ones.</source>
+    <translation>Andere Producer haben bis zu %1 zwischen die wiederhergestellten Nachrichten in %2 geschrieben.</translation></message>
   <message><source>Passphrase</source>
     <translation>Passphrase</translation></message>
   <message><source>Place</source>
@@ -1551,8 +1641,8 @@
     <translation>%1 bereinigt</translation></message>
   <message><source>Read</source>
     <translation>Gelesen</translation></message>
-  <message><source>Reads every file and names those that are damaged or missing.</source>
-    <translation>Liest jede Datei und nennt die beschädigten und fehlenden.</translation></message>
+  <message><source>Reads every file and names those that are damaged or missing. It also lists the gaps of each point.</source>
+    <translation>Liest jede Datei und nennt die beschädigten und fehlenden. Der Befehl listet auch die Lücken jedes Sicherungspunkts auf.</translation></message>
   <message numerus="yes"><source>Remove %n point(s)</source>
     <translation><numerusform>%n Sicherungspunkt entfernen</numerusform><numerusform>%n Sicherungspunkte entfernen</numerusform></translation></message>
   <message><source>Remove old points from a backup</source>
@@ -1561,6 +1651,8 @@
     <translation>Nur Sicherungspunkte vor diesem Zeitpunkt entfernen, etwa „30 d ago“.</translation></message>
   <message><source>Remove points</source>
     <translation>Punkte entfernen</translation></message>
+  <message numerus="yes"><source>Removes %1, and keeps %n point(s).</source>
+    <translation><numerusform>Entfernt %1 und behält %n Sicherungspunkt.</numerusform><numerusform>Entfernt %1 und behält %n Sicherungspunkte.</numerusform></translation></message>
   <message><source>Restore</source>
     <translation>Wiederherstellen</translation></message>
   <message><source>Restore %1</source>
@@ -1571,6 +1663,8 @@
     <translation>Sicherung wiederherstellen</translation></message>
   <message><source>Restore a topic under another name, as in orders=orders-restored.</source>
     <translation>Stellt ein Topic unter anderem Namen wieder her, etwa orders=orders-restored.</translation></message>
+  <message><source>Restore masked messages even if the cluster is marked production or read-only.</source>
+    <translation>Maskierte Nachrichten auch dann wiederherstellen, wenn der Cluster als Produktion oder schreibgeschützt markiert ist.</translation></message>
   <message><source>Restore the originals</source>
     <translation>Originale wiederherstellen</translation></message>
   <message><source>Restore the originals of masked fields although no rule covers them here. The audit log records that.</source>
@@ -1603,6 +1697,8 @@
     <translation>Fortschritt und Alter der Sicherungen eines Clusters anzeigen</translation></message>
   <message><source>Size</source>
     <translation>Größe</translation></message>
+  <message><source>Some messages of %1 seem to name a schema that is not in the backup.</source>
+    <translation>Manche Nachrichten von %1 scheinen ein Schema zu nennen, das nicht in der Sicherung ist.</translation></message>
   <message><source>Starts a new cluster with the saved offsets, groups and schemas.</source>
     <translation>Startet einen neuen Cluster mit den gesicherten Offsets, Gruppen und Schemas.</translation></message>
   <message><source>Stop watching a place to which you no longer back up</source>
@@ -1617,18 +1713,32 @@
     <translation>Die Sicherung enthält die Originale von %1. Das Audit-Log hält das fest.</translation></message>
   <message><source>The backup is masked, so it cannot bring back the original values.</source>
     <translation>Die Sicherung ist maskiert und kann die Originalwerte daher nicht zurückholen.</translation></message>
+  <message><source>The backup may hold only a part of a transaction that has written to %1.</source>
+    <translation>Die Sicherung enthält möglicherweise nur einen Teil einer Transaktion, die in %1 geschrieben hat.</translation></message>
+  <message><source>The backup may lack topics that its login could not see.</source>
+    <translation>In der Sicherung fehlen möglicherweise Topics, die für die verwendete Anmeldung nicht sichtbar waren.</translation></message>
   <message><source>The backup of %1 ends at %2, before the time that you chose.</source>
     <translation>Die Sicherung von %1 reicht nur bis %2 und endet damit vor dem gewählten Zeitpunkt.</translation></message>
   <message><source>The backup stays as it is. Delete the cluster when you no longer need it.</source>
     <translation>Die Sicherung bleibt unverändert. Löschen Sie den Cluster, wenn Sie ihn nicht mehr brauchen.</translation></message>
   <message><source>The backup will stay unfinished: %1</source>
     <translation>Die Sicherung wird unvollständig bleiben: %1</translation></message>
+  <message numerus="yes"><source>The bucket deletes files after %n day(s), so this point may be lost from %1 on.</source>
+    <translation><numerusform>Der Bucket löscht Dateien nach %n Tag, daher kann dieser Sicherungspunkt ab %1 verloren gehen.</numerusform><numerusform>Der Bucket löscht Dateien nach %n Tagen, daher kann dieser Sicherungspunkt ab %1 verloren gehen.</numerusform></translation></message>
+  <message><source>The bucket has archived files of this point, so they have to be retrieved before a restore.</source>
+    <translation>Der Bucket hat Dateien dieses Sicherungspunkts archiviert. Sie müssen vor einer Wiederherstellung abgerufen werden.</translation></message>
+  <message><source>The bucket has archived its manifest.</source>
+    <translation>Der Bucket hat sein Manifest archiviert.</translation></message>
+  <message><source>The bucket has versioning, so it may keep the removed files and their messages until a lifecycle rule deletes old versions.</source>
+    <translation>Der Bucket ist versioniert und behält die entfernten Dateien samt ihren Nachrichten möglicherweise, bis eine Lebenszyklusregel alte Versionen löscht.</translation></message>
   <message><source>The change to %1 is permanent.</source>
     <translation>Die Änderung an %1 ist endgültig.</translation></message>
   <message><source>The cluster did not take these settings of %1: %2.</source>
     <translation>Der Cluster hat diese Einstellungen von %1 nicht übernommen: %2.</translation></message>
   <message><source>The cluster has the saved offsets, groups and schema IDs, and takes %1.</source>
     <translation>Der Cluster hat die gesicherten Offsets, Gruppen und Schema-IDs und belegt %1.</translation></message>
+  <message><source>The copy holds the messages that are in %1 now. If the new retention deletes later ones, undo cannot bring those back.</source>
+    <translation>Die Kopie enthält die Nachrichten, die jetzt in %1 sind. Löscht die neue Retention spätere, bringt Rückgängigmachen diese nicht zurück.</translation></message>
   <message><source>The copy holds the originals of %1, which the audit log records.</source>
     <translation>Die Kopie enthält die Originale von %1. Das Audit-Log hält das fest.</translation></message>
   <message><source>The copy stays on this computer, and is not encrypted.</source>
@@ -1637,10 +1747,14 @@
     <translation>Die Kopie wird endgültig gelöscht.</translation></message>
   <message><source>The copy's place, or "newest".</source>
     <translation>Der Speicherort der Kopie oder „newest“.</translation></message>
-  <message><source>The file %1 is missing or damaged, so %2 is saved from its start.</source>
-    <translation>Die Datei %1 fehlt oder ist beschädigt, daher wird %2 von Anfang an gesichert.</translation></message>
+  <message><source>The file %1 is missing, damaged or archived, so %2 is saved from its start.</source>
+    <translation>Die Datei %1 fehlt, ist beschädigt oder archiviert, daher wird %2 von Anfang an gesichert.</translation></message>
   <message><source>The first broker's port.</source>
     <translation>Der Port des ersten Brokers.</translation></message>
+  <message><source>The interrupted restore has left settings of %1 changed, and this puts them back: %2.</source>
+    <translation>Die unterbrochene Wiederherstellung hat geänderte Einstellungen von %1 hinterlassen, die jetzt zurückgesetzt werden: %2.</translation></message>
+  <message><source>The keys of %1 may get another schema ID, but each message keeps its partition. A new message with the same key may then go to another partition, where it does not replace or delete the old one. To avoid that, import the schemas with their IDs, and leave them out here (--skip schemas).</source>
+    <translation>Die Keys von %1 erhalten möglicherweise eine andere Schema-ID, aber jede Nachricht behält ihre Partition. Eine neue Nachricht mit demselben Key kann dann in einer anderen Partition landen, wo sie die alte weder ersetzt noch löscht. Um das zu vermeiden, importieren Sie die Schemas mit ihren IDs, und lassen Sie sie hier weg (--skip schemas).</translation></message>
   <message><source>The last verification found damage in %1 at this point, so this will probably fail. The list of points shows which others are damaged.</source>
     <translation>Die letzte Prüfung hat in diesem Sicherungspunkt Schäden an %1 gefunden, daher wird der Vorgang wahrscheinlich fehlschlagen. Die Liste der Sicherungspunkte zeigt, welche weiteren beschädigt sind.</translation></message>
   <message><source>The list and the alert leave out %1. Its files stay.</source>
@@ -1667,6 +1781,10 @@
     <translation>Die Passphrase, mit der die Sicherungen an diesem Speicherort verschlüsselt sind.</translation></message>
   <message><source>The place is %1.</source>
     <translation>Der Speicherort ist %1.</translation></message>
+  <message><source>The point %1 is missing from the place.</source>
+    <translation>Der Sicherungspunkt %1 fehlt am Speicherort.</translation></message>
+  <message><source>The point %1 is missing. It is the last one that this computer has saved here.</source>
+    <translation>Der Sicherungspunkt %1 fehlt. Er ist der letzte, den dieser Computer hier gesichert hat.</translation></message>
   <message><source>The position of %1 in %2 was not restored: %3. Stop the group, and run: %4</source>
     <translation>Die Position von %1 in %2 wurde nicht wiederhergestellt: %3. Stoppen Sie die Gruppe und führen Sie dies aus: %4</translation></message>
   <message><source>The retention of %1 is unknown, so it may delete the restored messages.</source>
@@ -1677,12 +1795,18 @@
     <translation>Die Einstellungen von %1 konnten nicht gelesen werden und sind nicht in der Sicherung.</translation></message>
   <message><source>The topics to save, such as orders, pay*.</source>
     <translation>Die zu sichernden Topics, etwa orders, pay*.</translation></message>
-  <message><source>The values of %1 seem to start with very many different schema IDs, so the backup may lack some schemas.</source>
-    <translation>Die Werte von %1 scheinen mit sehr vielen verschiedenen Schema-IDs zu beginnen, daher fehlen in der Sicherung möglicherweise einige Schemas.</translation></message>
-  <message><source>These groups are running, so their positions cannot be set, and they may read all restored messages: %1. Stop them first.</source>
-    <translation>Diese Gruppen laufen, daher lassen sich ihre Positionen nicht setzen, und sie lesen möglicherweise alle wiederhergestellten Nachrichten: %1. Stoppen Sie sie zuerst.</translation></message>
+  <message><source>These groups are further in %1 than in the backup, and are not moved back: %2.</source>
+    <translation>Diese Gruppen sind in %1 weiter als in der Sicherung und werden nicht zurückgesetzt: %2.</translation></message>
+  <message><source>These groups are running, so their positions in %1 cannot be set, and they may repeat or skip messages: %2. Stop them first.</source>
+    <translation>Diese Gruppen laufen, daher lassen sich ihre Positionen in %1 nicht setzen, und sie können Nachrichten wiederholen oder überspringen: %2. Stoppen Sie sie zuerst.</translation></message>
   <message><source>These groups continue at the same message as when they were saved: %1.</source>
     <translation>Diese Gruppen lesen bei derselben Nachricht weiter wie zum Zeitpunkt der Sicherung: %1.</translation></message>
+  <message><source>These groups have other messages to read in %1 first. They then read all restored messages, even those that they had read before: %2.</source>
+    <translation>Diese Gruppen müssen in %1 zuerst andere Nachrichten lesen. Danach lesen sie alle wiederhergestellten, auch die schon einmal gelesenen: %2.</translation></message>
+  <message><source>These groups have outdated offsets in %1, so they may skip messages: %2. Reset them first.</source>
+    <translation>Diese Gruppen haben in %1 veraltete Offsets und können daher Nachrichten überspringen: %2. Setzen Sie sie zuerst zurück.</translation></message>
+  <message><source>These groups may read some messages of %1 again: %2.</source>
+    <translation>Diese Gruppen lesen manche Nachrichten von %1 möglicherweise erneut: %2.</translation></message>
   <message><source>These topics were deleted before this point, and are taken only if you name them: %1.</source>
     <translation>Diese Topics wurden vor diesem Sicherungspunkt gelöscht und werden nur übernommen, wenn Sie sie nennen: %1.</translation></message>
   <message><source>Time</source>
@@ -1691,42 +1815,54 @@
     <translation>Um sie zu behalten, geben Sie dem neuen Topic die Einstellung %1=-1 (--set).</translation></message>
   <message><source>To keep them, raise that setting first.</source>
     <translation>Um sie zu behalten, erhöhen Sie zuerst diese Einstellung.</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
   <message><source>Undo can no longer bring these messages back.</source>
     <translation>„Rückgängig“ kann diese Nachrichten dann nicht mehr zurückholen.</translation></message>
-  <message><source>Unless they have read the other messages, these groups read all restored messages, even those that they had read before: %1.</source>
-    <translation>Sofern sie die anderen Nachrichten nicht schon gelesen haben, lesen diese Gruppen alle wiederhergestellten Nachrichten, auch die früher bereits gelesenen: %1.</translation></message>
+  <message><source>Until the restore ends, %1 has other settings, so that it accepts its old messages: %2. They apply to all producers.</source>
+    <translation>Bis zum Ende der Wiederherstellung hat %1 andere Einstellungen, damit es seine alten Nachrichten annimmt: %2. Sie gelten für alle Producer.</translation></message>
   <message><source>Verification</source>
     <translation>Prüfung</translation></message>
   <message><source>Verify a backup</source>
     <translation>Sicherung prüfen</translation></message>
-  <message><source>While the restore runs, %1 keeps the timestamps of all producers instead of setting its own.</source>
-    <translation>Während der Wiederherstellung behält %1 die Zeitstempel aller Producer, statt eigene zu setzen.</translation></message>
   <message><source>Whole messages</source>
     <translation>Intakte Nachrichten</translation></message>
   <message numerus="yes"><source>You can undo this for %n day(s).</source>
     <translation><numerusform>Sie können dies %n Tag lang rückgängig machen.</numerusform><numerusform>Sie können dies %n Tage lang rückgängig machen.</numerusform></translation></message>
   <message><source>a backup is either masked or has the originals</source>
     <translation>eine Sicherung ist entweder maskiert oder enthält die Originale</translation></message>
-  <message><source>a bucket's address takes only endpoint, region and profile</source>
-    <translation>die Adresse eines Buckets erlaubt nur endpoint, region und profile</translation></message>
+  <message><source>a bucket's address takes only endpoint, region, profile and addressing_style</source>
+    <translation>die Adresse eines Buckets erlaubt nur endpoint, region, profile und addressing_style</translation></message>
   <message><source>a copy cannot undo compaction, the retention of brokers, or the deletion of Kafka's own topics; make a backup instead</source>
     <translation>mit einer Kopie lassen sich Compaction, die Retention von Brokern und das Löschen von Kafkas eigenen Topics nicht rückgängig machen; erstellen Sie stattdessen eine Sicherung</translation></message>
   <message><source>a manifest</source>
     <translation>ein Manifest</translation></message>
+  <message><source>a message does not fit into its batch</source>
+    <translation>eine Nachricht passt nicht in ihren Batch</translation></message>
   <message><source>a newer version of Samsa has written it; upgrade to read it</source>
     <translation>eine neuere Version von Samsa hat diese Daten geschrieben; aktualisieren Sie Samsa, um sie zu lesen</translation></message>
   <message><source>a passphrase needs at least %1 characters</source>
     <translation>eine Passphrase braucht mindestens %1 Zeichen</translation></message>
   <message><source>a topic cannot be called %1</source>
     <translation>ein Topic darf nicht %1 heißen</translation></message>
+  <message><source>addressing_style must be path or virtual</source>
+    <translation>addressing_style muss path oder virtual sein</translation></message>
   <message><source>an open transaction keeps messages of %1 out of the copy</source>
     <translation>wegen einer offenen Transaktion fehlen Nachrichten von %1 in der Kopie</translation></message>
+  <message><source>another backup has added a point with the same time; run this one again</source>
+    <translation>eine andere Sicherung hat einen Sicherungspunkt mit derselben Zeit hinzugefügt; starten Sie diese erneut</translation></message>
+  <message><source>another backup has claimed it at the same time, with another cluster, key or masking; run this one again</source>
+    <translation>eine andere Sicherung hat den Speicherort gleichzeitig belegt, mit anderem Cluster, anderem Schlüssel oder anderer Maskierung; starten Sie diese erneut</translation></message>
+  <message><source>another backup has just added the point %1, which needs files that were being removed; make a new backup</source>
+    <translation>eine andere Sicherung hat gerade den Sicherungspunkt %1 hinzugefügt, der Dateien braucht, die soeben entfernt wurden; erstellen Sie eine neue Sicherung</translation></message>
   <message><source>another process is working on %1</source>
     <translation>ein anderer Prozess arbeitet gerade an %1</translation></message>
   <message><source>another producer has begun to write to it; stop that, or add to its end (--append)</source>
     <translation>ein anderer Producer hat begonnen, hineinzuschreiben; stoppen Sie ihn oder hängen Sie am Ende an (--append)</translation></message>
+  <message><source>another producer or restore is writing to it; stop that, delete the topic and restore it again, or continue among the other messages (--append)</source>
+    <translation>ein anderer Producer oder eine andere Wiederherstellung schreibt hinein; stoppen Sie das, löschen Sie das Topic und stellen Sie es erneut wieder her, oder fahren Sie zwischen den anderen Nachrichten fort (--append)</translation></message>
   <message><source>another restore to it is unfinished; continue it with %1, or give it up by deleting the topic or the file %2</source>
     <translation>eine andere Wiederherstellung in dieses Topic ist nicht abgeschlossen; setzen Sie sie mit %1 fort, oder geben Sie sie auf, indem Sie das Topic oder die Datei %2 löschen</translation></message>
   <message><source>cannot be read</source>
@@ -1781,14 +1917,22 @@
     <translation>das Topic wurde während der Wiederherstellung neu erstellt</translation></message>
   <message><source>it was not read to its end</source>
     <translation>das Topic wurde nicht bis zum Ende gelesen</translation></message>
+  <message><source>it was rewound or truncated after the backup, and has other messages at the saved offsets; restore it from %1 under another name (--rename)</source>
+    <translation>es wurde nach der Sicherung zurückgespult oder gekürzt und hat an den gesicherten Offsets andere Nachrichten; stellen Sie es aus %1 unter einem anderen Namen wieder her (--rename)</translation></message>
   <message><source>it was stopped; run it again to continue</source>
     <translation>der Vorgang wurde gestoppt; starten Sie ihn erneut, um ihn fortzusetzen</translation></message>
+  <message><source>it would have gaps. %1</source>
+    <translation>sie hätte Lücken. %1</translation></message>
   <message><source>its backup has schemas, but this cluster has no schema registry; add one, or leave out the schemas to keep the messages' schema IDs (--skip schemas)</source>
     <translation>seine Sicherung enthält Schemas, aber dieser Cluster hat keine Schema Registry; fügen Sie eine hinzu oder lassen Sie die Schemas aus, um die Schema-IDs der Nachrichten zu behalten (--skip schemas)</translation></message>
   <message><source>its backups are not masked as this one would be; choose a new place</source>
     <translation>die Sicherungen dort sind nicht so maskiert, wie diese es wäre; wählen Sie einen neuen Speicherort</translation></message>
+  <message><source>its newest point, %1, is missing; to take the one before it, choose %2 (--point)</source>
+    <translation>ihr neuester Sicherungspunkt, %1, fehlt; um den vorherigen zu nehmen, wählen Sie %2 (--point)</translation></message>
   <message><source>masking rules apply to %1; choose a masked backup (--masked), or one with the original data (--show-originals)</source>
     <translation>für %1 gelten Maskierungsregeln; wählen Sie eine maskierte Sicherung (--masked) oder eine mit den Originaldaten (--show-originals)</translation></message>
+  <message><source>messages keep arriving in %1; stop the producers first</source>
+    <translation>in %1 treffen weiterhin Nachrichten ein; stoppen Sie zuerst die Producer</translation></message>
   <message><source>missing</source>
     <translation>fehlt</translation></message>
   <message><source>never</source>
@@ -1799,6 +1943,8 @@
     <translation>es konnte keine Kopie aufbewahrt werden: %1</translation></message>
   <message><source>no masking rule applies to these topics</source>
     <translation>für diese Topics gilt keine Maskierungsregel</translation></message>
+  <message><source>no message was written, because the topic would refuse some, and its settings (%1) could not be changed: %2</source>
+    <translation>es wurde keine Nachricht geschrieben, weil das Topic manche ablehnen würde und seine Einstellungen (%1) nicht geändert werden konnten: %2</translation></message>
   <message><source>no new messages</source>
     <translation>keine neuen Nachrichten</translation></message>
   <message><source>no point is old enough to be removed</source>
@@ -1827,20 +1973,30 @@
     <translation>Subject %1</translation></message>
   <message><source>succeeded</source>
     <translation>erfolgreich</translation></message>
+  <message><source>the CA bundle %1 cannot be read: %2</source>
+    <translation>das CA-Bundle %1 lässt sich nicht lesen: %2</translation></message>
   <message><source>the batch at offset %1</source>
     <translation>der Batch bei Offset %1</translation></message>
+  <message><source>the bucket has archived it; retrieve the backup's files from the archive first, for example with 'aws s3api restore-object'</source>
+    <translation>der Bucket hat die Datei archiviert; rufen Sie die Dateien der Sicherung zuerst aus dem Archiv ab, etwa mit 'aws s3api restore-object'</translation></message>
   <message><source>the cluster lists no partitions for it</source>
     <translation>der Cluster nennt für das Topic keine Partitionen</translation></message>
   <message><source>the cluster needs %1, but only %2 are free; choose fewer topics</source>
     <translation>der Cluster braucht %1, aber nur %2 sind frei; wählen Sie weniger Topics</translation></message>
+  <message><source>the copy may lack the offsets of groups, because %1; try again when all groups can be read, or make a backup and then delete without a copy</source>
+    <translation>in der Kopie fehlen möglicherweise Offsets von Gruppen (%1); versuchen Sie es erneut, wenn sich alle Gruppen lesen lassen, oder erstellen Sie eine Sicherung und löschen Sie dann ohne Kopie</translation></message>
   <message><source>the copy of the messages has expired, or was deleted</source>
     <translation>die Kopie der Nachrichten ist abgelaufen oder wurde gelöscht</translation></message>
   <message><source>the endpoint does not answer like S3</source>
     <translation>der Endpunkt antwortet nicht wie S3</translation></message>
+  <message><source>the endpoint in the AWS profile or the environment must start with http:// or https://</source>
+    <translation>der Endpunkt im AWS-Profil oder in der Umgebung muss mit http:// oder https:// beginnen</translation></message>
   <message><source>the endpoint must be an http:// or https:// address without a login</source>
     <translation>der Endpunkt muss eine Adresse mit http:// oder https:// ohne Anmeldedaten sein</translation></message>
   <message><source>the new cluster does not serve all saved messages</source>
     <translation>der neue Cluster liefert nicht alle gesicherten Nachrichten</translation></message>
+  <message><source>the newest manifest</source>
+    <translation>das neueste Manifest</translation></message>
   <message><source>the passphrase is empty</source>
     <translation>die Passphrase ist leer</translation></message>
   <message><source>the passphrase is wrong</source>
@@ -1868,60 +2024,144 @@
 </context>
 <context>
   <name>BackupsPage</name>
+  <message><source>%1 of %2 ticked</source>
+    <translation>%1 von %2 markiert</translation></message>
+  <message numerus="yes"><source>%Ln point(s) in time</source>
+    <translation><numerusform>%Ln Sicherungspunkt</numerusform><numerusform>%Ln Sicherungspunkte</numerusform></translation></message>
   <message><source>A backup can be restored to any cluster, or opened as a local one.</source>
     <translation>Eine Sicherung lässt sich in jedem Cluster wiederherstellen oder als lokaler Cluster öffnen.</translation></message>
+  <message><source>A backup is being verified</source>
+    <translation>Eine Sicherung wird gerade geprüft</translation></message>
+  <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
+    <translation>Eine spätere Sicherung läuft oder wurde unterbrochen. Ein erneuter Start setzt sie fort.</translation></message>
+  <message><source>A point in time appears when a backup has finished.</source>
+    <translation>Ein Sicherungspunkt erscheint, sobald eine Sicherung abgeschlossen ist.</translation></message>
   <message><source>Back up…</source>
     <translation>Sichern…</translation></message>
   <message><source>Backups</source>
     <translation>Sicherungen</translation></message>
-  <message><source>Delete copy</source>
-    <translation>Kopie löschen</translation></message>
-  <message><source>Delete the selected copy before it expires</source>
-    <translation>Ausgewählte Kopie löschen, bevor sie abläuft</translation></message>
-  <message><source>Forget</source>
-    <translation>Vergessen</translation></message>
-  <message><source>Kept copies</source>
-    <translation>Aufbewahrte Kopien</translation></message>
-  <message><source>List and verify…</source>
-    <translation>Auflisten und prüfen…</translation></message>
-  <message><source>List the points of a backup, and look for damage</source>
-    <translation>Sicherungspunkte einer Sicherung auflisten und nach Schäden suchen</translation></message>
+  <message><source>Check that the folder or bucket can be reached, and try again.</source>
+    <translation>Prüfen Sie, ob der Ordner oder Bucket erreichbar ist, und versuchen Sie es erneut.</translation></message>
+  <message><source>Choose another point, or try again.</source>
+    <translation>Wählen Sie einen anderen Sicherungspunkt, oder versuchen Sie es erneut.</translation></message>
+  <message><source>Enter its passphrase to see its points in time.</source>
+    <translation>Geben Sie die Passphrase ein, um die Sicherungspunkte zu sehen.</translation></message>
+  <message><source>Enter passphrase…</source>
+    <translation>Passphrase eingeben…</translation></message>
+  <message><source>Enter the passphrase first</source>
+    <translation>Geben Sie zuerst die Passphrase ein</translation></message>
+  <message><source>Filter topics</source>
+    <translation>Topics filtern</translation></message>
+  <message><source>For deleted topics, choose an earlier point: %1.</source>
+    <translation>Wählen Sie für gelöschte Topics einen früheren Sicherungspunkt: %1.</translation></message>
+  <message><source>Forget this backup</source>
+    <translation>Diese Sicherung vergessen</translation></message>
+  <message><source>Gap: %1</source>
+    <translation>Lücke: %1</translation></message>
+  <message><source>Last backup %1</source>
+    <translation>Letzte Sicherung: %1</translation></message>
+  <message><source>Looking for backups</source>
+    <translation>Sicherungen werden gesucht</translation></message>
+  <message><source>More options…</source>
+    <translation>Weitere Optionen…</translation></message>
+  <message><source>Never verified</source>
+    <translation>Nie geprüft</translation></message>
+  <message><source>No backup has been completed here yet</source>
+    <translation>Hier wurde noch keine Sicherung abgeschlossen</translation></message>
   <message><source>No backup of this cluster was made on this computer</source>
     <translation>Auf diesem Computer wurde keine Sicherung dieses Clusters erstellt</translation></message>
+  <message><source>No file of %1 is damaged.</source>
+    <translation>Keine Datei von %1 ist beschädigt.</translation></message>
+  <message><source>Open a backup first</source>
+    <translation>Öffnen Sie zuerst eine Sicherung</translation></message>
+  <message><source>Open a backup, choose a point in time, and tick the topics to restore.</source>
+    <translation>Öffnen Sie eine Sicherung, wählen Sie einen Sicherungspunkt, und markieren Sie die Topics, die Sie wiederherstellen möchten.</translation></message>
+  <message><source>Open a backup…</source>
+    <translation>Sicherung öffnen…</translation></message>
   <message><source>Open as a cluster…</source>
     <translation>Als Cluster öffnen…</translation></message>
-  <message><source>Open copy…</source>
-    <translation>Kopie öffnen…</translation></message>
+  <message><source>Open topic</source>
+    <translation>Topic öffnen</translation></message>
+  <message><source>Open topics</source>
+    <translation>Topics öffnen</translation></message>
+  <message><source>Read every file of the backup, and look for damage</source>
+    <translation>Jede Datei der Sicherung lesen und auf Schäden prüfen</translation></message>
+  <message><source>Read the backup again</source>
+    <translation>Sicherung erneut lesen</translation></message>
+  <message><source>Reading every file of %1</source>
+    <translation>Alle Dateien von %1 werden gelesen</translation></message>
+  <message><source>Reading the backup</source>
+    <translation>Die Sicherung wird gelesen</translation></message>
+  <message><source>Reading the point</source>
+    <translation>Der Sicherungspunkt wird gelesen</translation></message>
+  <message><source>Refresh</source>
+    <translation>Aktualisieren</translation></message>
   <message><source>Remove old points from a backup</source>
     <translation>Alte Sicherungspunkte aus einer Sicherung entfernen</translation></message>
   <message><source>Remove old points…</source>
     <translation>Bereinigen…</translation></message>
-  <message><source>Remove the selected backup from this list, and keep its files</source>
-    <translation>Ausgewählte Sicherung aus dieser Liste entfernen und ihre Dateien behalten</translation></message>
-  <message><source>Restore copy…</source>
-    <translation>Kopie wiederherstellen…</translation></message>
-  <message><source>Restore the messages of the selected copy</source>
-    <translation>Nachrichten der ausgewählten Kopie wiederherstellen</translation></message>
-  <message><source>Restore topics from a backup to this cluster</source>
-    <translation>Topics aus einer Sicherung in diesem Cluster wiederherstellen</translation></message>
+  <message><source>Remove this backup from the list, and keep its files</source>
+    <translation>Diese Sicherung aus der Liste entfernen und ihre Dateien behalten</translation></message>
+  <message><source>Restore topics from a backup</source>
+    <translation>Topics aus einer Sicherung wiederherstellen</translation></message>
+  <message><source>Restore with patterns, other settings, or the originals of masked fields</source>
+    <translation>Mit Mustern, anderen Einstellungen oder den Originalen maskierter Felder wiederherstellen</translation></message>
   <message><source>Restore…</source>
     <translation>Wiederherstellen…</translation></message>
+  <message><source>Restoring from %1: %2</source>
+    <translation>Wiederherstellung aus %1: %2</translation></message>
+  <message><source>Review restore…</source>
+    <translation>Plan prüfen…</translation></message>
+  <message><source>Samsa does not watch this backup</source>
+    <translation>Samsa überwacht diese Sicherung nicht</translation></message>
   <message><source>Save topics to a folder or a bucket</source>
     <translation>Topics in einem Ordner oder Bucket sichern</translation></message>
-  <message><source>Select a backup first</source>
-    <translation>Wählen Sie zuerst eine Sicherung aus</translation></message>
-  <message><source>Select a copy first</source>
-    <translation>Wählen Sie zuerst eine Kopie aus</translation></message>
+  <message><source>Saved from %1</source>
+    <translation>Gesichert aus %1</translation></message>
+  <message><source>Saving the first point</source>
+    <translation>Der erste Sicherungspunkt wird erstellt</translation></message>
+  <message><source>Saving to %1: %2</source>
+    <translation>Sicherung nach %1: %2</translation></message>
+  <message><source>Show the points of a backup in a folder or a bucket</source>
+    <translation>Sicherungspunkte einer Sicherung in einem Ordner oder Bucket anzeigen</translation></message>
   <message><source>Start a local cluster with the content of a backup</source>
     <translation>Lokalen Cluster mit dem Inhalt einer Sicherung starten</translation></message>
+  <message><source>The backup cannot be read</source>
+    <translation>Die Sicherung lässt sich nicht lesen</translation></message>
+  <message><source>The backup in %1 is damaged.</source>
+    <translation>Die Sicherung in %1 ist beschädigt.</translation></message>
+  <message><source>The backup is masked, so it cannot bring back the original values.</source>
+    <translation>Die Sicherung ist maskiert und kann die Originalwerte daher nicht zurückholen.</translation></message>
   <message><source>The last backup to %1 failed: %2</source>
     <translation>Die letzte Sicherung in %1 ist fehlgeschlagen: %2</translation></message>
   <message><source>The last backup to %1 has gaps. %2</source>
     <translation>Die letzte Sicherung in %1 hat Lücken. %2</translation></message>
-  <message><source>of deleted messages, for undo</source>
-    <translation>gelöschter Nachrichten, zum Rückgängigmachen</translation></message>
-  <message><source>that were made on this computer</source>
-    <translation>die auf diesem Computer erstellt wurden</translation></message>
+  <message><source>The last verification found damage in %1 at this point.</source>
+    <translation>Die letzte Prüfung hat in diesem Sicherungspunkt Schäden in %1 gefunden.</translation></message>
+  <message><source>The messages are in %1 on %2.</source>
+    <translation>Die Nachrichten sind in %1 auf %2.</translation></message>
+  <message><source>The point of %1 is missing, although this computer has saved it.</source>
+    <translation>Der Sicherungspunkt von %1 fehlt, obwohl dieser Computer ihn gesichert hat.</translation></message>
+  <message><source>This backup is encrypted</source>
+    <translation>Diese Sicherung ist verschlüsselt</translation></message>
+  <message><source>This point cannot be read</source>
+    <translation>Dieser Sicherungspunkt lässt sich nicht lesen</translation></message>
+  <message numerus="yes"><source>This point has %Ln more gap(s). Select a topic to read about its own.</source>
+    <translation><numerusform>Dieser Sicherungspunkt hat %Ln weitere Lücke. Wählen Sie ein Topic aus, um dessen Lücken zu sehen.</numerusform><numerusform>Dieser Sicherungspunkt hat %Ln weitere Lücken. Wählen Sie ein Topic aus, um dessen Lücken zu sehen.</numerusform></translation></message>
+  <message><source>Tick all</source>
+    <translation>Alle markieren</translation></message>
+  <message><source>To add to an existing topic, enter its name.</source>
+    <translation>Um ein vorhandenes Topic zu ergänzen, geben Sie seinen Namen ein.</translation></message>
+  <message><source>Topics</source>
+    <translation>Topics</translation></message>
+  <message><source>Topics on %1</source>
+    <translation>Topics, Stand %1</translation></message>
+  <message><source>Untick all</source>
+    <translation>Keine markieren</translation></message>
+  <message><source>Verified %1: %2</source>
+    <translation>Geprüft %1: %2</translation></message>
+  <message><source>Verify</source>
+    <translation>Prüfen</translation></message>
 </context>
 <context>
   <name>CardText</name>
@@ -1960,6 +2200,8 @@
     <translation>%1 (auf der Kommandozeile mit --registry angeben)</translation></message>
   <message><source>%1 This applies to each of %2.</source>
     <translation>%1 Das gilt jeweils für: %2.</translation></message>
+  <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
+    <translation>%1 erhält maskierte Nachrichten. Seine Consumer halten die Ersatzwerte für echte Werte.</translation></message>
   <message><source>%1 has changed</source>
     <translation>%1 hat sich geändert</translation></message>
   <message><source>%1 has changed since the plan was made</source>
@@ -2066,6 +2308,10 @@
     <translation>Die ID des Eintrags, aus samsa audit list.</translation></message>
   <message><source>The most entries to list.</source>
     <translation>Die Höchstzahl der aufgelisteten Einträge.</translation></message>
+  <message><source>The source holds a masked copy, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
+    <translation>Die Quelle enthält eine maskierte Kopie, und %1 ist geschützt. Erlauben Sie, dass es Ersatzwerte statt echter Werte erhält (--allow-masked).</translation></message>
+  <message><source>These messages are masked, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
+    <translation>Diese Nachrichten sind maskiert, und %1 ist geschützt. Erlauben Sie, dass es Ersatzwerte statt echter Werte erhält (--allow-masked).</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Undo</source>
@@ -2357,11 +2603,11 @@
     <translation>Die Compaction ist aus, daher bleiben auch alte Werte.</translation></message>
   <message><source>Compaction is off. Add --set cleanup.policy=compact to see what it would remove.</source>
     <translation>Die Compaction ist aus. Ergänzen Sie --set cleanup.policy=compact, um zu sehen, was sie entfernen würde.</translation></message>
-  <message><source>Compaction removes %1 for good.</source>
+  <message><source>Compaction permanently removes %1.</source>
     <translation>Die Compaction entfernt %1 endgültig.</translation></message>
-  <message><source>Compaction removes about %1 for good.</source>
+  <message><source>Compaction permanently removes about %1.</source>
     <translation>Die Compaction entfernt etwa %1 endgültig.</translation></message>
-  <message><source>Compaction removes all but the latest message of each key for good. The rest of the topic may lose a larger share.</source>
+  <message><source>Compaction permanently removes all but the latest message of each key. The rest of the topic may lose a larger share.</source>
     <translation>Die Compaction entfernt endgültig alle Nachrichten außer der neuesten jedes Keys. Der Rest des Topics kann einen größeren Anteil verlieren.</translation></message>
   <message><source>Compaction will be off, so old values stay, too.</source>
     <translation>Die Compaction ist danach aus, daher bleiben auch alte Werte.</translation></message>
@@ -2399,12 +2645,12 @@
     <translation>Das Topic wurde nicht ganz gelesen: %1.</translation></message>
   <message><source>Nothing was changed: samsa topic set applies settings.</source>
     <translation>Es wurde nichts geändert: samsa topic set wendet Einstellungen an.</translation></message>
-  <message><source>Retention deletes about %1 for good at the brokers' next check.</source>
-    <translation>Die Retention löscht bei der nächsten Prüfung der Broker etwa %1 endgültig.</translation></message>
   <message><source>Retention deletes nothing now.</source>
     <translation>Die Retention löscht jetzt nichts.</translation></message>
   <message><source>Retention deletes nothing yet; the oldest messages are due %1.</source>
     <translation>Die Retention löscht noch nichts; die ältesten Nachrichten sind %1 fällig.</translation></message>
+  <message><source>Retention permanently deletes about %1 at the brokers' next check.</source>
+    <translation>Die Retention löscht bei der nächsten Prüfung der Broker etwa %1 endgültig.</translation></message>
   <message><source>Samsa found %1 without a key. Compaction removes such messages, and a compacted topic refuses new ones.</source>
     <translation>Samsa hat %1 ohne Key gefunden. Die Compaction entfernt solche Nachrichten, und ein Topic mit Compaction lehnt neue ab.</translation></message>
   <message><source>Set max.compaction.lag.ms to limit that wait.</source>
@@ -2733,6 +2979,8 @@
     <translation>Einen Null-Wert senden, der in einem Topic mit Compaction den Key löscht.</translation></message>
   <message><source>Send at most this many messages per second.</source>
     <translation>Höchstens so viele Nachrichten pro Sekunde senden.</translation></message>
+  <message><source>Send masked input even if the cluster is marked production or read-only.</source>
+    <translation>Maskierte Eingaben auch dann senden, wenn der Cluster als Produktion oder schreibgeschützt markiert ist.</translation></message>
   <message><source>Send message</source>
     <translation>Nachricht senden</translation></message>
   <message><source>Send message to %1</source>
@@ -4492,8 +4740,10 @@
   <name>ConsumersPage</name>
   <message><source>Behind</source>
     <translation>Rückstand</translation></message>
-  <message><source>For the whole group, in all its topics</source>
-    <translation>Für die ganze Gruppe, in allen ihren Topics</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>Diagnose</translation></message>
+  <message><source>For this topic only</source>
+    <translation>Nur für dieses Topic</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>Lag</source>
@@ -4510,8 +4760,21 @@
     <translation>Ungelesene Nachrichten in diesem Topic</translation></message>
   <message><source>Verdict</source>
     <translation>Befund</translation></message>
-  <message><source>Why</source>
-    <translation>Grund</translation></message>
+</context>
+<context>
+  <name>CopiesCard</name>
+  <message><source>Change</source>
+    <translation>Änderung</translation></message>
+  <message><source>Expires</source>
+    <translation>Läuft ab</translation></message>
+  <message><source>Kept</source>
+    <translation>Aufbewahrt seit</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>Size</source>
+    <translation>Größe</translation></message>
+  <message><source>State</source>
+    <translation>Zustand</translation></message>
 </context>
 <context>
   <name>CopySource</name>
@@ -4681,6 +4944,333 @@
     <translation>Einstellung</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
+</context>
+<context>
+  <name>Diagnosis</name>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 und %2 weitere</translation></message>
+  <message><source>%1 are slower than the other members, and hold %2 of the lag.</source>
+    <translation>%1 sind langsamer als die anderen Mitglieder, und auf sie entfallen %2 des Lags.</translation></message>
+  <message><source>%1 get far more messages than the other partitions.</source>
+    <translation>%1 erhalten weit mehr Nachrichten als die anderen Partitionen.</translation></message>
+  <message><source>%1 gets far more messages than the topic's other partitions.</source>
+    <translation>%1 erhält weit mehr Nachrichten als die anderen Partitionen des Topics.</translation></message>
+  <message><source>%1 holds %2 of the lag. It reads %3, while %4 are written.</source>
+    <translation>Auf %1 entfallen %2 des Lags. Gelesen werden %3, geschrieben %4.</translation></message>
+  <message><source>%1 is slower than the other members, and holds %2 of the lag.</source>
+    <translation>%1 ist langsamer als die anderen Mitglieder und hat %2 des Lags.</translation></message>
+  <message><source>%1 on %2</source><comment>a member and its host</comment>
+    <translation>%1 auf %2</translation></message>
+  <message><source>%1 on %2 reads %3, while %4 are written to its partitions.</source>
+    <translation>%1 auf %2 liest %3, während %4 in seine Partitionen geschrieben werden.</translation></message>
+  <message><source>%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.</source>
+    <translation>%1 liest %2, so schnell, wie Nachrichten eintreffen. Möglicherweise ist die Leistungsgrenze erreicht, oder Nachrichten werden absichtlich verzögert.</translation></message>
+  <message><source>%1: %2</source><comment>a partition and its verdict</comment>
+    <translation>%1: %2</translation></message>
+  <message><source>A quota may be throttling the client %1.</source>
+    <translation>Möglicherweise drosselt eine Quota den Client %1.</translation></message>
+  <message><source>Abort the hanging transaction.</source>
+    <translation>Brechen Sie die hängende Transaktion ab.</translation></message>
+  <message numerus="yes"><source>Add %Ln member(s), which makes %1. The partitions allow that.</source>
+    <translation><numerusform>Fügen Sie %Ln Mitglied hinzu, dann sind es %1. Die Partitionen reichen dafür.</numerusform><numerusform>Fügen Sie %Ln Mitglieder hinzu, dann sind es %1. Die Partitionen reichen dafür.</numerusform></translation></message>
+  <message><source>After %1, it is not yet clear whether the lag of %2 grows or falls. That takes at least 30 s and three commits.</source>
+    <translation>Nach %1 ist noch nicht klar, ob der Lag von %2 steigt oder sinkt. Dazu braucht es mindestens 30 s und drei Commits.</translation></message>
+  <message><source>All members are stuck, in %1.</source>
+    <translation>Alle Mitglieder hängen fest, in %1.</translation></message>
+  <message><source>An open transaction holds the group back in %1.</source>
+    <translation>Eine offene Transaktion hält die Gruppe in %1 auf.</translation></message>
+  <message><source>An open transaction would look the same, and this login cannot show one.</source>
+    <translation>Eine offene Transaktion sähe genauso aus, und mit dieser Anmeldung ist sie nicht zu sehen.</translation></message>
+  <message><source>At %1, the offset of %2 went back by %3.</source>
+    <translation>Um %1 ging der Offset von %2 um %3 zurück.</translation></message>
+  <message><source>At any moment</source>
+    <translation>Jeden Moment</translation></message>
+  <message><source>Check that member's host and log. If it is stopped, the others take over its partitions.</source>
+    <translation>Prüfen Sie Host und Log dieses Mitglieds. Wird es gestoppt, übernehmen die anderen seine Partitionen.</translation></message>
+  <message><source>Check the brokers. The group continues by itself afterwards.</source>
+    <translation>Prüfen Sie die Broker. Die Gruppe macht danach von selbst weiter.</translation></message>
+  <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
+    <translation>Prüfen Sie, was die Mitglieder abonnieren. Brauchen sie das Topic nicht mehr, sind diese Offsets nur Überbleibsel.</translation></message>
+  <message><source>Find out whether the rise will last.</source>
+    <translation>Klären Sie, ob der Anstieg von Dauer ist.</translation></message>
+  <message><source>Find the transaction's producer.</source>
+    <translation>Suchen Sie den Producer der Transaktion.</translation></message>
+  <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
+    <translation><numerusform>Seit mindestens %1 antwortet für %Ln Partition kein Leader.</numerusform><numerusform>Seit mindestens %1 antwortet für %Ln Partitionen kein Leader.</numerusform></translation></message>
+  <message><source>If that does not change, Samsa can tell in about %1.</source>
+    <translation>Bleibt das so, kann Samsa es in etwa %1 sagen.</translation></message>
+  <message><source>In that share, %1 are written and %2 are read.</source>
+    <translation>In diesem Anteil werden %1 geschrieben und %2 gelesen.</translation></message>
+  <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
+    <translation><numerusform>Innerhalb von %1 ist zuletzt %Ln Mitglied kurz nach dem Beitritt ausgetreten, etwa eines alle %2: %3.</numerusform><numerusform>Innerhalb von %1 sind zuletzt %Ln Mitglieder kurz nach dem Beitritt ausgetreten, etwa eines alle %2: %3.</numerusform></translation></message>
+  <message><source>It applies only if the members log in as %1.</source>
+    <translation>Sie gilt nur, wenn sich die Mitglieder als %1 anmelden.</translation></message>
+  <message><source>It begins at offset %1 of %2, and read_committed consumers cannot get past it.</source>
+    <translation>Sie beginnt bei Offset %1 von %2, und Consumer mit read_committed kommen nicht an ihr vorbei.</translation></message>
+  <message><source>It has been rebalancing for at least %1. A rebalance waits until every member has polled again.</source>
+    <translation>Das Rebalancing dauert seit mindestens %1 an. Es wartet, bis jedes Mitglied wieder gepollt hat.</translation></message>
+  <message><source>It has had no member in the %1 that Samsa has watched.</source>
+    <translation>Seit Samsa die Gruppe beobachtet (%1), hatte sie kein Mitglied.</translation></message>
+  <message><source>It has no members, and no offset has moved for %1. Consumers that pick their own partitions and commit less often than that would look the same.</source>
+    <translation>Sie hat keine Mitglieder, und seit %1 hat sich kein Offset bewegt. Consumer, die ihre Partitionen selbst wählen und noch seltener committen, sähen genauso aus.</translation></message>
+  <message><source>It has not answered for at least %1, so Samsa cannot see the group or confirm that it exists.</source>
+    <translation>Er antwortet seit mindestens %1 nicht, daher kann Samsa die Gruppe weder sehen noch bestätigen, dass es sie gibt.</translation></message>
+  <message><source>It has not answered for at least %1, so members can neither join nor commit.</source>
+    <translation>Er antwortet seit mindestens %1 nicht, daher können Mitglieder weder beitreten noch committen.</translation></message>
+  <message><source>It has not seen the group yet.</source>
+    <translation>Samsa hat die Gruppe noch nicht gesehen.</translation></message>
+  <message><source>It holds the position of a replay that is running or was interrupted.</source>
+    <translation>Sie hält die Position eines Replays, das läuft oder unterbrochen wurde.</translation></message>
+  <message><source>It keeps up</source>
+    <translation>Hält Schritt</translation></message>
+  <message numerus="yes"><source>It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add partitions, which moves keys to other partitions.</source>
+    <translation><numerusform>Nötig wären %1 Mitglieder, aber %2 hat nur %Ln Partition. Machen Sie die Mitglieder schneller, oder fügen Sie Partitionen hinzu, wodurch Keys in andere Partitionen wandern.</numerusform><numerusform>Nötig wären %1 Mitglieder, aber %2 hat nur %Ln Partitionen. Machen Sie die Mitglieder schneller, oder fügen Sie Partitionen hinzu, wodurch Keys in andere Partitionen wandern.</numerusform></translation></message>
+  <message><source>Its ID is %1. It has been open for %2, and times out after %3.</source>
+    <translation>Ihre ID ist %1. Sie ist seit %2 offen und läuft nach %3 ab.</translation></message>
+  <message><source>Its commits are at least %1 apart, and at the last one it had read everything.</source>
+    <translation>Ihre Commits liegen mindestens %1 auseinander, und beim letzten hatte sie alles gelesen.</translation></message>
+  <message><source>Its coordinator does not know it, so it will never end by itself.</source>
+    <translation>Ihr Koordinator kennt sie nicht, daher endet sie nie von selbst.</translation></message>
+  <message><source>Its member is %1 on %2.</source>
+    <translation>Das zuständige Mitglied ist %1 auf %2.</translation></message>
+  <message><source>Its member is busy with a hot partition of another topic.</source>
+    <translation>Das zuständige Mitglied ist mit einer heißen Partition eines anderen Topics ausgelastet.</translation></message>
+  <message><source>Its member may be stuck, may be busy with other partitions, or may commit rarely.</source>
+    <translation>Das zuständige Mitglied hängt vielleicht fest, ist mit anderen Partitionen beschäftigt oder committet selten.</translation></message>
+  <message><source>Its members are the workers of a Kafka Connect cluster.</source>
+    <translation>Ihre Mitglieder sind die Worker eines Kafka-Connect-Clusters.</translation></message>
+  <message numerus="yes"><source>Its members have joined again %Ln time(s), about every %1.</source>
+    <translation><numerusform>Ihre Mitglieder sind %Ln-mal neu beigetreten, etwa alle %1.</numerusform><numerusform>Ihre Mitglieder sind %Ln-mal neu beigetreten, etwa alle %1.</numerusform></translation></message>
+  <message><source>Its members have no partitions.</source>
+    <translation>Ihre Mitglieder haben keine Partitionen.</translation></message>
+  <message><source>Its offsets expired, or its topics were deleted.</source>
+    <translation>Ihre Offsets sind abgelaufen, oder ihre Topics wurden gelöscht.</translation></message>
+  <message><source>Its offsets were reset at %1.</source>
+    <translation>Ihre Offsets wurden um %1 zurückgesetzt.</translation></message>
+  <message><source>Its partition of __consumer_offsets has had fewer replicas in sync than min.insync.replicas for at least %1.</source>
+    <translation>Die Partition der Gruppe in __consumer_offsets hat seit mindestens %1 weniger synchrone Replikate als min.insync.replicas.</translation></message>
+  <message><source>Keep watching.</source>
+    <translation>Beobachten Sie weiter.</translation></message>
+  <message><source>Keep watching. A commit would settle it.</source>
+    <translation>Beobachten Sie weiter. Ein Commit würde Klarheit schaffen.</translation></message>
+  <message><source>Let its producer finish, or abort the transaction.</source>
+    <translation>Lassen Sie den Producer die Transaktion abschließen, oder brechen Sie sie ab.</translation></message>
+  <message><source>Look at the message and at the member's log. To skip the message, stop the group first.</source>
+    <translation>Sehen Sie sich die Nachricht und das Log des Mitglieds an. Um die Nachricht zu überspringen, stoppen Sie zuerst die Gruppe.</translation></message>
+  <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
+    <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
+  <message><source>Make the consumers faster, or run more of them.</source>
+    <translation>Machen Sie die Consumer schneller, oder starten Sie mehr davon.</translation></message>
+  <message><source>Members keep joining and leaving.</source>
+    <translation>Ständig treten Mitglieder bei und wieder aus.</translation></message>
+  <message><source>Messages of %1 were deleted before the group read them.</source>
+    <translation>Nachrichten von %1 wurden gelöscht, bevor die Gruppe sie gelesen hat.</translation></message>
+  <message><source>No consumer of this group is running.</source>
+    <translation>Kein Consumer dieser Gruppe läuft.</translation></message>
+  <message><source>No member has it, but a consumer may be restarting, or may commit without joining.</source>
+    <translation>Sie ist keinem Mitglied zugewiesen, aber vielleicht startet ein Consumer gerade neu oder committet, ohne beizutreten.</translation></message>
+  <message><source>No member reads %1.</source>
+    <translation>Kein Mitglied liest %1.</translation></message>
+  <message><source>None has committed for %1. That may be a message in each partition, or something that they all wait for, such as a database.</source>
+    <translation>Seit %1 hat keines committet. Das kann an einer Nachricht in jeder Partition liegen oder an etwas, auf das alle warten, etwa einer Datenbank.</translation></message>
+  <message><source>Not at this rate</source>
+    <translation>Nicht bei dieser Rate</translation></message>
+  <message><source>Not known yet</source>
+    <translation>Noch unbekannt</translation></message>
+  <message><source>Nothing commits for this group.</source>
+    <translation>Für diese Gruppe committet niemand.</translation></message>
+  <message><source>Nothing has been committed in %1 for %2.</source>
+    <translation>In %1 wurde seit %2 nichts committet.</translation></message>
+  <message><source>Nothing is committed in %1.</source>
+    <translation>In %1 ist nichts committet.</translation></message>
+  <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
+    <translation>Offset %1 von %2 ist committet, aber die Partition endet bei %3: Das Topic wurde neu erstellt oder hat Nachrichten verloren.</translation></message>
+  <message><source>On broker %1, %2 are waiting and %3 are written. The client has committed too rarely to measure its rate, as happens in the long pauses of throttling.</source>
+    <translation>Auf Broker %1 warten %2, und %3 werden geschrieben. Der Client hat zu selten committet, um seine Rate zu messen, wie es in den langen Pausen einer Drosselung vorkommt.</translation></message>
+  <message><source>One message in %1 may make its members fail.</source>
+    <translation>Möglicherweise lässt eine Nachricht in %1 die Mitglieder scheitern.</translation></message>
+  <message><source>Or %1 is so slow that one batch takes longer than %2.</source>
+    <translation>Oder %1 ist so langsam, dass ein Batch länger als %2 dauert.</translation></message>
+  <message><source>Or %1, with %2 of the lag, is slower than the other members.</source>
+    <translation>Oder %1, mit %2 des Lags, ist langsamer als die anderen Mitglieder.</translation></message>
+  <message><source>Or it commits less often than every %1.</source>
+    <translation>Oder die Gruppe committet seltener als alle %1.</translation></message>
+  <message><source>Other members read %1 each.</source>
+    <translation>Andere Mitglieder lesen je %1.</translation></message>
+  <message><source>Producers write %1 times as much as before.</source>
+    <translation>Die Producer schreiben %1-mal so viel wie zuvor.</translation></message>
+  <message><source>Producers write %1, and all members together read %2.</source>
+    <translation>Die Producer schreiben %1, und alle Mitglieder zusammen lesen %2.</translation></message>
+  <message><source>Raise the quota. The client's metric fetch-throttle-time-avg confirms throttling.</source>
+    <translation>Erhöhen Sie die Quota. Die Metrik fetch-throttle-time-avg des Clients bestätigt eine Drosselung.</translation></message>
+  <message><source>Samsa cannot tell whether this group keeps up.</source>
+    <translation>Samsa kann nicht feststellen, ob diese Gruppe Schritt hält.</translation></message>
+  <message><source>Samsa could not check whether a quota throttles them.</source>
+    <translation>Samsa konnte nicht prüfen, ob eine Quota sie drosselt.</translation></message>
+  <message><source>Samsa has not yet seen how often this group commits.</source>
+    <translation>Samsa hat noch nicht gesehen, wie oft diese Gruppe committet.</translation></message>
+  <message><source>Samsa is still watching this group.</source>
+    <translation>Samsa beobachtet diese Gruppe noch.</translation></message>
+  <message><source>Samsa sees reading only by commits. The consumers may have started at the end, or keep their positions elsewhere.</source>
+    <translation>Samsa erkennt das Lesen nur an Commits. Die Consumer haben vielleicht am Ende begonnen oder speichern ihre Positionen anderswo.</translation></message>
+  <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
+    <translation>Sehen Sie nach, welche Keys die Partition füllen, und verteilen Sie sie. Mitglieder können sich eine Partition nicht teilen.</translation></message>
+  <message><source>Since about %1 they write %2, after %3 in the %4 before.</source>
+    <translation>Seit etwa %1 schreiben sie %2. Davor waren es %4 lang %3.</translation></message>
+  <message><source>Some already have</source>
+    <translation>Teils schon geschehen</translation></message>
+  <message><source>Start its consumers. If nobody needs the group any more, delete it.</source>
+    <translation>Starten Sie ihre Consumer. Wenn niemand die Gruppe mehr braucht, löschen Sie sie.</translation></message>
+  <message><source>The cause may be in any of the stalled partitions.</source>
+    <translation>Die Ursache kann in jeder der stockenden Partitionen liegen.</translation></message>
+  <message><source>The client reads about %1 from broker %2, where %3 are written.</source>
+    <translation>Der Client liest etwa %1 von Broker %2, wo %3 geschrieben werden.</translation></message>
+  <message><source>The committed offset has not moved for %1, while members came and went.</source>
+    <translation>Der committete Offset hat sich seit %1 nicht bewegt, während Mitglieder kamen und gingen.</translation></message>
+  <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
+    <translation>Die Gruppe kann %1 nicht lesen, weil Broker %2 nicht verfügbar ist.</translation></message>
+  <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
+    <translation>Die Gruppe kann %1 nicht lesen, weil die Broker %2 nicht verfügbar sind.</translation></message>
+  <message><source>The group could not be read completely: %1</source>
+    <translation>Die Gruppe konnte nicht vollständig gelesen werden: %1</translation></message>
+  <message><source>The group does not finish rebalancing.</source>
+    <translation>Das Rebalancing der Gruppe kommt nicht zum Ende.</translation></message>
+  <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
+    <translation><numerusform>Die Gruppe hat %Ln Mitglied, aber es hat diese Zuweisung nicht.</numerusform><numerusform>Die Gruppe hat %Ln Mitglieder, aber keines hat diese Zuweisung.</numerusform></translation></message>
+  <message><source>The group has read everything.</source>
+    <translation>Die Gruppe hat alles gelesen.</translation></message>
+  <message><source>The group has too few members: the share of %1 is too large.</source>
+    <translation>Die Gruppe hat zu wenige Mitglieder: Der Anteil von %1 ist zu groß.</translation></message>
+  <message><source>The group is catching up.</source>
+    <translation>Die Gruppe holt auf.</translation></message>
+  <message><source>The group is stuck in %1.</source>
+    <translation>Die Gruppe hängt in %1 fest.</translation></message>
+  <message><source>The group is stuck on one message in %1.</source>
+    <translation>Die Gruppe hängt an einer Nachricht in %1 fest.</translation></message>
+  <message><source>The group keeps rebalancing.</source>
+    <translation>Die Gruppe ist immer wieder im Rebalancing.</translation></message>
+  <message><source>The group keeps up.</source>
+    <translation>Die Gruppe hält Schritt.</translation></message>
+  <message><source>The group may be stuck on one message in %1.</source>
+    <translation>Die Gruppe hängt möglicherweise an einer Nachricht in %1 fest.</translation></message>
+  <message><source>The group only looks behind, because it commits rarely.</source>
+    <translation>Die Gruppe scheint nur im Rückstand zu sein, weil sie selten committet.</translation></message>
+  <message><source>The group reads %1, which was enough before.</source>
+    <translation>Die Gruppe liest %1, was zuvor gereicht hat.</translation></message>
+  <message><source>The group reads %1, which would not have been enough before either.</source>
+    <translation>Die Gruppe liest %1, was auch zuvor nicht gereicht hätte.</translation></message>
+  <message><source>The group reads more slowly than messages arrive.</source>
+    <translation>Die Gruppe liest langsamer, als Nachrichten eintreffen.</translation></message>
+  <message><source>The group reads no topic.</source>
+    <translation>Die Gruppe liest kein Topic.</translation></message>
+  <message><source>The group's coordinator, broker %1, cannot store commits.</source>
+    <translation>Der Koordinator der Gruppe, Broker %1, kann keine Commits speichern.</translation></message>
+  <message><source>The group's coordinator, broker %1, is unavailable.</source>
+    <translation>Der Koordinator der Gruppe, Broker %1, ist nicht verfügbar.</translation></message>
+  <message><source>The group's offsets were reset, so it reads messages again.</source>
+    <translation>Die Offsets der Gruppe wurden zurückgesetzt, daher liest sie Nachrichten erneut.</translation></message>
+  <message><source>The hot partition gets %1 and a usual one %2. Its member %3 reads %4 in all.</source>
+    <translation>Die heiße Partition erhält %1, eine gewöhnliche %2. Ihr Mitglied %3 liest insgesamt %4.</translation></message>
+  <message><source>The lag is unknown because %1.</source>
+    <translation>Der Lag ist unbekannt. Grund: %1.</translation></message>
+  <message><source>The lag may be higher because %1.</source>
+    <translation>Der Lag kann höher sein. Grund: %1.</translation></message>
+  <message><source>The lag of %1 is not known.</source>
+    <translation>Der Lag von %1 ist nicht bekannt.</translation></message>
+  <message><source>The lag of %1 neither grows nor falls.</source>
+    <translation>Der Lag von %1 steigt nicht und sinkt nicht.</translation></message>
+  <message><source>The last member, %1 on %2, left at %3.</source>
+    <translation>Das letzte Mitglied, %1 auf %2, ist um %3 ausgetreten.</translation></message>
+  <message><source>The member is still in the group, but has committed nothing for %1.</source>
+    <translation>Das Mitglied ist noch in der Gruppe, hat aber seit %1 nichts committet.</translation></message>
+  <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
+    <translation>Der Offset hat sich seit %1 nicht bewegt, während dasselbe Mitglied in anderen Partitionen Schritt hält.</translation></message>
+  <message><source>The offset has not moved for %1. The same member is still working through other partitions, which may also be the reason.</source>
+    <translation>Der Offset hat sich seit %1 nicht bewegt. Dasselbe Mitglied arbeitet noch andere Partitionen ab, was ebenfalls der Grund sein kann.</translation></message>
+  <message><source>The oldest uncommitted message is at offset %1 of %2.</source>
+    <translation>Die älteste nicht committete Nachricht liegt bei Offset %1 von %2.</translation></message>
+  <message><source>The other members commit regularly, but Samsa has not yet seen this one do so.</source>
+    <translation>Die anderen Mitglieder committen regelmäßig, aber bei diesem hat Samsa das noch nicht gesehen.</translation></message>
+  <message><source>The others have less to read, so their speed is not known.</source>
+    <translation>Die anderen haben weniger zu lesen, daher ist ihre Geschwindigkeit nicht bekannt.</translation></message>
+  <message><source>The quota for %1 allows %2 % of the time of one broker thread. Samsa cannot measure how much the client uses.</source>
+    <translation>Die Quota für %1 erlaubt %2 % der Zeit eines Broker-Threads. Samsa kann nicht messen, wie viel der Client nutzt.</translation></message>
+  <message><source>The quota for %1 allows %2 from each broker.</source>
+    <translation>Die Quota für %1 erlaubt %2 von jedem Broker.</translation></message>
+  <message><source>The unread messages have only just arrived.</source>
+    <translation>Die ungelesenen Nachrichten sind gerade erst eingetroffen.</translation></message>
+  <message><source>They read %1 before, so something has slowed them down.</source>
+    <translation>Zuvor lasen sie %1, also hat etwas sie gebremst.</translation></message>
+  <message><source>This is no emergency.</source>
+    <translation>Das ist kein Notfall.</translation></message>
+  <message><source>Unread messages of %1 are beyond its retention.</source>
+    <translation>Ungelesene Nachrichten von %1 haben die Retention überschritten.</translation></message>
+  <message><source>at the earliest, in %1</source>
+    <translation>frühestens, in %1</translation></message>
+  <message><source>at the present rates</source>
+    <translation>bei den aktuellen Raten</translation></message>
+  <message><source>behind a hot partition</source>
+    <translation>hinter heißer Partition</translation></message>
+  <message><source>cannot commit</source>
+    <translation>kann nicht committen</translation></message>
+  <message><source>catching up</source>
+    <translation>holt auf</translation></message>
+  <message><source>commits rarely</source>
+    <translation>committet selten</translation></message>
+  <message><source>deleted</source>
+    <translation>gelöscht</translation></message>
+  <message><source>diagnose group %1</source>
+    <translation>Gruppe %1 diagnostizieren</translation></message>
+  <message><source>falling behind</source>
+    <translation>fällt zurück</translation></message>
+  <message><source>held by a transaction</source>
+    <translation>wartet auf Transaktion</translation></message>
+  <message><source>hot</source>
+    <translation>heiß</translation></message>
+  <message><source>hot partition</source>
+    <translation>heiße Partition</translation></message>
+  <message><source>in %1</source>
+    <translation>in %1</translation></message>
+  <message><source>in %1 or more</source>
+    <translation>in %1 oder später</translation></message>
+  <message><source>in %1 to %2</source>
+    <translation>in %1 bis %2</translation></message>
+  <message><source>keeping up</source>
+    <translation>hält Schritt</translation></message>
+  <message><source>may be throttled</source>
+    <translation>evtl. gedrosselt</translation></message>
+  <message><source>more traffic</source>
+    <translation>mehr Traffic</translation></message>
+  <message><source>no emergency</source>
+    <translation>kein Notfall</translation></message>
+  <message><source>no member</source>
+    <translation>kein Mitglied</translation></message>
+  <message><source>not being read</source>
+    <translation>wird nicht gelesen</translation></message>
+  <message><source>not known yet</source>
+    <translation>noch unbekannt</translation></message>
+  <message><source>nothing committed</source>
+    <translation>nichts committet</translation></message>
+  <message><source>open transaction</source>
+    <translation>offene Transaktion</translation></message>
+  <message><source>reading again</source>
+    <translation>liest erneut</translation></message>
+  <message><source>rebalancing</source>
+    <translation>Rebalancing</translation></message>
+  <message><source>slow member</source>
+    <translation>langsames Mitglied</translation></message>
+  <message><source>stalled</source>
+    <translation>stockt</translation></message>
+  <message><source>staying behind</source>
+    <translation>bleibt im Rückstand</translation></message>
+  <message><source>there is no such group</source>
+    <translation>diese Gruppe gibt es nicht</translation></message>
+  <message><source>too slow</source>
+    <translation>zu langsam</translation></message>
+  <message><source>unavailable</source>
+    <translation>nicht verfügbar</translation></message>
+  <message><source>unknown</source>
+    <translation>unbekannt</translation></message>
 </context>
 <context>
   <name>Discovery</name>
@@ -6725,6 +7315,15 @@
     <translation>Schreibzugriffe mit acks=all werden abgelehnt: %1</translation></message>
 </context>
 <context>
+  <name>EvidenceCard</name>
+  <message><source>Key</source>
+    <translation>Key</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>Share</source>
+    <translation>Anteil</translation></message>
+</context>
+<context>
   <name>Export</name>
   <message numerus="yes"><source>(%n byte(s) that could not be decoded)</source>
     <translation><numerusform>(%n Byte, das nicht dekodiert werden konnte)</numerusform><numerusform>(%n Bytes, die nicht dekodiert werden konnten)</numerusform></translation></message>
@@ -7347,6 +7946,8 @@
     <translation>%1 auf %2</translation></message>
   <message><source>%1 read again</source>
     <translation>%1 erneut gelesen</translation></message>
+  <message><source>%1 since %2</source>
+    <translation>%1 seit %2</translation></message>
   <message><source>%1 skipped</source>
     <translation>%1 übersprungen</translation></message>
   <message><source>%1 still exists</source>
@@ -8842,6 +9443,27 @@
     <translation>diese Anmeldung sieht möglicherweise nicht alles, was die Gruppe liest</translation></message>
 </context>
 <context>
+  <name>LagEvidence</name>
+  <message><source>%1 (masked)</source>
+    <translation>%1 (maskiert)</translation></message>
+  <message><source>(masked)</source>
+    <translation>(maskiert)</translation></message>
+  <message><source>No key dominates: the most frequent one, %1, is in %2 of its newest %3 messages.</source>
+    <translation>Kein Key dominiert: Der häufigste, %1, steht in %2 der neuesten %3 Nachrichten.</translation></message>
+  <message><source>No key occurs twice among its newest %1 messages.</source>
+    <translation>Unter den neuesten %1 Nachrichten kommt kein Key zweimal vor.</translation></message>
+  <message><source>Of its newest %1 messages, %2 have no key, so their producers chose this partition.</source>
+    <translation>Von den neuesten %1 Nachrichten haben %2 keinen Key, also haben ihre Producer diese Partition gewählt.</translation></message>
+  <message><source>The key %1 is in %2 of its newest %3 messages.</source>
+    <translation>Der Key %1 steht in %2 der neuesten %3 Nachrichten.</translation></message>
+  <message><source>The partition has no messages whose keys could be counted.</source>
+    <translation>Die Partition hat keine Nachrichten, deren Keys sich zählen ließen.</translation></message>
+  <message><source>no committed message follows offset %1</source>
+    <translation>auf Offset %1 folgt keine committete Nachricht</translation></message>
+  <message><source>read partition %1 of %2</source>
+    <translation>Partition %1 von %2 lesen</translation></message>
+</context>
+<context>
   <name>LocalCluster</name>
   <message><source>%1 is empty</source>
     <translation>%1 ist leer</translation></message>
@@ -10258,6 +10880,97 @@
     <translation>schreiben Sie ein Feld wie value.customer.email, value.items[*].note, value["first name"], key oder headers.trace-id</translation></message>
 </context>
 <context>
+  <name>MessageDifference</name>
+  <message><source> or </source>
+    <translation> oder </translation></message>
+  <message><source>%1 is %2</source>
+    <translation>%1 ist %2</translation></message>
+  <message><source>%1 is always there</source>
+    <translation>%1 ist immer vorhanden</translation></message>
+  <message><source>Here %1 is %2.</source>
+    <translation>Hier ist %1 %2.</translation></message>
+  <message><source>In %1 of the %2 messages before it, %3.</source>
+    <translation>Für %1 der %2 Nachrichten davor gilt: %3.</translation></message>
+  <message><source>In the %1 messages before it, %2.</source>
+    <translation>Für die %1 Nachrichten davor gilt: %2.</translation></message>
+  <message><source>In the message before it, %1.</source>
+    <translation>Für die Nachricht davor gilt: %1.</translation></message>
+  <message><source>It cannot be masked, so it is withheld.</source>
+    <translation>Sie lässt sich nicht maskieren und wird daher zurückgehalten.</translation></message>
+  <message><source>It has no key.</source>
+    <translation>Sie hat keinen Key.</translation></message>
+  <message><source>It has the new field %1.</source>
+    <translation>Sie hat das neue Feld %1.</translation></message>
+  <message><source>It is a tombstone: its value is null.</source>
+    <translation>Sie ist ein Tombstone: Ihr Wert ist null.</translation></message>
+  <message><source>It is much larger, at %1.</source>
+    <translation>Sie ist mit %1 viel größer.</translation></message>
+  <message><source>It lacks the field %1.</source>
+    <translation>Ihr fehlt das Feld %1.</translation></message>
+  <message><source>It names no schema.</source>
+    <translation>Sie nennt kein Schema.</translation></message>
+  <message><source>It was not compared, because messages that cannot be masked are withheld.</source>
+    <translation>Sie wurde nicht verglichen, weil Nachrichten, die sich nicht maskieren lassen, zurückgehalten werden.</translation></message>
+  <message><source>It was written with schema %1.</source>
+    <translation>Sie wurde mit Schema %1 geschrieben.</translation></message>
+  <message><source>Its value cannot be decoded.</source>
+    <translation>Ihr Wert lässt sich nicht dekodieren.</translation></message>
+  <message><source>Its value is %1.</source>
+    <translation>Ihr Wert ist %1.</translation></message>
+  <message><source>Its value is empty.</source>
+    <translation>Ihr Wert ist leer.</translation></message>
+  <message numerus="yes"><source>Samsa found no difference from the %Ln message(s) before it in format, schema or size, and could not compare its fields.</source>
+    <translation><numerusform>Samsa hat in Format, Schema und Größe keinen Unterschied zur Nachricht davor gefunden und konnte die Felder nicht vergleichen.</numerusform><numerusform>Samsa hat in Format, Schema und Größe keinen Unterschied zu den %Ln Nachrichten davor gefunden und konnte die Felder nicht vergleichen.</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa found no difference from the %Ln message(s) before it in format, schema, fields or size.</source>
+    <translation><numerusform>Samsa hat in Format, Schema, Feldern und Größe keinen Unterschied zur Nachricht davor gefunden.</numerusform><numerusform>Samsa hat in Format, Schema, Feldern und Größe keinen Unterschied zu den %Ln Nachrichten davor gefunden.</numerusform></translation></message>
+  <message><source>The later message at offset %1 does differ, and may be the cause if the consumer commits in batches. %2</source>
+    <translation>Die spätere Nachricht bei Offset %1 weicht dagegen ab und kann die Ursache sein, falls der Consumer in Batches committet. %2</translation></message>
+  <message><source>There are no earlier messages to compare it with.</source>
+    <translation>Es gibt keine früheren Nachrichten zum Vergleich.</translation></message>
+  <message><source>a boolean</source>
+    <translation>ein boolescher Wert</translation></message>
+  <message><source>a decimal number</source>
+    <translation>eine Dezimalzahl</translation></message>
+  <message><source>a number</source>
+    <translation>eine Zahl</translation></message>
+  <message><source>a whole number</source>
+    <translation>eine ganze Zahl</translation></message>
+  <message><source>an array</source>
+    <translation>ein Array</translation></message>
+  <message><source>an object</source>
+    <translation>ein Objekt</translation></message>
+  <message><source>binary data</source>
+    <translation>binär</translation></message>
+  <message><source>malformed JSON</source>
+    <translation>fehlerhaftes JSON</translation></message>
+  <message><source>no schema is named</source>
+    <translation>Es ist kein Schema genannt</translation></message>
+  <message><source>null</source>
+    <translation>null</translation></message>
+  <message><source>plain text</source>
+    <translation>reiner Text</translation></message>
+  <message><source>text</source>
+    <translation>Text</translation></message>
+  <message><source>the fields can be read and masked</source>
+    <translation>Die Felder lassen sich lesen und maskieren</translation></message>
+  <message><source>the largest has %1</source>
+    <translation>Die größte hat %1</translation></message>
+  <message><source>the schema is %1</source>
+    <translation>Das Schema ist %1</translation></message>
+  <message><source>the value</source>
+    <translation>der Wert</translation></message>
+  <message><source>the value can be decoded</source>
+    <translation>Der Wert lässt sich dekodieren</translation></message>
+  <message><source>the value is %1</source>
+    <translation>Der Wert ist %1</translation></message>
+  <message><source>the value is never null</source>
+    <translation>Der Wert ist nie null</translation></message>
+  <message><source>there is always a key</source>
+    <translation>Es gibt immer einen Key</translation></message>
+  <message><source>there is no such field</source>
+    <translation>Ein solches Feld gibt es nicht</translation></message>
+</context>
+<context>
   <name>Mirrors</name>
   <message><source>%1 cannot be read (%2)</source>
     <translation>%1 kann nicht gelesen werden (%2)</translation></message>
@@ -10273,6 +10986,10 @@
     <translation>%1 hat %2 Broker und min.insync.replicas=%3, daher kann MirrorMaker nicht schreiben, solange einer davon ausgefallen ist.</translation></message>
   <message><source>%1 has also read what was written on %2. Give it its position in the reverse mirror's copies, and subscribe it to them too: %3</source>
     <translation>%1 hat auch gelesen, was auf %2 geschrieben wurde. Setzen Sie die Position der Gruppe in den Kopien der Rückspiegelung, und lassen Sie die Gruppe auch diese abonnieren: %3</translation></message>
+  <message><source>%1 has every message that was compared, so there is nothing to send home.</source>
+    <translation>%1 hat jede verglichene Nachricht, daher ist nichts zurückzusenden.</translation></message>
+  <message><source>%1 has no messages of its own in these topics, so no mirror has to run the other way.</source>
+    <translation>%1 hat in diesen Topics keine eigenen Nachrichten, daher ist keine Spiegelung in Gegenrichtung nötig.</translation></message>
   <message><source>%1 is not copied, because its name is that of an internal topic. To copy it, change topics.exclude.</source>
     <translation>%1 wird nicht kopiert, weil sein Name der eines internen Topics ist. Um es zu kopieren, ändern Sie topics.exclude.</translation></message>
   <message><source>%1 names no schema registry</source>
@@ -10309,6 +11026,8 @@
     <translation>Auch spätere Offsets ersetzen, die die Gruppe auf diesem Cluster schon hat.</translation></message>
   <message><source>Another topic that the group reads. Without a checkpoint, the group starts at its beginning.</source>
     <translation>Ein weiteres Topic, das die Gruppe liest. Ohne Checkpoint beginnt die Gruppe an seinem Anfang.</translation></message>
+  <message><source>Check that no producer wrote to %1 before %2, because not all older messages were compared. If one did, ask again with that time (--since).</source>
+    <translation>Prüfen Sie, dass vor %2 kein Producer nach %1 geschrieben hat, denn nicht alle älteren Nachrichten wurden verglichen. Falls doch, fragen Sie mit dieser Zeit erneut (--since).</translation></message>
   <message><source>Checkpoints</source>
     <translation>Checkpoints</translation></message>
   <message><source>Committed here</source>
@@ -10435,10 +11154,12 @@
     <translation>Kein Offset-Sync führt zu %1 zurück, daher liest die Gruppe dort erneut, was sie auf %2 gelesen hat.</translation></message>
   <message><source>Not compared.</source>
     <translation>Nicht verglichen.</translation></message>
-  <message><source>Nothing was written to these topics on %1, so no mirror has to run the other way.</source>
-    <translation>Auf %1 wurde nichts in diese Topics geschrieben, daher ist keine Spiegelung in Gegenrichtung nötig.</translation></message>
-  <message><source>On %1 they include what the mirror has copied since, which must not be sent home.</source>
-    <translation>Auf %1 enthalten die Zahlen auch, was die Spiegelung seitdem kopiert hat. Das darf nicht zurückgesendet werden.</translation></message>
+  <message><source>On %1, it covers everything in the topics of these names.</source>
+    <translation>Auf %1 umfasst die Zählung alles in den Topics dieses Namens.</translation></message>
+  <message><source>On %1, it covers the messages that %2 lacks.</source>
+    <translation>Auf %1 umfasst die Zählung die Nachrichten, die auf %2 fehlen.</translation></message>
+  <message><source>On %1, the count begins at the first message with a timestamp from %2 on.</source>
+    <translation>Auf %1 wird ab der ersten Nachricht mit einem Zeitstempel ab %2 gezählt.</translation></message>
   <message><source>On the source</source>
     <translation>Auf der Quelle</translation></message>
   <message><source>On the target</source>
@@ -10461,6 +11182,10 @@
     <translation>Schemas</translation></message>
   <message><source>Seconds between checkpoints. New topics and groups are found within six times as long.</source>
     <translation>Sekunden zwischen Checkpoints. Neue Topics und Gruppen werden innerhalb der sechsfachen Zeit gefunden.</translation></message>
+  <message numerus="yes"><source>Send home once what was written to %1. This also sends %n message(s) that %2 already has or has replaced: %3</source>
+    <translation><numerusform>Senden Sie einmalig zurück, was in %1 geschrieben wurde. Dabei wird auch %n Nachricht gesendet, die %2 schon hat oder ersetzt hat: %3</numerusform><numerusform>Senden Sie einmalig zurück, was in %1 geschrieben wurde. Dabei werden auch %n Nachrichten gesendet, die %2 schon hat oder ersetzt hat: %3</numerusform></translation></message>
+  <message><source>Send home once what was written to %1: %2</source>
+    <translation>Senden Sie einmalig zurück, was in %1 geschrieben wurde: %2</translation></message>
   <message><source>Separator</source>
     <translation>Trennzeichen</translation></message>
   <message><source>Set the environment variable %1 to %2.</source>
@@ -10501,8 +11226,6 @@
     <translation>Das Alter des neuesten kopierten Heartbeats</translation></message>
   <message><source>The checkpoints do not fit the messages in %1, so the group starts at the beginning there. Either the topic was recreated, or its timestamps are in the future.</source>
     <translation>Die Checkpoints passen nicht zu den Nachrichten in %1, daher beginnt die Gruppe dort am Anfang. Entweder wurde das Topic neu erstellt, oder seine Zeitstempel liegen in der Zukunft.</translation></message>
-  <message><source>The counts begin at the first message with a timestamp from %1 on.</source>
-    <translation>Gezählt wird ab der ersten Nachricht mit einem Zeitstempel ab %1.</translation></message>
   <message><source>The delay of %1 is unknown because %2.</source>
     <translation>Die Verzögerung von %1 ist unbekannt. Grund: %2.</translation></message>
   <message><source>The group has no checkpoint in %1. If it reads such a topic, add that topic, or auto.offset.reset decides where the group starts in it.</source>
@@ -10545,8 +11268,8 @@
     <translation>Die gespeicherte Verbindung oder der lokale Cluster der Quelle. Wenn sie antwortet, nutzt der Plan die dortigen aktuellen Offsets der Gruppe.</translation></message>
   <message><source>The time of the failover, if the audit log does not have it.</source>
     <translation>Der Zeitpunkt des Failovers, falls er nicht im Audit-Log steht.</translation></message>
-  <message><source>The topics have the same names on both sides, so a reverse mirror would copy in a circle. Stop the mirror and the producers on %1, and then send what they wrote once: %2</source>
-    <translation>Die Topics heißen auf beiden Seiten gleich, daher würde eine Rückspiegelung im Kreis kopieren. Stoppen Sie die Spiegelung und die Producer auf %1, und senden Sie dann einmalig, was diese geschrieben haben: %2</translation></message>
+  <message><source>The topics have the same names on both sides, so a reverse mirror would copy in a circle. Stop the mirror and the producers on %1.</source>
+    <translation>Die Topics heißen auf beiden Seiten gleich, daher würde eine Rückspiegelung im Kreis kopieren. Stoppen Sie die Spiegelung und die Producer auf %1.</translation></message>
   <message><source>The way home</source>
     <translation>Der Rückweg</translation></message>
   <message><source>This cluster has already deleted messages of %1 that the group may not have read. It starts at the oldest one that is left.</source>
@@ -10575,8 +11298,8 @@
     <translation>Geschrieben</translation></message>
   <message><source>Written on %1</source>
     <translation>Auf %1 geschrieben</translation></message>
-  <message><source>Written since the failover</source>
-    <translation>Seit dem Failover geschrieben</translation></message>
+  <message><source>Written on each side</source>
+    <translation>Auf jeder Seite geschrieben</translation></message>
   <message><source>a copy that keeps its name is recognized only if MirrorMaker has mentioned it recently</source>
     <translation>eine Kopie, die ihren Namen behält, wird nur erkannt, wenn MirrorMaker sie kürzlich erwähnt hat</translation></message>
   <message><source>a delay can be measured only on the target</source>
@@ -10649,6 +11372,8 @@
     <translation>es wurde keine Spiegelung gefunden, aber %1</translation></message>
   <message><source>no offset sync of this position could be read</source>
     <translation>für diese Position konnte kein Offset-Sync gelesen werden</translation></message>
+  <message><source>not all older messages were compared</source>
+    <translation>nicht alle älteren Nachrichten wurden verglichen</translation></message>
   <message><source>not every offset is a message</source>
     <translation>nicht jeder Offset ist eine Nachricht</translation></message>
   <message><source>off</source>
@@ -10898,22 +11623,20 @@
     <translation>%1 fehlerhaft</translation></message>
   <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
     <translation>%1 Gruppen stocken, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>%1 groups do not keep up, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen halten nicht Schritt, und %2 ist am weitesten im Rückstand.</translation></message>
   <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
     <translation>%1 Gruppen lesen nicht mehr, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message><source>%1 groups were rewound, and %2 is furthest behind.</source>
-    <translation>%1 Gruppen wurden zurückgespult, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message numerus="yes"><source>%1 has stopped reading %2 and is %3 message(s) behind.</source>
-    <translation><numerusform>%1 liest %2 nicht mehr und ist %3 Nachricht im Rückstand.</numerusform><numerusform>%1 liest %2 nicht mehr und ist %3 Nachrichten im Rückstand.</numerusform></translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
     <translation><numerusform>%1 enthält %2 Dead Letter, der nicht erneut gesendet wurde.</numerusform><numerusform>%1 enthält %2 Dead Letters, die nicht erneut gesendet wurden.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is stuck in %2 partitions and is %3 message(s) behind.</source>
-    <translation><numerusform>%1 steckt in %2 Partitionen fest und ist %3 Nachricht im Rückstand.</numerusform><numerusform>%1 steckt in %2 Partitionen fest und ist %3 Nachrichten im Rückstand.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is stuck in partition %2 of %3 and is %4 message(s) behind.</source>
-    <translation><numerusform>%1 steckt in Partition %2 von %3 fest und ist %4 Nachricht im Rückstand.</numerusform><numerusform>%1 steckt in Partition %2 von %3 fest und ist %4 Nachrichten im Rückstand.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is %2 message(s) behind.</source>
+    <translation><numerusform>%1 ist %2 Nachricht im Rückstand.</numerusform><numerusform>%1 ist %2 Nachrichten im Rückstand.</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>soeben %1</translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%1 Nachricht von %2 ist in %3 fehlgeschlagen und wurde nicht erneut gesendet.</numerusform><numerusform>%1 Nachrichten von %2 sind in %3 fehlgeschlagen und wurden nicht erneut gesendet.</numerusform></translation></message>
+  <message><source>%1 needs attention.</source>
+    <translation>Bei %1 besteht Handlungsbedarf.</translation></message>
   <message><source>%1 not in sync</source>
     <translation>%1 nicht synchron</translation></message>
   <message><source>%1 of %2 up</source>
@@ -10922,16 +11645,10 @@
     <translation>%1 offline</translation></message>
   <message><source>%1 paused</source>
     <translation>%1 angehalten</translation></message>
-  <message numerus="yes"><source>%1 reads more slowly than messages arrive, and is %2 message(s) behind.</source>
-    <translation><numerusform>%1 liest langsamer, als Nachrichten ankommen, und ist %2 Nachricht im Rückstand.</numerusform><numerusform>%1 liest langsamer, als Nachrichten ankommen, und ist %2 Nachrichten im Rückstand.</numerusform></translation></message>
-  <message><source>%1 rewound</source>
-    <translation>%1 zurückgespult</translation></message>
   <message><source>%1 stalled</source>
     <translation>%1 stockend</translation></message>
   <message><source>%1 stopped</source>
     <translation>%1 gestoppt</translation></message>
-  <message><source>%1 went back in %2 and gets those messages again.</source>
-    <translation>%1 ist in %2 zurückgegangen und erhält diese Nachrichten erneut.</translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1; %Ln Problem</numerusform><numerusform>%1; %Ln Probleme</numerusform></translation></message>
   <message numerus="yes"><source>%Ln alert(s)</source>
@@ -10950,6 +11667,8 @@
     <translation>Sicherung</translation></message>
   <message><source>Backup overdue</source>
     <translation>Sicherung überfällig</translation></message>
+  <message><source>Behind</source>
+    <translation>Rückstand</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1 does not respond.</source>
@@ -10988,8 +11707,6 @@
     <translation>Er lief bereits, als Samsa sich verband. Kafka meldet seine Startzeit nicht.</translation></message>
   <message><source>Kafka Connect could not be read, so connectors may have failed unnoticed.</source>
     <translation>Kafka Connect konnte nicht gelesen werden, daher können Connectors unbemerkt fehlgeschlagen sein.</translation></message>
-  <message><source>Lag growing</source>
-    <translation>Lag wächst</translation></message>
   <message><source>Messages lost</source>
     <translation>Nachrichtenverlust</translation></message>
   <message><source>Needs attention</source>
@@ -11032,8 +11749,6 @@
     <translation><numerusform>In %1 Partition sind Replikate nicht synchron.</numerusform><numerusform>In %1 Partitionen sind Replikate nicht synchron.</numerusform></translation></message>
   <message><source>Resume broker %1</source>
     <translation>Broker %1 fortsetzen</translation></message>
-  <message><source>Rewound</source>
-    <translation>Zurückgespult</translation></message>
   <message><source>Samsa has not seen enough commits</source>
     <translation>Samsa hat noch nicht genug Commits gesehen</translation></message>
   <message><source>Samsa holds the cluster for a snapshot or a rewind.</source>
@@ -11058,14 +11773,10 @@
     <translation>Log anzeigen</translation></message>
   <message><source>Show topics</source>
     <translation>Topics anzeigen</translation></message>
-  <message><source>Stalled</source>
-    <translation>Stockt</translation></message>
   <message><source>Start broker %1</source>
     <translation>Broker %1 starten</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
-  <message><source>Stopped</source>
-    <translation>Gestoppt</translation></message>
   <message><source>Task failed</source>
     <translation>Task-Fehler</translation></message>
   <message><source>The alert %1 is firing: %2.</source>
@@ -11090,8 +11801,6 @@
     <translation>Der Connector %1 ist fehlgeschlagen.</translation></message>
   <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
     <translation>Beim Connector %1 laufen nur %2 von %3 Tasks.</translation></message>
-  <message><source>The lag of %1 groups is growing, and %2 is furthest behind.</source>
-    <translation>Der Lag von %1 Gruppen wächst, und %2 ist am weitesten im Rückstand.</translation></message>
   <message><source>The last backup to %1 failed.</source>
     <translation>Die letzte Sicherung nach %1 ist fehlgeschlagen.</translation></message>
   <message><source>The last backup to %1 has gaps.</source>
@@ -11179,39 +11888,64 @@
     <translation>Wählen Sie eine Zeile aus, klicken Sie mit der rechten Maustaste darauf, und wählen Sie %1.</translation></message>
 </context>
 <context>
-  <name>PointsDialog</name>
-  <message><source>A folder, or s3://BUCKET/PREFIX</source>
-    <translation>Ein Ordner oder s3://BUCKET/PREFIX</translation></message>
+  <name>PartitionSample</name>
+  <message><source>read partition %1 of %2</source>
+    <translation>Partition %1 von %2 lesen</translation></message>
+  <message><source>the broker did not answer in time</source>
+    <translation>der Broker hat nicht rechtzeitig geantwortet</translation></message>
+</context>
+<context>
+  <name>PlaceForm</name>
+  <message><source>Back up topics</source>
+    <translation>Topics sichern</translation></message>
+  <message><source>Cancel</source>
+    <translation>Abbrechen</translation></message>
+  <message><source>Choose a folder, or enter the address of a bucket.</source>
+    <translation>Wählen Sie einen Ordner, oder geben Sie die Adresse eines Buckets ein.</translation></message>
   <message><source>Close</source>
     <translation>Schließen</translation></message>
   <message><source>Damage</source>
     <translation>Schäden</translation></message>
-  <message><source>List</source>
-    <translation>Auflisten</translation></message>
-  <message><source>Open as a cluster…</source>
-    <translation>Als Cluster öffnen…</translation></message>
+  <message><source>Enter names or patterns such as pay*, or * for all topics.</source>
+    <translation>Geben Sie Namen oder Muster wie pay* ein, oder * für alle Topics.</translation></message>
+  <message><source>Enter one to encrypt the backup. Nobody can read the backup if the passphrase is lost.</source>
+    <translation>Geben Sie eine ein, um die Sicherung zu verschlüsseln. Geht die Passphrase verloren, kann niemand die Sicherung lesen.</translation></message>
+  <message><source>Enter the topics to save, or * for all.</source>
+    <translation>Geben Sie die zu sichernden Topics ein, oder * für alle.</translation></message>
+  <message><source>Folder or bucket</source>
+    <translation>Ordner oder Bucket</translation></message>
+  <message><source>For a bucket, enter s3://BUCKET/PREFIX. For another service than Amazon's, add ?endpoint=URL.</source>
+    <translation>Geben Sie für einen Bucket s3://BUCKET/PREFIX ein. Hängen Sie für einen anderen Dienst als den von Amazon ?endpoint=URL an.</translation></message>
+  <message><source>Masked topics</source>
+    <translation>Maskierte Topics</translation></message>
+  <message><source>Not chosen</source>
+    <translation>Nicht gewählt</translation></message>
+  <message><source>Only an encrypted backup has one. Samsa does not store it.</source>
+    <translation>Nur eine verschlüsselte Sicherung hat eine. Samsa speichert sie nicht.</translation></message>
+  <message><source>Open</source>
+    <translation>Öffnen</translation></message>
+  <message><source>Open a backup</source>
+    <translation>Sicherung öffnen</translation></message>
   <message><source>Passphrase</source>
     <translation>Passphrase</translation></message>
-  <message><source>Place</source>
-    <translation>Speicherort</translation></message>
-  <message><source>Points</source>
-    <translation>Sicherungspunkte</translation></message>
-  <message><source>Points of a backup</source>
-    <translation>Sicherungspunkte</translation></message>
-  <message><source>Reading every file…</source>
-    <translation>Alle Dateien werden gelesen…</translation></message>
-  <message><source>Reading the points…</source>
-    <translation>Die Sicherungspunkte werden gelesen…</translation></message>
-  <message><source>Remove old points…</source>
-    <translation>Bereinigen…</translation></message>
-  <message><source>Restore…</source>
-    <translation>Wiederherstellen…</translation></message>
-  <message><source>Verify</source>
-    <translation>Prüfen</translation></message>
-  <message><source>Verifying reads every file, which can take as long as a backup.</source>
-    <translation>Beim Prüfen wird jede Datei gelesen. Das kann so lange dauern wie eine Sicherung.</translation></message>
-  <message><source>only if it is encrypted</source>
-    <translation>nur bei verschlüsselter Sicherung</translation></message>
+  <message><source>Reading…</source>
+    <translation>Wird gelesen…</translation></message>
+  <message><source>Save everything again</source>
+    <translation>Alles erneut sichern</translation></message>
+  <message><source>Save the originals</source>
+    <translation>Originale sichern</translation></message>
+  <message><source>Save them masked</source>
+    <translation>Maskiert sichern</translation></message>
+  <message><source>Show</source>
+    <translation>Anzeigen</translation></message>
+  <message><source>The backup is damaged</source>
+    <translation>Die Sicherung ist beschädigt</translation></message>
+  <message><source>The backup may be of any cluster, and from any computer.</source>
+    <translation>Die Sicherung darf von jedem Cluster und jedem Computer stammen.</translation></message>
+  <message><source>The first backup needs an empty folder. Later ones add only what is new.</source>
+    <translation>Die erste Sicherung braucht einen leeren Ordner. Spätere fügen nur Neues hinzu.</translation></message>
+  <message><source>Topics</source>
+    <translation>Topics</translation></message>
 </context>
 <context>
   <name>PollThread</name>
@@ -12211,8 +12945,6 @@
     <translation>%1 enthält Secrets von Kafka Connect. Samsa maskiert sie auf dem Bildschirm, aber die Kopie enthält sie im Klartext, damit sie funktioniert.</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
     <translation>%1 löscht Nachrichten, die älter sind als %2 (retention.ms): Alte Nachrichten werden bald nach ihrer Ankunft gelöscht.</translation></message>
-  <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
-    <translation>%1 erhält maskierte Nachrichten. Seine Consumer halten die Ersatzwerte für echte Werte.</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 hat ein Schema (%2, Subject %3).</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
@@ -12581,8 +13313,8 @@
     <translation>Eine Nachricht senden</translation></message>
   <message><source>Sending began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>Das Senden hat ohne Transaktionen begonnen und geht so weiter: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
-  <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they see some messages twice.</source>
-    <translation>Das Senden wurde unterbrochen. Consumer mit isolation.level=read_uncommitted, dem Standard der Java-Clients, lesen auch die abgebrochene Transaktion und sehen daher manche Nachrichten doppelt.</translation></message>
+  <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
+    <translation>Das Senden wurde unterbrochen. Consumer mit isolation.level=read_uncommitted, dem Standard der Java-Clients, lesen auch die abgebrochene Transaktion und sehen daher manche Nachrichten möglicherweise doppelt.</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>Nachricht an %1 gesendet</translation></message>
   <message><source>Sent messages from %1 again</source>
@@ -12725,8 +13457,6 @@
     <translation>Der Wert als Text.</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>Es kann weitere geben. Grund: %1.</translation></message>
-  <message><source>These messages are masked, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
-    <translation>Diese Nachrichten sind maskiert, und %1 ist geschützt. Erlauben Sie, dass es Ersatzwerte statt echter Werte erhält (--allow-masked).</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
@@ -13332,6 +14062,35 @@
     <translation>Als „%1“ gespeichert</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
+</context>
+<context>
+  <name>SavedTopicTable</name>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>On the cluster</source>
+    <translation>Im Cluster</translation></message>
+  <message><source>Restore as</source>
+    <translation>Zielname</translation></message>
+  <message><source>Saved</source>
+    <translation>Gesichert</translation></message>
+  <message><source>Size</source>
+    <translation>Größe</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+  <message><source>complete</source>
+    <translation>vollständig</translation></message>
+  <message><source>created again</source>
+    <translation>neu erstellt</translation></message>
+  <message><source>damaged</source>
+    <translation>beschädigt</translation></message>
+  <message><source>exists</source>
+    <translation>vorhanden</translation></message>
+  <message><source>has gaps</source>
+    <translation>hat Lücken</translation></message>
+  <message><source>not there</source>
+    <translation>fehlt</translation></message>
+  <message><source>unknown</source>
+    <translation>unbekannt</translation></message>
 </context>
 <context>
   <name>Schema</name>
@@ -14559,6 +15318,109 @@
     <translation>einige Partitionen sind nicht beschreibbar</translation></message>
 </context>
 <context>
+  <name>SkipMessage</name>
+  <message><source>%1 holds secrets of Kafka Connect, so skip the message without a copy</source>
+    <translation>%1 enthält Secrets von Kafka Connect; überspringen Sie die Nachricht daher ohne Kopie</translation></message>
+  <message><source>%1 is compacted and the message has no key; choose another topic</source>
+    <translation>%1 nutzt Compaction, und die Nachricht hat keinen Key; wählen Sie ein anderes Topic</translation></message>
+  <message><source>%1 is compacted, so it keeps only the newest message with this key.</source>
+    <translation>%1 nutzt Compaction und behält daher nur die neueste Nachricht mit diesem Key.</translation></message>
+  <message><source>%1 is not named like a dead-letter topic, and its consumers will get the copy.</source>
+    <translation>%1 ist nicht wie ein Dead-Letter-Topic benannt, und seine Consumer erhalten die Kopie.</translation></message>
+  <message><source>%1 on %2</source>
+    <translation>%1 auf %2</translation></message>
+  <message><source>%1 will not read the message at offset %2 in partition %3 of %4.</source>
+    <translation>%1 wird die Nachricht bei Offset %2 in Partition %3 von %4 nicht lesen.</translation></message>
+  <message><source>1 skipped</source>
+    <translation>1 übersprungen</translation></message>
+  <message><source>A copy is already in %1, so the message is not copied again.</source>
+    <translation>In %1 liegt schon eine Kopie, daher wird die Nachricht nicht erneut kopiert.</translation></message>
+  <message><source>Copy the message to this topic first, so that it can be sent back. A missing topic is created.</source>
+    <translation>Die Nachricht zuerst in dieses Topic kopieren, damit sie sich zurücksenden lässt. Ein fehlendes Topic wird erstellt.</translation></message>
+  <message><source>If the message was copied before, it will be in %1 twice. Samsa could not check that: %2</source>
+    <translation>Falls die Nachricht schon einmal kopiert wurde, steht sie danach zweimal in %1. Samsa konnte das nicht prüfen: %2</translation></message>
+  <message><source>Kafka moves an offset only while the group has no members. Stop its consumers (%1), skip the message, and start them again. A consumer that was killed stays a member until its session times out</source>
+    <translation>Kafka verschiebt einen Offset nur, solange die Gruppe keine Mitglieder hat. Stoppen Sie ihre Consumer (%1), überspringen Sie die Nachricht, und starten Sie sie wieder. Ein hart beendeter Consumer bleibt Mitglied, bis seine Sitzung abläuft</translation></message>
+  <message><source>Moves the group past the next message of one partition. Its consumers must be stopped. The message stays in its topic.</source>
+    <translation>Setzt die Gruppe hinter die nächste Nachricht einer Partition. Ihre Consumer müssen gestoppt sein. Die Nachricht bleibt in ihrem Topic.</translation></message>
+  <message><source>Samsa searched only the newest messages of %1 for an earlier copy.</source>
+    <translation>Samsa hat nur die neuesten Nachrichten von %1 nach einer früheren Kopie durchsucht.</translation></message>
+  <message><source>Skip a message for %1</source>
+    <translation>Nachricht für %1 überspringen</translation></message>
+  <message><source>Skip message</source>
+    <translation>Nachricht überspringen</translation></message>
+  <message><source>Skip the message that a group is stuck on</source>
+    <translation>Nachricht überspringen, an der eine Gruppe festhängt</translation></message>
+  <message><source>Skipped a message for %1</source>
+    <translation>Nachricht für %1 übersprungen</translation></message>
+  <message><source>The copy stays in %1.</source>
+    <translation>Die Kopie bleibt in %1.</translation></message>
+  <message><source>The group has no offset in this partition yet. It will read every later message, whatever its auto.offset.reset says.</source>
+    <translation>Die Gruppe hat in dieser Partition noch keinen Offset. Sie wird jede spätere Nachricht lesen, unabhängig von ihrem auto.offset.reset.</translation></message>
+  <message><source>The group.</source>
+    <translation>Die Gruppe.</translation></message>
+  <message><source>The message is copied to %1 first, from where it can be sent back.</source>
+    <translation>Die Nachricht wird zuerst nach %1 kopiert, von wo sie sich zurücksenden lässt.</translation></message>
+  <message><source>The message stays in %1, and other groups still read it.</source>
+    <translation>Die Nachricht bleibt in %1, und andere Gruppen lesen sie weiterhin.</translation></message>
+  <message><source>The offset of the message. Nothing happens unless it is the group's next one, so a repeated command skips no second message.</source>
+    <translation>Der Offset der Nachricht. Ist sie nicht die nächste der Gruppe, geschieht nichts, sodass ein wiederholter Befehl keine zweite Nachricht überspringt.</translation></message>
+  <message><source>The offsets from %1 up to the message hold no committed message, and are passed too.</source>
+    <translation>Die Offsets von %1 bis zur Nachricht enthalten keine committete Nachricht und werden ebenfalls übergangen.</translation></message>
+  <message><source>The partition of the message.</source>
+    <translation>Die Partition der Nachricht.</translation></message>
+  <message><source>The topic %1 will be created, with the cluster's default retention.</source>
+    <translation>Das Topic %1 wird mit der Standard-Retention des Clusters erstellt.</translation></message>
+  <message><source>The topic of the message.</source>
+    <translation>Das Topic der Nachricht.</translation></message>
+  <message><source>a share group skips a message by itself once its delivery limit is reached</source>
+    <translation>eine Share-Gruppe überspringt eine Nachricht von selbst, sobald das Zustelllimit erreicht ist</translation></message>
+  <message><source>copy in</source>
+    <translation>Kopie in</translation></message>
+  <message><source>copy the message to %1</source>
+    <translation>Nachricht nach %1 kopieren</translation></message>
+  <message><source>it continues at offset %1</source>
+    <translation>es geht bei Offset %1 weiter</translation></message>
+  <message><source>names that begin with an underscore are for internal topics; choose another topic</source>
+    <translation>Namen, die mit einem Unterstrich beginnen, sind für interne Topics gedacht; wählen Sie ein anderes Topic</translation></message>
+  <message><source>no committed message waits for the group in %1</source>
+    <translation>in %1 wartet keine committete Nachricht auf die Gruppe</translation></message>
+  <message><source>on this cluster, the topic has to be called %1</source>
+    <translation>auf diesem Cluster muss das Topic %1 heißen</translation></message>
+  <message><source>partition %1 of %2, at offset %3</source>
+    <translation>Partition %1 von %2, bei Offset %3</translation></message>
+  <message><source>skip a message for %1</source>
+    <translation>Nachricht für %1 überspringen</translation></message>
+  <message><source>the copy is in %1</source>
+    <translation>die Kopie liegt in %1</translation></message>
+  <message><source>the copy is in %1, but moving the offset failed: %2</source>
+    <translation>die Kopie liegt in %1, aber das Verschieben des Offsets ist fehlgeschlagen: %2</translation></message>
+  <message><source>the copy was not confirmed, so the offset was not moved: %1</source>
+    <translation>die Kopie wurde nicht bestätigt, daher wurde der Offset nicht verschoben: %1</translation></message>
+  <message><source>the dead-letter topic needs a name</source>
+    <translation>das Dead-Letter-Topic braucht einen Namen</translation></message>
+  <message><source>the group has already passed offset %1 of %2, and is at %3</source>
+    <translation>die Gruppe hat Offset %1 von %2 bereits passiert und steht bei %3</translation></message>
+  <message><source>the group would get stuck on the copy; choose another topic, such as %1.DLT</source>
+    <translation>die Gruppe würde an der Kopie festhängen; wählen Sie ein anderes Topic, etwa %1.DLT</translation></message>
+  <message><source>the group's next message in %1 is at offset %2; to skip several messages, reset its offsets instead</source>
+    <translation>die nächste Nachricht der Gruppe in %1 liegt bei Offset %2; um mehrere Nachrichten zu überspringen, setzen Sie stattdessen ihre Offsets zurück</translation></message>
+  <message><source>the masking rules are unknown: %1</source>
+    <translation>die Maskierungsregeln sind unbekannt: %1</translation></message>
+  <message><source>the masking rules of %1 do not cover %2; choose a name such as %1.DLT, which they do</source>
+    <translation>die Maskierungsregeln von %1 gelten nicht für %2; wählen Sie einen Namen wie %1.DLT, für den sie gelten</translation></message>
+  <message><source>the message at offset %1 no longer exists</source>
+    <translation>die Nachricht bei Offset %1 existiert nicht mehr</translation></message>
+  <message><source>the message at offset %1 was deleted, and %2 now begins at %3</source>
+    <translation>die Nachricht bei Offset %1 wurde gelöscht, und %2 beginnt jetzt bei %3</translation></message>
+  <message><source>the partition and the offset must be whole numbers, 0 or more</source>
+    <translation>Partition und Offset müssen ganze Zahlen ab 0 sein</translation></message>
+  <message><source>there is no partition %1</source>
+    <translation>die Partition %1 gibt es nicht</translation></message>
+  <message><source>there is no such group</source>
+    <translation>diese Gruppe gibt es nicht</translation></message>
+</context>
+<context>
   <name>Sql</name>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 hat Maskierungsregeln, daher sieht die Abfrage die maskierten Werte.</translation></message>
@@ -15384,6 +16246,8 @@
     <translation>Adresse</translation></message>
   <message><source>All replicas are in sync.</source>
     <translation>Alle Replikate sind synchron.</translation></message>
+  <message><source>Also fits</source>
+    <translation>Passt ebenfalls</translation></message>
   <message><source>Behind</source>
     <translation>Rückstand</translation></message>
   <message><source>Bring back messages</source>
@@ -15404,6 +16268,8 @@
     <translation>Broker</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>Kann nicht rückgängig gemacht werden.</translation></message>
+  <message><source>Catches up</source>
+    <translation>Holt auf</translation></message>
   <message><source>Changed</source>
     <translation>Geändert</translation></message>
   <message><source>Class</source>
@@ -15420,6 +16286,8 @@
     <translation>Connect-Cluster</translation></message>
   <message><source>DATA LOSS</source>
     <translation>DATENVERLUST</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>Diagnose</translation></message>
   <message><source>Difference</source>
     <translation>Unterschied</translation></message>
   <message><source>Drift</source>
@@ -15474,6 +16342,8 @@
     <translation>Label-Matcher, die diesen Cluster in Prometheus auswählen, etwa namespace=kafka.</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
+  <message><source>Lag by member</source>
+    <translation>Lag je Mitglied</translation></message>
   <message><source>Leader</source>
     <translation>Leader</translation></message>
   <message><source>Leaders</source>
@@ -15492,6 +16362,8 @@
     <translation>Bedeutung</translation></message>
   <message><source>Member</source>
     <translation>Mitglied</translation></message>
+  <message><source>Member ID</source>
+    <translation>Mitglieds-ID</translation></message>
   <message><source>Members</source>
     <translation>Mitglieder</translation></message>
   <message><source>Messages</source>
@@ -15546,6 +16418,8 @@
     <translation>Problem</translation></message>
   <message><source>Property</source>
     <translation>Eigenschaft</translation></message>
+  <message><source>Read</source>
+    <translation>Gelesen</translation></message>
   <message><source>Read by</source>
     <translation>Gelesen von</translation></message>
   <message><source>Read-only</source>
@@ -15570,6 +16444,8 @@
     <translation>Einstellungen</translation></message>
   <message><source>Settings that the plugin does not declare</source>
     <translation>Einstellungen, die das Plugin nicht deklariert</translation></message>
+  <message><source>Share</source>
+    <translation>Anteil</translation></message>
   <message><source>Similar setting</source>
     <translation>Ähnliche Einstellung</translation></message>
   <message><source>Size</source>
@@ -15644,12 +16520,16 @@
     <translation>Unter Min-ISR</translation></message>
   <message><source>Under-replicated</source>
     <translation>Unterrepliziert</translation></message>
+  <message><source>Unread messages expire</source>
+    <translation>Ungelesenes läuft ab</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
   <message><source>Version</source>
     <translation>Version</translation></message>
   <message><source>Warning</source>
     <translation>Warnung</translation></message>
+  <message><source>Watched for</source>
+    <translation>Beobachtungsdauer</translation></message>
   <message><source>What</source>
     <translation>Was</translation></message>
   <message><source>What could be read matches the file.</source>
@@ -15658,6 +16538,8 @@
     <translation>Was nicht in der Datei steht, bleibt erhalten, sofern Sie Überzähliges nicht löschen lassen.</translation></message>
   <message><source>Why</source>
     <translation>Grund</translation></message>
+  <message><source>Written</source>
+    <translation>Geschrieben</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>from %1 to %2</source>
@@ -18393,18 +19275,22 @@
 </context>
 <context>
   <name>models::groups::GroupMemberTableModel</name>
-  <message><source>Client</source>
-    <translation>Client</translation></message>
   <message><source>Host</source>
     <translation>Host</translation></message>
   <message><source>Instance</source>
     <translation>Instanz</translation></message>
+  <message><source>Lag</source>
+    <translation>Lag</translation></message>
   <message><source>Member</source>
     <translation>Mitglied</translation></message>
-  <message><source>Partitions</source>
-    <translation>Partitionen</translation></message>
+  <message><source>Member ID</source>
+    <translation>Mitglieds-ID</translation></message>
+  <message><source>Part of the lag</source>
+    <translation>Anteil am Lag</translation></message>
   <message><source>Reads</source>
     <translation>Liest</translation></message>
+  <message><source>Share</source>
+    <translation>Anteil</translation></message>
 </context>
 <context>
   <name>models::groups::GroupPartitionTableModel</name>
@@ -18420,20 +19306,22 @@
     <translation>Host</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
+  <message><source>Member</source>
+    <translation>Mitglied</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
-  <message><source>Read by</source>
-    <translation>Gelesen von</translation></message>
+  <message><source>State</source>
+    <translation>Zustand</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
-  <message><source>Verdict</source>
-    <translation>Befund</translation></message>
   <message><source>nobody</source>
     <translation>niemand</translation></message>
   <message><source>not a member</source>
     <translation>kein Mitglied</translation></message>
   <message><source>nothing yet</source>
     <translation>noch nichts</translation></message>
+  <message><source>shared</source>
+    <translation>geteilt</translation></message>
 </context>
 <context>
   <name>models::groups::GroupTableModel</name>
@@ -18447,6 +19335,8 @@
     <translation>Änderung des Lags in Nachrichten pro Sekunde</translation></message>
   <message><source>Coordinator</source>
     <translation>Koordinator</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>Diagnose</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>Lag</source>
@@ -18465,8 +19355,6 @@
     <translation>Ungelesene Nachrichten</translation></message>
   <message><source>Verdict</source>
     <translation>Befund</translation></message>
-  <message><source>Why</source>
-    <translation>Grund</translation></message>
 </context>
 <context>
   <name>models::lab::LabState</name>
@@ -19560,6 +20448,137 @@
     <translation>macht Eintrag %1 rückgängig</translation></message>
   <message><source>window</source><comment>where a change was made</comment>
     <translation>Fenster</translation></message>
+</context>
+<context>
+  <name>ui::backups::CopiesCard</name>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
+  <message><source>Delete copy</source>
+    <translation>Kopie löschen</translation></message>
+  <message><source>Delete the selected copy before it expires</source>
+    <translation>Ausgewählte Kopie löschen, bevor sie abläuft</translation></message>
+  <message><source>Kept copies</source>
+    <translation>Aufbewahrte Kopien</translation></message>
+  <message><source>Kept copy (%1)</source>
+    <translation>Aufbewahrte Kopie (%1)</translation></message>
+  <message><source>Open copy…</source>
+    <translation>Kopie öffnen…</translation></message>
+  <message><source>Restore a part of the copy, or use other names</source>
+    <translation>Einen Teil der Kopie wiederherstellen oder andere Namen verwenden</translation></message>
+  <message><source>Restore copy…</source>
+    <translation>Kopie wiederherstellen…</translation></message>
+  <message><source>Select a copy first</source>
+    <translation>Wählen Sie zuerst eine Kopie aus</translation></message>
+  <message><source>Show its topics</source>
+    <translation>Topics anzeigen</translation></message>
+  <message><source>Start a local cluster with the content of a backup</source>
+    <translation>Lokalen Cluster mit dem Inhalt einer Sicherung starten</translation></message>
+  <message><source>Undo the change that made the selected copy</source>
+    <translation>Änderung rückgängig machen, bei der die ausgewählte Kopie entstand</translation></message>
+  <message><source>can be undone</source>
+    <translation>umkehrbar</translation></message>
+  <message><source>of deleted messages</source>
+    <translation>gelöschter Nachrichten</translation></message>
+</context>
+<context>
+  <name>ui::backups::PointStrip</name>
+  <message><source>Points in time</source>
+    <translation>Sicherungspunkte</translation></message>
+  <message><source>Today</source>
+    <translation>Heute</translation></message>
+  <message><source>damaged</source>
+    <translation>beschädigt</translation></message>
+  <message><source>has gaps</source>
+    <translation>hat Lücken</translation></message>
+  <message><source>unreadable</source>
+    <translation>unlesbar</translation></message>
+</context>
+<context>
+  <name>ui::backups::PointsCard</name>
+  <message><source>Manage</source>
+    <translation>Verwalten</translation></message>
+  <message><source>Points in time</source>
+    <translation>Sicherungspunkte</translation></message>
+  <message><source>Saved in</source>
+    <translation>Speicherort</translation></message>
+  <message><source>choose one to restore from</source>
+    <translation>zum Wiederherstellen einen wählen</translation></message>
+</context>
+<context>
+  <name>ui::backups::RestorePanel</name>
+  <message numerus="yes"><source>%1 message(s), %2.</source>
+    <translation><numerusform>%1 Nachricht, %2.</numerusform><numerusform>%1 Nachrichten, %2.</numerusform></translation></message>
+  <message><source>ACLs</source>
+    <translation>ACLs</translation></message>
+  <message><source>An existing topic keeps its retention.</source>
+    <translation>Ein vorhandenes Topic behält seine Retention.</translation></message>
+  <message><source>Enter a time such as “yesterday 14:00”, or leave the field empty.</source>
+    <translation>Geben Sie eine Zeit wie „gestern 14:00“ ein, oder lassen Sie das Feld leer.</translation></message>
+  <message><source>Into</source>
+    <translation>Ziel</translation></message>
+  <message><source>Messages are added to the end of %1.</source>
+    <translation>Die Nachrichten werden am Ende von %1 angefügt.</translation></message>
+  <message><source>Messages up to</source>
+    <translation>Nachrichten bis</translation></message>
+  <message><source>Missing ones are added for new topics.</source>
+    <translation>Fehlende werden für neue Topics hinzugefügt.</translation></message>
+  <message><source>Missing ones are registered.</source>
+    <translation>Fehlende werden registriert.</translation></message>
+  <message><source>No existing topic is changed.</source>
+    <translation>Kein vorhandenes Topic wird geändert.</translation></message>
+  <message><source>No time limit on new topics</source>
+    <translation>Neue Topics ohne Zeitlimit</translation></message>
+  <message><source>None were saved with these topics.</source>
+    <translation>Mit diesen Topics wurden keine gesichert.</translation></message>
+  <message><source>Offsets of groups</source>
+    <translation>Offsets der Gruppen</translation></message>
+  <message><source>Otherwise Kafka deletes old messages at once.</source>
+    <translation>Sonst löscht Kafka alte Nachrichten sofort.</translation></message>
+  <message><source>Otherwise they get the saved retention.</source>
+    <translation>Sonst erhalten sie die gesicherte Retention.</translation></message>
+  <message><source>Restore</source>
+    <translation>Wiederherstellen</translation></message>
+  <message numerus="yes"><source>Restore %Ln topic(s)</source>
+    <translation><numerusform>%Ln Topic wiederherstellen</numerusform><numerusform>%Ln Topics wiederherstellen</numerusform></translation></message>
+  <message><source>Restored</source>
+    <translation>Wiederhergestellt</translation></message>
+  <message><source>Schemas</source>
+    <translation>Schemas</translation></message>
+  <message><source>Stopped groups continue where they were.</source>
+    <translation>Gestoppte Gruppen machen weiter, wo sie waren.</translation></message>
+  <message><source>The new topics would count towards their lag.</source>
+    <translation>Die neuen Topics würden zu ihrem Lag zählen.</translation></message>
+  <message><source>Tick the topics that you want back.</source>
+    <translation>Markieren Sie die Topics, die Sie zurückhaben möchten.</translation></message>
+  <message numerus="yes"><source>Up to %1 message(s), %2.</source>
+    <translation><numerusform>Bis zu %1 Nachricht, %2.</numerusform><numerusform>Bis zu %1 Nachrichten, %2.</numerusform></translation></message>
+  <message><source>With them</source>
+    <translation>Außerdem</translation></message>
+  <message><source>You see a plan before anything changes.</source>
+    <translation>Sie sehen einen Plan, bevor sich etwas ändert.</translation></message>
+  <message><source>all of them</source>
+    <translation>alle</translation></message>
+</context>
+<context>
+  <name>ui::backups::SavedTopicTable</name>
+  <message><source>Edit the name</source>
+    <translation>Namen bearbeiten</translation></message>
+  <message><source>Enter a valid name for %1: letters, digits, periods, underscores and hyphens.</source>
+    <translation>Geben Sie für %1 einen gültigen Namen ein: Buchstaben, Ziffern, Punkte, Unterstriche und Bindestriche.</translation></message>
+  <message><source>No topic matches the filter.</source>
+    <translation>Kein Topic passt zum Filter.</translation></message>
+  <message><source>Restore %1 as</source>
+    <translation>%1 wiederherstellen als</translation></message>
+  <message><source>Saved topics</source>
+    <translation>Gesicherte Topics</translation></message>
+  <message><source>Space ticks the selected topics, and Enter edits the name.</source>
+    <translation>Die Leertaste markiert die ausgewählten Topics, und die Eingabetaste bearbeitet den Namen.</translation></message>
+  <message><source>Tick</source>
+    <translation>Markieren</translation></message>
+  <message><source>Two topics cannot both be restored as %1.</source>
+    <translation>Zwei Topics können nicht beide als %1 wiederhergestellt werden.</translation></message>
+  <message><source>Untick</source>
+    <translation>Markierung aufheben</translation></message>
 </context>
 <context>
   <name>ui::changes::ChangeFlow</name>
@@ -21645,21 +22664,168 @@
     <translation>ungelesene Nachrichten</translation></message>
 </context>
 <context>
+  <name>ui::groups::DiagnosisCard</name>
+  <message><source>Catches up</source>
+    <translation>Holt auf</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>Diagnose</translation></message>
+  <message><source>Lag</source>
+    <translation>Lag</translation></message>
+  <message><source>Next step</source>
+    <translation>Nächster Schritt</translation></message>
+  <message><source>Open the topic</source>
+    <translation>Topic öffnen</translation></message>
+  <message><source>Show broker %1</source>
+    <translation>Broker %1 anzeigen</translation></message>
+  <message><source>Show brokers</source>
+    <translation>Broker anzeigen</translation></message>
+  <message><source>Show quotas</source>
+    <translation>Quotas anzeigen</translation></message>
+  <message><source>Show the member</source>
+    <translation>Mitglied anzeigen</translation></message>
+  <message><source>Show the topic's partitions</source>
+    <translation>Partitionen des Topics anzeigen</translation></message>
+  <message><source>Show the transaction</source>
+    <translation>Transaktion anzeigen</translation></message>
+  <message><source>Unread messages expire</source>
+    <translation>Ungelesenes läuft ab</translation></message>
+  <message><source>as of %1</source>
+    <translation>Stand %1</translation></message>
+  <message><source>falling by %1</source>
+    <translation>sinkt um %1</translation></message>
+  <message><source>growing by %1</source>
+    <translation>steigt um %1</translation></message>
+  <message><source>steady</source>
+    <translation>gleichbleibend</translation></message>
+  <message><source>unread messages</source>
+    <translation>ungelesene Nachrichten</translation></message>
+</context>
+<context>
+  <name>ui::groups::EvidenceCard</name>
+  <message><source>%1, %2</source>
+    <translation>%1, %2</translation></message>
+  <message><source>%1, partition %2</source>
+    <translation>%1, Partition %2</translation></message>
+  <message><source>%1, partition %2, offset %3, %4</source>
+    <translation>%1, Partition %2, Offset %3, %4</translation></message>
+  <message><source>(masked)</source>
+    <translation>(maskiert)</translation></message>
+  <message><source>Fields</source>
+    <translation>Felder</translation></message>
+  <message><source>Headers</source>
+    <translation>Header</translation></message>
+  <message><source>Key</source>
+    <translation>Key</translation></message>
+  <message><source>Keys</source>
+    <translation>Keys</translation></message>
+  <message><source>Open</source>
+    <translation>Öffnen</translation></message>
+  <message><source>Open it to see all fields.</source>
+    <translation>Öffnen Sie sie, um alle Felder zu sehen.</translation></message>
+  <message><source>Reading messages</source>
+    <translation>Nachrichten werden gelesen</translation></message>
+  <message><source>Skip it…</source>
+    <translation>Überspringen…</translation></message>
+  <message><source>The messages could not be read</source>
+    <translation>Die Nachrichten konnten nicht gelesen werden</translation></message>
+  <message><source>This is the first message that is not committed. If the consumer commits in batches, the cause may be a later one.</source>
+    <translation>Dies ist die erste nicht committete Nachricht. Committet der Consumer in Batches, kann auch eine spätere die Ursache sein.</translation></message>
+  <message><source>Value</source>
+    <translation>Wert</translation></message>
+  <message><source>no timestamp</source>
+    <translation>kein Zeitstempel</translation></message>
+  <message><source>null</source>
+    <translation>null</translation></message>
+  <message><source>null (tombstone)</source>
+    <translation>null (Tombstone)</translation></message>
+</context>
+<context>
+  <name>ui::groups::GroupView</name>
+  <message><source>%1 of %2 affected</source>
+    <translation>%1 von %2 betroffen</translation></message>
+  <message><source>%1, which share the partitions and their lag</source>
+    <translation>%1, die sich die Partitionen und deren Lag teilen</translation></message>
+  <message numerus="yes"><source>%Ln member(s)</source>
+    <translation><numerusform>%Ln Mitglied</numerusform><numerusform>%Ln Mitglieder</numerusform></translation></message>
+  <message><source>A share group skips a message by itself, at its delivery limit</source>
+    <translation>Eine Share-Gruppe überspringt eine Nachricht am Zustelllimit von selbst</translation></message>
+  <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
+    <translation>Seine Partitionen den anderen Mitgliedern übergeben, ohne auf das Ablaufen seiner Sitzung zu warten</translation></message>
+  <message><source>In use without members: its consumers commit without joining, as those of Flink do.</source>
+    <translation>Ohne Mitglieder in Gebrauch: Ihre Consumer committen, ohne beizutreten, wie die von Flink.</translation></message>
+  <message><source>It may have been deleted, or has no members yet.</source>
+    <translation>Sie wurde möglicherweise gelöscht oder hat noch keine Mitglieder.</translation></message>
+  <message><source>It may still exist, because %1.</source>
+    <translation>Möglicherweise existiert sie noch. Grund: %1.</translation></message>
+  <message><source>Kafka cannot remove members of a %1 group</source>
+    <translation>Kafka kann aus einer Gruppe vom Typ %1 keine Mitglieder entfernen</translation></message>
+  <message><source>Lag by member</source>
+    <translation>Lag je Mitglied</translation></message>
+  <message><source>Lag by partition</source>
+    <translation>Lag je Partition</translation></message>
+  <message><source>Loading the group from %1</source>
+    <translation>Gruppe wird von %1 geladen</translation></message>
+  <message><source>Members</source>
+    <translation>Mitglieder</translation></message>
+  <message><source>Move the stopped group past this message. You see the plan first.</source>
+    <translation>Die gestoppte Gruppe hinter diese Nachricht setzen. Sie sehen zuerst den Plan.</translation></message>
+  <message><source>No active members. The group's offsets are kept until they expire.</source>
+    <translation>Keine aktiven Mitglieder. Die Offsets der Gruppe bleiben erhalten, bis sie ablaufen.</translation></message>
+  <message><source>No offsets committed yet</source>
+    <translation>Noch keine Offsets committet</translation></message>
+  <message><source>No partitions to show</source>
+    <translation>Keine Partitionen anzuzeigen</translation></message>
+  <message><source>Open a group and select a partition first</source>
+    <translation>Öffnen Sie zuerst eine Gruppe und wählen Sie eine Partition aus</translation></message>
+  <message><source>Open a group that waits at a message first</source>
+    <translation>Öffnen Sie zuerst eine Gruppe, die an einer Nachricht wartet</translation></message>
+  <message><source>Open the first unread message</source>
+    <translation>Erste ungelesene Nachricht öffnen</translation></message>
+  <message><source>Open the messages behind the lag</source>
+    <translation>Nachrichten hinter dem Lag öffnen</translation></message>
+  <message><source>Open the topic of the selected partition</source>
+    <translation>Das Topic der ausgewählten Partition öffnen</translation></message>
+  <message><source>Open topic</source>
+    <translation>Topic öffnen</translation></message>
+  <message><source>Remove member</source>
+    <translation>Mitglied entfernen</translation></message>
+  <message><source>Select a single member</source>
+    <translation>Wählen Sie genau ein Mitglied aus</translation></message>
+  <message><source>Show the message that the group waits at, or its hot partition</source>
+    <translation>Nachricht anzeigen, an der die Gruppe wartet, oder ihre heiße Partition</translation></message>
+  <message><source>Show the selected partition from where the group continues reading</source>
+    <translation>Ausgewählte Partition ab der Stelle anzeigen, an der die Gruppe weiterliest</translation></message>
+  <message><source>Skip the message</source>
+    <translation>Nachricht überspringen</translation></message>
+  <message><source>The first unread message</source>
+    <translation>Die erste ungelesene Nachricht</translation></message>
+  <message><source>The group %1 was not found</source>
+    <translation>Die Gruppe %1 wurde nicht gefunden</translation></message>
+  <message><source>The keys that fill it</source>
+    <translation>Die häufigsten Keys</translation></message>
+  <message><source>The members could not be read: %1</source>
+    <translation>Die Mitglieder konnten nicht gelesen werden: %1</translation></message>
+  <message><source>The message it is stuck on</source>
+    <translation>Die blockierende Nachricht</translation></message>
+  <message><source>The offsets could not be read</source>
+    <translation>Die Offsets konnten nicht gelesen werden</translation></message>
+  <message><source>There is no group %1</source>
+    <translation>Die Gruppe %1 gibt es nicht</translation></message>
+  <message><source>They appear with the group's first commit.</source>
+    <translation>Sie erscheinen mit dem ersten Commit der Gruppe.</translation></message>
+  <message><source>Try again</source>
+    <translation>Erneut versuchen</translation></message>
+</context>
+<context>
   <name>ui::groups::GroupsPage</name>
   <message><source>%1 group</source>
     <translation>%1-Gruppe</translation></message>
-  <message numerus="yes"><source>%1 message(s) behind</source>
-    <translation><numerusform>%1 Nachricht im Rückstand</numerusform><numerusform>%1 Nachrichten im Rückstand</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>%1 Nachricht Rückstand in allen Gruppen</numerusform><numerusform>%1 Nachrichten Rückstand in allen Gruppen</numerusform></translation></message>
-  <message numerus="yes"><source>%1 message(s) behind, the oldest %2 old</source>
-    <translation><numerusform>%1 Nachricht im Rückstand, %2 alt</numerusform><numerusform>%1 Nachrichten im Rückstand, die älteste %2 alt</numerusform></translation></message>
   <message numerus="yes"><source>%Ln behind</source>
     <translation><numerusform>%Ln im Rückstand</numerusform><numerusform>%Ln im Rückstand</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
     <translation><numerusform>%Ln Gruppe</numerusform><numerusform>%Ln Gruppen</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln member(s)</source>
-    <translation><numerusform>%Ln Mitglied</numerusform><numerusform>%Ln Mitglieder</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
     <translation>Eine Gruppe erscheint, wenn ihr erster Consumer beitritt oder einen Offset committet.</translation></message>
   <message><source>Change where this group continues reading. You see the plan first.</source>
@@ -21684,66 +22850,28 @@
     <translation>Eine Desktop-Benachrichtigung erhalten, wenn diese Gruppe in Rückstand gerät</translation></message>
   <message><source>Groups</source>
     <translation>Gruppen</translation></message>
-  <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
-    <translation>Seine Partitionen den anderen Mitgliedern übergeben, ohne auf das Ablaufen seiner Sitzung zu warten</translation></message>
-  <message><source>In use without members</source>
-    <translation>Ohne Mitglieder in Gebrauch</translation></message>
-  <message><source>It may have been deleted, or has no members yet.</source>
-    <translation>Sie wurde möglicherweise gelöscht oder hat noch keine Mitglieder.</translation></message>
-  <message><source>It may still exist, because %1.</source>
-    <translation>Möglicherweise existiert sie noch. Grund: %1.</translation></message>
-  <message><source>Its consumers commit without joining, as those of Flink do.</source>
-    <translation>Ihre Consumer committen, ohne beizutreten, wie die von Flink.</translation></message>
-  <message><source>Kafka cannot remove members of a %1 group</source>
-    <translation>Kafka kann aus einer Gruppe vom Typ %1 keine Mitglieder entfernen</translation></message>
-  <message><source>Lag</source>
-    <translation>Lag</translation></message>
   <message><source>Lag alert</source>
     <translation>Lag-Alarm</translation></message>
-  <message><source>Lag by partition</source>
-    <translation>Lag je Partition</translation></message>
-  <message><source>Lag of %1</source>
-    <translation>Lag von %1</translation></message>
-  <message><source>Loading the group from %1</source>
-    <translation>Gruppe wird von %1 geladen</translation></message>
   <message><source>Loading the groups of %1</source>
     <translation>Gruppen von %1 werden geladen</translation></message>
-  <message><source>Members</source>
-    <translation>Mitglieder</translation></message>
-  <message><source>No active members</source>
-    <translation>Keine aktiven Mitglieder</translation></message>
   <message><source>No consumer groups found</source>
     <translation>Keine Consumer-Gruppen gefunden</translation></message>
   <message><source>No consumer groups yet</source>
     <translation>Noch keine Consumer-Gruppen</translation></message>
-  <message><source>No data for this period.</source>
-    <translation>Keine Daten für diesen Zeitraum.</translation></message>
   <message><source>No group matches the filter.</source>
     <translation>Keine Gruppe passt zum Filter.</translation></message>
-  <message><source>No offsets committed yet</source>
-    <translation>Noch keine Offsets committet</translation></message>
-  <message><source>No partitions to show</source>
-    <translation>Keine Partitionen anzuzeigen</translation></message>
   <message><source>Notifies you as soon as the lag is more than %1.</source>
     <translation>Benachrichtigt Sie, sobald der Lag mehr als %1 beträgt.</translation></message>
   <message><source>Notifies you when the lag has been more than %1 for %2.</source>
     <translation>Benachrichtigt Sie, wenn der Lag %2 lang mehr als %1 beträgt.</translation></message>
   <message numerus="yes"><source>Now %1 message(s) behind.</source>
     <translation><numerusform>Derzeit %1 Nachricht im Rückstand.</numerusform><numerusform>Derzeit %1 Nachrichten im Rückstand.</numerusform></translation></message>
-  <message><source>Open a group and select a partition first</source>
-    <translation>Öffnen Sie zuerst eine Gruppe und wählen Sie eine Partition aus</translation></message>
   <message><source>Open a share or streams group first</source>
     <translation>Öffnen Sie zuerst eine Share- oder Streams-Gruppe</translation></message>
-  <message><source>Open the topic of the selected partition</source>
-    <translation>Das Topic der ausgewählten Partition öffnen</translation></message>
-  <message><source>Open topic</source>
-    <translation>Topic öffnen</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
   <message><source>Reload the groups</source>
     <translation>Die Gruppen neu laden</translation></message>
-  <message><source>Remove member</source>
-    <translation>Mitglied entfernen</translation></message>
   <message><source>Reset offsets</source>
     <translation>Offsets zurücksetzen</translation></message>
   <message><source>Restore the offsets from before the last change made here. You see the plan first.</source>
@@ -21752,8 +22880,6 @@
     <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
   <message><source>Select a single group</source>
     <translation>Wählen Sie genau eine Gruppe aus</translation></message>
-  <message><source>Select a single member</source>
-    <translation>Wählen Sie genau ein Mitglied aus</translation></message>
   <message><source>Show ACLs</source>
     <translation>ACLs anzeigen</translation></message>
   <message><source>Show all groups</source>
@@ -21764,22 +22890,10 @@
     <translation>Die Details einer Share- oder Streams-Gruppe anzeigen</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>Der Cluster ist nicht verbunden</translation></message>
-  <message><source>The group %1 was not found</source>
-    <translation>Die Gruppe %1 wurde nicht gefunden</translation></message>
-  <message><source>The group's offsets are kept until they expire.</source>
-    <translation>Die Offsets der Gruppe bleiben erhalten, bis sie ablaufen.</translation></message>
-  <message><source>The members could not be read</source>
-    <translation>Die Mitglieder konnten nicht gelesen werden</translation></message>
-  <message><source>The offsets could not be read</source>
-    <translation>Die Offsets konnten nicht gelesen werden</translation></message>
-  <message><source>There is no group %1</source>
-    <translation>Die Gruppe %1 gibt es nicht</translation></message>
   <message><source>There is nothing to undo</source>
     <translation>Es gibt nichts rückgängig zu machen</translation></message>
   <message><source>There may be some, because %1.</source>
     <translation>Möglicherweise gibt es welche. Grund: %1.</translation></message>
-  <message><source>They appear with the group's first commit.</source>
-    <translation>Sie erscheinen mit dem ersten Commit der Gruppe.</translation></message>
   <message><source>Topology and tasks</source>
     <translation>Topologie und Tasks</translation></message>
   <message><source>Undo the last change</source>
@@ -21833,6 +22947,31 @@
     <translation>Topologie und Tasks</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
+</context>
+<context>
+  <name>ui::groups::RatesCard</name>
+  <message><source>%1 written, %2 read</source>
+    <translation>%1 geschrieben, %2 gelesen</translation></message>
+  <message><source>Chart</source>
+    <translation>Diagramm</translation></message>
+  <message><source>Lag</source>
+    <translation>Lag</translation></message>
+  <message><source>Lag of %1</source>
+    <translation>Lag von %1</translation></message>
+  <message><source>No data for this period.</source>
+    <translation>Keine Daten für diesen Zeitraum.</translation></message>
+  <message><source>No rates have been measured yet.</source>
+    <translation>Es wurden noch keine Raten gemessen.</translation></message>
+  <message><source>Rates</source>
+    <translation>Raten</translation></message>
+  <message><source>Written and read</source>
+    <translation>Geschrieben und gelesen</translation></message>
+  <message><source>read</source>
+    <translation>gelesen</translation></message>
+  <message><source>unread messages</source>
+    <translation>ungelesene Nachrichten</translation></message>
+  <message><source>written</source>
+    <translation>geschrieben</translation></message>
 </context>
 <context>
   <name>ui::groups::ResetDialog</name>
@@ -21906,6 +23045,25 @@
     <translation>das Topic %1</translation></message>
   <message><source>the topic %1 (no offsets yet)</source>
     <translation>das Topic %1 (noch keine Offsets)</translation></message>
+</context>
+<context>
+  <name>ui::groups::SkipDialog</name>
+  <message><source>%1 on %2</source>
+    <translation>%1 auf %2</translation></message>
+  <message><source>%1 will continue after offset %2 in partition %3 of %4. The message stays in the topic.</source>
+    <translation>%1 macht nach Offset %2 in Partition %3 von %4 weiter. Die Nachricht bleibt im Topic.</translation></message>
+  <message><source>Copy it first, so that it can be sent back</source>
+    <translation>Zuerst kopieren, damit sie sich zurücksenden lässt</translation></message>
+  <message><source>Dead-letter topic</source>
+    <translation>Dead-Letter-Topic</translation></message>
+  <message><source>Enter the name of a dead-letter topic, or skip the message without a copy.</source>
+    <translation>Geben Sie den Namen eines Dead-Letter-Topics ein, oder überspringen Sie die Nachricht ohne Kopie.</translation></message>
+  <message><source>Keep the group's consumers stopped until the message has been skipped.</source>
+    <translation>Lassen Sie die Consumer der Gruppe gestoppt, bis die Nachricht übersprungen ist.</translation></message>
+  <message><source>Skip the message</source>
+    <translation>Nachricht überspringen</translation></message>
+  <message><source>Stop the group's consumers first, because Kafka moves an offset only while the group has no members. Still running: %1.</source>
+    <translation>Stoppen Sie zuerst die Consumer der Gruppe, denn Kafka verschiebt einen Offset nur, solange die Gruppe keine Mitglieder hat. Es laufen noch: %1.</translation></message>
 </context>
 <context>
   <name>ui::ksql::CatalogCard</name>
@@ -26379,8 +27537,8 @@
     <translation>Gruppe öffnen</translation></message>
   <message><source>Select a group first</source>
     <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
-  <message><source>Show the group's partitions and members, or reset its offsets</source>
-    <translation>Partitionen und Mitglieder der Gruppe anzeigen oder ihre Offsets zurücksetzen</translation></message>
+  <message><source>Show the group's diagnosis, partitions and members</source>
+    <translation>Diagnose, Partitionen und Mitglieder der Gruppe anzeigen</translation></message>
   <message><source>There may be some, because %1.</source>
     <translation>Möglicherweise gibt es welche. Grund: %1.</translation></message>
   <message><source>groups may be missing</source>

@@ -70,6 +70,10 @@
 </context>
 <context>
   <name>Backups</name>
+  <message numerus="yes"><source>%1 gets %n replica(s) instead of %2, because no more brokers are up.</source>
+    <translation><numerusform>%1 gets %n replica instead of %2, because no more brokers are up.</numerusform><numerusform>%1 gets %n replicas instead of %2, because no more brokers are up.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 keeps its %n replica(s). The saved topic had %2.</source>
+    <translation><numerusform>%1 keeps its %n replica. The saved topic had %2.</numerusform><numerusform>%1 keeps its %n replicas. The saved topic had %2.</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
   <message numerus="yes"><source>%n damaged file(s)</source>
@@ -90,10 +94,21 @@
     <translation><numerusform>Messages of %n topic will be deleted.</numerusform><numerusform>Messages of %n topics will be deleted.</numerusform></translation></message>
   <message numerus="yes"><source>Remove %n point(s)</source>
     <translation><numerusform>Remove %n point</numerusform><numerusform>Remove %n points</numerusform></translation></message>
+  <message numerus="yes"><source>Removes %1, and keeps %n point(s).</source>
+    <translation><numerusform>Removes %1, and keeps %n point.</numerusform><numerusform>Removes %1, and keeps %n points.</numerusform></translation></message>
   <message numerus="yes"><source>Restore %n topic(s)</source>
     <translation><numerusform>Restore %n topic</numerusform><numerusform>Restore %n topics</numerusform></translation></message>
+  <message numerus="yes"><source>The bucket deletes files after %n day(s), so this point may be lost from %1 on.</source>
+    <translation><numerusform>The bucket deletes files after %n day, so this point may be lost from %1 on.</numerusform><numerusform>The bucket deletes files after %n days, so this point may be lost from %1 on.</numerusform></translation></message>
   <message numerus="yes"><source>You can undo this for %n day(s).</source>
     <translation><numerusform>You can undo this for %n day.</numerusform><numerusform>You can undo this for %n days.</numerusform></translation></message>
+</context>
+<context>
+  <name>BackupsPage</name>
+  <message numerus="yes"><source>%Ln point(s) in time</source>
+    <translation><numerusform>%Ln point in time</numerusform><numerusform>%Ln points in time</numerusform></translation></message>
+  <message numerus="yes"><source>This point has %Ln more gap(s). Select a topic to read about its own.</source>
+    <translation><numerusform>This point has %Ln more gap. Select a topic to read about its own.</numerusform><numerusform>This point has %Ln more gaps. Select a topic to read about its own.</numerusform></translation></message>
 </context>
 <context>
   <name>CardText</name>
@@ -221,6 +236,21 @@
   <name>Decoder</name>
   <message numerus="yes"><source>%n byte(s) are left over</source>
     <translation><numerusform>%n byte is left over</numerusform><numerusform>%n bytes are left over</numerusform></translation></message>
+</context>
+<context>
+  <name>Diagnosis</name>
+  <message numerus="yes"><source>Add %Ln member(s), which makes %1. The partitions allow that.</source>
+    <translation><numerusform>Add %Ln member, which makes %1. The partitions allow that.</numerusform><numerusform>Add %Ln members, which makes %1. The partitions allow that.</numerusform></translation></message>
+  <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
+    <translation><numerusform>For at least %1, no leader has answered for %Ln partition.</numerusform><numerusform>For at least %1, no leader has answered for %Ln partitions.</numerusform></translation></message>
+  <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
+    <translation><numerusform>In the last %1, %Ln member left soon after joining, about one every %2: %3.</numerusform><numerusform>In the last %1, %Ln members left soon after joining, about one every %2: %3.</numerusform></translation></message>
+  <message numerus="yes"><source>It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add partitions, which moves keys to other partitions.</source>
+    <translation><numerusform>It would take %1 members, but %2 has only %Ln partition. Make the members faster, or add partitions, which moves keys to other partitions.</numerusform><numerusform>It would take %1 members, but %2 has only %Ln partitions. Make the members faster, or add partitions, which moves keys to other partitions.</numerusform></translation></message>
+  <message numerus="yes"><source>Its members have joined again %Ln time(s), about every %1.</source>
+    <translation><numerusform>Its members have joined again %Ln time, about every %1.</numerusform><numerusform>Its members have joined again %Ln times, about every %1.</numerusform></translation></message>
+  <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
+    <translation><numerusform>The group has %Ln member, but it does not have that assignment.</numerusform><numerusform>The group has %Ln members, but none has that assignment.</numerusform></translation></message>
 </context>
 <context>
   <name>Discovery</name>
@@ -437,9 +467,18 @@
     <translation><numerusform>%n rule</numerusform><numerusform>%n rules</numerusform></translation></message>
 </context>
 <context>
+  <name>MessageDifference</name>
+  <message numerus="yes"><source>Samsa found no difference from the %Ln message(s) before it in format, schema or size, and could not compare its fields.</source>
+    <translation><numerusform>Samsa found no difference from the message before it in format, schema or size, and could not compare its fields.</numerusform><numerusform>Samsa found no difference from the %Ln messages before it in format, schema or size, and could not compare its fields.</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa found no difference from the %Ln message(s) before it in format, schema, fields or size.</source>
+    <translation><numerusform>Samsa found no difference from the message before it in format, schema, fields or size.</numerusform><numerusform>Samsa found no difference from the %Ln messages before it in format, schema, fields or size.</numerusform></translation></message>
+</context>
+<context>
   <name>Mirrors</name>
   <message numerus="yes"><source>No change for %n partition(s).</source>
     <translation><numerusform>No change for %n partition.</numerusform><numerusform>No change for %n partitions.</numerusform></translation></message>
+  <message numerus="yes"><source>Send home once what was written to %1. This also sends %n message(s) that %2 already has or has replaced: %3</source>
+    <translation><numerusform>Send home once what was written to %1. This also sends %n message that %2 already has or has replaced: %3</numerusform><numerusform>Send home once what was written to %1. This also sends %n messages that %2 already has or has replaced: %3</numerusform></translation></message>
   <message numerus="yes"><source>The group still has %n member(s) on %1. Stop them, or both clusters' consumers will process the same messages.</source>
     <translation><numerusform>The group still has %n member on %1. Stop it, or both clusters' consumers will process the same messages.</numerusform><numerusform>The group still has %n members on %1. Stop them, or both clusters' consumers will process the same messages.</numerusform></translation></message>
   <message numerus="yes"><source>This leaves out %n partition(s), because %1.</source>
@@ -451,18 +490,12 @@
 </context>
 <context>
   <name>Overview</name>
-  <message numerus="yes"><source>%1 has stopped reading %2 and is %3 message(s) behind.</source>
-    <translation><numerusform>%1 has stopped reading %2 and is %3 message behind.</numerusform><numerusform>%1 has stopped reading %2 and is %3 messages behind.</numerusform></translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
     <translation><numerusform>%1 holds %2 dead letter that has not been sent again.</numerusform><numerusform>%1 holds %2 dead letters that have not been sent again.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is stuck in %2 partitions and is %3 message(s) behind.</source>
-    <translation><numerusform>%1 is stuck in %2 partitions and is %3 message behind.</numerusform><numerusform>%1 is stuck in %2 partitions and is %3 messages behind.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is stuck in partition %2 of %3 and is %4 message(s) behind.</source>
-    <translation><numerusform>%1 is stuck in partition %2 of %3 and is %4 message behind.</numerusform><numerusform>%1 is stuck in partition %2 of %3 and is %4 messages behind.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is %2 message(s) behind.</source>
+    <translation><numerusform>%1 is %2 message behind.</numerusform><numerusform>%1 is %2 messages behind.</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%1 message of %2 failed in %3 and has not been sent again.</numerusform><numerusform>%1 messages of %2 failed in %3 and have not been sent again.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 reads more slowly than messages arrive, and is %2 message(s) behind.</source>
-    <translation><numerusform>%1 reads more slowly than messages arrive, and is %2 message behind.</numerusform><numerusform>%1 reads more slowly than messages arrive, and is %2 messages behind.</numerusform></translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1; %Ln problem</numerusform><numerusform>%1; %Ln problems</numerusform></translation></message>
   <message numerus="yes"><source>%Ln alert(s)</source>
@@ -712,6 +745,15 @@
     <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
 </context>
 <context>
+  <name>ui::backups::RestorePanel</name>
+  <message numerus="yes"><source>%1 message(s), %2.</source>
+    <translation><numerusform>%1 message, %2.</numerusform><numerusform>%1 messages, %2.</numerusform></translation></message>
+  <message numerus="yes"><source>Restore %Ln topic(s)</source>
+    <translation><numerusform>Restore %Ln topic</numerusform><numerusform>Restore %Ln topics</numerusform></translation></message>
+  <message numerus="yes"><source>Up to %1 message(s), %2.</source>
+    <translation><numerusform>Up to %1 message, %2.</numerusform><numerusform>Up to %1 messages, %2.</numerusform></translation></message>
+</context>
+<context>
   <name>ui::changes::MoveForm</name>
   <message numerus="yes"><source>For %Ln topic(s).</source>
     <translation><numerusform>For %Ln topic.</numerusform><numerusform>For %Ln topics.</numerusform></translation></message>
@@ -785,19 +827,18 @@
     <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
 </context>
 <context>
+  <name>ui::groups::GroupView</name>
+  <message numerus="yes"><source>%Ln member(s)</source>
+    <translation><numerusform>%Ln member</numerusform><numerusform>%Ln members</numerusform></translation></message>
+</context>
+<context>
   <name>ui::groups::GroupsPage</name>
-  <message numerus="yes"><source>%1 message(s) behind</source>
-    <translation><numerusform>%1 message behind</numerusform><numerusform>%1 messages behind</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>%1 message behind in all groups</numerusform><numerusform>%1 messages behind in all groups</numerusform></translation></message>
-  <message numerus="yes"><source>%1 message(s) behind, the oldest %2 old</source>
-    <translation><numerusform>%1 message behind, the oldest %2 old</numerusform><numerusform>%1 messages behind, the oldest %2 old</numerusform></translation></message>
   <message numerus="yes"><source>%Ln behind</source>
     <translation><numerusform>%Ln behind</numerusform><numerusform>%Ln behind</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
     <translation><numerusform>%Ln group</numerusform><numerusform>%Ln groups</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln member(s)</source>
-    <translation><numerusform>%Ln member</numerusform><numerusform>%Ln members</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
     <translation><numerusform>Delete %n group</numerusform><numerusform>Delete %n groups</numerusform></translation></message>
   <message numerus="yes"><source>Now %1 message(s) behind.</source>

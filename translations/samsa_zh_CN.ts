@@ -330,6 +330,8 @@
     <translation>显示 ACL</translation></message>
   <message><source>Show user</source>
     <translation>显示用户</translation></message>
+  <message><source>So far %1 has this access only from %2. The new ACLs allow every host.</source>
+    <translation>目前 %1 只能从 %2 进行此访问。新的 ACL 允许所有主机。</translation></message>
   <message><source>Super users have full access too. The brokers do not report who they are: see super.users in their configuration files.</source>
     <translation>超级用户也拥有完全访问权限。Broker 不报告超级用户是谁：请查看其配置文件中的 super.users。</translation></message>
   <message><source>Super users have full access, whatever the ACLs say: %1.</source>
@@ -1069,6 +1071,8 @@
     <translation>除非明确包含，否则重置不会改动此类主题</translation></message>
   <message><source>Add sasl.jaas.config: this login has no equivalent in Java's client.</source>
     <translation>请添加 sasl.jaas.config：此登录方式在 Java 客户端中没有对应项。</translation></message>
+  <message><source>Add the recorded offsets and members to the JSON, for a bug report.</source>
+    <translation>将记录到的偏移量和成员加入 JSON，用于提交缺陷报告。</translation></message>
   <message><source>Also delete this topic, which the plan would leave alone.</source>
     <translation>同时删除计划原本不会改动的此主题。</translation></message>
   <message><source>Application</source>
@@ -1077,10 +1081,18 @@
     <translation>应用</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>无法撤销。</translation></message>
+  <message><source>Cause</source>
+    <translation>原因</translation></message>
+  <message><source>Command</source>
+    <translation>命令</translation></message>
+  <message><source>Compared</source>
+    <translation>对比</translation></message>
   <message><source>Compile the topic's schema first: %1</source>
     <translation>请先编译主题的 Schema：%1</translation></message>
   <message numerus="yes"><source>Deletes %n internal topic(s), and with them the application's state.</source>
     <translation><numerusform>将删除 %n 个内部主题，应用的状态也随之删除。</numerusform></translation></message>
+  <message><source>Evidence</source>
+    <translation>证据</translation></message>
   <message><source>Fields that SQL cannot express, such as unions and recursive types, are left out: %1.</source>
     <translation>已略去 SQL 无法表达的字段，如联合类型和递归类型：%1。</translation></message>
   <message><source>Flink jobs and output topics are visible only with exactly-once delivery. Spark is never visible.</source>
@@ -1113,10 +1125,16 @@
     <translation>让 Kafka Streams 应用从头开始</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
+  <message><source>Most frequent</source>
+    <translation>最常见</translation></message>
   <message><source>Needs %1.</source>
     <translation>需要 %1。</translation></message>
+  <message><source>Next step</source>
+    <translation>下一步</translation></message>
   <message><source>No application was found.</source>
     <translation>未找到应用。</translation></message>
+  <message><source>Offset</source>
+    <translation>偏移量</translation></message>
   <message><source>Open application</source>
     <translation>打开应用</translation></message>
   <message><source>Output topics are not changed, so their consumers get the results again.</source>
@@ -1127,6 +1145,8 @@
     <translation>读取</translation></message>
   <message><source>Replace these placeholders before you run this: %1.</source>
     <translation>运行前请替换这些占位符：%1。</translation></message>
+  <message><source>Report only on this topic.</source>
+    <translation>只报告此主题。</translation></message>
   <message><source>Reset application</source>
     <translation>重置应用</translation></message>
   <message><source>Reset application %1</source>
@@ -1143,6 +1163,8 @@
     <translation>Samsa 会对此主题的字段脱敏。此 Source 读取的是原始值。</translation></message>
   <message><source>Samsa reaches this cluster through a proxy or ssh. The job needs direct access.</source>
     <translation>Samsa 通过代理或 ssh 访问此集群。作业需要直接访问。</translation></message>
+  <message><source>Say why a group is behind</source>
+    <translation>说明组落后的原因</translation></message>
   <message><source>Set these environment variables: %1.</source>
     <translation>请设置这些环境变量：%1。</translation></message>
   <message><source>Show an application's topics and transactional IDs</source>
@@ -1151,6 +1173,8 @@
     <translation>部分主题或组可能不可见。隐藏的输入不会回退，隐藏的内部主题不会删除。</translation></message>
   <message><source>Source</source>
     <translation>Source</translation></message>
+  <message><source>Summary</source>
+    <translation>摘要</translation></message>
   <message><source>The application also writes to its input %1, so it reads its earlier results again.</source>
     <translation>该应用还会写入其输入 %1，因此会再次读取之前的结果。</translation></message>
   <message><source>The application.id, or a Flink job's transactional ID prefix.</source>
@@ -1163,8 +1187,16 @@
     <translation>列取自主题的 Schema 或其最新消息。Source 只读取已提交的消息，机密以占位符表示。</translation></message>
   <message numerus="yes"><source>The fields come from the newest %Ln message(s). Older ones may have others.</source>
     <translation><numerusform>字段取自最新的 %Ln 条消息。更早的消息可能有其他字段。</numerusform></translation></message>
+  <message><source>The first uncommitted message of %1</source>
+    <translation>%1 的第一条未提交消息</translation></message>
   <message><source>The format is that of the subject, because no message could be read: %1</source>
     <translation>由于无法读取任何消息，采用 Subject 的格式：%1</translation></message>
+  <message><source>The group.</source>
+    <translation>组。</translation></message>
+  <message><source>The keys of %1</source>
+    <translation>%1 的键</translation></message>
+  <message><source>The messages could not be read: %1</source>
+    <translation>无法读取消息：%1</translation></message>
   <message><source>The subject %1-value could not be read: %2</source>
     <translation>无法读取 Subject %1-value：%2</translation></message>
   <message><source>The tool that will read the topic.</source>
@@ -1199,6 +1231,10 @@
     <translation>不确定的原因</translation></message>
   <message><source>Updates and deletes need the whole old row. In PostgreSQL, set REPLICA IDENTITY FULL.</source>
     <translation>更新和删除需要完整的旧行。在 PostgreSQL 中请设置 REPLICA IDENTITY FULL。</translation></message>
+  <message><source>Watch for this long, such as 3m. By default it stops when it knows the cause, and within a minute.</source>
+    <translation>观察的时长，例如 3m。默认在查明原因后停止，最长一分钟。</translation></message>
+  <message><source>Watches the group, and gives the cause, the evidence, a forecast and the next step. A group that commits nothing may take three minutes to tell from one that commits rarely.</source>
+    <translation>观察该组，并给出原因、证据、预测和下一步。区分从不提交的组和很少提交的组可能需要三分钟。</translation></message>
   <message><source>With flink-connector-kafka instead, remove org.apache.flink.kafka.shaded. from the class names.</source>
     <translation>若改用 flink-connector-kafka，请从类名中去掉 org.apache.flink.kafka.shaded.。</translation></message>
   <message><source>Write a Flink SQL or Spark source for a topic</source>
@@ -1213,6 +1249,8 @@
     <translation>变更日志</translation></message>
   <message><source>describe application %1</source>
     <translation>描述应用 %1</translation></message>
+  <message><source>diagnose group %1</source>
+    <translation>诊断组 %1</translation></message>
   <message><source>foreign-key join</source>
     <translation>外键连接</translation></message>
   <message><source>input</source>
@@ -1253,6 +1291,8 @@
     <translation>部分主题或组对此登录身份可能不可见</translation></message>
   <message><source>the group %1 reads it</source>
     <translation>组 %1 在读取它</translation></message>
+  <message><source>the group does not read the topic %1</source>
+    <translation>该组不读取主题 %1</translation></message>
   <message><source>there is no such application</source>
     <translation>该应用不存在</translation></message>
   <message><source>this is a share group, not a Kafka Streams application</source>
@@ -1269,6 +1309,8 @@
 </context>
 <context>
   <name>Backups</name>
+  <message><source>%1 (its default)</source>
+    <translation>%1（默认值）</translation></message>
   <message><source>%1 as saved at %2</source>
     <translation>%1（备份于 %2）</translation></message>
   <message><source>%1 cannot be written</source>
@@ -1281,14 +1323,18 @@
     <translation>%1 无法唯一确定一个备份点；可用“samsa backup list”查看备份点</translation></message>
   <message><source>%1 freed</source>
     <translation>已释放 %1</translation></message>
+  <message numerus="yes"><source>%1 gets %n replica(s) instead of %2, because no more brokers are up.</source>
+    <translation><numerusform>由于没有更多在线的 Broker，%1 将有 %n 个副本，而不是 %2 个。</numerusform></translation></message>
   <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
     <translation>%1 将获得脱敏字段的原始值，审计日志会记录此操作。</translation></message>
   <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
     <translation>%1 在 %2 之后收到过旧消息（例如来自撤销或恢复），因此部分消息可能重复。要避免这种情况，请选择一个备份点（--point）。</translation></message>
-  <message><source>%1 has an open transaction, so what follows its start is left for the next backup.</source>
-    <translation>%1 有未结束的事务，因此该事务开始之后的内容留待下次备份。</translation></message>
-  <message><source>%1 has lost messages that were saved, so it is saved from its start. Earlier points still hold them.</source>
-    <translation>%1 丢失了已备份的消息，因此将从头备份。较早的备份点仍保存着这些消息。</translation></message>
+  <message><source>%1 has a gap that a newer version of Samsa has noted: %2.</source>
+    <translation>%1 有一处由较新版本的 Samsa 记录的缺漏：%2。</translation></message>
+  <message><source>%1 has an open transaction, so the backup lacks the messages that follow its start.</source>
+    <translation>%1 有未结束的事务，因此备份缺少该事务开始之后的消息。</translation></message>
+  <message><source>%1 has deleted up to %2 that arrived after the copy was made. Undo cannot bring them back.</source>
+    <translation>%1 删除了创建数据拷贝之后才到达的消息（最多 %2）。撤销无法找回这些消息。</translation></message>
   <message><source>%1 has masking rules that do not cover %2 here; add such rules, or restore the originals (--show-originals)</source>
     <translation>%1 有脱敏规则，但在此处未涵盖 %2；请添加此类规则，或恢复原始数据（--show-originals）</translation></message>
   <message><source>%1 has masking rules, so its originals cannot be saved here</source>
@@ -1297,16 +1343,24 @@
     <translation>%1 的分区比备份中的多。每条消息仍在原分区，因此键相同的新消息可能进入另一个分区。</translation></message>
   <message><source>%1 has other messages to read in %2, so it reads them and then all restored messages.</source>
     <translation>%1 在 %2 中还有其他消息未读，因此会先读取这些消息，再读取所有恢复的消息。</translation></message>
-  <message><source>%1 has up to %2. The restored messages come after them, even though they are older.</source>
-    <translation>%1 中最多已有 %2。恢复的消息虽然更早，但会排在其后。</translation></message>
+  <message><source>%1 has outdated offsets in %2, which are moved back so that it skips nothing.</source>
+    <translation>%1 在 %2 中的偏移量已过时，将被回退，以免跳过消息。</translation></message>
+  <message><source>%1 has up to %2. The restored messages come after them, even if they are older.</source>
+    <translation>%1 中最多已有 %2。恢复的消息即使更早，也会排在其后。</translation></message>
   <message><source>%1 is compacted, and an undo writes the old messages after the newer ones. An old value then replaces a newer one with the same key.</source>
     <translation>%1 是压实主题，而撤销会把旧消息写在较新的消息之后。旧值因此会取代键相同的较新值。</translation></message>
   <message><source>%1 is compacted, so a restored message replaces a newer one with the same key.</source>
     <translation>%1 启用了压实，因此恢复的消息会取代键相同的较新消息。</translation></message>
+  <message><source>%1 is missing, and the points that an earlier version of Samsa has encrypted cannot be read without it; put it back, or choose a new place</source>
+    <translation>%1 缺失，没有它就无法读取由早期版本的 Samsa 加密的备份点；请将其放回，或选择新的位置</translation></message>
   <message><source>%1 is not among the restored topics</source>
     <translation>%1 不在要恢复的主题之中</translation></message>
-  <message><source>%1 is saved from its start, because its tombstones may have been removed since the last backup.</source>
-    <translation>%1 将从头备份，因为自上次备份以来其墓碑消息可能已被移除。</translation></message>
+  <message><source>%1 is not the name of a region, such as eu-west-1</source>
+    <translation>%1 不是区域名称（例如 eu-west-1）</translation></message>
+  <message><source>%1 is saved from its start, because the last point has too few details to build on.</source>
+    <translation>上一个备份点的信息不足以作为增量基础，因此 %1 将从头备份。</translation></message>
+  <message numerus="yes"><source>%1 keeps its %n replica(s). The saved topic had %2.</source>
+    <translation><numerusform>%1 保持现有的 %n 个副本。备份的主题有 %2 个。</numerusform></translation></message>
   <message><source>%1 keeps its own settings. The saved topic had %2.</source>
     <translation>%1 保留自己的配置。所备份主题的配置为 %2。</translation></message>
   <message><source>%1 lacks %2 that could not be masked.</source>
@@ -1317,6 +1371,10 @@
     <translation>增加 %1</translation></message>
   <message><source>%1 no longer exists, so only earlier points hold it.</source>
     <translation>%1 已不存在，因此只有较早的备份点包含该主题。</translation></message>
+  <message><source>%1 removed</source>
+    <translation>已移除 %1</translation></message>
+  <message><source>%1 was compacted, so it is saved from its start. Only earlier points hold the keys that it has erased.</source>
+    <translation>%1 已被压实，因此将从头备份。被清除的键只存在于更早的备份点中。</translation></message>
   <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, choose the point %2 (--point).</source>
     <translation>%1 后来被重新创建或丢失了消息，此处使用较早的主题。如需较晚的主题，请选择备份点 %2（--point）。</translation></message>
   <message><source>%1 was created again while it was being saved</source>
@@ -1327,12 +1385,16 @@
     <translation>%1 被删除后又重新创建。</translation></message>
   <message><source>%1 was removed while the backup ran</source>
     <translation>%1 在备份期间被移除</translation></message>
+  <message><source>%1 was removed while the backup ran; run it again</source>
+    <translation>%1 在备份期间被移除；请重新备份</translation></message>
+  <message><source>%1 was rewound or truncated, so it is saved from its start. Earlier points still hold what it has lost.</source>
+    <translation>%1 已被回退或截断，因此将从头备份。更早的备份点中仍保存着丢失的内容。</translation></message>
+  <message><source>%1 was saved only at %2, so messages that it had deleted by then are missing.</source>
+    <translation>%1 直到 %2 才备份，因此缺少此前已删除的消息。</translation></message>
   <message><source>%1, offsets %2 to %3</source>
     <translation>%1，偏移量 %2 至 %3</translation></message>
   <message><source>%1, so it is unknown which files are still needed</source>
     <translation>%1，因此无法确定哪些文件仍然需要</translation></message>
-  <message><source>%1; change the topic's setting that refuses this, and run the restore again</source>
-    <translation>%1；请更改导致拒绝的主题配置，然后重新运行恢复</translation></message>
   <message><source>%1; check the AWS credentials and what they may do</source>
     <translation>%1；请检查 AWS 凭据及其权限</translation></message>
   <message><source>%1; choose another point (--point)</source>
@@ -1357,6 +1419,10 @@
     <translation>文件夹或 s3://BUCKET/PREFIX。如果不是 Amazon 的服务，请加上 ?endpoint=URL。</translation></message>
   <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
     <translation>之后的一次备份正在运行或已中断。再次运行即可继续。</translation></message>
+  <message><source>A partition that turns out to be compacted or rewound is saved again.</source>
+    <translation>如果发现分区已被压实或回退，将重新备份该分区。</translation></message>
+  <message><source>A topic is deleted only if the copy is complete, and no message has arrived for a second.</source>
+    <translation>只有数据拷贝完整且一秒内没有新消息到达，才会删除主题。</translation></message>
   <message><source>ACLs</source>
     <translation>ACL</translation></message>
   <message><source>Add to existing messages</source>
@@ -1365,6 +1431,10 @@
     <translation>追加到已有消息的主题末尾。</translation></message>
   <message><source>Afterwards, only the copy has these messages.</source>
     <translation>此后，这些消息只存在于数据拷贝中。</translation></message>
+  <message><source>Allow masked messages</source>
+    <translation>允许脱敏消息</translation></message>
+  <message><source>An unfinished restore has changed settings of %1, and has yet to put back %2. Put them back yourself and delete the file %3, or finish the restore with: %4</source>
+    <translation>一次未完成的恢复更改了 %1 的配置，尚未还原 %2。请自行还原并删除文件 %3，或使用以下参数完成恢复：%4</translation></message>
   <message><source>Apply the connection's masking rules to the saved messages.</source>
     <translation>对备份的消息应用此连接的脱敏规则。</translation></message>
   <message><source>Back up</source>
@@ -1389,6 +1459,8 @@
     <translation>集群</translation></message>
   <message><source>Cluster name</source>
     <translation>集群名称</translation></message>
+  <message><source>Compaction had removed messages of %1 before they were saved, so some keys may get older values than they had at that time, or none. A whole point (--point) does not have this problem.</source>
+    <translation>%1 的部分消息在备份前已被压实移除，因此某些键得到的值可能比当时的更旧，或者没有值。完整的备份点（--point）没有此问题。</translation></message>
   <message><source>Content</source>
     <translation>内容</translation></message>
   <message><source>Copy, then apply</source>
@@ -1425,14 +1497,24 @@
     <translation>可用空间：%1。</translation></message>
   <message numerus="yes"><source>Frees %1, and keeps %n point(s).</source>
     <translation><numerusform>释放 %1，保留 %n 个备份点。</numerusform></translation></message>
+  <message><source>Gap</source>
+    <translation>缺漏</translation></message>
+  <message><source>Gaps</source>
+    <translation>缺漏</translation></message>
   <message><source>Give new topics a setting instead of the saved one, as in retention.ms=-1.</source>
     <translation>为新主题指定配置以取代已保存的配置，例如 retention.ms=-1。</translation></message>
   <message><source>Groups</source>
     <translation>组</translation></message>
+  <message><source>If %1 would refuse a saved message for its size or a missing key, that limit is lifted until the restore ends.</source>
+    <translation>如果 %1 会因大小或缺少键而拒绝备份的消息，该限制将暂时解除，直到恢复结束。</translation></message>
+  <message><source>If a transaction was writing to %1 at that time, only a part of it is restored. To avoid that, choose a whole point (--point).</source>
+    <translation>如果当时有事务正在写入 %1，则只会恢复该事务的一部分。要避免这种情况，请选择完整的备份点（--point）。</translation></message>
   <message><source>If you keep a copy of the messages first (--keep-copy), undo can bring them back.</source>
     <translation>如果先保留消息的数据拷贝（--keep-copy），即可通过撤销找回这些消息。</translation></message>
   <message><source>It also removes the files that no other point needs. The newest point always stays.</source>
     <translation>同时移除其他备份点都不需要的文件。最新的备份点始终保留。</translation></message>
+  <message><source>It builds on older files, so a full backup (--full) would last longer.</source>
+    <translation>它依赖更早的文件，因此全量备份（--full）可以保存得更久。</translation></message>
   <message><source>It gets the masking rules of the cluster that was saved.</source>
     <translation>该集群沿用所备份集群的脱敏规则。</translation></message>
   <message><source>It has no ACLs and no retention, and keeps running until you stop it.</source>
@@ -1445,10 +1527,14 @@
     <translation>备份已脱敏。</translation></message>
   <message><source>It knows the backups that were made on this computer.</source>
     <translation>仅涵盖在此计算机上创建的备份。</translation></message>
+  <message><source>It replaces the unfinished cluster of an earlier attempt.</source>
+    <translation>它将替换之前尝试时留下的未完成集群。</translation></message>
   <message><source>It takes about %1 before compression.</source>
     <translation>压缩前约占 %1。</translation></message>
   <message><source>Its manifest is damaged.</source>
     <translation>其清单已损坏。</translation></message>
+  <message><source>Its min.insync.replicas is %1, so writes need all of them.</source>
+    <translation>其 min.insync.replicas 为 %1，因此写入需要所有副本。</translation></message>
   <message><source>Its size is unknown.</source>
     <translation>大小未知。</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
@@ -1459,6 +1545,8 @@
     <translation>至少保留这么多个最新的备份点。</translation></message>
   <message><source>Kept</source>
     <translation>创建时间</translation></message>
+  <message><source>Kind</source>
+    <translation>类型</translation></message>
   <message><source>Last backup</source>
     <translation>上次备份</translation></message>
   <message><source>Last run</source>
@@ -1487,8 +1575,6 @@
     <translation><numerusform>将删除 %n 个主题的消息。</numerusform></translation></message>
   <message><source>Messages up to</source>
     <translation>消息截止时间</translation></message>
-  <message><source>More topics may match, because %1.</source>
-    <translation>可能还有更多匹配的主题。原因：%1。</translation></message>
   <message><source>New names</source>
     <translation>新名称</translation></message>
   <message><source>No backup has been completed here yet.</source>
@@ -1499,6 +1585,8 @@
     <translation>不会删除任何消息，因此不保留数据拷贝。</translation></message>
   <message><source>No message has been deleted yet.</source>
     <translation>尚未删除任何消息。</translation></message>
+  <message><source>No point has a gap.</source>
+    <translation>所有备份点都没有缺漏。</translation></message>
   <message><source>No point will hold these topics any more: %1.</source>
     <translation>此后将没有任何备份点包含这些主题：%1。</translation></message>
   <message><source>No topic matches %1.</source>
@@ -1531,6 +1619,8 @@
     <translation>OpenSSL 无法将其加密</translation></message>
   <message><source>Opened the backup as %1</source>
     <translation>已将备份作为 %1 打开</translation></message>
+  <message><source>Other producers wrote up to %1 to %2 between the restored ones.</source>
+    <translation>其他生产者向 %2 写入了最多 %1，夹在恢复的消息之间。</translation></message>
   <message><source>Passphrase</source>
     <translation>口令</translation></message>
   <message><source>Place</source>
@@ -1551,8 +1641,8 @@
     <translation>已清理 %1</translation></message>
   <message><source>Read</source>
     <translation>已读取</translation></message>
-  <message><source>Reads every file and names those that are damaged or missing.</source>
-    <translation>读取每个文件，并列出损坏或缺失的文件。</translation></message>
+  <message><source>Reads every file and names those that are damaged or missing. It also lists the gaps of each point.</source>
+    <translation>读取每个文件，并列出损坏或缺失的文件，以及每个备份点的缺漏。</translation></message>
   <message numerus="yes"><source>Remove %n point(s)</source>
     <translation><numerusform>移除 %n 个备份点</numerusform></translation></message>
   <message><source>Remove old points from a backup</source>
@@ -1561,6 +1651,8 @@
     <translation>仅移除早于此时间的备份点，例如“30 d ago”。</translation></message>
   <message><source>Remove points</source>
     <translation>移除备份点</translation></message>
+  <message numerus="yes"><source>Removes %1, and keeps %n point(s).</source>
+    <translation><numerusform>移除 %1，保留 %n 个备份点。</numerusform></translation></message>
   <message><source>Restore</source>
     <translation>恢复</translation></message>
   <message><source>Restore %1</source>
@@ -1571,6 +1663,8 @@
     <translation>恢复备份</translation></message>
   <message><source>Restore a topic under another name, as in orders=orders-restored.</source>
     <translation>以其他名称恢复主题，例如 orders=orders-restored。</translation></message>
+  <message><source>Restore masked messages even if the cluster is marked production or read-only.</source>
+    <translation>即使集群被标记为生产环境或只读，也恢复脱敏消息。</translation></message>
   <message><source>Restore the originals</source>
     <translation>恢复原始数据</translation></message>
   <message><source>Restore the originals of masked fields although no rule covers them here. The audit log records that.</source>
@@ -1603,6 +1697,8 @@
     <translation>显示集群备份的进度和距今时长</translation></message>
   <message><source>Size</source>
     <translation>大小</translation></message>
+  <message><source>Some messages of %1 seem to name a schema that is not in the backup.</source>
+    <translation>%1 的部分消息似乎引用了备份中没有的 Schema。</translation></message>
   <message><source>Starts a new cluster with the saved offsets, groups and schemas.</source>
     <translation>使用备份的偏移量、组和 Schema 启动一个新集群。</translation></message>
   <message><source>Stop watching a place to which you no longer back up</source>
@@ -1617,18 +1713,32 @@
     <translation>备份包含 %1 的原始值，审计日志会记录此操作。</translation></message>
   <message><source>The backup is masked, so it cannot bring back the original values.</source>
     <translation>备份已脱敏，因此无法找回原始值。</translation></message>
+  <message><source>The backup may hold only a part of a transaction that has written to %1.</source>
+    <translation>对于某个写入过 %1 的事务，备份可能只包含其一部分。</translation></message>
+  <message><source>The backup may lack topics that its login could not see.</source>
+    <translation>备份可能缺少其登录身份看不到的主题。</translation></message>
   <message><source>The backup of %1 ends at %2, before the time that you chose.</source>
     <translation>%1 的备份截至 %2，早于所选时间。</translation></message>
   <message><source>The backup stays as it is. Delete the cluster when you no longer need it.</source>
     <translation>备份保持不变。不再需要该集群时，请将其删除。</translation></message>
   <message><source>The backup will stay unfinished: %1</source>
     <translation>备份将无法完成：%1</translation></message>
+  <message numerus="yes"><source>The bucket deletes files after %n day(s), so this point may be lost from %1 on.</source>
+    <translation><numerusform>存储桶会在 %n 天后删除文件，因此从 %1 起此备份点可能丢失。</numerusform></translation></message>
+  <message><source>The bucket has archived files of this point, so they have to be retrieved before a restore.</source>
+    <translation>存储桶已归档此备份点的文件，恢复前必须先将其取回。</translation></message>
+  <message><source>The bucket has archived its manifest.</source>
+    <translation>其清单已被存储桶归档。</translation></message>
+  <message><source>The bucket has versioning, so it may keep the removed files and their messages until a lifecycle rule deletes old versions.</source>
+    <translation>存储桶启用了版本控制，因此可能会保留已移除的文件及其中的消息，直到生命周期规则删除旧版本。</translation></message>
   <message><source>The change to %1 is permanent.</source>
     <translation>对 %1 的更改是永久性的。</translation></message>
   <message><source>The cluster did not take these settings of %1: %2.</source>
     <translation>集群未接受 %1 的这些配置：%2。</translation></message>
   <message><source>The cluster has the saved offsets, groups and schema IDs, and takes %1.</source>
     <translation>该集群具有备份中的偏移量、组和 Schema ID，占用 %1。</translation></message>
+  <message><source>The copy holds the messages that are in %1 now. If the new retention deletes later ones, undo cannot bring those back.</source>
+    <translation>数据拷贝包含 %1 中现有的消息。如果新的保留策略删除了之后的消息，撤销无法将其找回。</translation></message>
   <message><source>The copy holds the originals of %1, which the audit log records.</source>
     <translation>数据拷贝包含 %1 的原始值，审计日志会记录此操作。</translation></message>
   <message><source>The copy stays on this computer, and is not encrypted.</source>
@@ -1637,10 +1747,14 @@
     <translation>数据拷贝将被永久删除。</translation></message>
   <message><source>The copy's place, or "newest".</source>
     <translation>数据拷贝的位置，或“newest”。</translation></message>
-  <message><source>The file %1 is missing or damaged, so %2 is saved from its start.</source>
-    <translation>文件 %1 缺失或已损坏，因此 %2 将从头备份。</translation></message>
+  <message><source>The file %1 is missing, damaged or archived, so %2 is saved from its start.</source>
+    <translation>文件 %1 缺失、已损坏或已归档，因此 %2 将从头备份。</translation></message>
   <message><source>The first broker's port.</source>
     <translation>第一个 Broker 的端口。</translation></message>
+  <message><source>The interrupted restore has left settings of %1 changed, and this puts them back: %2.</source>
+    <translation>中断的恢复未还原 %1 的配置，本次将还原：%2。</translation></message>
+  <message><source>The keys of %1 may get another schema ID, but each message keeps its partition. A new message with the same key may then go to another partition, where it does not replace or delete the old one. To avoid that, import the schemas with their IDs, and leave them out here (--skip schemas).</source>
+    <translation>%1 的键可能会得到不同的 Schema ID，但每条消息仍留在原分区。之后具有相同键的新消息可能进入其他分区，从而无法替换或删除旧消息。要避免这种情况，请连同 ID 一起导入 Schema，并在此处跳过它们（--skip schemas）。</translation></message>
   <message><source>The last verification found damage in %1 at this point, so this will probably fail. The list of points shows which others are damaged.</source>
     <translation>上次校验发现此备份点中的 %1 有损坏，因此此操作很可能失败。备份点列表会显示还有哪些备份点已损坏。</translation></message>
   <message><source>The list and the alert leave out %1. Its files stay.</source>
@@ -1667,6 +1781,10 @@
     <translation>用于加密此位置中备份的口令。</translation></message>
   <message><source>The place is %1.</source>
     <translation>位置为 %1。</translation></message>
+  <message><source>The point %1 is missing from the place.</source>
+    <translation>该位置缺少备份点 %1。</translation></message>
+  <message><source>The point %1 is missing. It is the last one that this computer has saved here.</source>
+    <translation>备份点 %1 缺失。它是本机在此保存的最后一个备份点。</translation></message>
   <message><source>The position of %1 in %2 was not restored: %3. Stop the group, and run: %4</source>
     <translation>未能恢复 %1 在 %2 中的消费位置：%3。请停止该组，然后运行：%4</translation></message>
   <message><source>The retention of %1 is unknown, so it may delete the restored messages.</source>
@@ -1677,12 +1795,18 @@
     <translation>无法读取 %1 的配置，因此备份中不含这些配置。</translation></message>
   <message><source>The topics to save, such as orders, pay*.</source>
     <translation>要备份的主题，例如 orders, pay*。</translation></message>
-  <message><source>The values of %1 seem to start with very many different schema IDs, so the backup may lack some schemas.</source>
-    <translation>%1 中各个值的开头看起来像是大量不同的 Schema ID，因此备份可能缺少一些 Schema。</translation></message>
-  <message><source>These groups are running, so their positions cannot be set, and they may read all restored messages: %1. Stop them first.</source>
-    <translation>这些组正在运行，因此无法设置其消费位置，它们可能会读取所有恢复的消息：%1。请先停止这些组。</translation></message>
+  <message><source>These groups are further in %1 than in the backup, and are not moved back: %2.</source>
+    <translation>这些组在 %1 中的进度已超过备份中的位置，不会被回退：%2。</translation></message>
+  <message><source>These groups are running, so their positions in %1 cannot be set, and they may repeat or skip messages: %2. Stop them first.</source>
+    <translation>这些组正在运行，因此无法设置其在 %1 中的消费位置，它们可能会重复读取或跳过消息：%2。请先停止这些组。</translation></message>
   <message><source>These groups continue at the same message as when they were saved: %1.</source>
     <translation>这些组将从备份时所在的同一条消息继续消费：%1。</translation></message>
+  <message><source>These groups have other messages to read in %1 first. They then read all restored messages, even those that they had read before: %2.</source>
+    <translation>这些组在 %1 中还有其他消息要先读取，之后会读取所有恢复的消息，包括以前读过的：%2。</translation></message>
+  <message><source>These groups have outdated offsets in %1, so they may skip messages: %2. Reset them first.</source>
+    <translation>这些组在 %1 中的偏移量已过时，因此可能会跳过消息：%2。请先重置。</translation></message>
+  <message><source>These groups may read some messages of %1 again: %2.</source>
+    <translation>这些组可能会再次读取 %1 的部分消息：%2。</translation></message>
   <message><source>These topics were deleted before this point, and are taken only if you name them: %1.</source>
     <translation>这些主题在此备份点之前已被删除，只有明确指定名称才会选取：%1。</translation></message>
   <message><source>Time</source>
@@ -1691,42 +1815,54 @@
     <translation>要保留它们，请为新主题设置 %1=-1（--set）。</translation></message>
   <message><source>To keep them, raise that setting first.</source>
     <translation>要保留这些消息，请先调高该配置。</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
   <message><source>Undo can no longer bring these messages back.</source>
     <translation>将无法再通过撤销找回这些消息。</translation></message>
-  <message><source>Unless they have read the other messages, these groups read all restored messages, even those that they had read before: %1.</source>
-    <translation>除非已读完其他消息，否则这些组会读取所有恢复的消息，包括以前已读过的消息：%1。</translation></message>
+  <message><source>Until the restore ends, %1 has other settings, so that it accepts its old messages: %2. They apply to all producers.</source>
+    <translation>恢复结束前，%1 将使用不同的配置，以便接受旧消息：%2。这些配置对所有生产者生效。</translation></message>
   <message><source>Verification</source>
     <translation>校验结果</translation></message>
   <message><source>Verify a backup</source>
     <translation>校验备份</translation></message>
-  <message><source>While the restore runs, %1 keeps the timestamps of all producers instead of setting its own.</source>
-    <translation>恢复期间，%1 会保留所有生产者的时间戳，而不是自行设置。</translation></message>
   <message><source>Whole messages</source>
     <translation>完好的消息</translation></message>
   <message numerus="yes"><source>You can undo this for %n day(s).</source>
     <translation><numerusform>%n 天内可以撤销。</numerusform></translation></message>
   <message><source>a backup is either masked or has the originals</source>
     <translation>备份要么脱敏，要么包含原始值，只能二选一</translation></message>
-  <message><source>a bucket's address takes only endpoint, region and profile</source>
-    <translation>存储桶地址只接受 endpoint、region 和 profile</translation></message>
+  <message><source>a bucket's address takes only endpoint, region, profile and addressing_style</source>
+    <translation>存储桶地址只接受 endpoint、region、profile 和 addressing_style</translation></message>
   <message><source>a copy cannot undo compaction, the retention of brokers, or the deletion of Kafka's own topics; make a backup instead</source>
     <translation>数据拷贝无法撤销压实、Broker 的保留策略或对 Kafka 内部主题的删除；请改为创建备份</translation></message>
   <message><source>a manifest</source>
     <translation>清单</translation></message>
+  <message><source>a message does not fit into its batch</source>
+    <translation>某条消息超出了其所在批次</translation></message>
   <message><source>a newer version of Samsa has written it; upgrade to read it</source>
     <translation>由较新版本的 Samsa 写入；请升级后再读取</translation></message>
   <message><source>a passphrase needs at least %1 characters</source>
     <translation>口令至少需要 %1 个字符</translation></message>
   <message><source>a topic cannot be called %1</source>
     <translation>主题不能命名为 %1</translation></message>
+  <message><source>addressing_style must be path or virtual</source>
+    <translation>addressing_style 必须是 path 或 virtual</translation></message>
   <message><source>an open transaction keeps messages of %1 out of the copy</source>
     <translation>未结束的事务导致 %1 的部分消息无法进入数据拷贝</translation></message>
+  <message><source>another backup has added a point with the same time; run this one again</source>
+    <translation>另一个备份添加了时间相同的备份点；请重新运行本次备份</translation></message>
+  <message><source>another backup has claimed it at the same time, with another cluster, key or masking; run this one again</source>
+    <translation>另一个备份同时占用了该位置，且集群、密钥或脱敏方式不同；请重新运行本次备份</translation></message>
+  <message><source>another backup has just added the point %1, which needs files that were being removed; make a new backup</source>
+    <translation>另一个备份刚添加了备份点 %1，而它需要的文件当时正在被移除；请重新备份</translation></message>
   <message><source>another process is working on %1</source>
     <translation>另一个进程正在处理 %1</translation></message>
   <message><source>another producer has begun to write to it; stop that, or add to its end (--append)</source>
     <translation>另一个生产者已开始写入；请停止它，或追加到末尾（--append）</translation></message>
+  <message><source>another producer or restore is writing to it; stop that, delete the topic and restore it again, or continue among the other messages (--append)</source>
+    <translation>另一个生产者或恢复任务正在向其写入；请停止写入、删除主题后重新恢复，或者继续恢复并与其他消息混排（--append）</translation></message>
   <message><source>another restore to it is unfinished; continue it with %1, or give it up by deleting the topic or the file %2</source>
     <translation>该主题还有另一次恢复尚未完成；请用 %1 继续，或删除该主题或文件 %2 以放弃那次恢复</translation></message>
   <message><source>cannot be read</source>
@@ -1781,14 +1917,22 @@
     <translation>该主题在恢复期间被重新创建</translation></message>
   <message><source>it was not read to its end</source>
     <translation>未能读到该主题的末尾</translation></message>
+  <message><source>it was rewound or truncated after the backup, and has other messages at the saved offsets; restore it from %1 under another name (--rename)</source>
+    <translation>它在备份后被回退或截断，备份的偏移量处已是其他消息；请从 %1 以其他名称恢复（--rename）</translation></message>
   <message><source>it was stopped; run it again to continue</source>
     <translation>操作已停止；再次运行即可继续</translation></message>
+  <message><source>it would have gaps. %1</source>
+    <translation>它会有缺漏。%1</translation></message>
   <message><source>its backup has schemas, but this cluster has no schema registry; add one, or leave out the schemas to keep the messages' schema IDs (--skip schemas)</source>
     <translation>其备份含有 Schema，但此集群没有 Schema Registry；请添加一个，或排除 Schema 以保留消息的 Schema ID（--skip schemas）</translation></message>
   <message><source>its backups are not masked as this one would be; choose a new place</source>
     <translation>此位置中备份的脱敏方式与本次不同；请选择新的位置</translation></message>
+  <message><source>its newest point, %1, is missing; to take the one before it, choose %2 (--point)</source>
+    <translation>其最新的备份点 %1 缺失；要使用前一个，请选择 %2（--point）</translation></message>
   <message><source>masking rules apply to %1; choose a masked backup (--masked), or one with the original data (--show-originals)</source>
     <translation>%1 适用脱敏规则；请选择脱敏备份（--masked）或含原始数据的备份（--show-originals）</translation></message>
+  <message><source>messages keep arriving in %1; stop the producers first</source>
+    <translation>%1 中不断有消息到达；请先停止生产者</translation></message>
   <message><source>missing</source>
     <translation>缺失</translation></message>
   <message><source>never</source>
@@ -1799,6 +1943,8 @@
     <translation>无法保留数据拷贝：%1</translation></message>
   <message><source>no masking rule applies to these topics</source>
     <translation>没有适用于这些主题的脱敏规则</translation></message>
+  <message><source>no message was written, because the topic would refuse some, and its settings (%1) could not be changed: %2</source>
+    <translation>未写入任何消息，因为主题会拒绝其中一部分，且无法更改其配置（%1）：%2</translation></message>
   <message><source>no new messages</source>
     <translation>没有新消息</translation></message>
   <message><source>no point is old enough to be removed</source>
@@ -1827,20 +1973,30 @@
     <translation>Subject %1</translation></message>
   <message><source>succeeded</source>
     <translation>成功</translation></message>
+  <message><source>the CA bundle %1 cannot be read: %2</source>
+    <translation>无法读取 CA 证书包 %1：%2</translation></message>
   <message><source>the batch at offset %1</source>
     <translation>偏移量 %1 处的批次</translation></message>
+  <message><source>the bucket has archived it; retrieve the backup's files from the archive first, for example with 'aws s3api restore-object'</source>
+    <translation>存储桶已将其归档；请先从归档中取回备份的文件，例如使用 'aws s3api restore-object'</translation></message>
   <message><source>the cluster lists no partitions for it</source>
     <translation>集群未列出该主题的任何分区</translation></message>
   <message><source>the cluster needs %1, but only %2 are free; choose fewer topics</source>
     <translation>集群需要 %1，但可用空间只有 %2；请少选一些主题</translation></message>
+  <message><source>the copy may lack the offsets of groups, because %1; try again when all groups can be read, or make a backup and then delete without a copy</source>
+    <translation>数据拷贝可能缺少组的偏移量，因为%1；请在所有组都可读取时重试，或先备份，再以不保留拷贝的方式删除</translation></message>
   <message><source>the copy of the messages has expired, or was deleted</source>
     <translation>消息的数据拷贝已过期或已被删除</translation></message>
   <message><source>the endpoint does not answer like S3</source>
     <translation>该端点的响应不符合 S3 协议</translation></message>
+  <message><source>the endpoint in the AWS profile or the environment must start with http:// or https://</source>
+    <translation>AWS 配置文件或环境变量中的端点必须以 http:// 或 https:// 开头</translation></message>
   <message><source>the endpoint must be an http:// or https:// address without a login</source>
     <translation>端点必须是不含登录信息的 http:// 或 https:// 地址</translation></message>
   <message><source>the new cluster does not serve all saved messages</source>
     <translation>新集群未能提供所有已备份的消息</translation></message>
+  <message><source>the newest manifest</source>
+    <translation>最新的清单</translation></message>
   <message><source>the passphrase is empty</source>
     <translation>口令为空</translation></message>
   <message><source>the passphrase is wrong</source>
@@ -1868,60 +2024,144 @@
 </context>
 <context>
   <name>BackupsPage</name>
+  <message><source>%1 of %2 ticked</source>
+    <translation>已勾选 %1 个，共 %2 个</translation></message>
+  <message numerus="yes"><source>%Ln point(s) in time</source>
+    <translation><numerusform>%Ln 个备份点</numerusform></translation></message>
   <message><source>A backup can be restored to any cluster, or opened as a local one.</source>
     <translation>备份可以恢复到任意集群，也可以作为本地集群打开。</translation></message>
+  <message><source>A backup is being verified</source>
+    <translation>正在校验备份</translation></message>
+  <message><source>A later backup is running or was interrupted. Running it again continues it.</source>
+    <translation>之后的一次备份正在运行或已中断。再次运行即可继续。</translation></message>
+  <message><source>A point in time appears when a backup has finished.</source>
+    <translation>备份完成后会出现备份点。</translation></message>
   <message><source>Back up…</source>
     <translation>备份…</translation></message>
   <message><source>Backups</source>
     <translation>备份</translation></message>
-  <message><source>Delete copy</source>
-    <translation>删除拷贝</translation></message>
-  <message><source>Delete the selected copy before it expires</source>
-    <translation>在过期前删除所选的数据拷贝</translation></message>
-  <message><source>Forget</source>
-    <translation>移出列表</translation></message>
-  <message><source>Kept copies</source>
-    <translation>保留的数据拷贝</translation></message>
-  <message><source>List and verify…</source>
-    <translation>列出并校验…</translation></message>
-  <message><source>List the points of a backup, and look for damage</source>
-    <translation>列出备份中的各个备份点，并检查是否有损坏</translation></message>
+  <message><source>Check that the folder or bucket can be reached, and try again.</source>
+    <translation>请检查文件夹或存储桶是否可以访问，然后重试。</translation></message>
+  <message><source>Choose another point, or try again.</source>
+    <translation>请选择其他备份点，或重试。</translation></message>
+  <message><source>Enter its passphrase to see its points in time.</source>
+    <translation>请输入口令以查看备份点。</translation></message>
+  <message><source>Enter passphrase…</source>
+    <translation>输入口令…</translation></message>
+  <message><source>Enter the passphrase first</source>
+    <translation>请先输入口令</translation></message>
+  <message><source>Filter topics</source>
+    <translation>筛选主题</translation></message>
+  <message><source>For deleted topics, choose an earlier point: %1.</source>
+    <translation>对于已删除的主题，请选择更早的备份点：%1。</translation></message>
+  <message><source>Forget this backup</source>
+    <translation>忘记此备份</translation></message>
+  <message><source>Gap: %1</source>
+    <translation>缺漏：%1</translation></message>
+  <message><source>Last backup %1</source>
+    <translation>上次备份：%1</translation></message>
+  <message><source>Looking for backups</source>
+    <translation>正在查找备份</translation></message>
+  <message><source>More options…</source>
+    <translation>更多选项…</translation></message>
+  <message><source>Never verified</source>
+    <translation>从未校验</translation></message>
+  <message><source>No backup has been completed here yet</source>
+    <translation>此处尚无已完成的备份</translation></message>
   <message><source>No backup of this cluster was made on this computer</source>
     <translation>此计算机上尚未备份过此集群</translation></message>
+  <message><source>No file of %1 is damaged.</source>
+    <translation>%1 中没有损坏的文件。</translation></message>
+  <message><source>Open a backup first</source>
+    <translation>请先打开一个备份</translation></message>
+  <message><source>Open a backup, choose a point in time, and tick the topics to restore.</source>
+    <translation>请打开备份，选择备份点，然后勾选要恢复的主题。</translation></message>
+  <message><source>Open a backup…</source>
+    <translation>打开备份…</translation></message>
   <message><source>Open as a cluster…</source>
     <translation>作为集群打开…</translation></message>
-  <message><source>Open copy…</source>
-    <translation>打开拷贝…</translation></message>
+  <message><source>Open topic</source>
+    <translation>打开主题</translation></message>
+  <message><source>Open topics</source>
+    <translation>打开主题</translation></message>
+  <message><source>Read every file of the backup, and look for damage</source>
+    <translation>读取备份的每个文件，检查是否损坏</translation></message>
+  <message><source>Read the backup again</source>
+    <translation>重新读取备份</translation></message>
+  <message><source>Reading every file of %1</source>
+    <translation>正在读取 %1 的所有文件</translation></message>
+  <message><source>Reading the backup</source>
+    <translation>正在读取备份</translation></message>
+  <message><source>Reading the point</source>
+    <translation>正在读取备份点</translation></message>
+  <message><source>Refresh</source>
+    <translation>刷新</translation></message>
   <message><source>Remove old points from a backup</source>
     <translation>从备份中移除旧备份点</translation></message>
   <message><source>Remove old points…</source>
     <translation>移除旧备份点…</translation></message>
-  <message><source>Remove the selected backup from this list, and keep its files</source>
-    <translation>将所选备份移出此列表，但保留其文件</translation></message>
-  <message><source>Restore copy…</source>
-    <translation>恢复拷贝…</translation></message>
-  <message><source>Restore the messages of the selected copy</source>
-    <translation>恢复所选数据拷贝中的消息</translation></message>
-  <message><source>Restore topics from a backup to this cluster</source>
-    <translation>将备份中的主题恢复到此集群</translation></message>
+  <message><source>Remove this backup from the list, and keep its files</source>
+    <translation>将此备份移出列表，但保留其文件</translation></message>
+  <message><source>Restore topics from a backup</source>
+    <translation>从备份恢复主题</translation></message>
+  <message><source>Restore with patterns, other settings, or the originals of masked fields</source>
+    <translation>使用匹配模式、其他配置或脱敏字段的原始值进行恢复</translation></message>
   <message><source>Restore…</source>
     <translation>恢复…</translation></message>
+  <message><source>Restoring from %1: %2</source>
+    <translation>正在从 %1 恢复：%2</translation></message>
+  <message><source>Review restore…</source>
+    <translation>查看恢复计划…</translation></message>
+  <message><source>Samsa does not watch this backup</source>
+    <translation>Samsa 未监视此备份</translation></message>
   <message><source>Save topics to a folder or a bucket</source>
     <translation>将主题备份到文件夹或存储桶</translation></message>
-  <message><source>Select a backup first</source>
-    <translation>请先选择一个备份</translation></message>
-  <message><source>Select a copy first</source>
-    <translation>请先选择一份数据拷贝</translation></message>
+  <message><source>Saved from %1</source>
+    <translation>备份自 %1</translation></message>
+  <message><source>Saving the first point</source>
+    <translation>正在保存第一个备份点</translation></message>
+  <message><source>Saving to %1: %2</source>
+    <translation>正在备份到 %1：%2</translation></message>
+  <message><source>Show the points of a backup in a folder or a bucket</source>
+    <translation>显示文件夹或存储桶中某个备份的备份点</translation></message>
   <message><source>Start a local cluster with the content of a backup</source>
     <translation>使用备份的内容启动本地集群</translation></message>
+  <message><source>The backup cannot be read</source>
+    <translation>无法读取备份</translation></message>
+  <message><source>The backup in %1 is damaged.</source>
+    <translation>%1 中的备份已损坏。</translation></message>
+  <message><source>The backup is masked, so it cannot bring back the original values.</source>
+    <translation>备份已脱敏，因此无法找回原始值。</translation></message>
   <message><source>The last backup to %1 failed: %2</source>
     <translation>上次备份到 %1 失败：%2</translation></message>
   <message><source>The last backup to %1 has gaps. %2</source>
     <translation>上次到 %1 的备份有缺漏。%2</translation></message>
-  <message><source>of deleted messages, for undo</source>
-    <translation>已删除的消息，供撤销使用</translation></message>
-  <message><source>that were made on this computer</source>
-    <translation>在此计算机上创建</translation></message>
+  <message><source>The last verification found damage in %1 at this point.</source>
+    <translation>上次校验发现此备份点中的 %1 已损坏。</translation></message>
+  <message><source>The messages are in %1 on %2.</source>
+    <translation>消息位于 %2 上的 %1 中。</translation></message>
+  <message><source>The point of %1 is missing, although this computer has saved it.</source>
+    <translation>%1 的备份点缺失，但本机曾保存过它。</translation></message>
+  <message><source>This backup is encrypted</source>
+    <translation>此备份已加密</translation></message>
+  <message><source>This point cannot be read</source>
+    <translation>无法读取此备份点</translation></message>
+  <message numerus="yes"><source>This point has %Ln more gap(s). Select a topic to read about its own.</source>
+    <translation><numerusform>此备份点还有 %Ln 处缺漏。选择一个主题可查看其缺漏。</numerusform></translation></message>
+  <message><source>Tick all</source>
+    <translation>全选</translation></message>
+  <message><source>To add to an existing topic, enter its name.</source>
+    <translation>要追加到现有主题，请输入其名称。</translation></message>
+  <message><source>Topics</source>
+    <translation>主题</translation></message>
+  <message><source>Topics on %1</source>
+    <translation>%1 时的主题</translation></message>
+  <message><source>Untick all</source>
+    <translation>全不选</translation></message>
+  <message><source>Verified %1: %2</source>
+    <translation>校验于 %1：%2</translation></message>
+  <message><source>Verify</source>
+    <translation>校验</translation></message>
 </context>
 <context>
   <name>CardText</name>
@@ -1960,6 +2200,8 @@
     <translation>%1（在命令行中用 --registry 指定）</translation></message>
   <message><source>%1 This applies to each of %2.</source>
     <translation>%1 这适用于 %2 中的每一项。</translation></message>
+  <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
+    <translation>%1 将收到已脱敏的消息，其消费者会把替代值当作真实值。</translation></message>
   <message><source>%1 has changed</source>
     <translation>%1 已更改</translation></message>
   <message><source>%1 has changed since the plan was made</source>
@@ -2066,6 +2308,10 @@
     <translation>条目的 ID，来自 samsa audit list。</translation></message>
   <message><source>The most entries to list.</source>
     <translation>最多列出的条目数。</translation></message>
+  <message><source>The source holds a masked copy, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
+    <translation>来源是脱敏后的数据拷贝，而 %1 受保护。请允许它接收替代值而非真实值（--allow-masked）。</translation></message>
+  <message><source>These messages are masked, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
+    <translation>这些消息已脱敏，而 %1 受保护。请允许它接收替代值而非真实值（--allow-masked）。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Undo</source>
@@ -2357,11 +2603,11 @@
     <translation>压实已关闭，因此旧值也会保留。</translation></message>
   <message><source>Compaction is off. Add --set cleanup.policy=compact to see what it would remove.</source>
     <translation>压实已关闭。添加 --set cleanup.policy=compact 可查看它会移除什么。</translation></message>
-  <message><source>Compaction removes %1 for good.</source>
+  <message><source>Compaction permanently removes %1.</source>
     <translation>压实将永久移除 %1。</translation></message>
-  <message><source>Compaction removes about %1 for good.</source>
+  <message><source>Compaction permanently removes about %1.</source>
     <translation>压实将永久移除约 %1。</translation></message>
-  <message><source>Compaction removes all but the latest message of each key for good. The rest of the topic may lose a larger share.</source>
+  <message><source>Compaction permanently removes all but the latest message of each key. The rest of the topic may lose a larger share.</source>
     <translation>压实只保留每个键的最新消息，其余将被永久移除。主题其余部分被移除的比例可能更大。</translation></message>
   <message><source>Compaction will be off, so old values stay, too.</source>
     <translation>压实将被关闭，因此旧值也会保留。</translation></message>
@@ -2399,12 +2645,12 @@
     <translation>未读完整个主题：%1。</translation></message>
   <message><source>Nothing was changed: samsa topic set applies settings.</source>
     <translation>未做任何更改：请用 samsa topic set 应用配置。</translation></message>
-  <message><source>Retention deletes about %1 for good at the brokers' next check.</source>
-    <translation>保留策略将在 Broker 下次检查时永久删除约 %1。</translation></message>
   <message><source>Retention deletes nothing now.</source>
     <translation>保留策略现在不会删除任何内容。</translation></message>
   <message><source>Retention deletes nothing yet; the oldest messages are due %1.</source>
     <translation>保留策略暂不删除任何内容；最早的消息将于 %1到期。</translation></message>
+  <message><source>Retention permanently deletes about %1 at the brokers' next check.</source>
+    <translation>保留策略将在 Broker 下次检查时永久删除约 %1。</translation></message>
   <message><source>Samsa found %1 without a key. Compaction removes such messages, and a compacted topic refuses new ones.</source>
     <translation>Samsa 发现 %1没有键。压实会移除此类消息，压实主题也会拒绝新的此类消息。</translation></message>
   <message><source>Set max.compaction.lag.ms to limit that wait.</source>
@@ -2733,6 +2979,8 @@
     <translation>发送 null 值，这会在启用压实的主题中删除该键。</translation></message>
   <message><source>Send at most this many messages per second.</source>
     <translation>每秒最多发送的消息数。</translation></message>
+  <message><source>Send masked input even if the cluster is marked production or read-only.</source>
+    <translation>即使集群被标记为生产环境或只读，也发送脱敏的输入。</translation></message>
   <message><source>Send message</source>
     <translation>发送消息</translation></message>
   <message><source>Send message to %1</source>
@@ -4492,8 +4740,10 @@
   <name>ConsumersPage</name>
   <message><source>Behind</source>
     <translation>落后</translation></message>
-  <message><source>For the whole group, in all its topics</source>
-    <translation>针对整个组的所有主题</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>诊断</translation></message>
+  <message><source>For this topic only</source>
+    <translation>仅针对此主题</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Lag</source>
@@ -4510,8 +4760,21 @@
     <translation>此主题中的未读消息</translation></message>
   <message><source>Verdict</source>
     <translation>判定</translation></message>
-  <message><source>Why</source>
-    <translation>原因</translation></message>
+</context>
+<context>
+  <name>CopiesCard</name>
+  <message><source>Change</source>
+    <translation>变更</translation></message>
+  <message><source>Expires</source>
+    <translation>过期时间</translation></message>
+  <message><source>Kept</source>
+    <translation>创建时间</translation></message>
+  <message><source>Messages</source>
+    <translation>消息</translation></message>
+  <message><source>Size</source>
+    <translation>大小</translation></message>
+  <message><source>State</source>
+    <translation>状态</translation></message>
 </context>
 <context>
   <name>CopySource</name>
@@ -4681,6 +4944,333 @@
     <translation>配置</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
+</context>
+<context>
+  <name>Diagnosis</name>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 及另外 %2 个</translation></message>
+  <message><source>%1 are slower than the other members, and hold %2 of the lag.</source>
+    <translation>%1 比其他成员慢，占积压的 %2。</translation></message>
+  <message><source>%1 get far more messages than the other partitions.</source>
+    <translation>%1 收到的消息远多于其他分区。</translation></message>
+  <message><source>%1 gets far more messages than the topic's other partitions.</source>
+    <translation>%1 收到的消息远多于该主题的其他分区。</translation></message>
+  <message><source>%1 holds %2 of the lag. It reads %3, while %4 are written.</source>
+    <translation>%1 占积压的 %2。其读取速率为 %3，而写入速率为 %4。</translation></message>
+  <message><source>%1 is slower than the other members, and holds %2 of the lag.</source>
+    <translation>%1 比其他成员慢，占积压的 %2。</translation></message>
+  <message><source>%1 on %2</source><comment>a member and its host</comment>
+    <translation>%2 上的 %1</translation></message>
+  <message><source>%1 on %2 reads %3, while %4 are written to its partitions.</source>
+    <translation>%2 上的 %1 读取速率为 %3，而其分区的写入速率为 %4。</translation></message>
+  <message><source>%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.</source>
+    <translation>%1 的读取速率为 %2，与消息到达的速率相同。它可能已达到极限，也可能在有意延迟处理消息。</translation></message>
+  <message><source>%1: %2</source><comment>a partition and its verdict</comment>
+    <translation>%1：%2</translation></message>
+  <message><source>A quota may be throttling the client %1.</source>
+    <translation>客户端 %1 可能正被配额限流。</translation></message>
+  <message><source>Abort the hanging transaction.</source>
+    <translation>请中止悬挂的事务。</translation></message>
+  <message numerus="yes"><source>Add %Ln member(s), which makes %1. The partitions allow that.</source>
+    <translation><numerusform>请增加 %Ln 个成员，使总数达到 %1 个。分区数量足够。</numerusform></translation></message>
+  <message><source>After %1, it is not yet clear whether the lag of %2 grows or falls. That takes at least 30 s and three commits.</source>
+    <translation>已观察 %1，尚不清楚 %2 的积压是在增长还是下降。这至少需要 30 秒和三次提交。</translation></message>
+  <message><source>All members are stuck, in %1.</source>
+    <translation>所有成员都卡住了，涉及 %1。</translation></message>
+  <message><source>An open transaction holds the group back in %1.</source>
+    <translation>一个未结束的事务在 %1 中阻塞了该组。</translation></message>
+  <message><source>An open transaction would look the same, and this login cannot show one.</source>
+    <translation>未结束的事务也会有同样的表现，而当前登录身份无法查看事务。</translation></message>
+  <message><source>At %1, the offset of %2 went back by %3.</source>
+    <translation>%2 的偏移量在 %1 回退了 %3。</translation></message>
+  <message><source>At any moment</source>
+    <translation>随时</translation></message>
+  <message><source>Check that member's host and log. If it is stopped, the others take over its partitions.</source>
+    <translation>请检查该成员的主机和日志。停止该成员后，其他成员会接管其分区。</translation></message>
+  <message><source>Check the brokers. The group continues by itself afterwards.</source>
+    <translation>请检查 Broker。之后该组会自行继续。</translation></message>
+  <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
+    <translation>请检查成员订阅的内容。如果成员不再需要该主题，这些偏移量只是残留。</translation></message>
+  <message><source>Find out whether the rise will last.</source>
+    <translation>请确认这次增长是否会持续。</translation></message>
+  <message><source>Find the transaction's producer.</source>
+    <translation>请找到该事务的生产者。</translation></message>
+  <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
+    <translation><numerusform>%Ln 个分区已至少 %1 没有 Leader 响应。</numerusform></translation></message>
+  <message><source>If that does not change, Samsa can tell in about %1.</source>
+    <translation>如果情况不变，Samsa 约 %1 后即可判断。</translation></message>
+  <message><source>In that share, %1 are written and %2 are read.</source>
+    <translation>这部分的写入速率为 %1，读取速率为 %2。</translation></message>
+  <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
+    <translation><numerusform>最近 %1 内，有 %Ln 个成员加入后不久就离开，约每 %2 一个：%3。</numerusform></translation></message>
+  <message><source>It applies only if the members log in as %1.</source>
+    <translation>仅当成员以 %1 登录时，该配额才适用。</translation></message>
+  <message><source>It begins at offset %1 of %2, and read_committed consumers cannot get past it.</source>
+    <translation>该事务始于 %2 的偏移量 %1，read_committed 消费者无法越过它。</translation></message>
+  <message><source>It has been rebalancing for at least %1. A rebalance waits until every member has polled again.</source>
+    <translation>再均衡已持续至少 %1。再均衡会一直等到每个成员都再次轮询。</translation></message>
+  <message><source>It has had no member in the %1 that Samsa has watched.</source>
+    <translation>在 Samsa 观察的 %1 内，该组一直没有成员。</translation></message>
+  <message><source>It has no members, and no offset has moved for %1. Consumers that pick their own partitions and commit less often than that would look the same.</source>
+    <translation>该组没有成员，且偏移量已有 %1 未移动。自行选择分区且提交间隔更长的消费者也会有同样的表现。</translation></message>
+  <message><source>It has not answered for at least %1, so Samsa cannot see the group or confirm that it exists.</source>
+    <translation>它已至少 %1 没有响应，因此 Samsa 无法查看该组，也无法确认其是否存在。</translation></message>
+  <message><source>It has not answered for at least %1, so members can neither join nor commit.</source>
+    <translation>它已至少 %1 没有响应，因此成员既无法加入，也无法提交。</translation></message>
+  <message><source>It has not seen the group yet.</source>
+    <translation>Samsa 尚未观察到该组。</translation></message>
+  <message><source>It holds the position of a replay that is running or was interrupted.</source>
+    <translation>它保存着一次正在运行或已中断的重放的位置。</translation></message>
+  <message><source>It keeps up</source>
+    <translation>跟得上</translation></message>
+  <message numerus="yes"><source>It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add partitions, which moves keys to other partitions.</source>
+    <translation><numerusform>需要 %1 个成员，但 %2 只有 %Ln 个分区。请提高成员的处理速度，或增加分区（这会使键落入其他分区）。</numerusform></translation></message>
+  <message><source>Its ID is %1. It has been open for %2, and times out after %3.</source>
+    <translation>其 ID 为 %1，已持续 %2，超时时间为 %3。</translation></message>
+  <message><source>Its commits are at least %1 apart, and at the last one it had read everything.</source>
+    <translation>其提交间隔至少为 %1，且上次提交时已读完所有消息。</translation></message>
+  <message><source>Its coordinator does not know it, so it will never end by itself.</source>
+    <translation>其协调器不知道该事务，因此它永远不会自行结束。</translation></message>
+  <message><source>Its member is %1 on %2.</source>
+    <translation>负责的成员是 %2 上的 %1。</translation></message>
+  <message><source>Its member is busy with a hot partition of another topic.</source>
+    <translation>负责的成员正忙于另一个主题的热点分区。</translation></message>
+  <message><source>Its member may be stuck, may be busy with other partitions, or may commit rarely.</source>
+    <translation>负责的成员可能卡住了，可能正忙于其他分区，也可能很少提交。</translation></message>
+  <message><source>Its members are the workers of a Kafka Connect cluster.</source>
+    <translation>其成员是某个 Kafka Connect 集群的 Worker。</translation></message>
+  <message numerus="yes"><source>Its members have joined again %Ln time(s), about every %1.</source>
+    <translation><numerusform>其成员已重新加入 %Ln 次，约每 %1 一次。</numerusform></translation></message>
+  <message><source>Its members have no partitions.</source>
+    <translation>其成员没有分区。</translation></message>
+  <message><source>Its offsets expired, or its topics were deleted.</source>
+    <translation>其偏移量已过期，或其主题已被删除。</translation></message>
+  <message><source>Its offsets were reset at %1.</source>
+    <translation>其偏移量已于 %1 重置。</translation></message>
+  <message><source>Its partition of __consumer_offsets has had fewer replicas in sync than min.insync.replicas for at least %1.</source>
+    <translation>该组所在的 __consumer_offsets 分区的已同步副本数少于 min.insync.replicas，已持续至少 %1。</translation></message>
+  <message><source>Keep watching.</source>
+    <translation>请继续观察。</translation></message>
+  <message><source>Keep watching. A commit would settle it.</source>
+    <translation>请继续观察。出现一次提交即可确定。</translation></message>
+  <message><source>Let its producer finish, or abort the transaction.</source>
+    <translation>请等待其生产者完成，或中止该事务。</translation></message>
+  <message><source>Look at the message and at the member's log. To skip the message, stop the group first.</source>
+    <translation>请查看该消息和成员的日志。要跳过该消息，请先停止该组。</translation></message>
+  <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
+    <translation>请在成员的日志中查找崩溃，以及耗时超过 max.poll.interval.ms 的处理。</translation></message>
+  <message><source>Make the consumers faster, or run more of them.</source>
+    <translation>请提高消费者的处理速度，或运行更多消费者。</translation></message>
+  <message><source>Members keep joining and leaving.</source>
+    <translation>成员不断加入又离开。</translation></message>
+  <message><source>Messages of %1 were deleted before the group read them.</source>
+    <translation>%1 的部分消息在该组读取之前已被删除。</translation></message>
+  <message><source>No consumer of this group is running.</source>
+    <translation>此组没有正在运行的消费者。</translation></message>
+  <message><source>No member has it, but a consumer may be restarting, or may commit without joining.</source>
+    <translation>没有成员负责该分区，但可能有消费者正在重启，或只提交而不加入组。</translation></message>
+  <message><source>No member reads %1.</source>
+    <translation>没有成员读取 %1。</translation></message>
+  <message><source>None has committed for %1. That may be a message in each partition, or something that they all wait for, such as a database.</source>
+    <translation>已有 %1 没有任何成员提交。原因可能是每个分区中各有一条消息，也可能是所有成员都在等待同一事物，例如数据库。</translation></message>
+  <message><source>Not at this rate</source>
+    <translation>按此速率不会</translation></message>
+  <message><source>Not known yet</source>
+    <translation>尚不清楚</translation></message>
+  <message><source>Nothing commits for this group.</source>
+    <translation>没有消费者为此组提交。</translation></message>
+  <message><source>Nothing has been committed in %1 for %2.</source>
+    <translation>%1 中已有 %2 没有任何提交。</translation></message>
+  <message><source>Nothing is committed in %1.</source>
+    <translation>%1 中没有任何提交。</translation></message>
+  <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
+    <translation>%2 已提交偏移量 %1，但分区在 %3 处结束：主题被重新创建过，或丢失了消息。</translation></message>
+  <message><source>On broker %1, %2 are waiting and %3 are written. The client has committed too rarely to measure its rate, as happens in the long pauses of throttling.</source>
+    <translation>Broker %1 上有 %2 等待读取，写入速率为 %3。客户端提交次数太少，无法测量其速率；限流造成的长时间暂停就会如此。</translation></message>
+  <message><source>One message in %1 may make its members fail.</source>
+    <translation>%1 中的某条消息可能导致成员出错。</translation></message>
+  <message><source>Or %1 is so slow that one batch takes longer than %2.</source>
+    <translation>也可能是 %1 太慢，处理一个批次的时间超过 %2。</translation></message>
+  <message><source>Or %1, with %2 of the lag, is slower than the other members.</source>
+    <translation>也可能是占积压 %2 的 %1 比其他成员慢。</translation></message>
+  <message><source>Or it commits less often than every %1.</source>
+    <translation>也可能是其提交间隔超过 %1。</translation></message>
+  <message><source>Other members read %1 each.</source>
+    <translation>其他成员各自的读取速率为 %1。</translation></message>
+  <message><source>Producers write %1 times as much as before.</source>
+    <translation>生产者的写入量是之前的 %1 倍。</translation></message>
+  <message><source>Producers write %1, and all members together read %2.</source>
+    <translation>生产者的写入速率为 %1，所有成员的读取速率合计为 %2。</translation></message>
+  <message><source>Raise the quota. The client's metric fetch-throttle-time-avg confirms throttling.</source>
+    <translation>请提高配额。可通过客户端指标 fetch-throttle-time-avg 确认是否被限流。</translation></message>
+  <message><source>Samsa cannot tell whether this group keeps up.</source>
+    <translation>Samsa 无法判断此组是否跟得上。</translation></message>
+  <message><source>Samsa could not check whether a quota throttles them.</source>
+    <translation>Samsa 无法检查它们是否被配额限流。</translation></message>
+  <message><source>Samsa has not yet seen how often this group commits.</source>
+    <translation>Samsa 尚未观察到此组的提交频率。</translation></message>
+  <message><source>Samsa is still watching this group.</source>
+    <translation>Samsa 仍在观察此组。</translation></message>
+  <message><source>Samsa sees reading only by commits. The consumers may have started at the end, or keep their positions elsewhere.</source>
+    <translation>Samsa 只能通过提交得知读取情况。消费者可能是从末尾开始读取的，或将消费位置保存在别处。</translation></message>
+  <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
+    <translation>请查看哪些键占满了该分区，并将其分散。多个成员无法分担同一个分区。</translation></message>
+  <message><source>Since about %1 they write %2, after %3 in the %4 before.</source>
+    <translation>大约从 %1 起，写入速率为 %2，而此前 %4 内为 %3。</translation></message>
+  <message><source>Some already have</source>
+    <translation>部分已过期</translation></message>
+  <message><source>Start its consumers. If nobody needs the group any more, delete it.</source>
+    <translation>请启动其消费者。如果不再需要该组，请将其删除。</translation></message>
+  <message><source>The cause may be in any of the stalled partitions.</source>
+    <translation>原因可能在任何一个停滞的分区中。</translation></message>
+  <message><source>The client reads about %1 from broker %2, where %3 are written.</source>
+    <translation>客户端从 Broker %2 读取的速率约为 %1，而那里的写入速率为 %3。</translation></message>
+  <message><source>The committed offset has not moved for %1, while members came and went.</source>
+    <translation>已提交的偏移量已有 %1 未移动，其间不断有成员加入和离开。</translation></message>
+  <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
+    <translation>由于 Broker %2 不可用，该组无法读取 %1。</translation></message>
+  <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
+    <translation>由于 Broker %2 不可用，该组无法读取 %1。</translation></message>
+  <message><source>The group could not be read completely: %1</source>
+    <translation>无法完整读取该组：%1</translation></message>
+  <message><source>The group does not finish rebalancing.</source>
+    <translation>该组的再均衡一直无法完成。</translation></message>
+  <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
+    <translation><numerusform>该组有 %Ln 个成员，但都没有分配到这些分区。</numerusform></translation></message>
+  <message><source>The group has read everything.</source>
+    <translation>该组已读完所有消息。</translation></message>
+  <message><source>The group has too few members: the share of %1 is too large.</source>
+    <translation>该组成员太少：%1 承担的份额过大。</translation></message>
+  <message><source>The group is catching up.</source>
+    <translation>该组正在追赶。</translation></message>
+  <message><source>The group is stuck in %1.</source>
+    <translation>该组卡在 %1。</translation></message>
+  <message><source>The group is stuck on one message in %1.</source>
+    <translation>该组卡在 %1 中的一条消息上。</translation></message>
+  <message><source>The group keeps rebalancing.</source>
+    <translation>该组在反复再均衡。</translation></message>
+  <message><source>The group keeps up.</source>
+    <translation>该组跟得上。</translation></message>
+  <message><source>The group may be stuck on one message in %1.</source>
+    <translation>该组可能卡在 %1 中的一条消息上。</translation></message>
+  <message><source>The group only looks behind, because it commits rarely.</source>
+    <translation>该组只是因为很少提交而显得落后。</translation></message>
+  <message><source>The group reads %1, which was enough before.</source>
+    <translation>该组的读取速率为 %1，之前是足够的。</translation></message>
+  <message><source>The group reads %1, which would not have been enough before either.</source>
+    <translation>该组的读取速率为 %1，即使在之前也不够。</translation></message>
+  <message><source>The group reads more slowly than messages arrive.</source>
+    <translation>该组的读取速度低于消息到达的速度。</translation></message>
+  <message><source>The group reads no topic.</source>
+    <translation>该组未读取任何主题。</translation></message>
+  <message><source>The group's coordinator, broker %1, cannot store commits.</source>
+    <translation>该组的协调器 Broker %1 无法存储提交。</translation></message>
+  <message><source>The group's coordinator, broker %1, is unavailable.</source>
+    <translation>该组的协调器 Broker %1 不可用。</translation></message>
+  <message><source>The group's offsets were reset, so it reads messages again.</source>
+    <translation>该组的偏移量已重置，因此正在重新读取消息。</translation></message>
+  <message><source>The hot partition gets %1 and a usual one %2. Its member %3 reads %4 in all.</source>
+    <translation>热点分区的写入速率为 %1，普通分区为 %2。其成员 %3 的总读取速率为 %4。</translation></message>
+  <message><source>The lag is unknown because %1.</source>
+    <translation>积压未知。原因：%1。</translation></message>
+  <message><source>The lag may be higher because %1.</source>
+    <translation>积压可能更高。原因：%1。</translation></message>
+  <message><source>The lag of %1 is not known.</source>
+    <translation>%1 的积压未知。</translation></message>
+  <message><source>The lag of %1 neither grows nor falls.</source>
+    <translation>%1 的积压不增也不减。</translation></message>
+  <message><source>The last member, %1 on %2, left at %3.</source>
+    <translation>最后一个成员（%2 上的 %1）已于 %3 离开。</translation></message>
+  <message><source>The member is still in the group, but has committed nothing for %1.</source>
+    <translation>该成员仍在组中，但已有 %1 没有任何提交。</translation></message>
+  <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
+    <translation>偏移量已有 %1 未移动，而同一成员在其他分区中跟得上。</translation></message>
+  <message><source>The offset has not moved for %1. The same member is still working through other partitions, which may also be the reason.</source>
+    <translation>偏移量已有 %1 未移动。同一成员仍在处理其他分区，这也可能是原因。</translation></message>
+  <message><source>The oldest uncommitted message is at offset %1 of %2.</source>
+    <translation>最早的未提交消息位于 %2 的偏移量 %1。</translation></message>
+  <message><source>The other members commit regularly, but Samsa has not yet seen this one do so.</source>
+    <translation>其他成员都在定期提交，但 Samsa 尚未观察到此成员提交。</translation></message>
+  <message><source>The others have less to read, so their speed is not known.</source>
+    <translation>其他成员要读取的消息较少，因此无法得知其速度。</translation></message>
+  <message><source>The quota for %1 allows %2 % of the time of one broker thread. Samsa cannot measure how much the client uses.</source>
+    <translation>%1 的配额允许占用一个 Broker 线程 %2 % 的时间。Samsa 无法测量客户端的实际用量。</translation></message>
+  <message><source>The quota for %1 allows %2 from each broker.</source>
+    <translation>%1 的配额允许从每个 Broker 读取 %2。</translation></message>
+  <message><source>The unread messages have only just arrived.</source>
+    <translation>未读消息都是刚刚到达的。</translation></message>
+  <message><source>They read %1 before, so something has slowed them down.</source>
+    <translation>之前的读取速率为 %1，说明有因素拖慢了它们。</translation></message>
+  <message><source>This is no emergency.</source>
+    <translation>情况并不紧急。</translation></message>
+  <message><source>Unread messages of %1 are beyond its retention.</source>
+    <translation>%1 的未读消息已超过保留期限。</translation></message>
+  <message><source>at the earliest, in %1</source>
+    <translation>最早的情况，位于 %1</translation></message>
+  <message><source>at the present rates</source>
+    <translation>按当前速率</translation></message>
+  <message><source>behind a hot partition</source>
+    <translation>受热点分区拖累</translation></message>
+  <message><source>cannot commit</source>
+    <translation>无法提交</translation></message>
+  <message><source>catching up</source>
+    <translation>正在追赶</translation></message>
+  <message><source>commits rarely</source>
+    <translation>很少提交</translation></message>
+  <message><source>deleted</source>
+    <translation>已删除</translation></message>
+  <message><source>diagnose group %1</source>
+    <translation>诊断组 %1</translation></message>
+  <message><source>falling behind</source>
+    <translation>越落越远</translation></message>
+  <message><source>held by a transaction</source>
+    <translation>被事务阻塞</translation></message>
+  <message><source>hot</source>
+    <translation>热点</translation></message>
+  <message><source>hot partition</source>
+    <translation>热点分区</translation></message>
+  <message><source>in %1</source>
+    <translation>%1 后</translation></message>
+  <message><source>in %1 or more</source>
+    <translation>至少 %1 后</translation></message>
+  <message><source>in %1 to %2</source>
+    <translation>%1 至 %2 后</translation></message>
+  <message><source>keeping up</source>
+    <translation>跟得上</translation></message>
+  <message><source>may be throttled</source>
+    <translation>可能被限流</translation></message>
+  <message><source>more traffic</source>
+    <translation>流量增加</translation></message>
+  <message><source>no emergency</source>
+    <translation>不紧急</translation></message>
+  <message><source>no member</source>
+    <translation>无成员</translation></message>
+  <message><source>not being read</source>
+    <translation>无人读取</translation></message>
+  <message><source>not known yet</source>
+    <translation>尚不清楚</translation></message>
+  <message><source>nothing committed</source>
+    <translation>无提交</translation></message>
+  <message><source>open transaction</source>
+    <translation>事务未结束</translation></message>
+  <message><source>reading again</source>
+    <translation>正在重读</translation></message>
+  <message><source>rebalancing</source>
+    <translation>再均衡中</translation></message>
+  <message><source>slow member</source>
+    <translation>成员缓慢</translation></message>
+  <message><source>stalled</source>
+    <translation>停滞</translation></message>
+  <message><source>staying behind</source>
+    <translation>持续落后</translation></message>
+  <message><source>there is no such group</source>
+    <translation>该组不存在</translation></message>
+  <message><source>too slow</source>
+    <translation>太慢</translation></message>
+  <message><source>unavailable</source>
+    <translation>不可用</translation></message>
+  <message><source>unknown</source>
+    <translation>未知</translation></message>
 </context>
 <context>
   <name>Discovery</name>
@@ -6725,6 +7315,15 @@
     <translation>acks=all 的写入被拒绝：%1</translation></message>
 </context>
 <context>
+  <name>EvidenceCard</name>
+  <message><source>Key</source>
+    <translation>键</translation></message>
+  <message><source>Messages</source>
+    <translation>消息</translation></message>
+  <message><source>Share</source>
+    <translation>占比</translation></message>
+</context>
+<context>
   <name>Export</name>
   <message numerus="yes"><source>(%n byte(s) that could not be decoded)</source>
     <translation><numerusform>（%n 字节无法解码）</numerusform></translation></message>
@@ -7347,6 +7946,8 @@
     <translation>%2 上的 %1</translation></message>
   <message><source>%1 read again</source>
     <translation>重新读取 %1</translation></message>
+  <message><source>%1 since %2</source>
+    <translation>%1（自 %2 起）</translation></message>
   <message><source>%1 skipped</source>
     <translation>跳过 %1</translation></message>
   <message><source>%1 still exists</source>
@@ -8842,6 +9443,27 @@
     <translation>此登录身份可能看不到该组读取的全部内容</translation></message>
 </context>
 <context>
+  <name>LagEvidence</name>
+  <message><source>%1 (masked)</source>
+    <translation>%1（已脱敏）</translation></message>
+  <message><source>(masked)</source>
+    <translation>（已脱敏）</translation></message>
+  <message><source>No key dominates: the most frequent one, %1, is in %2 of its newest %3 messages.</source>
+    <translation>没有占主导的键：最常见的键 %1 在最新的 %3 条消息中占 %2。</translation></message>
+  <message><source>No key occurs twice among its newest %1 messages.</source>
+    <translation>最新的 %1 条消息中没有重复的键。</translation></message>
+  <message><source>Of its newest %1 messages, %2 have no key, so their producers chose this partition.</source>
+    <translation>最新的 %1 条消息中有 %2 没有键，说明是生产者选择了此分区。</translation></message>
+  <message><source>The key %1 is in %2 of its newest %3 messages.</source>
+    <translation>键 %1 在最新的 %3 条消息中占 %2。</translation></message>
+  <message><source>The partition has no messages whose keys could be counted.</source>
+    <translation>该分区没有可供统计键的消息。</translation></message>
+  <message><source>no committed message follows offset %1</source>
+    <translation>偏移量 %1 之后没有已提交的消息</translation></message>
+  <message><source>read partition %1 of %2</source>
+    <translation>读取 %2 的分区 %1</translation></message>
+</context>
+<context>
   <name>LocalCluster</name>
   <message><source>%1 is empty</source>
     <translation>%1 已清空</translation></message>
@@ -10258,6 +10880,97 @@
     <translation>字段的写法如 value.customer.email、value.items[*].note、value["first name"]、key 或 headers.trace-id</translation></message>
 </context>
 <context>
+  <name>MessageDifference</name>
+  <message><source> or </source>
+    <translation> 或 </translation></message>
+  <message><source>%1 is %2</source>
+    <translation>%1 是 %2</translation></message>
+  <message><source>%1 is always there</source>
+    <translation>%1 始终存在</translation></message>
+  <message><source>Here %1 is %2.</source>
+    <translation>此处 %1 是 %2。</translation></message>
+  <message><source>In %1 of the %2 messages before it, %3.</source>
+    <translation>在之前 %2 条消息中的 %1 条里，%3。</translation></message>
+  <message><source>In the %1 messages before it, %2.</source>
+    <translation>在之前的 %1 条消息中，%2。</translation></message>
+  <message><source>In the message before it, %1.</source>
+    <translation>在前一条消息中，%1。</translation></message>
+  <message><source>It cannot be masked, so it is withheld.</source>
+    <translation>该消息无法脱敏，因此不予显示。</translation></message>
+  <message><source>It has no key.</source>
+    <translation>该消息没有键。</translation></message>
+  <message><source>It has the new field %1.</source>
+    <translation>该消息有新字段 %1。</translation></message>
+  <message><source>It is a tombstone: its value is null.</source>
+    <translation>这是墓碑消息：其值为 null。</translation></message>
+  <message><source>It is much larger, at %1.</source>
+    <translation>该消息大得多，达到 %1。</translation></message>
+  <message><source>It lacks the field %1.</source>
+    <translation>该消息缺少字段 %1。</translation></message>
+  <message><source>It names no schema.</source>
+    <translation>该消息未指明 Schema。</translation></message>
+  <message><source>It was not compared, because messages that cannot be masked are withheld.</source>
+    <translation>未进行对比，因为无法脱敏的消息不予显示。</translation></message>
+  <message><source>It was written with schema %1.</source>
+    <translation>该消息是用 Schema %1 写入的。</translation></message>
+  <message><source>Its value cannot be decoded.</source>
+    <translation>其值无法解码。</translation></message>
+  <message><source>Its value is %1.</source>
+    <translation>其值是 %1。</translation></message>
+  <message><source>Its value is empty.</source>
+    <translation>其值为空。</translation></message>
+  <message numerus="yes"><source>Samsa found no difference from the %Ln message(s) before it in format, schema or size, and could not compare its fields.</source>
+    <translation><numerusform>Samsa 未发现它与之前的 %Ln 条消息在格式、Schema 或大小上有差异，且无法对比其字段。</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa found no difference from the %Ln message(s) before it in format, schema, fields or size.</source>
+    <translation><numerusform>Samsa 未发现它与之前的 %Ln 条消息在格式、Schema、字段或大小上有差异。</numerusform></translation></message>
+  <message><source>The later message at offset %1 does differ, and may be the cause if the consumer commits in batches. %2</source>
+    <translation>其后偏移量 %1 处的消息确有差异；如果消费者按批次提交，它可能就是原因。%2</translation></message>
+  <message><source>There are no earlier messages to compare it with.</source>
+    <translation>没有更早的消息可供对比。</translation></message>
+  <message><source>a boolean</source>
+    <translation>布尔值</translation></message>
+  <message><source>a decimal number</source>
+    <translation>小数</translation></message>
+  <message><source>a number</source>
+    <translation>数字</translation></message>
+  <message><source>a whole number</source>
+    <translation>整数</translation></message>
+  <message><source>an array</source>
+    <translation>数组</translation></message>
+  <message><source>an object</source>
+    <translation>对象</translation></message>
+  <message><source>binary data</source>
+    <translation>二进制数据</translation></message>
+  <message><source>malformed JSON</source>
+    <translation>格式错误的 JSON</translation></message>
+  <message><source>no schema is named</source>
+    <translation>未指明 Schema</translation></message>
+  <message><source>null</source>
+    <translation>null</translation></message>
+  <message><source>plain text</source>
+    <translation>纯文本</translation></message>
+  <message><source>text</source>
+    <translation>文本</translation></message>
+  <message><source>the fields can be read and masked</source>
+    <translation>字段可以读取和脱敏</translation></message>
+  <message><source>the largest has %1</source>
+    <translation>最大的为 %1</translation></message>
+  <message><source>the schema is %1</source>
+    <translation>Schema 为 %1</translation></message>
+  <message><source>the value</source>
+    <translation>值</translation></message>
+  <message><source>the value can be decoded</source>
+    <translation>值可以解码</translation></message>
+  <message><source>the value is %1</source>
+    <translation>值是 %1</translation></message>
+  <message><source>the value is never null</source>
+    <translation>值从不为 null</translation></message>
+  <message><source>there is always a key</source>
+    <translation>始终有键</translation></message>
+  <message><source>there is no such field</source>
+    <translation>没有此字段</translation></message>
+</context>
+<context>
   <name>Mirrors</name>
   <message><source>%1 cannot be read (%2)</source>
     <translation>无法读取 %1（%2）</translation></message>
@@ -10273,6 +10986,10 @@
     <translation>%1 有 %2 个 Broker 且 min.insync.replicas=%3，因此只要有一个宕机，MirrorMaker 就无法写入。</translation></message>
   <message><source>%1 has also read what was written on %2. Give it its position in the reverse mirror's copies, and subscribe it to them too: %3</source>
     <translation>%1 还读取过在 %2 上写入的内容。请设置该组在反向镜像主题中的消费位置，并让该组也订阅这些主题：%3</translation></message>
+  <message><source>%1 has every message that was compared, so there is nothing to send home.</source>
+    <translation>%1 已有所有对比过的消息，因此没有需要回传的内容。</translation></message>
+  <message><source>%1 has no messages of its own in these topics, so no mirror has to run the other way.</source>
+    <translation>%1 在这些主题中没有自己的消息，因此无需反向镜像。</translation></message>
   <message><source>%1 is not copied, because its name is that of an internal topic. To copy it, change topics.exclude.</source>
     <translation>%1 不会被复制，因为其名称与内部主题相同。如需复制，请修改 topics.exclude。</translation></message>
   <message><source>%1 names no schema registry</source>
@@ -10309,6 +11026,8 @@
     <translation>同时替换该组在本集群上已有的更靠后的偏移量。</translation></message>
   <message><source>Another topic that the group reads. Without a checkpoint, the group starts at its beginning.</source>
     <translation>该组读取的另一个主题。没有检查点时，该组从其开头开始。</translation></message>
+  <message><source>Check that no producer wrote to %1 before %2, because not all older messages were compared. If one did, ask again with that time (--since).</source>
+    <translation>由于并未对比所有更早的消息，请确认在 %2 之前没有生产者写入 %1。如果有，请用该时间重新查询（--since）。</translation></message>
   <message><source>Checkpoints</source>
     <translation>检查点</translation></message>
   <message><source>Committed here</source>
@@ -10435,10 +11154,12 @@
     <translation>没有可对应回 %1 的偏移量同步记录，因此该组会在那里重新读取已在 %2 上读过的内容。</translation></message>
   <message><source>Not compared.</source>
     <translation>未比较。</translation></message>
-  <message><source>Nothing was written to these topics on %1, so no mirror has to run the other way.</source>
-    <translation>%1 上的这些主题没有任何写入，因此无需运行反向镜像。</translation></message>
-  <message><source>On %1 they include what the mirror has copied since, which must not be sent home.</source>
-    <translation>%1 上的计数包含镜像此后复制的内容，这些内容不得发回原集群。</translation></message>
+  <message><source>On %1, it covers everything in the topics of these names.</source>
+    <translation>在 %1 上，计数涵盖同名主题中的所有消息。</translation></message>
+  <message><source>On %1, it covers the messages that %2 lacks.</source>
+    <translation>在 %1 上，计数涵盖 %2 缺少的消息。</translation></message>
+  <message><source>On %1, the count begins at the first message with a timestamp from %2 on.</source>
+    <translation>在 %1 上，从时间戳不早于 %2 的第一条消息开始计数。</translation></message>
   <message><source>On the source</source>
     <translation>源集群</translation></message>
   <message><source>On the target</source>
@@ -10461,6 +11182,10 @@
     <translation>Schema</translation></message>
   <message><source>Seconds between checkpoints. New topics and groups are found within six times as long.</source>
     <translation>检查点的间隔秒数。新的主题和组会在六倍于此的时间内被发现。</translation></message>
+  <message numerus="yes"><source>Send home once what was written to %1. This also sends %n message(s) that %2 already has or has replaced: %3</source>
+    <translation><numerusform>请将写入 %1 的内容回传一次。这也会发送 %n 条 %2 已有或已替换的消息：%3</numerusform></translation></message>
+  <message><source>Send home once what was written to %1: %2</source>
+    <translation>请将写入 %1 的内容回传一次：%2</translation></message>
   <message><source>Separator</source>
     <translation>分隔符</translation></message>
   <message><source>Set the environment variable %1 to %2.</source>
@@ -10501,8 +11226,6 @@
     <translation>已复制的最新心跳距今的时间</translation></message>
   <message><source>The checkpoints do not fit the messages in %1, so the group starts at the beginning there. Either the topic was recreated, or its timestamps are in the future.</source>
     <translation>检查点与 %1 中的消息不匹配，因此该组将从其开头开始。可能是主题被重新创建，或其时间戳在未来。</translation></message>
-  <message><source>The counts begin at the first message with a timestamp from %1 on.</source>
-    <translation>从时间戳不早于 %1 的第一条消息开始计数。</translation></message>
   <message><source>The delay of %1 is unknown because %2.</source>
     <translation>%1 的延迟未知，原因：%2。</translation></message>
   <message><source>The group has no checkpoint in %1. If it reads such a topic, add that topic, or auto.offset.reset decides where the group starts in it.</source>
@@ -10545,8 +11268,8 @@
     <translation>源集群的已保存连接或本地集群。如果它有响应，计划将使用该组在那里的当前偏移量。</translation></message>
   <message><source>The time of the failover, if the audit log does not have it.</source>
     <translation>故障转移的时间（如果审计日志中没有记录）。</translation></message>
-  <message><source>The topics have the same names on both sides, so a reverse mirror would copy in a circle. Stop the mirror and the producers on %1, and then send what they wrote once: %2</source>
-    <translation>两侧的主题同名，反向镜像会造成循环复制。请停止镜像以及 %1 上的生产者，然后将这些生产者写入的内容发送一次：%2</translation></message>
+  <message><source>The topics have the same names on both sides, so a reverse mirror would copy in a circle. Stop the mirror and the producers on %1.</source>
+    <translation>两侧的主题同名，反向镜像会造成循环复制。请停止镜像以及 %1 上的生产者。</translation></message>
   <message><source>The way home</source>
     <translation>回切步骤</translation></message>
   <message><source>This cluster has already deleted messages of %1 that the group may not have read. It starts at the oldest one that is left.</source>
@@ -10575,8 +11298,8 @@
     <translation>写入时间</translation></message>
   <message><source>Written on %1</source>
     <translation>在 %1 上写入</translation></message>
-  <message><source>Written since the failover</source>
-    <translation>故障转移以来的写入</translation></message>
+  <message><source>Written on each side</source>
+    <translation>两侧各自的写入量</translation></message>
   <message><source>a copy that keeps its name is recognized only if MirrorMaker has mentioned it recently</source>
     <translation>沿用原名的镜像主题只有在 MirrorMaker 最近提到过时才能识别</translation></message>
   <message><source>a delay can be measured only on the target</source>
@@ -10649,6 +11372,8 @@
     <translation>未找到镜像，但%1</translation></message>
   <message><source>no offset sync of this position could be read</source>
     <translation>无法读取此位置的偏移量同步记录</translation></message>
+  <message><source>not all older messages were compared</source>
+    <translation>并未对比所有更早的消息</translation></message>
   <message><source>not every offset is a message</source>
     <translation>并非每个偏移量都对应一条消息</translation></message>
   <message><source>off</source>
@@ -10898,22 +11623,20 @@
     <translation>%1 个失败</translation></message>
   <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
     <translation>%1 个组已停滞，其中 %2 落后最多。</translation></message>
+  <message><source>%1 groups do not keep up, and %2 is furthest behind.</source>
+    <translation>%1 个组跟不上，其中 %2 落后最多。</translation></message>
   <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
     <translation>%1 个组已停止读取，其中 %2 落后最多。</translation></message>
-  <message><source>%1 groups were rewound, and %2 is furthest behind.</source>
-    <translation>%1 个组已回退，其中 %2 落后最多。</translation></message>
-  <message numerus="yes"><source>%1 has stopped reading %2 and is %3 message(s) behind.</source>
-    <translation><numerusform>%1 已停止读取 %2，落后 %3 条消息。</numerusform></translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
     <translation><numerusform>%1 中有 %2 条死信尚未重新发送。</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is stuck in %2 partitions and is %3 message(s) behind.</source>
-    <translation><numerusform>%1 卡在 %2 个分区上，落后 %3 条消息。</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is stuck in partition %2 of %3 and is %4 message(s) behind.</source>
-    <translation><numerusform>%1 卡在 %3 的分区 %2 上，落后 %4 条消息。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is %2 message(s) behind.</source>
+    <translation><numerusform>%1 落后 %2 条消息。</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>刚刚%1</translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚未重新发送。</numerusform></translation></message>
+  <message><source>%1 needs attention.</source>
+    <translation>%1 需要关注。</translation></message>
   <message><source>%1 not in sync</source>
     <translation>%1 个未同步</translation></message>
   <message><source>%1 of %2 up</source>
@@ -10922,16 +11645,10 @@
     <translation>%1 个离线</translation></message>
   <message><source>%1 paused</source>
     <translation>%1 个已暂停</translation></message>
-  <message numerus="yes"><source>%1 reads more slowly than messages arrive, and is %2 message(s) behind.</source>
-    <translation><numerusform>%1 的读取速度低于消息到达的速度，落后 %2 条消息。</numerusform></translation></message>
-  <message><source>%1 rewound</source>
-    <translation>%1 个已回退</translation></message>
   <message><source>%1 stalled</source>
     <translation>%1 个停滞</translation></message>
   <message><source>%1 stopped</source>
     <translation>%1 个已停止</translation></message>
-  <message><source>%1 went back in %2 and gets those messages again.</source>
-    <translation>%1 在 %2 中发生了回退，将再次收到这些消息。</translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1；%Ln 个问题</numerusform></translation></message>
   <message numerus="yes"><source>%Ln alert(s)</source>
@@ -10950,6 +11667,8 @@
     <translation>备份</translation></message>
   <message><source>Backup overdue</source>
     <translation>备份逾期</translation></message>
+  <message><source>Behind</source>
+    <translation>落后</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1 does not respond.</source>
@@ -10988,8 +11707,6 @@
     <translation>Samsa 连接时它已在运行。Kafka 不报告其启动时间。</translation></message>
   <message><source>Kafka Connect could not be read, so connectors may have failed unnoticed.</source>
     <translation>无法读取 Kafka Connect，因此可能有连接器已失败而未被发现。</translation></message>
-  <message><source>Lag growing</source>
-    <translation>积压增长</translation></message>
   <message><source>Messages lost</source>
     <translation>消息丢失</translation></message>
   <message><source>Needs attention</source>
@@ -11032,8 +11749,6 @@
     <translation><numerusform>%1 个分区中有副本未同步。</numerusform></translation></message>
   <message><source>Resume broker %1</source>
     <translation>恢复 Broker %1</translation></message>
-  <message><source>Rewound</source>
-    <translation>已回退</translation></message>
   <message><source>Samsa has not seen enough commits</source>
     <translation>Samsa 观察到的提交还不够多</translation></message>
   <message><source>Samsa holds the cluster for a snapshot or a rewind.</source>
@@ -11058,14 +11773,10 @@
     <translation>显示日志</translation></message>
   <message><source>Show topics</source>
     <translation>显示主题</translation></message>
-  <message><source>Stalled</source>
-    <translation>停滞</translation></message>
   <message><source>Start broker %1</source>
     <translation>启动 Broker %1</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
-  <message><source>Stopped</source>
-    <translation>已停止</translation></message>
   <message><source>Task failed</source>
     <translation>任务失败</translation></message>
   <message><source>The alert %1 is firing: %2.</source>
@@ -11090,8 +11801,6 @@
     <translation>连接器 %1 已失败。</translation></message>
   <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
     <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
-  <message><source>The lag of %1 groups is growing, and %2 is furthest behind.</source>
-    <translation>%1 个组的积压正在增长，其中 %2 落后最多。</translation></message>
   <message><source>The last backup to %1 failed.</source>
     <translation>上次备份到 %1 失败。</translation></message>
   <message><source>The last backup to %1 has gaps.</source>
@@ -11179,39 +11888,64 @@
     <translation>请选中一行，然后右键单击并选择“%1”。</translation></message>
 </context>
 <context>
-  <name>PointsDialog</name>
-  <message><source>A folder, or s3://BUCKET/PREFIX</source>
-    <translation>文件夹或 s3://BUCKET/PREFIX</translation></message>
+  <name>PartitionSample</name>
+  <message><source>read partition %1 of %2</source>
+    <translation>读取 %2 的分区 %1</translation></message>
+  <message><source>the broker did not answer in time</source>
+    <translation>Broker 未及时响应</translation></message>
+</context>
+<context>
+  <name>PlaceForm</name>
+  <message><source>Back up topics</source>
+    <translation>备份主题</translation></message>
+  <message><source>Cancel</source>
+    <translation>取消</translation></message>
+  <message><source>Choose a folder, or enter the address of a bucket.</source>
+    <translation>请选择文件夹，或输入存储桶的地址。</translation></message>
   <message><source>Close</source>
     <translation>关闭</translation></message>
   <message><source>Damage</source>
     <translation>损坏情况</translation></message>
-  <message><source>List</source>
-    <translation>列出</translation></message>
-  <message><source>Open as a cluster…</source>
-    <translation>作为集群打开…</translation></message>
+  <message><source>Enter names or patterns such as pay*, or * for all topics.</source>
+    <translation>请输入名称或 pay* 这样的匹配模式，* 表示所有主题。</translation></message>
+  <message><source>Enter one to encrypt the backup. Nobody can read the backup if the passphrase is lost.</source>
+    <translation>输入口令即可加密备份。口令一旦丢失，任何人都无法读取该备份。</translation></message>
+  <message><source>Enter the topics to save, or * for all.</source>
+    <translation>请输入要备份的主题，* 表示全部。</translation></message>
+  <message><source>Folder or bucket</source>
+    <translation>文件夹或存储桶</translation></message>
+  <message><source>For a bucket, enter s3://BUCKET/PREFIX. For another service than Amazon's, add ?endpoint=URL.</source>
+    <translation>对于存储桶，请输入 s3://BUCKET/PREFIX。如果不是 Amazon 的服务，请加上 ?endpoint=URL。</translation></message>
+  <message><source>Masked topics</source>
+    <translation>脱敏的主题</translation></message>
+  <message><source>Not chosen</source>
+    <translation>未选择</translation></message>
+  <message><source>Only an encrypted backup has one. Samsa does not store it.</source>
+    <translation>只有加密的备份才有口令。Samsa 不会保存口令。</translation></message>
+  <message><source>Open</source>
+    <translation>打开</translation></message>
+  <message><source>Open a backup</source>
+    <translation>打开备份</translation></message>
   <message><source>Passphrase</source>
     <translation>口令</translation></message>
-  <message><source>Place</source>
-    <translation>位置</translation></message>
-  <message><source>Points</source>
-    <translation>备份点</translation></message>
-  <message><source>Points of a backup</source>
-    <translation>备份点列表</translation></message>
-  <message><source>Reading every file…</source>
-    <translation>正在读取所有文件…</translation></message>
-  <message><source>Reading the points…</source>
-    <translation>正在读取备份点…</translation></message>
-  <message><source>Remove old points…</source>
-    <translation>移除旧备份点…</translation></message>
-  <message><source>Restore…</source>
-    <translation>恢复…</translation></message>
-  <message><source>Verify</source>
-    <translation>校验</translation></message>
-  <message><source>Verifying reads every file, which can take as long as a backup.</source>
-    <translation>校验会读取每个文件，耗时可能与一次备份相当。</translation></message>
-  <message><source>only if it is encrypted</source>
-    <translation>仅在已加密时需要</translation></message>
+  <message><source>Reading…</source>
+    <translation>正在读取…</translation></message>
+  <message><source>Save everything again</source>
+    <translation>重新备份全部内容</translation></message>
+  <message><source>Save the originals</source>
+    <translation>保存原始数据</translation></message>
+  <message><source>Save them masked</source>
+    <translation>脱敏后保存</translation></message>
+  <message><source>Show</source>
+    <translation>显示</translation></message>
+  <message><source>The backup is damaged</source>
+    <translation>备份已损坏</translation></message>
+  <message><source>The backup may be of any cluster, and from any computer.</source>
+    <translation>备份可以来自任何集群和任何计算机。</translation></message>
+  <message><source>The first backup needs an empty folder. Later ones add only what is new.</source>
+    <translation>首次备份需要空文件夹。之后的备份只添加新增内容。</translation></message>
+  <message><source>Topics</source>
+    <translation>主题</translation></message>
 </context>
 <context>
   <name>PollThread</name>
@@ -12211,8 +12945,6 @@
     <translation>%1 包含 Kafka Connect 的机密信息。Samsa 在屏幕上会对其脱敏，但为保证可用，复制出的数据中是明文。</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
     <translation>%1 会删除超过 %2 的消息（retention.ms）：旧消息到达后很快就会被删除。</translation></message>
-  <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
-    <translation>%1 将收到已脱敏的消息，其消费者会把替代值当作真实值。</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 有 Schema（%2，Subject %3）。</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
@@ -12581,8 +13313,8 @@
     <translation>发送一条消息</translation></message>
   <message><source>Sending began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>发送开始时未使用事务，并将照此继续：崩溃后最多 %1 条消息可能重复到达，但不会丢失。</translation></message>
-  <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they see some messages twice.</source>
-    <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此会重复看到部分消息。</translation></message>
+  <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
+    <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此可能重复看到部分消息。</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
   <message><source>Sent messages from %1 again</source>
@@ -12725,8 +13457,6 @@
     <translation>值（文本）。</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>可能还有更多，原因：%1。</translation></message>
-  <message><source>These messages are masked, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
-    <translation>这些消息已脱敏，而 %1 受保护。请允许它接收替代值而非真实值（--allow-masked）。</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
@@ -13332,6 +14062,35 @@
     <translation>已保存为“%1”</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
+</context>
+<context>
+  <name>SavedTopicTable</name>
+  <message><source>Messages</source>
+    <translation>消息</translation></message>
+  <message><source>On the cluster</source>
+    <translation>集群上</translation></message>
+  <message><source>Restore as</source>
+    <translation>恢复为</translation></message>
+  <message><source>Saved</source>
+    <translation>备份情况</translation></message>
+  <message><source>Size</source>
+    <translation>大小</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>complete</source>
+    <translation>完整</translation></message>
+  <message><source>created again</source>
+    <translation>已重建</translation></message>
+  <message><source>damaged</source>
+    <translation>已损坏</translation></message>
+  <message><source>exists</source>
+    <translation>存在</translation></message>
+  <message><source>has gaps</source>
+    <translation>有缺漏</translation></message>
+  <message><source>not there</source>
+    <translation>不存在</translation></message>
+  <message><source>unknown</source>
+    <translation>未知</translation></message>
 </context>
 <context>
   <name>Schema</name>
@@ -14559,6 +15318,109 @@
     <translation>部分分区无法写入</translation></message>
 </context>
 <context>
+  <name>SkipMessage</name>
+  <message><source>%1 holds secrets of Kafka Connect, so skip the message without a copy</source>
+    <translation>%1 包含 Kafka Connect 的机密，因此请直接跳过该消息，不要拷贝</translation></message>
+  <message><source>%1 is compacted and the message has no key; choose another topic</source>
+    <translation>%1 是压实主题，而该消息没有键；请选择其他主题</translation></message>
+  <message><source>%1 is compacted, so it keeps only the newest message with this key.</source>
+    <translation>%1 是压实主题，因此只保留具有此键的最新消息。</translation></message>
+  <message><source>%1 is not named like a dead-letter topic, and its consumers will get the copy.</source>
+    <translation>%1 的名称不像死信主题，其消费者将收到该拷贝。</translation></message>
+  <message><source>%1 on %2</source>
+    <translation>%2 上的 %1</translation></message>
+  <message><source>%1 will not read the message at offset %2 in partition %3 of %4.</source>
+    <translation>%1 将不会读取 %4 的分区 %3 中偏移量 %2 处的消息。</translation></message>
+  <message><source>1 skipped</source>
+    <translation>跳过 1 条</translation></message>
+  <message><source>A copy is already in %1, so the message is not copied again.</source>
+    <translation>%1 中已有拷贝，因此不再重复拷贝该消息。</translation></message>
+  <message><source>Copy the message to this topic first, so that it can be sent back. A missing topic is created.</source>
+    <translation>先将消息拷贝到此主题，以便之后发回。主题不存在时会自动创建。</translation></message>
+  <message><source>If the message was copied before, it will be in %1 twice. Samsa could not check that: %2</source>
+    <translation>如果该消息之前已被拷贝，它将在 %1 中出现两次。Samsa 无法检查这一点：%2</translation></message>
+  <message><source>Kafka moves an offset only while the group has no members. Stop its consumers (%1), skip the message, and start them again. A consumer that was killed stays a member until its session times out</source>
+    <translation>Kafka 只在组没有成员时才移动偏移量。请停止其消费者（%1），跳过该消息，然后重新启动它们。被强制终止的消费者在会话超时前仍是成员</translation></message>
+  <message><source>Moves the group past the next message of one partition. Its consumers must be stopped. The message stays in its topic.</source>
+    <translation>让组越过某个分区的下一条消息。其消费者必须已停止。该消息仍保留在主题中。</translation></message>
+  <message><source>Samsa searched only the newest messages of %1 for an earlier copy.</source>
+    <translation>Samsa 只在 %1 的最新消息中查找了之前的拷贝。</translation></message>
+  <message><source>Skip a message for %1</source>
+    <translation>为 %1 跳过一条消息</translation></message>
+  <message><source>Skip message</source>
+    <translation>跳过消息</translation></message>
+  <message><source>Skip the message that a group is stuck on</source>
+    <translation>跳过使组卡住的消息</translation></message>
+  <message><source>Skipped a message for %1</source>
+    <translation>已为 %1 跳过一条消息</translation></message>
+  <message><source>The copy stays in %1.</source>
+    <translation>拷贝仍保留在 %1 中。</translation></message>
+  <message><source>The group has no offset in this partition yet. It will read every later message, whatever its auto.offset.reset says.</source>
+    <translation>该组在此分区中还没有偏移量。无论 auto.offset.reset 如何设置，它都会读取之后的每条消息。</translation></message>
+  <message><source>The group.</source>
+    <translation>组。</translation></message>
+  <message><source>The message is copied to %1 first, from where it can be sent back.</source>
+    <translation>该消息会先拷贝到 %1，之后可以从那里发回。</translation></message>
+  <message><source>The message stays in %1, and other groups still read it.</source>
+    <translation>该消息仍保留在 %1 中，其他组仍会读取它。</translation></message>
+  <message><source>The offset of the message. Nothing happens unless it is the group's next one, so a repeated command skips no second message.</source>
+    <translation>消息的偏移量。只有它是该组的下一条消息时才会执行，因此重复运行命令不会再跳过另一条消息。</translation></message>
+  <message><source>The offsets from %1 up to the message hold no committed message, and are passed too.</source>
+    <translation>从 %1 到该消息之间的偏移量没有已提交的消息，也将一并越过。</translation></message>
+  <message><source>The partition of the message.</source>
+    <translation>消息所在的分区。</translation></message>
+  <message><source>The topic %1 will be created, with the cluster's default retention.</source>
+    <translation>将创建主题 %1，使用集群默认的保留策略。</translation></message>
+  <message><source>The topic of the message.</source>
+    <translation>消息所在的主题。</translation></message>
+  <message><source>a share group skips a message by itself once its delivery limit is reached</source>
+    <translation>共享组在达到投递次数上限后会自行跳过消息</translation></message>
+  <message><source>copy in</source>
+    <translation>拷贝位于</translation></message>
+  <message><source>copy the message to %1</source>
+    <translation>将消息拷贝到 %1</translation></message>
+  <message><source>it continues at offset %1</source>
+    <translation>从偏移量 %1 继续</translation></message>
+  <message><source>names that begin with an underscore are for internal topics; choose another topic</source>
+    <translation>以下划线开头的名称用于内部主题；请选择其他主题</translation></message>
+  <message><source>no committed message waits for the group in %1</source>
+    <translation>%1 中没有等待该组读取的已提交消息</translation></message>
+  <message><source>on this cluster, the topic has to be called %1</source>
+    <translation>在此集群上，该主题必须命名为 %1</translation></message>
+  <message><source>partition %1 of %2, at offset %3</source>
+    <translation>%2 的分区 %1，偏移量 %3</translation></message>
+  <message><source>skip a message for %1</source>
+    <translation>为 %1 跳过一条消息</translation></message>
+  <message><source>the copy is in %1</source>
+    <translation>拷贝位于 %1</translation></message>
+  <message><source>the copy is in %1, but moving the offset failed: %2</source>
+    <translation>拷贝位于 %1，但移动偏移量失败：%2</translation></message>
+  <message><source>the copy was not confirmed, so the offset was not moved: %1</source>
+    <translation>拷贝未得到确认，因此未移动偏移量：%1</translation></message>
+  <message><source>the dead-letter topic needs a name</source>
+    <translation>死信主题需要名称</translation></message>
+  <message><source>the group has already passed offset %1 of %2, and is at %3</source>
+    <translation>该组已越过 %2 的偏移量 %1，目前位于 %3</translation></message>
+  <message><source>the group would get stuck on the copy; choose another topic, such as %1.DLT</source>
+    <translation>该组会卡在拷贝上；请选择其他主题，例如 %1.DLT</translation></message>
+  <message><source>the group's next message in %1 is at offset %2; to skip several messages, reset its offsets instead</source>
+    <translation>该组在 %1 中的下一条消息位于偏移量 %2；要跳过多条消息，请改为重置其偏移量</translation></message>
+  <message><source>the masking rules are unknown: %1</source>
+    <translation>脱敏规则未知：%1</translation></message>
+  <message><source>the masking rules of %1 do not cover %2; choose a name such as %1.DLT, which they do</source>
+    <translation>%1 的脱敏规则未涵盖 %2；请选择规则涵盖的名称，例如 %1.DLT</translation></message>
+  <message><source>the message at offset %1 no longer exists</source>
+    <translation>偏移量 %1 处的消息已不存在</translation></message>
+  <message><source>the message at offset %1 was deleted, and %2 now begins at %3</source>
+    <translation>偏移量 %1 处的消息已被删除，%2 现在从 %3 开始</translation></message>
+  <message><source>the partition and the offset must be whole numbers, 0 or more</source>
+    <translation>分区和偏移量必须是不小于 0 的整数</translation></message>
+  <message><source>there is no partition %1</source>
+    <translation>分区 %1 不存在</translation></message>
+  <message><source>there is no such group</source>
+    <translation>该组不存在</translation></message>
+</context>
+<context>
   <name>Sql</name>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 有脱敏规则，因此查询看到的是脱敏后的值。</translation></message>
@@ -15384,6 +16246,8 @@
     <translation>地址</translation></message>
   <message><source>All replicas are in sync.</source>
     <translation>所有副本均已同步。</translation></message>
+  <message><source>Also fits</source>
+    <translation>其他可能</translation></message>
   <message><source>Behind</source>
     <translation>落后</translation></message>
   <message><source>Bring back messages</source>
@@ -15404,6 +16268,8 @@
     <translation>Broker</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>无法撤销。</translation></message>
+  <message><source>Catches up</source>
+    <translation>预计追上</translation></message>
   <message><source>Changed</source>
     <translation>更改时间</translation></message>
   <message><source>Class</source>
@@ -15420,6 +16286,8 @@
     <translation>Connect 集群</translation></message>
   <message><source>DATA LOSS</source>
     <translation>数据丢失</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>诊断</translation></message>
   <message><source>Difference</source>
     <translation>差异</translation></message>
   <message><source>Drift</source>
@@ -15474,6 +16342,8 @@
     <translation>在 Prometheus 中选出此集群的标签匹配器，例如 namespace=kafka。</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
+  <message><source>Lag by member</source>
+    <translation>各成员的积压</translation></message>
   <message><source>Leader</source>
     <translation>Leader</translation></message>
   <message><source>Leaders</source>
@@ -15492,6 +16362,8 @@
     <translation>含义</translation></message>
   <message><source>Member</source>
     <translation>成员</translation></message>
+  <message><source>Member ID</source>
+    <translation>成员 ID</translation></message>
   <message><source>Members</source>
     <translation>成员</translation></message>
   <message><source>Messages</source>
@@ -15546,6 +16418,8 @@
     <translation>问题</translation></message>
   <message><source>Property</source>
     <translation>属性</translation></message>
+  <message><source>Read</source>
+    <translation>读取</translation></message>
   <message><source>Read by</source>
     <translation>读取者</translation></message>
   <message><source>Read-only</source>
@@ -15570,6 +16444,8 @@
     <translation>配置</translation></message>
   <message><source>Settings that the plugin does not declare</source>
     <translation>插件未声明的配置</translation></message>
+  <message><source>Share</source>
+    <translation>占比</translation></message>
   <message><source>Similar setting</source>
     <translation>相似配置</translation></message>
   <message><source>Size</source>
@@ -15644,12 +16520,16 @@
     <translation>低于最小 ISR</translation></message>
   <message><source>Under-replicated</source>
     <translation>副本不足</translation></message>
+  <message><source>Unread messages expire</source>
+    <translation>未读消息过期</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
   <message><source>Warning</source>
     <translation>警告</translation></message>
+  <message><source>Watched for</source>
+    <translation>观察时长</translation></message>
   <message><source>What</source>
     <translation>项目</translation></message>
   <message><source>What could be read matches the file.</source>
@@ -15658,6 +16538,8 @@
     <translation>除非选择删除多余项，否则不在文件中的内容会保留。</translation></message>
   <message><source>Why</source>
     <translation>原因</translation></message>
+  <message><source>Written</source>
+    <translation>写入</translation></message>
   <message><source>broker %1</source>
     <translation>Broker %1</translation></message>
   <message><source>from %1 to %2</source>
@@ -18393,18 +19275,22 @@
 </context>
 <context>
   <name>models::groups::GroupMemberTableModel</name>
-  <message><source>Client</source>
-    <translation>客户端</translation></message>
   <message><source>Host</source>
     <translation>主机</translation></message>
   <message><source>Instance</source>
     <translation>实例</translation></message>
+  <message><source>Lag</source>
+    <translation>积压</translation></message>
   <message><source>Member</source>
     <translation>成员</translation></message>
-  <message><source>Partitions</source>
-    <translation>分区</translation></message>
+  <message><source>Member ID</source>
+    <translation>成员 ID</translation></message>
+  <message><source>Part of the lag</source>
+    <translation>积压占比</translation></message>
   <message><source>Reads</source>
     <translation>读取</translation></message>
+  <message><source>Share</source>
+    <translation>占比</translation></message>
 </context>
 <context>
   <name>models::groups::GroupPartitionTableModel</name>
@@ -18420,20 +19306,22 @@
     <translation>主机</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
+  <message><source>Member</source>
+    <translation>成员</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
-  <message><source>Read by</source>
-    <translation>读取者</translation></message>
+  <message><source>State</source>
+    <translation>状态</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
-  <message><source>Verdict</source>
-    <translation>判定</translation></message>
   <message><source>nobody</source>
     <translation>无</translation></message>
   <message><source>not a member</source>
     <translation>非成员</translation></message>
   <message><source>nothing yet</source>
     <translation>暂无</translation></message>
+  <message><source>shared</source>
+    <translation>共享</translation></message>
 </context>
 <context>
   <name>models::groups::GroupTableModel</name>
@@ -18447,6 +19335,8 @@
     <translation>积压的变化，单位为条/秒</translation></message>
   <message><source>Coordinator</source>
     <translation>协调器</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>诊断</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Lag</source>
@@ -18465,8 +19355,6 @@
     <translation>未读消息</translation></message>
   <message><source>Verdict</source>
     <translation>判定</translation></message>
-  <message><source>Why</source>
-    <translation>原因</translation></message>
 </context>
 <context>
   <name>models::lab::LabState</name>
@@ -19560,6 +20448,137 @@
     <translation>撤销条目 %1</translation></message>
   <message><source>window</source><comment>where a change was made</comment>
     <translation>窗口</translation></message>
+</context>
+<context>
+  <name>ui::backups::CopiesCard</name>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
+  <message><source>Delete copy</source>
+    <translation>删除拷贝</translation></message>
+  <message><source>Delete the selected copy before it expires</source>
+    <translation>在过期前删除所选的数据拷贝</translation></message>
+  <message><source>Kept copies</source>
+    <translation>保留的数据拷贝</translation></message>
+  <message><source>Kept copy (%1)</source>
+    <translation>保留的数据拷贝（%1）</translation></message>
+  <message><source>Open copy…</source>
+    <translation>打开拷贝…</translation></message>
+  <message><source>Restore a part of the copy, or use other names</source>
+    <translation>恢复拷贝的一部分，或使用其他名称</translation></message>
+  <message><source>Restore copy…</source>
+    <translation>恢复拷贝…</translation></message>
+  <message><source>Select a copy first</source>
+    <translation>请先选择一份数据拷贝</translation></message>
+  <message><source>Show its topics</source>
+    <translation>显示其主题</translation></message>
+  <message><source>Start a local cluster with the content of a backup</source>
+    <translation>使用备份的内容启动本地集群</translation></message>
+  <message><source>Undo the change that made the selected copy</source>
+    <translation>撤销产生所选拷贝的变更</translation></message>
+  <message><source>can be undone</source>
+    <translation>可撤销</translation></message>
+  <message><source>of deleted messages</source>
+    <translation>来自已删除的消息</translation></message>
+</context>
+<context>
+  <name>ui::backups::PointStrip</name>
+  <message><source>Points in time</source>
+    <translation>备份点</translation></message>
+  <message><source>Today</source>
+    <translation>今天</translation></message>
+  <message><source>damaged</source>
+    <translation>已损坏</translation></message>
+  <message><source>has gaps</source>
+    <translation>有缺漏</translation></message>
+  <message><source>unreadable</source>
+    <translation>无法读取</translation></message>
+</context>
+<context>
+  <name>ui::backups::PointsCard</name>
+  <message><source>Manage</source>
+    <translation>管理</translation></message>
+  <message><source>Points in time</source>
+    <translation>备份点</translation></message>
+  <message><source>Saved in</source>
+    <translation>保存位置</translation></message>
+  <message><source>choose one to restore from</source>
+    <translation>选择一个用于恢复</translation></message>
+</context>
+<context>
+  <name>ui::backups::RestorePanel</name>
+  <message numerus="yes"><source>%1 message(s), %2.</source>
+    <translation><numerusform>%1 条消息，%2。</numerusform></translation></message>
+  <message><source>ACLs</source>
+    <translation>ACL</translation></message>
+  <message><source>An existing topic keeps its retention.</source>
+    <translation>现有主题的保留策略不变。</translation></message>
+  <message><source>Enter a time such as “yesterday 14:00”, or leave the field empty.</source>
+    <translation>请输入“昨天 14:00”这样的时间，或留空。</translation></message>
+  <message><source>Into</source>
+    <translation>恢复到</translation></message>
+  <message><source>Messages are added to the end of %1.</source>
+    <translation>消息将追加到 %1 的末尾。</translation></message>
+  <message><source>Messages up to</source>
+    <translation>消息截止时间</translation></message>
+  <message><source>Missing ones are added for new topics.</source>
+    <translation>为新主题添加缺少的项。</translation></message>
+  <message><source>Missing ones are registered.</source>
+    <translation>注册缺少的项。</translation></message>
+  <message><source>No existing topic is changed.</source>
+    <translation>不会更改任何现有主题。</translation></message>
+  <message><source>No time limit on new topics</source>
+    <translation>新主题不限保留时间</translation></message>
+  <message><source>None were saved with these topics.</source>
+    <translation>未随这些主题一起备份。</translation></message>
+  <message><source>Offsets of groups</source>
+    <translation>组的偏移量</translation></message>
+  <message><source>Otherwise Kafka deletes old messages at once.</source>
+    <translation>否则 Kafka 会立即删除旧消息。</translation></message>
+  <message><source>Otherwise they get the saved retention.</source>
+    <translation>否则将使用备份中的保留策略。</translation></message>
+  <message><source>Restore</source>
+    <translation>恢复</translation></message>
+  <message numerus="yes"><source>Restore %Ln topic(s)</source>
+    <translation><numerusform>恢复 %Ln 个主题</numerusform></translation></message>
+  <message><source>Restored</source>
+    <translation>已恢复</translation></message>
+  <message><source>Schemas</source>
+    <translation>Schema</translation></message>
+  <message><source>Stopped groups continue where they were.</source>
+    <translation>已停止的组将从原来的位置继续。</translation></message>
+  <message><source>The new topics would count towards their lag.</source>
+    <translation>新主题会计入这些组的积压。</translation></message>
+  <message><source>Tick the topics that you want back.</source>
+    <translation>请勾选要恢复的主题。</translation></message>
+  <message numerus="yes"><source>Up to %1 message(s), %2.</source>
+    <translation><numerusform>最多 %1 条消息，%2。</numerusform></translation></message>
+  <message><source>With them</source>
+    <translation>一并恢复</translation></message>
+  <message><source>You see a plan before anything changes.</source>
+    <translation>做出任何更改前会先显示计划。</translation></message>
+  <message><source>all of them</source>
+    <translation>全部</translation></message>
+</context>
+<context>
+  <name>ui::backups::SavedTopicTable</name>
+  <message><source>Edit the name</source>
+    <translation>编辑名称</translation></message>
+  <message><source>Enter a valid name for %1: letters, digits, periods, underscores and hyphens.</source>
+    <translation>请为 %1 输入有效的名称：字母、数字、句点、下划线和连字符。</translation></message>
+  <message><source>No topic matches the filter.</source>
+    <translation>没有符合筛选条件的主题。</translation></message>
+  <message><source>Restore %1 as</source>
+    <translation>将 %1 恢复为</translation></message>
+  <message><source>Saved topics</source>
+    <translation>已备份的主题</translation></message>
+  <message><source>Space ticks the selected topics, and Enter edits the name.</source>
+    <translation>按空格键勾选所选主题，按 Enter 编辑名称。</translation></message>
+  <message><source>Tick</source>
+    <translation>勾选</translation></message>
+  <message><source>Two topics cannot both be restored as %1.</source>
+    <translation>不能将两个主题都恢复为 %1。</translation></message>
+  <message><source>Untick</source>
+    <translation>取消勾选</translation></message>
 </context>
 <context>
   <name>ui::changes::ChangeFlow</name>
@@ -21645,21 +22664,168 @@
     <translation>未读消息数</translation></message>
 </context>
 <context>
+  <name>ui::groups::DiagnosisCard</name>
+  <message><source>Catches up</source>
+    <translation>预计追上</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>诊断</translation></message>
+  <message><source>Lag</source>
+    <translation>积压</translation></message>
+  <message><source>Next step</source>
+    <translation>下一步</translation></message>
+  <message><source>Open the topic</source>
+    <translation>打开主题</translation></message>
+  <message><source>Show broker %1</source>
+    <translation>显示 Broker %1</translation></message>
+  <message><source>Show brokers</source>
+    <translation>显示 Broker</translation></message>
+  <message><source>Show quotas</source>
+    <translation>显示配额</translation></message>
+  <message><source>Show the member</source>
+    <translation>显示成员</translation></message>
+  <message><source>Show the topic's partitions</source>
+    <translation>显示主题的分区</translation></message>
+  <message><source>Show the transaction</source>
+    <translation>显示事务</translation></message>
+  <message><source>Unread messages expire</source>
+    <translation>未读消息过期</translation></message>
+  <message><source>as of %1</source>
+    <translation>截至 %1</translation></message>
+  <message><source>falling by %1</source>
+    <translation>以 %1 下降</translation></message>
+  <message><source>growing by %1</source>
+    <translation>以 %1 增长</translation></message>
+  <message><source>steady</source>
+    <translation>平稳</translation></message>
+  <message><source>unread messages</source>
+    <translation>未读消息数</translation></message>
+</context>
+<context>
+  <name>ui::groups::EvidenceCard</name>
+  <message><source>%1, %2</source>
+    <translation>%1，%2</translation></message>
+  <message><source>%1, partition %2</source>
+    <translation>%1，分区 %2</translation></message>
+  <message><source>%1, partition %2, offset %3, %4</source>
+    <translation>%1，分区 %2，偏移量 %3，%4</translation></message>
+  <message><source>(masked)</source>
+    <translation>（已脱敏）</translation></message>
+  <message><source>Fields</source>
+    <translation>字段</translation></message>
+  <message><source>Headers</source>
+    <translation>消息头</translation></message>
+  <message><source>Key</source>
+    <translation>键</translation></message>
+  <message><source>Keys</source>
+    <translation>键</translation></message>
+  <message><source>Open</source>
+    <translation>打开</translation></message>
+  <message><source>Open it to see all fields.</source>
+    <translation>打开该消息可查看所有字段。</translation></message>
+  <message><source>Reading messages</source>
+    <translation>正在读取消息</translation></message>
+  <message><source>Skip it…</source>
+    <translation>跳过…</translation></message>
+  <message><source>The messages could not be read</source>
+    <translation>无法读取消息</translation></message>
+  <message><source>This is the first message that is not committed. If the consumer commits in batches, the cause may be a later one.</source>
+    <translation>这是第一条未提交的消息。如果消费者按批次提交，原因可能是之后的某条消息。</translation></message>
+  <message><source>Value</source>
+    <translation>值</translation></message>
+  <message><source>no timestamp</source>
+    <translation>无时间戳</translation></message>
+  <message><source>null</source>
+    <translation>null</translation></message>
+  <message><source>null (tombstone)</source>
+    <translation>null（墓碑消息）</translation></message>
+</context>
+<context>
+  <name>ui::groups::GroupView</name>
+  <message><source>%1 of %2 affected</source>
+    <translation>%2 个中有 %1 个受影响</translation></message>
+  <message><source>%1, which share the partitions and their lag</source>
+    <translation>%1，共同分担分区及其积压</translation></message>
+  <message numerus="yes"><source>%Ln member(s)</source>
+    <translation><numerusform>%Ln 个成员</numerusform></translation></message>
+  <message><source>A share group skips a message by itself, at its delivery limit</source>
+    <translation>共享组在达到投递次数上限时会自行跳过消息</translation></message>
+  <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
+    <translation>将其分区交给其他成员，不等待其会话超时</translation></message>
+  <message><source>In use without members: its consumers commit without joining, as those of Flink do.</source>
+    <translation>正在使用但没有成员：其消费者只提交而不加入组，Flink 的消费者就是如此。</translation></message>
+  <message><source>It may have been deleted, or has no members yet.</source>
+    <translation>它可能已被删除，或还没有成员。</translation></message>
+  <message><source>It may still exist, because %1.</source>
+    <translation>它可能仍然存在。原因：%1。</translation></message>
+  <message><source>Kafka cannot remove members of a %1 group</source>
+    <translation>Kafka 无法移除 %1 组的成员</translation></message>
+  <message><source>Lag by member</source>
+    <translation>各成员的积压</translation></message>
+  <message><source>Lag by partition</source>
+    <translation>各分区的积压</translation></message>
+  <message><source>Loading the group from %1</source>
+    <translation>正在从 %1 加载组</translation></message>
+  <message><source>Members</source>
+    <translation>成员</translation></message>
+  <message><source>Move the stopped group past this message. You see the plan first.</source>
+    <translation>让已停止的组越过此消息。会先显示计划。</translation></message>
+  <message><source>No active members. The group's offsets are kept until they expire.</source>
+    <translation>没有活跃成员。组的偏移量会保留到过期为止。</translation></message>
+  <message><source>No offsets committed yet</source>
+    <translation>尚未提交偏移量</translation></message>
+  <message><source>No partitions to show</source>
+    <translation>没有可显示的分区</translation></message>
+  <message><source>Open a group and select a partition first</source>
+    <translation>请先打开组并选择分区</translation></message>
+  <message><source>Open a group that waits at a message first</source>
+    <translation>请先打开一个停在某条消息处的组</translation></message>
+  <message><source>Open the first unread message</source>
+    <translation>打开第一条未读消息</translation></message>
+  <message><source>Open the messages behind the lag</source>
+    <translation>打开造成积压的消息</translation></message>
+  <message><source>Open the topic of the selected partition</source>
+    <translation>打开所选分区的主题</translation></message>
+  <message><source>Open topic</source>
+    <translation>打开主题</translation></message>
+  <message><source>Remove member</source>
+    <translation>移除成员</translation></message>
+  <message><source>Select a single member</source>
+    <translation>请只选择一个成员</translation></message>
+  <message><source>Show the message that the group waits at, or its hot partition</source>
+    <translation>显示该组停留处的消息，或其热点分区</translation></message>
+  <message><source>Show the selected partition from where the group continues reading</source>
+    <translation>从该组继续读取的位置显示所选分区</translation></message>
+  <message><source>Skip the message</source>
+    <translation>跳过消息</translation></message>
+  <message><source>The first unread message</source>
+    <translation>第一条未读消息</translation></message>
+  <message><source>The group %1 was not found</source>
+    <translation>未找到组 %1</translation></message>
+  <message><source>The keys that fill it</source>
+    <translation>占比最高的键</translation></message>
+  <message><source>The members could not be read: %1</source>
+    <translation>无法读取成员：%1</translation></message>
+  <message><source>The message it is stuck on</source>
+    <translation>使组卡住的消息</translation></message>
+  <message><source>The offsets could not be read</source>
+    <translation>无法读取偏移量</translation></message>
+  <message><source>There is no group %1</source>
+    <translation>组 %1 不存在</translation></message>
+  <message><source>They appear with the group's first commit.</source>
+    <translation>组第一次提交后就会出现。</translation></message>
+  <message><source>Try again</source>
+    <translation>重试</translation></message>
+</context>
+<context>
   <name>ui::groups::GroupsPage</name>
   <message><source>%1 group</source>
     <translation>%1 组</translation></message>
-  <message numerus="yes"><source>%1 message(s) behind</source>
-    <translation><numerusform>落后 %1 条消息</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>所有组共落后 %1 条消息</numerusform></translation></message>
-  <message numerus="yes"><source>%1 message(s) behind, the oldest %2 old</source>
-    <translation><numerusform>落后 %1 条消息，最早的已有 %2</numerusform></translation></message>
   <message numerus="yes"><source>%Ln behind</source>
     <translation><numerusform>%Ln 个落后</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
     <translation><numerusform>%Ln 个组</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln member(s)</source>
-    <translation><numerusform>%Ln 个成员</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
     <translation>第一个消费者加入或提交偏移量后，组就会出现。</translation></message>
   <message><source>Change where this group continues reading. You see the plan first.</source>
@@ -21684,66 +22850,28 @@
     <translation>此组落后时接收桌面通知</translation></message>
   <message><source>Groups</source>
     <translation>组</translation></message>
-  <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
-    <translation>将其分区交给其他成员，不等待其会话超时</translation></message>
-  <message><source>In use without members</source>
-    <translation>使用中，但没有成员</translation></message>
-  <message><source>It may have been deleted, or has no members yet.</source>
-    <translation>它可能已被删除，或还没有成员。</translation></message>
-  <message><source>It may still exist, because %1.</source>
-    <translation>它可能仍然存在。原因：%1。</translation></message>
-  <message><source>Its consumers commit without joining, as those of Flink do.</source>
-    <translation>其消费者只提交而不加入组，Flink 的消费者就是如此。</translation></message>
-  <message><source>Kafka cannot remove members of a %1 group</source>
-    <translation>Kafka 无法移除 %1 组的成员</translation></message>
-  <message><source>Lag</source>
-    <translation>积压</translation></message>
   <message><source>Lag alert</source>
     <translation>积压告警</translation></message>
-  <message><source>Lag by partition</source>
-    <translation>各分区的积压</translation></message>
-  <message><source>Lag of %1</source>
-    <translation>%1 的积压</translation></message>
-  <message><source>Loading the group from %1</source>
-    <translation>正在从 %1 加载组</translation></message>
   <message><source>Loading the groups of %1</source>
     <translation>正在加载 %1 的组</translation></message>
-  <message><source>Members</source>
-    <translation>成员</translation></message>
-  <message><source>No active members</source>
-    <translation>没有活跃成员</translation></message>
   <message><source>No consumer groups found</source>
     <translation>未找到消费者组</translation></message>
   <message><source>No consumer groups yet</source>
     <translation>还没有消费者组</translation></message>
-  <message><source>No data for this period.</source>
-    <translation>此时段没有数据。</translation></message>
   <message><source>No group matches the filter.</source>
     <translation>没有符合筛选条件的组。</translation></message>
-  <message><source>No offsets committed yet</source>
-    <translation>尚未提交偏移量</translation></message>
-  <message><source>No partitions to show</source>
-    <translation>没有可显示的分区</translation></message>
   <message><source>Notifies you as soon as the lag is more than %1.</source>
     <translation>积压一旦超过 %1 就通知您。</translation></message>
   <message><source>Notifies you when the lag has been more than %1 for %2.</source>
     <translation>积压超过 %1 并持续 %2 时通知您。</translation></message>
   <message numerus="yes"><source>Now %1 message(s) behind.</source>
     <translation><numerusform>当前落后 %1 条消息。</numerusform></translation></message>
-  <message><source>Open a group and select a partition first</source>
-    <translation>请先打开组并选择分区</translation></message>
   <message><source>Open a share or streams group first</source>
     <translation>请先打开共享组或 Streams 组</translation></message>
-  <message><source>Open the topic of the selected partition</source>
-    <translation>打开所选分区的主题</translation></message>
-  <message><source>Open topic</source>
-    <translation>打开主题</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Reload the groups</source>
     <translation>重新加载组</translation></message>
-  <message><source>Remove member</source>
-    <translation>移除成员</translation></message>
   <message><source>Reset offsets</source>
     <translation>重置偏移量</translation></message>
   <message><source>Restore the offsets from before the last change made here. You see the plan first.</source>
@@ -21752,8 +22880,6 @@
     <translation>请先选择组</translation></message>
   <message><source>Select a single group</source>
     <translation>请只选择一个组</translation></message>
-  <message><source>Select a single member</source>
-    <translation>请只选择一个成员</translation></message>
   <message><source>Show ACLs</source>
     <translation>显示 ACL</translation></message>
   <message><source>Show all groups</source>
@@ -21764,22 +22890,10 @@
     <translation>显示共享组或 Streams 组的详情</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>集群未连接</translation></message>
-  <message><source>The group %1 was not found</source>
-    <translation>未找到组 %1</translation></message>
-  <message><source>The group's offsets are kept until they expire.</source>
-    <translation>组的偏移量会保留到过期为止。</translation></message>
-  <message><source>The members could not be read</source>
-    <translation>无法读取成员</translation></message>
-  <message><source>The offsets could not be read</source>
-    <translation>无法读取偏移量</translation></message>
-  <message><source>There is no group %1</source>
-    <translation>组 %1 不存在</translation></message>
   <message><source>There is nothing to undo</source>
     <translation>没有可撤销的内容</translation></message>
   <message><source>There may be some, because %1.</source>
     <translation>可能存在一些组。原因：%1。</translation></message>
-  <message><source>They appear with the group's first commit.</source>
-    <translation>组第一次提交后就会出现。</translation></message>
   <message><source>Topology and tasks</source>
     <translation>拓扑和任务</translation></message>
   <message><source>Undo the last change</source>
@@ -21833,6 +22947,31 @@
     <translation>拓扑和任务</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
+</context>
+<context>
+  <name>ui::groups::RatesCard</name>
+  <message><source>%1 written, %2 read</source>
+    <translation>写入 %1，读取 %2</translation></message>
+  <message><source>Chart</source>
+    <translation>图表</translation></message>
+  <message><source>Lag</source>
+    <translation>积压</translation></message>
+  <message><source>Lag of %1</source>
+    <translation>%1 的积压</translation></message>
+  <message><source>No data for this period.</source>
+    <translation>此时段没有数据。</translation></message>
+  <message><source>No rates have been measured yet.</source>
+    <translation>尚未测得速率。</translation></message>
+  <message><source>Rates</source>
+    <translation>速率</translation></message>
+  <message><source>Written and read</source>
+    <translation>写入与读取</translation></message>
+  <message><source>read</source>
+    <translation>读取</translation></message>
+  <message><source>unread messages</source>
+    <translation>未读消息数</translation></message>
+  <message><source>written</source>
+    <translation>写入</translation></message>
 </context>
 <context>
   <name>ui::groups::ResetDialog</name>
@@ -21906,6 +23045,25 @@
     <translation>主题 %1</translation></message>
   <message><source>the topic %1 (no offsets yet)</source>
     <translation>主题 %1（还没有偏移量）</translation></message>
+</context>
+<context>
+  <name>ui::groups::SkipDialog</name>
+  <message><source>%1 on %2</source>
+    <translation>%2 上的 %1</translation></message>
+  <message><source>%1 will continue after offset %2 in partition %3 of %4. The message stays in the topic.</source>
+    <translation>%1 将从 %4 的分区 %3 中偏移量 %2 之后继续。该消息仍保留在主题中。</translation></message>
+  <message><source>Copy it first, so that it can be sent back</source>
+    <translation>先拷贝，以便之后发回</translation></message>
+  <message><source>Dead-letter topic</source>
+    <translation>死信主题</translation></message>
+  <message><source>Enter the name of a dead-letter topic, or skip the message without a copy.</source>
+    <translation>请输入死信主题的名称，或不拷贝直接跳过该消息。</translation></message>
+  <message><source>Keep the group's consumers stopped until the message has been skipped.</source>
+    <translation>跳过该消息之前，请让该组的消费者保持停止。</translation></message>
+  <message><source>Skip the message</source>
+    <translation>跳过消息</translation></message>
+  <message><source>Stop the group's consumers first, because Kafka moves an offset only while the group has no members. Still running: %1.</source>
+    <translation>请先停止该组的消费者，因为 Kafka 只在组没有成员时才移动偏移量。仍在运行：%1。</translation></message>
 </context>
 <context>
   <name>ui::ksql::CatalogCard</name>
@@ -26379,8 +27537,8 @@
     <translation>打开组</translation></message>
   <message><source>Select a group first</source>
     <translation>请先选择组</translation></message>
-  <message><source>Show the group's partitions and members, or reset its offsets</source>
-    <translation>显示该组的分区和成员，或重置其偏移量</translation></message>
+  <message><source>Show the group's diagnosis, partitions and members</source>
+    <translation>显示该组的诊断、分区和成员</translation></message>
   <message><source>There may be some, because %1.</source>
     <translation>可能存在一些组。原因：%1。</translation></message>
   <message><source>groups may be missing</source>
