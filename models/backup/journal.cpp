@@ -58,6 +58,7 @@ Result<std::optional<Journal>> readJournal(const QString& path) {
         journal.partitions.append(progress);
     }
     journal.lineage = json[u"lineage"].toString();
+    journal.rewinds = json[u"rewinds"].toVariant().toStringList();
     for (const QJsonValue each : json[u"deliveries"].toArray())
         journal.deliveries.insert(each[0].toInt(), {each[1].toString(), readStretch(each[2]), each[3].toInteger(),
                                                     each[4].toInteger(-1), each[5].toInteger(-1)});
@@ -102,6 +103,7 @@ Result<void> writeJournal(const QString& path, const Journal& journal) {
                            {u"partitions"_s, partitions},
                            {u"placedGroups"_s, QJsonArray::fromStringList(journal.placedGroups)},
                            {u"lineage"_s, journal.lineage},
+                           {u"rewinds"_s, QJsonArray::fromStringList(journal.rewinds)},
                            {u"deliveries"_s, deliveries},
                            {u"validGroups"_s, QJsonArray::fromStringList(journal.validGroups)},
                            {u"staleGroups"_s, QJsonArray::fromStringList(journal.staleGroups)},

@@ -50,6 +50,10 @@ struct Journal {
     QStringList staleGroups = {};             ///< Their offsets were meant for other messages.
     QString clusterKey = {};                  ///< Of the target, like the next member.
     QString topic = {};
+    QStringList rewinds = {}; ///< For each partition, empty unless its saved log has replaced an earlier one.
+
+    /// A rewind gives a partition's offsets another meaning, and leaves the other partitions alone.
+    [[nodiscard]] QString lineageOf(int partition) const { return lineage + rewinds.value(partition); }
 };
 
 /// One target topic has one journal.

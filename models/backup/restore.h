@@ -99,6 +99,7 @@ struct Demands {
     qint64 batchBytes = 0; ///< The size of the largest message, in a batch of its own.
     qint64 newestMs = 0;
     bool hasKeyless = false;
+    bool mayBeCompressed = false; ///< A broker that unpacks the batches may find them too large.
     bool areComplete = true; ///< It is false if a file that the manifest does not describe may ask for more.
 };
 

@@ -292,7 +292,8 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
     TRY(changes::admitMessages(context, plan,
                                {.topics = {topic.target},
                                 .areMasked = topic.chosen.isMasked,
-                                .sourceTopicId = clusterId == topic.chosen.clusterId ? QString() : saved.id,
+                                .sourceTopicId = saved.id,
+                                .isWithinCluster = clusterId == topic.chosen.clusterId,
                                 .isAllowed = request.allowsMasked}));
     if (!TRY(reveals(context, topic, clusterId)))
         return true;

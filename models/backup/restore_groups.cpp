@@ -78,7 +78,7 @@ Result<void> passDeliveries(const Archive& archive, const TopicRestore& topic, i
     auto deliveries = topic.journal.deliveries.values(number);
     std::ranges::sort(deliveries, {}, &Delivery::targetNext);
     for (const auto& each : std::as_const(deliveries)) {
-        if (each.lineage != topic.journal.lineage)
+        if (each.lineage != topic.journal.lineageOf(number))
             continue;
         const qint64 unread = TRY(offsetIn(each, position, archive, topic.chosen.topic, number));
         if (unread < 0) {

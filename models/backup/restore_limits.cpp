@@ -28,7 +28,8 @@ bool mayBeRefused(const Chunk& chunk, const QMap<QString, QString>& settings) {
     const qint64 bytes = chunk.largestMessage < 0
                              ? chunk.batchBytes
                              : std::min(chunk.batchBytes, chunk.largestMessage + kBatchHeaderBytes);
-    return bytes > batchBytesLimit(settings) || (chunk.keyless != 0 && needsKeys(settings));
+    return bytes > batchBytesLimit(settings) || (chunk.keyless != 0 && needsKeys(settings)) ||
+           (chunk.largestMessage < 0 && settings.value(u"compression.type"_s) == u"uncompressed");
 }
 
 } // namespace
@@ -74,6 +75,7 @@ Result<Demands> readDemands(const Archive& archive, const TopicRestore& topic, c
                 continue;
             TRY(stopper.check());
             TRY(archive.forEachBatch(chunk, [&](const broker::protocol::RecordBatchView& batch) -> Result<void> {
+                demands.mayBeCompressed = demands.mayBeCompressed || batch.codec() != broker::protocol::Codec::None;
                 if (std::ssize(batch.bytes()) <= batchBytesLimit(settings) && !needsKeys(settings))
                     return {};
                 return forEachMessage(batch, [&](const broker::protocol::RecordView& record) -> Result<void> {
@@ -99,6 +101,8 @@ QMap<QString, QString> settingsToLift(const QMap<QString, QString>& settings, co
     for (const auto& [name, value] : settings.asKeyValueRange()) {
         if (name == u"message.timestamp.type" && value == u"LogAppendTime")
             lifted.insert(name, u"CreateTime"_s);
+        if (name == u"compression.type" && value == u"uncompressed" && demands.mayBeCompressed)
+            lifted.insert(name, u"producer"_s);
         const bool limitsPast =
             name == u"message.timestamp.before.max.ms" || name == u"message.timestamp.difference.max.ms";
         const bool limitsFuture = name == u"message.timestamp.after.max.ms" &&

@@ -175,7 +175,7 @@ void keepDeliveries(const Journal& finished, const QList<std::pair<qint64, qint6
         const bool wasAlone = progress.targetNext - progress.targetStart == progress.messages;
         if (progress.messages > 0)
             next.deliveries.insert(i,
-                                   {finished.lineage, stretch, progress.targetNext,
+                                   {finished.lineageOf(i), stretch, progress.targetNext,
                                     wasAlone ? progress.targetStart : -1, firstSentOf(stretch, progress.bounds.held)});
     }
     next.deliveries.removeIf(
@@ -197,10 +197,12 @@ qint64 deletedUntil(const Delivery& delivery, qint64 first, bool& isExact) {
 /// Leaves out what earlier restores have brought. The saved topic itself gets those again that it has deleted since.
 /// Any other topic does not, or a standby would get its expired messages with each restore.
 void holdDeliveries(TopicRestore& topic) {
-    bool lacksSome = false;
+    bool lacksSome = false, mayDouble = false;
     for (int i = 0; i < topic.bounds.size(); ++i) {
         auto deliveries = topic.journal.deliveries.values(i);
-        deliveries.removeIf([&topic](const Delivery& each) { return each.lineage != topic.journal.lineage; });
+        deliveries.removeIf([&topic](const Delivery& each) { return !each.lineage.startsWith(topic.journal.lineage); });
+        const auto isOfOtherLog = [&](const Delivery& each) { return each.lineage != topic.journal.lineageOf(i); };
+        mayDouble = deliveries.removeIf(isOfOtherLog) > 0 || mayDouble;
         std::ranges::sort(deliveries, {}, &Delivery::targetNext);
         const qsizetype heldBefore = topic.bounds[i].held.size();
         for (const auto& each : std::as_const(deliveries)) {
@@ -215,6 +217,12 @@ void holdDeliveries(TopicRestore& topic) {
             topic.bounds[i].held.append(stretch);
         }
     }
+    if (mayDouble)
+        topic.chosen.differences.append(
+            {u"doubled"_s,
+             Text::tr("A partition was rewound or truncated between this backup and one that was restored "
+                      "to %1 earlier, so it may get its older messages twice.")
+                 .arg(topic.target)});
     if (lacksSome)
         topic.chosen.differences.append(
             {u"deleted-again"_s, Text::tr("%1 may have deleted messages that an earlier restore had brought, and they "
@@ -283,16 +291,14 @@ Result<void> compareWithTarget(operations::Context& context, const Archive& arch
 }
 
 /// Identifies the log that was saved, whichever backup it came from.
-QString lineageOf(const Archive& archive, const ChosenTopic& chosen) {
+void noteLineage(const Archive& archive, const ChosenTopic& chosen, Journal& journal) {
     const SavedTopic& saved = chosen.topic;
-    QStringList parts{chosen.clusterId, saved.name,
-                      saved.id.isEmpty() || chosen.isMasked ? archive.id() + saved.id : saved.id};
-    int rewinds = 0;
+    journal.lineage = QStringList{chosen.clusterId, saved.name,
+                                  saved.id.isEmpty() || chosen.isMasked ? archive.id() + saved.id : saved.id}
+                          .join(u' ');
     for (const auto& partition : saved.partitions)
-        rewinds += partition.rewinds;
-    if (rewinds > 0)
-        parts << archive.id() << QString::number(rewinds);
-    return parts.join(u' ');
+        journal.rewinds.append(partition.rewinds > 0 ? u" %1 %2"_s.arg(archive.id()).arg(partition.rewinds)
+                                                     : QString());
 }
 
 /// The offsets are read before the ends of the targets, so that none is beyond an end unless it is stale.
@@ -383,7 +389,7 @@ Result<Restore> prepareRestore(operations::Context& context, const Archive& arch
                          request.skipped.contains(u"schemas") || saved.schemas.isEmpty() ? u"ids"_s : u"schemas"_s} +
              chosen.points)
                 .join(u' ');
-        topic.journal.lineage = lineageOf(archive, chosen);
+        noteLineage(archive, chosen, topic.journal);
         topic.isAtHome = metadata.clusterId == chosen.clusterId && topic.target == saved.name;
         topic.journal.options = operations::shellLine(QStringList{u"samsa"_s} + request.commands().first() +
                                                       context.cluster().commandOptions);

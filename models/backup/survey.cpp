@@ -217,10 +217,12 @@ Result<void> compareWithPlace(const Archive& archive, bool isFull, Probes* probe
         const auto before = earlier.constFind(each.topic.name);
         if (before == earlier.cend() || each.error)
             return;
-        if (before->id != each.topic.id)
+        if (before->id != each.topic.id) {
+            countMissed(each.topic, {}, false);
             return each.warnings.append(Text::tr("%1 was deleted and created again, so it is saved from its start. "
                                                  "Earlier points still hold the old topic.")
                                             .arg(each.topic.name));
+        }
         countMissed(each.topic, *before, before->readMs > timeOfPoint(newestId));
         if (const auto found = compareLogs(each, *before, scan))
             buildOn(each, *before, *found, isFull, files);

@@ -20,7 +20,7 @@ Result<bool> admitMessages(operations::Context& context, operations::Plan& plan,
     for (const auto& topic : messages.topics)
         plan.assumptions.append({(areMasked ? kMaskedMessagesKey : kUnmaskedMessagesKey) + topic, {}, {}, {}});
     const auto& cluster = context.cluster();
-    if (!areMasked || !cluster.isProtected)
+    if (!areMasked || !cluster.isProtected || (messages.isWithinCluster && !messages.areMasked))
         return false;
     if (!messages.isAllowed)
         return fail(ErrorCode::Refused, plan.title,

@@ -353,7 +353,8 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
             changes::admitMessages(context, plan,
                                    {.topics = part.targetTopics(),
                                     .areMasked = part.source.file.isMasked || !part.order.decided.rules.isEmpty(),
-                                    .sourceTopicId = part.withinCluster ? QString() : part.order.decided.sourceTopicId,
+                                    .sourceTopicId = part.order.decided.sourceTopicId,
+                                    .isWithinCluster = part.withinCluster,
                                     .isAllowed = order.allowsMasked || part.earlier});
         if (!admitted && !blockers.contains(admitted.error().why))
             blockers.append(admitted.error().why);

@@ -214,7 +214,8 @@ Value Query::value(qsizetype column) const {
 
 QString Query::maskedFields() const {
     for (int column = 0; column < sqlite3_column_count(m_private->statement.get()); ++column)
-        if (value(column).kind >= Value::Kind::Text || !tableOf(column).isEmpty())
+        if (const auto kind = value(column).kind;
+            (kind != Value::Kind::Integer && kind != Value::Kind::Real) || !tableOf(column).isEmpty())
             return m_private->tables.maskedFields().join(u", "_s);
     return {};
 }

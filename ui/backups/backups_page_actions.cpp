@@ -99,7 +99,7 @@ void BackupsPage::updateActions() {
     const QString noPlace = m_place.isEmpty() ? tr("Open a backup first") : QString();
     const bool needsPassphrase = note().isEncrypted && m_addresses.value(m_place).passphrase.isEmpty();
     m_create->setRefusal(refusalOf(m_flow));
-    m_more->setRefusal(refusalOf(targetFlow()));
+    m_more->setRefusal(m_panel->targetKey().isEmpty() ? tr("Choose a connected cluster") : refusalOf(targetFlow()));
     m_forget->setRefusal(note().place.isEmpty() ? tr("Samsa does not watch this backup") : QString());
     m_verify->setRefusal(!m_verifying.isEmpty() ? tr("A backup is being verified")
                          : needsPassphrase      ? tr("Enter the passphrase first")
@@ -149,6 +149,7 @@ void BackupsPage::followTarget() {
         });
     }
     m_topics->setTarget(target.session);
+    updateActions();
 }
 
 changes::ChangeFlow* BackupsPage::targetFlow() const {

@@ -60,6 +60,7 @@ RestorePanel::RestorePanel(const Actions& actions, QWidget* parent)
     m_into = new QComboBox(fields);
     m_into->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_into->setAccessibleName(addHeading(tr("Into")));
+    m_into->setPlaceholderText(tr("Choose a connected cluster"));
     column->addWidget(m_into);
     connect(m_into, &QComboBox::activated, this, &RestorePanel::targetChanged);
 
@@ -122,10 +123,12 @@ void RestorePanel::setClusters(const QList<std::pair<QString, QString>>& cluster
     if (shown == clusters)
         return;
     const QString before = targetKey();
+    const bool isFirst = m_into->count() == 0;
     m_into->clear();
     for (const auto& [key, name] : clusters)
         m_into->addItem(theme::clusterIcon(key), name, key);
-    m_into->setCurrentIndex(std::max(0, m_into->findData(before)));
+    // If the chosen cluster has lost its connection, no other one takes its place.
+    m_into->setCurrentIndex(isFirst ? 0 : m_into->findData(before));
     if (targetKey() != before)
         emit targetChanged();
 }

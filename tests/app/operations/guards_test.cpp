@@ -325,7 +325,9 @@ private slots:
 
         VERIFY_SAYS(u"topic create detour --partitions 1 --yes -c staging"_s, 0, "detour");
         VERIFY_SAYS(u"import message.json -c staging -t detour --yes"_s, 0, "detour");
-        VERIFY_SAYS(u"replay -c staging -t detour --to-cluster prod --to-topic orders --yes --unlock prod"_s, 3,
+        VERIFY_SAYS(u"topic create onward --partitions 1 --yes -c staging"_s, 0, "onward");
+        VERIFY_SAYS(u"replay -c staging -t detour --to-topic onward --yes"_s, 0, "onward");
+        VERIFY_SAYS(u"replay -c staging -t onward --to-cluster prod --to-topic orders --yes --unlock prod"_s, 3,
                     "holds a masked copy");
         VERIFY_SAYS(u"backup create detour -c staging -t detour --yes"_s, 0, "detour");
         VERIFY_SAYS(u"backup restore detour -c prod --unlock prod --yes"_s, 3, "holds a masked copy");

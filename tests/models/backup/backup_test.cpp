@@ -49,7 +49,9 @@ private slots:
                       "says 'deleted and created again' dev backup create m -t moves\n"
                       "dev backup restore m --rename moves=new; same $(get new) $(seq -s, 20 40)\n"
                       "dev backup restore m --rename moves=old --point $(ls m/points | sed -n '2s/-.*//p'); same $(get "
-                      "old) 8,9\n");
+                      "old) 8,9\n"
+                      "dev topic delete moves; put moves 1 5; dev topic purge moves --offset 0:3\n"
+                      "says 'deleted up to 3 messages before' dev backup create m -t moves\n");
     }
 
     void aMissingNewestPointIsNoticed() {

@@ -200,6 +200,24 @@ private slots:
             "--delete\n");
     }
 
+    void aRewoundPartitionDoesNotDoubleTheOthers() {
+        VERIFY_SCRIPT("samsa cluster up lab --brokers 1; eval \"$(samsa cluster env lab)\"\n"
+                      "lab() { samsa \"$@\" -c lab --yes; }; lab topic create two --partitions 2\n"
+                      "add() { echo $2 | kcat -P -b $BOOTSTRAP_SERVERS -t two -p $1; }\n"
+                      "add 0 a; add 1 b; samsa cluster snapshot lab one; add 1 lost\n"
+                      "lab backup create two -t two; dev backup restore two\n"
+                      "samsa cluster rewind lab one; add 1 c; lab backup create two -t two\n"
+                      "samsa cluster down lab --delete; eval \"$(samsa cluster env dev)\"\n"
+                      "says 'older messages twice' dev backup restore two --append; same $(get two -p 0) a\n");
+    }
+
+    void aCompressedMessageFitsATopicThatNowUnpacksIt() {
+        VERIFY_SCRIPT("dev topic create packed --partitions 1 --set max.message.bytes=20000\n"
+                      "printf %090000d 1 | kcat -P -b $BOOTSTRAP_SERVERS -t packed -z zstd\n"
+                      "dev topic set packed compression.type=uncompressed; dev backup create packed -t packed\n"
+                      "dev backup restore packed --rename packed=unpacked; same $(get unpacked | wc -c) 90001\n");
+    }
+
     void aKilledOpeningDoesNotPassForACluster() {
         VERIFY_SCRIPT("put half 1 3; dev backup create h -t half; \"$0\" backup open h --name half --yes >/dev/null &\n"
                       "until [ -e clusters/half/cluster.json ]; do kill -0 $!; done; kill -9 $!; wait\n"
