@@ -228,8 +228,8 @@ private:
         if (!runs)
             m_accounting.reset();
         else if (!m_accounting)
-            m_accounting =
-                TRY(join(kAccounting, 0, {kRefunds}, [](Clock::duration) { return 0.0; }, &Stories::account));
+            m_accounting = TRY(
+                join(kAccounting, 0, {kRefunds, kShipments}, [](Clock::duration) { return 0.0; }, &Stories::account));
         return {};
     }
 

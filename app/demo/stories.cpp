@@ -213,7 +213,7 @@ bool Stories::bill(const rd_kafka_message_t& message) {
 }
 
 bool Stories::account(const rd_kafka_message_t& message) {
-    return isReadableRefund(payloadOf(message));
+    return std::string_view(rd_kafka_topic_name(message.rkt)) != kRefunds || isReadableRefund(payloadOf(message));
 }
 
 } // namespace app::demo

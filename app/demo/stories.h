@@ -3,6 +3,7 @@
 //
 // - `billing` has put twelve orders into orders.DLT. When one of them is sent again, its payment and shipment follow.
 // - `accounting` is stuck on a refund that it cannot read. Refunds have a schema, and retention never deletes them.
+//   It keeps up with shipments, which shows within a minute that it is stuck and does not just commit rarely.
 // - `customers` has ten values for each key, and is not compacted.
 // - The topics that keep growing get a limit on their size.
 //

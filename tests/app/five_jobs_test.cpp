@@ -128,7 +128,7 @@ private slots:
     /// It comes last, because a group counts as stalled only after it has been watched for a while.
     void reachTheGroupThatIsBehind() {
         doJob([this](tests::CountingUser& user) {
-            QTRY_VERIFY_WITH_TIMEOUT(user.text().contains(u"Stalled"), 240'000);
+            QTRY_VERIFY_WITH_TIMEOUT(user.text().contains(u"Stalled"), 180'000);
             picture(u"overview"_s);
             user.press(u"See why"_s);
             QCOMPARE(m_rig->main().place().name, u"accounting"_s);
