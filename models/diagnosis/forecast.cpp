@@ -158,7 +158,7 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
         return {.kind = Estimate::Kind::Never, .text = Text::tr("Not at this rate")};
     // Kafka deletes whole segments, some time after their last message has expired.
     return {Estimate::Kind::Within, earliestMs, -1, Text::tr("in %1").arg(spanText(earliestMs)),
-            Text::tr("at the earliest, in %1").arg(client::partitionName(first->partition))};
+            Text::tr("at the earliest, in %1, if the rates stay").arg(client::partitionName(first->partition))};
 }
 
 } // namespace models::diagnosis

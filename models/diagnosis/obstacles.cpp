@@ -270,8 +270,10 @@ void findMissingMembers(Examination& examination) {
     const Reader reader = measureReader(history, nullptr, unowned);
     const bool commitsWithoutMember = hasCommittedWithoutMember(reader);
     const qint64 patienceMs = abandonedAfterMs(history, reader);
+    // A member that has just left and come back may do so again.
+    const qint64 awayMinMs = shortLivedReplacements(history).isEmpty() ? kOutageMinMs : kLongRebalanceMs;
     const auto isAbandoned = [&](const auto* each) {
-        return uncommittedMs(history, *each) >= patienceMs && history.nowMs - each->ownerSinceMs >= kOutageMinMs;
+        return uncommittedMs(history, *each) >= patienceMs && history.nowMs - each->ownerSinceMs >= awayMinMs;
     };
     if (std::ranges::none_of(unowned, isAbandoned))
         return;

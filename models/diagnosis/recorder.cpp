@@ -277,7 +277,7 @@ void Recorder::recordProgress(PartitionHistory& partition, const session::GroupP
 
     // Offsets that nobody could count may be transaction markers, which a consumer never commits past.
     const qint64 waiting = std::min(seen.lag, seen.end - (hasCommit ? seen.committed : commits.last()));
-    if (waiting <= (seen.lagCertainty.isExact() ? 0 : kMarkersMax))
+    if (waiting <= (seen.lagCertainty.isExact() ? 0 : kMarkersMax) && seen.judgement.openTransactionAt < 0)
         partition.clearMs = m_nowMs;
     partition.hasCommit = hasCommit;
     partition.position = seen.position();

@@ -161,12 +161,22 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
         addStuck(examination, stuck,
                  stuck.size() == 1 ? Text::tr("The group is stuck on one message in %1.")
                                    : Text::tr("The group is stuck in %1."),
-                 Text::tr("The member is still in the group, but has committed nothing for %1."));
-    if (silent.isEmpty() || silent.first()->patienceMs() >= 0)
+                 Text::tr("The member has committed nothing for %1, but Kafka still counts it as alive."));
+    if (silent.isEmpty())
         return;
 
     const Reader& reader = *silent.first();
     const qint64 lastedMs = silenceMs(history, reader);
+    // Static members usually have sessions of several minutes, so that a restart causes no rebalance.
+    if (!reader.member->instanceId.isEmpty() && lastedMs < kBeyondDoubtMs)
+        examination.add({.cause = Cause::NoMembers,
+                         .sentence = Text::tr("Or %1 is no longer running.").arg(reader.name),
+                         .evidence = Text::tr("A static member keeps its partitions until its session times out."),
+                         .next = {NextStep::Kind::Member, Text::tr("Check whether its process is running.")},
+                         .memberId = reader.member->id},
+                        examination.reported(stuck));
+    if (reader.patienceMs() >= 0)
+        return;
     Finding other{.figures = {{u"stillMs"_s, lastedMs}}, .memberId = reader.member->id};
     if (peersPatienceMs(readers) >= 0) {
         if (lastedMs >= kUnexplainedSilenceMs)

@@ -33,12 +33,14 @@ Trail longEndsOf(const Log& log) {
 
 std::optional<Surge> findSurge(const Partitions& partitions, qint64 nowMs) {
     QList<Trail> trails;
-    qint64 firstMs = 0;
+    qint64 firstMs = 0, firstWriteMs = nowMs;
     for (const auto* each : partitions)
         if (const Trail trail = longEndsOf(each->log); !trail.isEmpty() && trail.points.first().offset < trail.last()) {
             trails.append(trail);
             firstMs = std::max(firstMs, trail.firstMs());
+            firstWriteMs = std::min(firstWriteMs, trail.timeOf(trail.points.first().offset + 1));
         }
+    firstMs = std::max(firstMs, firstWriteMs);
     const auto rate = [&trails](qint64 fromMs, qint64 toMs) {
         double offsets = 0;
         for (const auto& trail : std::as_const(trails))
@@ -65,21 +67,32 @@ std::optional<Surge> findSurge(const Partitions& partitions, qint64 nowMs) {
     if (nowMs - sinceMs < kSurgeMinMs)
         return std::nullopt;
 
+    // Between two points of a trail the rate is only an average, so the stretch just before may hold some of the rise.
+    qint64 quietUntilMs = sinceMs;
+    for (const auto& trail : std::as_const(trails))
+        if (const auto next = std::ranges::lower_bound(trail.points, sinceMs, {}, &Trail::Point::timeMs);
+            next != trail.points.begin() && next != trail.points.end() && next->offset > std::prev(next)->offset)
+            quietUntilMs = std::min(quietUntilMs, std::prev(next)->timeMs);
     const double now = rate(sinceMs, nowMs);
-    for (const qint64 wantedMs : {600'000, 240'000, 120'000, 60'000, 30'000, 15'000}) {
-        const qint64 thirdMs = std::min(wantedMs, sinceMs - firstMs) / 3;
-        if (thirdMs < 3000)
-            break;
-        std::array<double, 3> thirds{};
-        for (qint64 i = 0; i < 3; ++i)
-            thirds.at(static_cast<std::size_t>(i)) = rate(sinceMs - (i + 1) * thirdMs, sinceMs - i * thirdMs);
-        // The last third may hold a part of the rise.
-        const double before = (thirds[1] + thirds[2]) / 2, seconds = static_cast<double>(2 * thirdMs) / 1000;
-        const bool wasSteady = std::ranges::min(thirds) >= before / 2 && before * seconds >= 5;
-        const bool isBeyondChance = (now - before) * seconds >= 3 * std::sqrt(now * seconds);
-        if (wasSteady && isBeyondChance && now >= kSurgeFactor * std::max(thirds[1], thirds[2]))
-            return Surge{sinceMs, 3 * thirdMs, before, now};
-    }
+    for (const qint64 untilMs : {quietUntilMs, sinceMs})
+        for (const qint64 wantedMs : {600'000, 240'000, 120'000, 60'000, 30'000, 15'000}) {
+            const qint64 thirdMs = std::min(wantedMs, untilMs - firstMs) / 3;
+            if (thirdMs < 3000)
+                break;
+            std::array<double, 3> thirds{};
+            for (qint64 i = 0; i < 3; ++i)
+                thirds.at(static_cast<std::size_t>(i)) = rate(untilMs - (i + 1) * thirdMs, untilMs - i * thirdMs);
+            // The newest third may hold the start of a gradual rise.
+            const double before = (thirds[1] + thirds[2]) / 2, seconds = static_cast<double>(2 * thirdMs) / 1000;
+            const bool wasSteady = std::ranges::min(thirds) >= before / 2 && before * seconds >= 5;
+            const bool isBeyondChance = (now - before) * seconds >= 3 * std::sqrt(before * seconds);
+            if (!wasSteady || !isBeyondChance || now < kSurgeFactor * std::max(thirds[1], thirds[2]))
+                continue;
+            const double risenPart =
+                untilMs == sinceMs ? 0 : std::clamp((rate(untilMs, sinceMs) - before) / (now - before), 0.0, 1.0);
+            return Surge{sinceMs - static_cast<qint64>(risenPart * static_cast<double>(sinceMs - untilMs)), 3 * thirdMs,
+                         before, now};
+        }
     return std::nullopt;
 }
 

@@ -1,0 +1,384 @@
+// Simulated groups, each under several ways of polling. The right cause must be named in time, and no wrong alarm may
+// be raised at any moment before.
+#include "tests/models/diagnosis/scene.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace models::diagnosis;
+using namespace Qt::StringLiterals;
+using test::Scene;
+
+namespace {
+
+struct Plot {
+    const char* name;
+    const char* causes; ///< At the end. "calm" stands for any that is not alarming.
+    void (*play)(Scene&);
+};
+
+/// Three members with two partitions each, which get ten messages a second.
+void startUsual(Scene& scene, const QList<double>& speeds, qint64 commitMs = 5000) {
+    scene.addPartitions(QList<double>(6, 10));
+    scene.addMembers(speeds, commitMs);
+    scene.prelude(20);
+}
+
+void setQuota(Scene& scene, const QString& type, const QString& name, double bytesPerSecond) {
+    scene.replies.quotas = {{{{type, name}}, {{u"consumer_byte_rate"_s, bytesPerSecond}}}};
+}
+
+const Plot kTroubles[] = {
+    {"the last member leaves", "no-members",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.watch(20);
+         s.consumers.clear();
+         s.watch(30);
+     }},
+    {"a killed member keeps its partitions for a session", "no-members",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.watch(30);
+         s.consumers[0].speed = 0;
+         s.watch(45);
+         s.consumers.clear();
+         s.watch(15);
+     }},
+    {"a topic has no owner", "no-members",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.addPartitions({1}, u"returns"_s);
+         s.watch(40);
+     }},
+    {"one partition is paused", "stuck",
+     [](Scene& s) {
+         startUsual(s, {100, 100, 100});
+         s.partitions[1].poison = s.partitions[1].end;
+         s.watch(60);
+     }},
+    {"a member blocks while Samsa watches", "stuck",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.watch(30);
+         s.consumers[0].blocks = true;
+         s.partitions[1].poison = s.partitions[1].end;
+         s.watch(65);
+     }},
+    {"a member blocked before, and the others commit", "stuck slow-member",
+     [](Scene& s) {
+         startUsual(s, {100, 0, 100});
+         s.watch(60);
+     }},
+    {"the only member blocked before", "stuck harmless",
+     [](Scene& s) {
+         startUsual(s, {0});
+         s.watch(170);
+     }},
+    {"a message makes the member crash", "rebalancing stuck",
+     [](Scene& s) {
+         startUsual(s, {0});
+         for (int i = 0; i < 6; ++i, ++s.consumers[0].restarts)
+             s.watch(10);
+     }},
+    {"one partition is paused, and it commits every 30 s", "stuck",
+     [](Scene& s) {
+         startUsual(s, {100}, 30'000);
+         s.partitions[1].poison = s.partitions[1].end;
+         s.watch(180);
+     }},
+    {"one member is slow", "slow-member",
+     [](Scene& s) {
+         startUsual(s, {100, 12, 100});
+         s.watch(60);
+     }},
+    {"a slow member stays in one partition for a minute", "slow-member",
+     [](Scene& s) {
+         startUsual(s, {100, 5, 100});
+         s.consumers[1].batch = 300;
+         s.prelude(100);
+         s.watch(200);
+     }},
+    {"two of three members are slow", "slow-member",
+     [](Scene& s) {
+         startUsual(s, {10, 10, 100});
+         s.watch(60);
+     }},
+    {"one partition is hot", "hot-partition",
+     [](Scene& s) {
+         s.addPartitions({5, 5, 60, 5, 5, 5});
+         s.addMembers({30, 30, 30});
+         s.prelude(20);
+         s.watch(60);
+     }},
+    {"one partition is hot, and all members are too slow", "hot-partition too-slow",
+     [](Scene& s) {
+         s.addPartitions({10, 10, 60, 10, 10, 10});
+         s.addMembers({8, 8, 8});
+         s.prelude(20);
+         s.watch(60);
+     }},
+    {"a busy topic beside a quiet one is not hot", "too-slow",
+     [](Scene& s) {
+         s.addPartitions({30, 30});
+         s.addPartitions({1, 1, 1, 1}, u"returns"_s);
+         s.addMembers({15, 15});
+         s.prelude(20);
+         s.watch(60);
+     }},
+    {"producers write more", "surge",
+     [](Scene& s) {
+         startUsual(s, {30, 30, 30});
+         s.watch(30);
+         s.setRates(30);
+         s.watch(60);
+     }},
+    {"producers start", "too-slow",
+     [](Scene& s) {
+         startUsual(s, {30, 30, 30});
+         s.setRates(0);
+         s.watch(30);
+         s.setRates(30);
+         s.watch(60);
+     }},
+    {"all members are too slow", "too-slow",
+     [](Scene& s) {
+         startUsual(s, {13, 14, 15});
+         s.watch(60);
+     }},
+    {"all members slow down", "too-slow",
+     [](Scene& s) {
+         startUsual(s, {100, 100, 100});
+         s.watch(30);
+         for (auto& each : s.consumers)
+             each.speed = 8;
+         s.watch(60);
+     }},
+    {"too slow, and it commits every 30 s", "too-slow",
+     [](Scene& s) {
+         startUsual(s, {10, 10, 10}, 30'000);
+         s.watch(150);
+     }},
+    {"one member has twice the partitions", "too-slow slow-member",
+     [](Scene& s) {
+         startUsual(s, {14, 14, 14, 14, 14});
+         s.watch(60);
+     }},
+    {"two members have twice the partitions", "too-slow",
+     [](Scene& s) {
+         startUsual(s, {14, 14, 14, 14});
+         s.watch(60);
+     }},
+    {"a member keeps restarting", "rebalancing",
+     [](Scene& s) {
+         startUsual(s, {100, 100, 100});
+         for (int i = 0; i < 4; ++i, ++s.consumers[1].restarts)
+             s.watch(15);
+     }},
+    {"a static member has died", "stuck no-members",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.isStatic = true;
+         s.watch(30);
+         s.consumers[0].speed = 0;
+         s.watch(65);
+     }},
+    {"a rebalance does not end", "rebalancing",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.state = u"PreparingRebalance"_s;
+         s.watch(60);
+     }},
+    {"a transaction stays open", "open-transaction",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.partitions[3].transaction = s.partitions[3].end;
+         s.watch(60);
+     }},
+    {"a partition is offline", "unavailable",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.partitions[3].isOffline = true;
+         s.watch(20);
+     }},
+    {"the coordinator is down", "unavailable",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.watch(30);
+         s.isCoordinatorDown = true;
+         s.consumers[0].speed = 0;
+         s.watch(90);
+     }},
+    {"it reads at its quota", "throttled",
+     [](Scene& s) {
+         startUsual(s, {30});
+         setQuota(s, u"client-id"_s, u"member-1"_s, 30'000);
+         s.watch(60);
+     }},
+    {"it reads at the quota of some user", "throttled",
+     [](Scene& s) {
+         startUsual(s, {30});
+         setQuota(s, u"user"_s, u"billing"_s, 30'000);
+         s.watch(60);
+     }},
+    {"it reads far below its quota", "too-slow",
+     [](Scene& s) {
+         startUsual(s, {10});
+         setQuota(s, u"client-id"_s, u"member-1"_s, 50'000);
+         s.watch(60);
+     }},
+    {"a share group is too slow", "too-slow",
+     [](Scene& s) {
+         s.type = u"share"_s;
+         startUsual(s, {5, 20}, 1000);
+         s.watch(60);
+     }},
+    {"a job without members is too slow", "too-slow",
+     [](Scene& s) {
+         startUsual(s, {20});
+         s.hasProtocol = s.consumers[0].joins = false;
+         s.watch(60);
+     }},
+};
+
+const Plot kCalms[] = {
+    {"it keeps up", "none",
+     [](Scene& s) {
+         startUsual(s, {100, 100});
+         s.watch(120);
+     }},
+    {"it commits once a minute", "harmless",
+     [](Scene& s) {
+         startUsual(s, {100}, 60'000);
+         s.watch(400);
+     }},
+    {"members commit once a minute on a sparse topic", "calm",
+     [](Scene& s) {
+         startUsual(s, {100, 100, 100}, 60'000);
+         s.setRates(0.03);
+         s.watch(900);
+     }},
+    {"it commits every two minutes", "calm",
+     [](Scene& s) {
+         startUsual(s, {100, 100}, 120'000);
+         s.watch(600);
+     }},
+    {"a job without members commits once a minute", "harmless",
+     [](Scene& s) {
+         startUsual(s, {100}, 60'000);
+         s.hasProtocol = s.consumers[0].joins = false;
+         s.watch(400);
+     }},
+    {"bursts arrive at once", "calm",
+     [](Scene& s) {
+         startUsual(s, {50});
+         s.setRates(1);
+         s.consumers[0].batch = 500;
+         for (int i = 0; i < 4; ++i) {
+             s.watch(70);
+             for (int partition = 0; partition < 6; ++partition)
+                 s.write(partition, 400);
+         }
+     }},
+    {"bursts last 20 s", "calm",
+     [](Scene& s) {
+         startUsual(s, {100});
+         for (int i = 0; i < 8; ++i) {
+             s.setRates(i % 2 == 0 ? 35 : 1);
+             s.watch(i % 2 == 0 ? 20 : 40);
+         }
+     }},
+    {"a message follows an old marker", "none",
+     [](Scene& s) {
+         s.addPartitions({0, 10});
+         s.addMembers({100});
+         s.write(0, 1);
+         s.partitions[0].markers = 1;
+         s.watch(200);
+         s.write(0, 2);
+         s.watch(20);
+     }},
+    {"it works through an old backlog, partition by partition", "harmless",
+     [](Scene& s) {
+         startUsual(s, {150});
+         s.consumers[0].batch = 1000;
+         for (int partition = 0; partition < 6; ++partition)
+             s.write(partition, 5000);
+         s.watch(200);
+     }},
+    {"its offsets are reset", "harmless",
+     [](Scene& s) {
+         startUsual(s, {80});
+         s.prelude(200);
+         s.watch(20);
+         for (auto& each : s.partitions)
+             each.position = each.committed = 0;
+         s.watch(10);
+     }},
+    {"a deployment replaces each member", "calm",
+     [](Scene& s) {
+         startUsual(s, {100, 100, 100});
+         for (auto& each : s.consumers) {
+             s.watch(10);
+             each.joins = false;
+             each.speed = 0;
+             s.watch(8);
+             each.joins = true;
+             each.speed = 100;
+             ++each.restarts;
+         }
+         s.watch(30);
+     }},
+    {"it stays a minute behind", "unknown",
+     [](Scene& s) {
+         s.addPartitions({10});
+         s.addMembers({10});
+         s.write(0, 600);
+         s.watch(200);
+     }},
+    {"nobody runs, and nothing waits", "none",
+     [](Scene& s) {
+         s.addPartitions({0});
+         s.watch(60);
+     }},
+};
+
+} // namespace
+
+Q_DECLARE_METATYPE(const Plot*)
+
+class CausesTest : public QObject {
+    Q_OBJECT
+
+private slots:
+    void isNamedWithoutFalseAlarms_data() {
+        QTest::addColumn<const Plot*>("plot");
+        for (const auto& plot : kTroubles)
+            QTest::newRow(plot.name) << &plot;
+        for (const auto& plot : kCalms)
+            QTest::newRow(plot.name) << &plot;
+    }
+
+    void isNamedWithoutFalseAlarms() {
+        QFETCH(const Plot*, plot);
+        const QStringList expected = QString::fromLatin1(plot->causes).split(u' ');
+        const int variants = std::max(4, qEnvironmentVariableIntValue("SAMSA_SEEDS"));
+        for (int variant = 0; variant < variants; ++variant) {
+            Scene scene(static_cast<quint32>(variant));
+            plot->play(scene);
+            const QString seed = u"Seed %1. "_s.arg(variant);
+            for (const auto& [cause, wording] : scene.alarms.asKeyValueRange())
+                QVERIFY2(expected.contains(cause), qPrintable(seed + wording));
+            // Polls that are seconds late may delay the answer.
+            if (variant > 1 && scene.causes() != expected)
+                scene.watch(30);
+            QVERIFY2(expected.first() == u"calm" ? !isAlarming(scene.last.cause()) : scene.causes() == expected,
+                     qPrintable(seed + scene.last.headline() + u' ' + scene.last.first().evidence));
+            for (const auto& row : std::as_const(scene.last.partitions))
+                QVERIFY2(!isAlarming(row.cause) || scene.causes().contains(nameOf(row.cause)), qPrintable(row.text));
+        }
+    }
+};
+
+SAMSA_TEST(CausesTest)
+#include "causes_test.moc"

@@ -1,0 +1,186 @@
+// What a diagnosis says beside its cause: figures, forecasts, one topic, and the chart.
+#include "models/diagnosis/diagnoser.h"
+#include "tests/models/diagnosis/scene.h"
+#include "tests/support/session_filler.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace models::diagnosis;
+using namespace Qt::StringLiterals;
+using test::Scene;
+
+class ReportingTest : public QObject {
+    Q_OBJECT
+
+private slots:
+    void aTopicHearsOnlyOfItsOwnPartitions() {
+        Scene scene;
+        scene.addPartitions({10, 10});
+        scene.addPartitions({10, 10}, u"payments"_s);
+        scene.addMembers({100});
+        scene.partitions[3].poison = 0;
+        QCOMPARE(scene.watch(60).cause(), Cause::Stuck);
+        QCOMPARE(scene.last.first().next.command.join(u' '), u"group skip billing payments --partition 1 --offset 0"_s);
+        QCOMPARE(scene.last.verdictOf({u"payments"_s, 1})->cause, Cause::Stuck);
+        QCOMPARE(scene.last.verdictOf({u"payments"_s, 0})->cause, Cause::None);
+        QCOMPARE(scene.last.catchUp.kind, Estimate::Kind::Never);
+
+        const Diagnosis orders = diagnose(scene.history(), u"orders"_s);
+        QCOMPARE(orders.cause(), Cause::None);
+        QCOMPARE(orders.partitions.size(), 2);
+        QVERIFY(orders.lag.value < 150);
+        QCOMPARE(diagnose(scene.history(), u"payments"_s).cause(), Cause::Stuck);
+    }
+
+    void aBlockedMemberIsShownItsOldestMessage() {
+        Scene scene;
+        scene.addPartitions({20, 1});
+        scene.addMembers({100});
+        scene.watch(30);
+        scene.consumers[0].blocks = true;
+        scene.partitions[1].poison = scene.partitions[1].end;
+        scene.partitions[0].rate = 0;
+        scene.watch(10);
+        scene.partitions[0].rate = 20;
+        const Finding found = scene.watch(70).first();
+        QCOMPARE(found.cause, Cause::Stuck);
+        QCOMPARE(found.partitions.first().partition, 1);
+        QCOMPARE(found.offset, scene.partitions[1].poison);
+        QVERIFY(!found.next.command.contains(u"skip"));
+    }
+
+    void theCatchUpComesWithinItsRange() {
+        Scene scene;
+        scene.addPartitions({10, 10});
+        scene.addMembers({50});
+        scene.write(0, 3000);
+        scene.write(1, 3000);
+        scene.prelude(15);
+        QCOMPARE(scene.watch(5).catchUp.kind, Estimate::Kind::Unknown);
+        const Estimate estimate = scene.watch(35).catchUp;
+        QCOMPARE(estimate.kind, Estimate::Kind::Within);
+        QVERIFY(estimate.latestMs < 2 * estimate.earliestMs);
+        const qint64 fromMs = scene.nowMs;
+        while (scene.partitions[0].position < scene.partitions[0].end)
+            scene.prelude(1);
+        QVERIFY(scene.nowMs - fromMs >= estimate.earliestMs && scene.nowMs - fromMs <= estimate.latestMs);
+    }
+
+    void retentionIsForecastByTimeAndBySize() {
+        Scene scene;
+        scene.addPartitions({10});
+        QCOMPARE(scene.watch(60).expiry.kind, Estimate::Kind::Unknown);
+        const auto expiryUnder = [&scene](const Retention& retention) {
+            scene.replies.retention.insert(u"orders"_s, retention);
+            return scene.watch(1).expiry;
+        };
+        QCOMPARE(expiryUnder({true, -1, -1}).kind, Estimate::Kind::Never);
+        QCOMPARE(expiryUnder({true, 3'600'000, -1}).earliestMs / 10'000, 353);
+        // The limit is 2,000 messages, of which 630 are there.
+        const qint64 bySizeMs = expiryUnder({true, 3'600'000, 2'000'000}).earliestMs;
+        QVERIFY(bySizeMs > 100'000 && bySizeMs < 137'000);
+        QCOMPARE(expiryUnder({true, 30'000, -1}).earliestMs, 0);
+    }
+
+    void saysHowManyMembersWouldHelp() {
+        const auto stepAt = [](double speed) {
+            Scene scene;
+            scene.addPartitions(QList<double>(6, 10));
+            scene.addMembers({speed, speed});
+            return scene.watch(60).first();
+        };
+        QCOMPARE(stepAt(22).figures[u"membersNeeded"].toInt(), 3);
+        QCOMPARE(stepAt(18).figures[u"membersNeeded"].toInt(), 6); // Two partitions are too much for one member.
+        QCOMPARE(stepAt(6).next.kind, NextStep::Kind::AddPartitions);
+    }
+
+    void timestampsShowASurgeFromBefore() {
+        const auto causeWith = [](qint64 clockErrorMs) {
+            Scene scene;
+            scene.addPartitions({10});
+            scene.addMembers({15});
+            Trail& earlier = scene.replies.earlierEnds[{u"orders"_s, 0}];
+            for (int i = 0; i < 10; ++i) {
+                scene.setRates(i < 7 ? 10 : 40);
+                scene.prelude(20);
+                earlier.note(scene.nowMs + clockErrorMs, scene.partitions[0].end);
+            }
+            return scene.watch(50).cause();
+        };
+        QCOMPARE(causeWith(0), Cause::Surge);
+        QCOMPARE(causeWith(60'000), Cause::TooSlow);
+    }
+
+    void aSurgeBetweenTwoTimestampsIsMeasuredWithoutThatStretch() {
+        Scene scene;
+        scene.addPartitions({10});
+        scene.addMembers({15});
+        Trail& earlier = scene.replies.earlierEnds[{u"orders"_s, 0}];
+        for (int i = 0; i < 3; ++i) {
+            earlier.note(scene.nowMs, scene.partitions[0].end);
+            scene.prelude(i < 2 ? 10 : 15);
+        }
+        const qint64 beganMs = scene.nowMs;
+        scene.setRates(40);
+        scene.prelude(15);
+        const Finding found = scene.watch(50).first();
+        QCOMPARE(qRound(found.figures[u"earlierWrittenPerSecond"].toDouble()), 10);
+        QVERIFY(std::abs(found.sinceMs - beganMs) < 2000);
+    }
+
+    void onlyAGroupThatIsBehindCostsQuestions() {
+        Scene scene;
+        scene.addPartitions({10});
+        scene.addMembers({100});
+        scene.watch(30);
+        QVERIFY(scene.recorder.takeInquiry().isEmpty());
+        scene.consumers[0].speed = 1;
+        scene.watch(30);
+        const Inquiry inquiry = scene.recorder.takeInquiry();
+        QVERIFY(inquiry.quotas && inquiry.earlierEnds.size() == 1 && inquiry.retention.isEmpty());
+        QVERIFY(scene.recorder.takeInquiry().isEmpty());
+        QCOMPARE(scene.recorder.takeInquiry(u"billing"_s).retention.values(), QStringList{u"orders"_s});
+    }
+
+    void theChartHasNoSpikesAtCommitsAndTheHistoryIsBounded() {
+        Scene scene;
+        scene.addPartitions({20});
+        scene.addMembers({100}, 30'000);
+        scene.watch(600);
+        QVERIFY(scene.history().partitions[0].log.ends.points.size() < 130);
+        int known = 0;
+        for (const auto& point : ratesOf(scene.history()).mid(15))
+            if (!std::isnan(point.read)) {
+                ++known;
+                QVERIFY(std::abs(point.written - 20) < 4 && std::abs(point.read - 20) < 4);
+            }
+        QVERIFY(known > 100);
+    }
+
+    void aSessionsGroupIsUnknownOnceItIsStale() {
+        using namespace models::session;
+        ClusterSession session({});
+        auto* diagnoser = Diagnoser::of(&session);
+        QCOMPARE(Diagnoser::of(&session), diagnoser);
+        QCOMPARE(diagnoser->summary(u"billing"_s)->cause(), Cause::Unknown);
+        GroupsSnapshot groups;
+        Group& group = groups.groups.emplaceBack();
+        group.id = u"billing"_s;
+        group.lag = 0;
+        GroupPartition& partition = group.partitions.emplaceBack();
+        partition.partition = {u"orders"_s, 0};
+        partition.committed = partition.end = 7;
+        partition.lag = 0;
+        SessionFiller::setState(session, SessionState::Connected);
+        SessionFiller::show(session, {}, {}, groups, QDateTime::currentMSecsSinceEpoch());
+        const auto summary = diagnoser->summary(u"billing"_s);
+        QCOMPARE(summary->cause(), Cause::None);
+        QCOMPARE(diagnoser->summary(u"billing"_s), summary);
+        SessionFiller::setState(session, SessionState::Stale);
+        QCOMPARE(diagnoser->summary(u"billing"_s)->cause(), Cause::Unknown);
+    }
+};
+
+SAMSA_TEST(ReportingTest)
+#include "reporting_test.moc"
