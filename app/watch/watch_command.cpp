@@ -5,6 +5,7 @@
 #include "app/common/quit_signals.h"
 #include "app/common/terminal.h"
 #include "app/watch/metrics_server.h"
+#include "models/alerts/group_reading.h"
 #include "models/alerts/monitor.h"
 #include "models/alerts/state_report.h"
 #include "models/metrics/metrics_store.h"
@@ -39,8 +40,10 @@ bool printEvent(const Event& event) {
     return printJson(toJson(event));
 }
 
-bool printStatus(const QString& cluster, const WatchedRule& watched) {
-    return printEvent(watched.toEvent(cluster, watched.status(), QDateTime::currentMSecsSinceEpoch()));
+bool printStatus(const Monitor& monitor, const WatchedRule& watched) {
+    auto& cluster = monitor.clusterSession();
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    return printEvent(withDiagnosis(watched.toEvent(cluster.name(), watched.status(), nowMs), cluster));
 }
 
 bool printState(const Monitor& monitor) {
@@ -107,9 +110,9 @@ int checkOnce(Monitor& monitor, const Options& options) {
     }
     for (const auto& watched : monitor.rules()) {
         for (const auto& match : watched.matches)
-            if (match.status() != Status::Ok && !printStatus(session.name(), match))
+            if (match.status() != Status::Ok && !printStatus(monitor, match))
                 return kFailure;
-        if (!printStatus(session.name(), watched))
+        if (!printStatus(monitor, watched))
             return kFailure;
     }
     if (options.state && !printState(monitor))
@@ -133,8 +136,7 @@ int watchUntilStopped(Monitor& monitor, qint64 stateIntervalMs) {
         for (const auto& watched : monitor.rules()) {
             if (watched.reading.awaited && !firstReadings.hasExpired())
                 continue;
-            if (unprinted.removeOne(watched.alert.rule().id()) &&
-                !printStatus(monitor.clusterSession().name(), watched))
+            if (unprinted.removeOne(watched.alert.rule().id()) && !printStatus(monitor, watched))
                 loop.exit(1);
         }
     });

@@ -3,7 +3,7 @@ samsa_qt_library(models_alerts
           reading.cpp rule.cpp state_report.cpp watched_rule.cpp webhook_sender.cpp
     alert_wording.cpp connect_checks.cpp connect_checks.h
   LINKS models_base models_session models_store models_wire models_connect
-  PRIVATE_LINKS models_http)
+  PRIVATE_LINKS models_diagnosis models_http)
 # Separate, because monitoring itself needs no keychain.
 samsa_qt_library(models_alerts_secrets
   OPERATIONS list_alerts.cpp alter_rules.cpp silence_rules.cpp set_webhook.cpp

@@ -34,6 +34,14 @@ QString Event::title() const {
     return Text::tr("%1: %2 on %3", "status, alert, cluster").arg(titleOf(status), oneLine(titleOf(rule), 300), where);
 }
 
+QString Event::explanation() const {
+    QStringList parts;
+    for (const auto& key : {u"summary"_s, u"evidence"_s, u"nextStep"_s})
+        if (const QString part = diagnosis[key].toString(); !part.isEmpty())
+            parts.append(part);
+    return oneLine(parts.join(u' '), 590);
+}
+
 Event makeEvent(const QString& cluster, const Rule& rule, Status status, std::optional<qint64> value,
                 const QString& text, qint64 nowMs) {
     return {

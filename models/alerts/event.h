@@ -22,11 +22,16 @@ struct Event {
     Delivery delivery = Delivery::NoWebhook;
     QString deliveryError = {};
     Certainty certainty = {}; ///< of `value`
+    /// Why the group is behind, as diagnosis::summaryJson() gives it. Only a group's alert that fires has one, and it
+    /// is not stored.
+    QJsonObject diagnosis = {};
 
     /// False for a test or a heartbeat.
     [[nodiscard]] bool hasRule() const { return status != Status::Test && status != Status::Heartbeat; }
     /// "Firing: Brokers down on payments"
     [[nodiscard]] QString title() const;
+    /// The cause, its evidence and the next step, on one line. Empty without a diagnosis.
+    [[nodiscard]] QString explanation() const;
     bool operator==(const Event&) const = default;
 };
 

@@ -1,6 +1,8 @@
 #include "models/alerts/group_reading.h"
 
 #include "models/alerts/text.h"
+#include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/diagnoser.h"
 
 namespace models::alerts {
 
@@ -108,6 +110,12 @@ Reading patternReading(const Rule& rule, const QList<std::pair<QString, Reading>
     return {worst->second.value,
             worst->second.value == 0 ? Text::tr("No group is behind") : about(worst->first, worst->second), awaited,
             worst->second.certainty};
+}
+
+Event withDiagnosis(Event event, session::ClusterSession& session) {
+    if (!event.rule.group.isEmpty() && (event.status == Status::Firing || event.status == Status::Pending))
+        event.diagnosis = summaryJson(*diagnosis::Diagnoser::of(&session)->summary(event.rule.group));
+    return event;
 }
 
 } // namespace models::alerts

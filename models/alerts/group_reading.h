@@ -1,6 +1,7 @@
 #pragma once
 // The readings of the rules that watch groups: lag, stalled and stopped. No I/O.
 
+#include "models/alerts/event.h"
 #include "models/alerts/reading.h"
 #include "models/session/group_snapshot.h"
 
@@ -12,5 +13,8 @@ Reading groupReading(const Rule& rule, const session::Group* group, const Certai
 /// Sums up the readings of the groups that match a pattern: the highest lag, or how many are stalled or stopped.
 Reading patternReading(const Rule& rule, const QList<std::pair<QString, Reading>>& groups,
                        const Certainty& completeness);
+
+/// Adds the diagnosis to the event of a group's alert that fires, or is about to.
+Event withDiagnosis(Event event, session::ClusterSession& session);
 
 } // namespace models::alerts

@@ -1,6 +1,8 @@
 #include "models/alerts/monitor.h"
 
+#include "models/alerts/group_reading.h"
 #include "models/alerts/text.h"
+#include "models/diagnosis/diagnoser.h"
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
@@ -139,7 +141,7 @@ std::optional<Status> Monitor::advance(WatchedRule& watched, qint64 nowMs) const
 }
 
 Event Monitor::record(WatchedRule& watched, Status status, qint64 nowMs) {
-    auto event = watched.toEvent(m_session->name(), status, nowMs);
+    auto event = withDiagnosis(watched.toEvent(m_session->name(), status, nowMs), *m_session);
     if (watched.silencedUntilMs > 0 || (status == Status::Resolved && watched.notified == Status::Ok)) {
         event.delivery = Delivery::Silenced;
     } else {
@@ -182,6 +184,8 @@ void Monitor::evaluate() {
     bool anyChanged = false;
     for (auto& watched : m_rules) {
         const std::pair before(watched.status(), watched.silencedUntilMs);
+        if (watchesGroups(watched.alert.rule().kind)) // The history must be there by the time that the alert fires.
+            diagnosis::Diagnoser::of(m_session);
         if (watched.alert.rule().isPattern())
             watched.readMatches(*m_session, nowMs);
         else if (watched.alert.rule().kind == Kind::FailedTasks)

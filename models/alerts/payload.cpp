@@ -36,11 +36,14 @@ QJsonObject slackPayload(const Event& event) {
         return QJsonObject{{u"type"_s, u"section"_s}, {u"text"_s, plain(text)}};
     };
     const QJsonObject footer{{u"type"_s, u"context"_s}, {u"elements"_s, QJsonArray{plain(footerOf(event))}}};
+    QJsonArray blocks{section(event.title()), section(event.text), footer};
+    if (!event.diagnosis.isEmpty())
+        blocks.insert(2, section(event.explanation()));
     return {{u"text"_s, escaped(event.title())},
             {u"mrkdwn"_s, false},
             {u"unfurl_links"_s, false},
             {u"unfurl_media"_s, false},
-            {u"blocks"_s, QJsonArray{section(event.title()), section(event.text), footer}}};
+            {u"blocks"_s, blocks}};
 }
 
 QJsonObject teamsPayload(const Event& event) {
@@ -56,8 +59,10 @@ QJsonObject teamsPayload(const Event& event) {
                            : event.status == Status::Unknown   ? u"warning"_s
                            : event.status == Status::Heartbeat ? u"default"_s
                                                                : u"good"_s;
-    const QJsonArray body{paragraph(event.title(), {{u"weight"_s, u"bolder"_s}, {u"color"_s, colour}}),
-                          paragraph(event.text, {}), paragraph(footerOf(event), {{u"isSubtle"_s, true}})};
+    QJsonArray body{paragraph(event.title(), {{u"weight"_s, u"bolder"_s}, {u"color"_s, colour}}),
+                    paragraph(event.text, {}), paragraph(footerOf(event), {{u"isSubtle"_s, true}})};
+    if (!event.diagnosis.isEmpty())
+        body.insert(2, paragraph(event.explanation(), {}));
     const QJsonObject card{{u"$schema"_s, u"http://adaptivecards.io/schemas/adaptive-card.json"_s},
                            {u"type"_s, u"AdaptiveCard"_s},
                            {u"version"_s, u"1.2"_s},
@@ -85,6 +90,8 @@ QJsonObject toJson(const Event& event) {
         json[u"group"] = event.rule.group;
     if (!event.rule.pattern.isEmpty())
         json[u"pattern"] = event.rule.pattern;
+    if (!event.diagnosis.isEmpty())
+        json[u"diagnosis"] = event.diagnosis;
     const bool keepsCertainty = event.value || event.certainty.kind == Certainty::Kind::Stale;
     const auto certainty =
         models::toJson(keepsCertainty ? event.certainty : Certainty::unknown(event.certainty.reason));

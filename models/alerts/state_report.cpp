@@ -1,5 +1,6 @@
 #include "models/alerts/state_report.h"
 
+#include "models/diagnosis/diagnoser.h"
 #include "models/session/cluster_health.h"
 #include "models/session/cluster_session.h"
 
@@ -35,7 +36,8 @@ QJsonObject quorumJson(const session::QuorumStatus& quorum) {
                     u"reason"_s, quorum.reason);
 }
 
-QJsonArray groupsJson(const session::ClusterSession& session, qint64 nowMs) {
+QJsonArray groupsJson(session::ClusterSession& session, qint64 nowMs) {
+    auto* diagnoser = diagnosis::Diagnoser::of(&session);
     QJsonArray groups;
     if (!session.groups())
         return groups;
@@ -46,6 +48,7 @@ QJsonArray groupsJson(const session::ClusterSession& session, qint64 nowMs) {
         groups.append(QJsonObject{{u"group"_s, group.id},
                                   {u"lag"_s, models::toJson(group.lagFigure())},
                                   {u"lagSeconds"_s, models::toJson(timeLag)},
+                                  {u"cause"_s, nameOf(diagnoser->summary(group.id)->cause())},
                                   {u"verdict"_s, verdictName(session::groupHealth(group))}});
     }
     return groups;
@@ -93,7 +96,7 @@ QString verdictName(session::GroupHealth health) {
 }
 
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs) {
-    const auto& session = monitor.clusterSession();
+    auto& session = monitor.clusterSession();
     const auto health = session::assessCluster(session.brokers().data.get(), session.topics().data.get());
     const QJsonObject partitions{{u"offline"_s, models::toJson(health.offline)},
                                  {u"underMinIsr"_s, models::toJson(health.underMinIsr)},

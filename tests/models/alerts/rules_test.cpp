@@ -249,6 +249,21 @@ private slots:
         QCOMPARE(m_monitor->webhookSender().webhook(), (Webhook{PayloadFormat::Slack, {}}));
     }
 
+    void aGroupsAlertSaysWhy() {
+        m_monitor->set(patternRule(Kind::Lag, u"*"_s));
+        m_groups.groups = {group(u"billing"_s, 50'000, {}, session::Verdict::Stop, {})};
+        m_groups.groups[0].partitions[0].committed = 0;
+        m_groups.groups[0].partitions[0].end = 50'000;
+        QString reported;
+        for (int i = 0; i < 20; ++i)
+            reported += after(5);
+        QCOMPARE(reported, u"firing billing");
+        QCOMPARE(lastEvent()[u"diagnosis"][u"cause"].toString(), u"no-members");
+        for (const auto format : {PayloadFormat::Slack, PayloadFormat::Teams})
+            QVERIFY(payloadOf(m_monitor->history().events().first(), format).contains("No consumer of this group"));
+        QCOMPARE(stateReport(*m_monitor, m_nowMs)[u"groups"][0][u"cause"].toString(), u"no-members");
+    }
+
     void theStateIsUnknownBeforeTheFirstAnswer() {
         const auto state = stateReport(*m_monitor, m_nowMs);
         QCOMPARE(state[u"health"].toString(), u"unknown");
