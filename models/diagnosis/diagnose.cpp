@@ -171,9 +171,13 @@ void conclude(Examination& examination, const QList<Reader>& readers) {
              history.problem.isEmpty() ? Text::tr("It has not seen the group yet.") : history.problem}};
     if (!examination.findings.isEmpty())
         return;
+    const Partitions reported = examination.reported(examination.all());
     if (!history.idleNote.isEmpty())
         examination.findings = {{Cause::None, Text::tr("The group reads no topic."), history.idleNote}};
-    else if (lagOf(examination.reported(examination.all())) == 0)
+    else if (std::ranges::any_of(reported, [](const auto* each) { return each->deletedUnread > 0; }))
+        examination.findings = {{Cause::None, Text::tr("The group is not behind, but it has missed messages."),
+                                 Text::tr("They were deleted before it read them.")}};
+    else if (lagOf(reported) == 0)
         examination.findings = {{Cause::None, Text::tr("The group has read everything.")}};
     else
         examination.findings = {

@@ -40,22 +40,6 @@ void noteLeader(Availability& availability, const session::Partition& partition,
     noteSince(availability.downSinceMs, isDown(partition), nowMs);
 }
 
-/// Why the lag is not known in full, or nothing.
-QString problemOf(const session::Group& group) {
-    if (group.error)
-        return Text::tr("The group could not be read completely: %1").arg(group.error->why);
-    if (const auto& judgement = group.judgement; judgement.isPastEnd())
-        return Text::tr("Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has "
-                        "lost messages.")
-            .arg(format::count(judgement.before), client::partitionName(judgement.partition),
-                 format::count(judgement.after));
-    if (group.lagCertainty.isUpperBound())
-        return {};
-    const bool isPartial = group.lag >= 0 && group.lagCertainty.kind == Certainty::Kind::AtLeast;
-    return (isPartial ? Text::tr("The lag may be higher because %1.") : Text::tr("The lag is unknown because %1."))
-        .arg(group.lagCertainty.reason);
-}
-
 QString idleNoteOf(const session::Group& group) {
     if (group.isReplay)
         return Text::tr("It holds the position of a replay that is running or was interrupted.");
@@ -95,6 +79,21 @@ QList<FetchQuota> quotasFor(const QList<client::Quota>& all, const QList<Member>
 
 } // namespace
 
+QString whyLagIsUnknown(const session::Group& group) {
+    if (const auto& judgement = group.judgement; judgement.isPastEnd())
+        return Text::tr("Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has "
+                        "lost messages.")
+            .arg(format::count(judgement.before), client::partitionName(judgement.partition),
+                 format::count(judgement.after));
+    if (group.error)
+        return Text::tr("The group could not be read completely: %1").arg(group.error->why);
+    if (group.lagCertainty.isUpperBound())
+        return {};
+    const bool isPartial = group.lag >= 0 && group.lagCertainty.kind == Certainty::Kind::AtLeast;
+    return (isPartial ? Text::tr("The lag may be higher because %1.") : Text::tr("The lag is unknown because %1."))
+        .arg(group.lagCertainty.reason);
+}
+
 void Recorder::record(const session::GroupsSnapshot& groups,
                       const std::shared_ptr<const session::TopicsSnapshot>& topics, qint64 nowMs) {
     if (nowMs < m_nowMs) {
@@ -127,7 +126,7 @@ void Recorder::recordGroup(Entry& entry, const session::Group& group) {
     history.isShare = group.type.compare(u"share", Qt::CaseInsensitive) == 0;
     history.hasProtocol = group.hasProtocol;
     history.lag = group.lagFigure();
-    if (QString problem = problemOf(group); problem != history.problem) {
+    if (QString problem = whyLagIsUnknown(group); problem != history.problem) {
         history.problem = std::move(problem);
         entry.revision = ++m_revision;
     }

@@ -9,6 +9,9 @@
 
 namespace models::diagnosis {
 
+/// A sentence, or nothing if the lag is known in full.
+QString whyLagIsUnknown(const session::Group& group);
+
 class Recorder {
 public:
     /// `topics` may be null. If the clock goes back, all histories start again.

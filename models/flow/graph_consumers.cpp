@@ -2,7 +2,6 @@
 #include "models/base/format.h"
 #include "models/flow/graph_builder.h"
 #include "models/flow/text.h"
-#include "models/groups/verdict_text.h"
 
 namespace models::flow {
 
@@ -103,8 +102,7 @@ void GraphBuilder::addGroupEdges(int node, const session::Group& group) {
 void GraphBuilder::describeLag(Node& node, const session::Group& group) const {
     using session::GroupHealth;
     node.lag = group.lagFigure();
-    const QString reason = groups::healthReason(group, m_inputs.nowMs);
-    node.details = (node.details + u'\n' + reason).trimmed();
+    node.details = (node.details + u'\n' + explanation(node.lag.certainty)).trimmed();
     if (!node.status.isEmpty()) // A connector or a query has its own explanation, such as being paused.
         return;
 

@@ -1,6 +1,7 @@
 // `group list` and `group describe`: one look at the groups, through the same code that feeds the window.
 #include "models/base/names.h"
 #include "models/client/admin_types.h"
+#include "models/diagnosis/recorder.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/protocol_tables.h"
 #include "models/groups/text.h"
@@ -40,11 +41,11 @@ bool isCertainlyBehind(const session::Group& group, qint64 nowMs) {
 /// States only what one look can prove.
 PlainCell statusCell(const session::Group& group, qint64 nowMs) {
     if (group.isReplay)
-        return wordCell(groupHealthText(group), u"replay"_s, CellState::Quiet);
+        return wordCell(specialStatusText(group), u"replay"_s, CellState::Quiet);
     if (group.readsNothing())
-        return wordCell(groupHealthText(group), u"no-offsets"_s, CellState::Quiet);
+        return wordCell(specialStatusText(group), u"no-offsets"_s, CellState::Quiet);
     if (group.judgement.isPastEnd())
-        return wordCell(groupHealthText(group), u"past-end"_s, CellState::Warning);
+        return wordCell(specialStatusText(group), u"past-end"_s, CellState::Warning);
     if (group.lag == 0 && group.lagCertainty.isUpperBound())
         return wordCell(Text::tr("caught up"), u"caught-up"_s);
     if (isCertainlyBehind(group, nowMs))
@@ -90,17 +91,15 @@ PlainRow groupRow(const session::Group& group, qint64 nowMs) {
 }
 
 /// Says why a group's lag is not exact. Empty if there is nothing to explain.
-QString lagNote(const session::Group& group, qint64 nowMs) {
-    if (group.judgement.isPastEnd())
-        return verdictReason(group.judgement, group.lag, nowMs);
-    if (group.error)
-        return Text::tr("The group could not be read completely: %1").arg(group.error->why);
+QString lagNote(const session::Group& group) {
+    if (group.judgement.isPastEnd() || group.error)
+        return diagnosis::whyLagIsUnknown(group);
     return group.readsNothing() ? QString() : explanation(group.lagFigure().certainty);
 }
 
 QString trendNote() {
-    return Text::tr("One look cannot tell whether a lag is growing or a consumer is stalled. `samsa watch` and the "
-                    "window follow groups over time.");
+    return Text::tr("One look cannot tell whether a lag is growing or a consumer is stalled. `samsa group diagnose` "
+                    "watches a group over time.");
 }
 
 /// Adds the groups that were created at the provider, but that Kafka does not know yet.
@@ -137,7 +136,7 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
             continue;
         section.table.rows.append(groupRow(group, seen.takenMs));
         anyLag = anyLag || group.lag > 0;
-        if (const QString note = lagNote(group, seen.takenMs); !note.isEmpty())
+        if (const QString note = lagNote(group); !note.isEmpty())
             notes.append(Text::tr("%1: %2").arg(group.id, note));
     }
     if (const auto more = static_cast<int>(notes.size()) - kNotesMax; more > 0)
@@ -244,7 +243,7 @@ Result<operations::Answer> describeGroup(const operations::Arguments& arguments,
                                 {},
                                 false,
                                 Text::tr("The group has no topology yet.")});
-    if (const QString note = lagNote(*group, seen.takenMs); !note.isEmpty())
+    if (const QString note = lagNote(*group); !note.isEmpty())
         answer.notes.append(note);
     for (const auto& each : group->partitions)
         if (each.judgement.deletedUnread > 0) {

@@ -80,7 +80,7 @@ QString diagnosedVerdict(const Group& group, const Diagnosis& diagnosis) {
     if (isAlarming(cause))
         return causeText(cause);
     if (group.isReplay || group.readsNothing() || (diagnosis.topic.isEmpty() && group.judgement.isPastEnd()))
-        return groupHealthText(group);
+        return specialStatusText(group);
     // Waiting does not help if the lag cannot be read.
     const bool isUnreadable = !group.pending && (group.error || !diagnosis.lag.certainty.isUpperBound());
     return cause == Cause::Unknown && isUnreadable ? Text::tr("unknown") : causeText(cause);

@@ -2,6 +2,7 @@
 
 #include "models/base/task.h"
 #include "models/connections/connection_settings.h"
+#include "models/diagnosis/diagnoser.h"
 #include "models/localcluster/local_control.h"
 #include "models/maintenance/throttle_cleaner.h"
 #include "models/prometheus/session_history.h"
@@ -175,6 +176,7 @@ session::ClusterSession* Services::session(const QString& key) {
     m_sessions.insert(key, made);
     made->setHistory(history);
     prometheus::attachHistory(made);
+    diagnosis::Diagnoser::of(made); // It records the groups before any page asks about them.
     if (config.local)
         followLocalServices(*this, made);
     startAlerts(made);

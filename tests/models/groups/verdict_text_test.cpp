@@ -18,25 +18,6 @@ class VerdictTextTest : public QObject {
     }
 
 private slots:
-    void saysWhyWithTheFacts() {
-        const auto why = [](const Assessment& judgement, qint64 lag = 1204) {
-            return verdictReason(judgement, lag, kNow);
-        };
-        QCOMPARE(why(judged(Verdict::Stop)),
-                 QStringLiteral("Nobody has read orders-3 for 2 min 10 s; 1,204 messages waiting."));
-        QCOMPARE(why(judged(Verdict::Stall)),
-                 QStringLiteral("The consumer of orders-3 has not advanced for 2 min 10 s; 1,204 messages waiting."));
-        auto stuck = judged(Verdict::Stall); // a message that its reader cannot digest
-        stuck.after = 1;
-        QCOMPARE(why(stuck, 1),
-                 QStringLiteral("The consumer of orders-3 has not advanced for 2 min 10 s; 1 message waiting."));
-        QVERIFY(why(judged(Verdict::Warn))
-                    .contains(QStringLiteral("has not fallen for 2 min 10 s: it went from 9,000 to 1,204")));
-        QVERIFY(why(judged(Verdict::Rewind)).contains(QStringLiteral("went back from 9,000 to 1,204, 2 min ago")));
-        QCOMPARE(why(judged(Verdict::Ok), 0), QStringLiteral("Fully caught up."));
-        QVERIFY(why({}, -1).isEmpty());
-    }
-
     void oneWordForAGroup() {
         const auto standing = [](Verdict verdict, GroupPace pace, qint64 lag = 5600) {
             Group group;
@@ -61,26 +42,7 @@ private slots:
         QVERIFY(standing(Verdict::Ok, GroupPace::Unknown) == GroupHealth::Fine);
     }
 
-    void saysWhyAGroupStandsSo() {
-        Group group;
-        group.judgement = judged(Verdict::Ok);
-        group.lag = 1200;
-        group.lagPerSecond = 20.3;
-        group.pace = GroupPace::FallingBehind;
-        QCOMPARE(healthReason(group, kNow), QStringLiteral("Lag growing by 20 per second."));
-        group.paceSinceMs = kNow - 600'000;
-        QVERIFY(healthReason(group, kNow).startsWith(QStringLiteral("Lag growing by 20 per second, since ")));
-        group.pace = GroupPace::CatchingUp;
-        group.lagPerSecond = -100;
-        QCOMPARE(healthReason(group, kNow), QStringLiteral("1,200 messages behind, about 12 s to go."));
-        group.judgement = judged(Verdict::Stop);
-        QCOMPARE(healthReason(group, kNow), verdictReason(group.judgement, group.lag, kNow));
-    }
-
     void aStoppedGroupIsLessAlarmingThanAStalledOne() {
-        QCOMPARE(healthState(GroupHealth::Stalled), QStringLiteral("error"));
-        QCOMPARE(healthState(GroupHealth::Stopped), QStringLiteral("warning"));
-        QCOMPARE(verdictState(Verdict::Stop), QStringLiteral("warning"));
         QVERIFY(GroupHealth::Stopped < GroupHealth::LagGrowing && GroupHealth::LagGrowing < GroupHealth::Stalled);
     }
 
@@ -88,15 +50,7 @@ private slots:
         Group group;
         group.lagCertainty = models::Certainty::unknown(QStringLiteral("it lies beyond the end"));
         group.judgement = judged(Verdict::Unknown);
-        QCOMPARE(groupHealthText(group), QStringLiteral("past the end"));
-        QCOMPARE(briefHealthReason(group, kNow), QStringLiteral("orders-3 ends before the committed offset."));
-    }
-
-    void theTableGetsAShortReason() {
-        Group group;
-        group.lag = 1204;
-        group.judgement = judged(Verdict::Stall);
-        QCOMPARE(briefHealthReason(group, kNow), QStringLiteral("orders-3 has not advanced for 2 min 10 s."));
+        QCOMPARE(specialStatusText(group), QStringLiteral("past the end"));
     }
 
     void agesOfMessages() {

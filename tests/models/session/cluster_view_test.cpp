@@ -1,6 +1,5 @@
 // What a session makes of the answers, without a cluster: snapshots, rates, verdicts, and the story of what happened.
 #include "models/groups/group_table_model.h"
-#include "models/groups/verdict_text.h"
 #include "models/session/cluster_session.h"
 #include "models/session/cluster_view.h"
 #include "models/session/event_diff.h"
@@ -328,8 +327,6 @@ private slots:
         const auto group = view.groups(47'000).groups.first();
         QCOMPARE(group.lagCertainty.sinceMs, 1000);
         QVERIFY(groupHealth(group) == GroupHealth::Unknown);
-        QVERIFY2(groups::healthReason(group, 47'000).contains(QStringLiteral("46 s")),
-                 qPrintable(groups::healthReason(group, 47'000)));
         view.setCoordinatedGroups(2, mine, 48'000);
         QCOMPARE(view.groups(48'000).groups.first().lagCertainty.sinceMs, 0);
         // Its coordinator leaves the cluster, and the one that is left does not have the group: deleted meanwhile.

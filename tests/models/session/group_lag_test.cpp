@@ -1,5 +1,7 @@
 // Lag means the messages that a group can still read. These are the cases in which the end minus the commit says
 // something else.
+#include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/recorder.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/verdict_text.h"
 #include "models/session/group_tracker.h"
@@ -12,6 +14,13 @@ using namespace models::session;
 using namespace Qt::StringLiterals;
 
 namespace {
+
+QString diagnosisText(const Group& group, qint64 nowMs) {
+    diagnosis::Recorder recorder;
+    recorder.record({.groups = {group}}, nullptr, nowMs);
+    const auto found = diagnose(recorder.historyOf(group.id)).first();
+    return found.sentence + u' ' + found.evidence;
+}
 
 /// The group "billing" and the topic "orders", which has two partitions on broker 1.
 struct LagScene {
@@ -89,7 +98,7 @@ private slots:
         QVERIFY(group.lagCertainty.kind == Certainty::Kind::AtMost);
         // A consumer that started at the end looks the same, so this is not red either.
         QVERIFY(groupHealth(group) == GroupHealth::Unknown);
-        QVERIFY(groups::healthReason(group, scene.nowMs).contains(u"orders-1"));
+        QVERIFY(diagnosisText(group, scene.nowMs).contains(u"orders-1"));
 
         scene.ends[1] = 5201;
         QVERIFY(groupHealth(scene.poll(70)) == GroupHealth::Stalled);
@@ -130,7 +139,7 @@ private slots:
         scene.begins = {1000, 0};
         const auto group = scene.poll();
         QCOMPARE(group.lag, 0);
-        QVERIFY(groups::healthReason(group, scene.nowMs).contains(u"deleted before"));
+        QVERIFY(diagnosisText(group, scene.nowMs).contains(u"deleted before"));
     }
 
     void aMissingPartitionMakesALowerBoundWithoutAForecast() {
@@ -159,7 +168,7 @@ private slots:
         scene.assignment.append({u"secret"_s, 0});
         auto group = scene.poll();
         QVERIFY(group.lagCertainty.kind == Certainty::Kind::AtLeast);
-        QVERIFY(groups::healthReason(group, scene.nowMs).contains(u"secret"));
+        QVERIFY(diagnosisText(group, scene.nowMs).contains(u"secret"));
         scene.assignment = {};
         QVERIFY(groupHealth(scene.poll()) == GroupHealth::Unknown);
         scene.commits = {-1, -1};
@@ -185,7 +194,7 @@ private slots:
         scene.ends = {10, 0};
         scene.commits = {25, -1};
         QVERIFY(!scene.poll().lagCertainty.isUpperBound());
-        QVERIFY(groups::healthReason(scene.poll(10), scene.nowMs).contains(u"recreated"));
+        QVERIFY(diagnosisText(scene.poll(10), scene.nowMs).contains(u"recreated"));
     }
 
     void gapsAreNotMessages() {
@@ -317,7 +326,7 @@ private slots:
         scene.commits = {40, -1};
         const auto group = scene.poll(30);
         QVERIFY(group.readsNothing());
-        QCOMPARE(groups::groupHealthText(group), u"replay"_s);
+        QCOMPARE(groups::specialStatusText(group), u"replay"_s);
     }
 
     void aGroupThatCommitsWithoutMembersIsNeitherEmptyNorStopped() {

@@ -369,7 +369,7 @@ private slots:
         const QString id = unique("workers");
         EVENTUALLY(m_raw->joinClassicGroup(id, "connect"));
         EVENTUALLY(group(id).type == u"connect" && group(id).members.size() == 1);
-        QCOMPARE(groups::groupHealthText(group(id)), u"no offsets"_s);
+        QCOMPARE(groups::specialStatusText(group(id)), u"no offsets"_s);
     }
 
     void aShareGroupIsResetDeletedAndRestored() {
