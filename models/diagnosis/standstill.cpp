@@ -20,14 +20,15 @@ constexpr qint64 kUnexplainedSilenceMs = 150'000;
 /// Beyond this, neither a timer nor another partition is a likely excuse.
 constexpr qint64 kBeyondDoubtMs = 15 * 60'000;
 
-/// How long the reader's moving partitions have recently left a message uncommitted, at most.
+/// How long the reader's moving partitions have recently left a message uncommitted. A late poll does not add to it.
 qint64 worstDelayMs(const Partitions& moving, qint64 fromMs) {
     qint64 worstMs = 0;
     for (const auto* each : moving) {
         const auto& points = each->commits.points;
         for (qsizetype i = points.size() - 1; i > 0 && points[i].timeMs >= fromMs; --i)
             if (const qint64 before = points[i - 1].offset; points[i].offset > before) // It may be a marker's.
-                worstMs = std::max(worstMs, ageMs(*each, std::min(before + 1, points[i].offset - 1), points[i].timeMs));
+                worstMs =
+                    std::max(worstMs, ageMs(*each, std::min(before + 1, points[i].offset - 1), points[i - 1].timeMs));
     }
     return worstMs;
 }

@@ -13,6 +13,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 kThrottledMinMs = 40'000;
+/// Apache Kafka sends a throttled client empty responses, so it may get well below its quota.
+constexpr double kThrottledShareMin = 0.3;
 /// What a consumer fetches of one partition by default. The broker then mutes it until the average fits the quota.
 constexpr double kFetchBytes = 1 << 20;
 
@@ -70,7 +72,9 @@ std::optional<QuotaFit> fitOf(const FetchQuota& quota, const Fetching& fetching)
     };
     if (isWithin(0.8, 1.3))
         return QuotaFit::Close;
-    return isWithin(0.55, 1.8) ? std::optional(QuotaFit::Loose) : std::nullopt;
+    // However slow a member is, it could not keep up under a quota that is smaller than its load.
+    const bool isTooSmall = quota.user.isEmpty() && fetching.neededPerSecond > limit && fetching.lowPerSecond < limit;
+    return isTooSmall || isWithin(kThrottledShareMin, 1.8) ? std::optional(QuotaFit::Loose) : std::nullopt;
 }
 
 Finding quotaFinding(const FetchQuota& quota, const QString& evidence) {
@@ -122,11 +126,19 @@ QMap<int, Fetching> fetchingOf(const History& history, const QList<Reader>& read
 
 void findThrottling(Examination& examination, const QList<Reader>& readers, QuotaFit fit) {
     const History& history = examination.history;
-    const auto report = [&](const Partitions& partitions, const Finding& finding) {
+    const auto report = [&](const Partitions& partitions, const Finding& finding, bool isLikely) {
         const Partitions shown = examination.explain(partitions, Cause::Throttled, Text::tr("may be throttled"));
         const auto known = std::ranges::find(examination.findings, Cause::Throttled, &Finding::cause);
-        if (known == examination.findings.end() && !shown.isEmpty())
-            return examination.add(finding, shown);
+        if (known == examination.findings.end() && !shown.isEmpty()) {
+            examination.add(finding, shown);
+            auto& all = examination.findings;
+            const auto slowness = std::ranges::find_if(all, [](const Finding& each) {
+                return each.cause == Cause::SlowMember || each.cause == Cause::TooSlow;
+            });
+            if (isLikely && slowness != all.end())
+                std::rotate(slowness, std::prev(all.end()), all.end());
+            return;
+        }
         for (const auto* each : shown)
             if (!known->partitions.contains(each->partition))
                 known->partitions.append(each->partition);
@@ -135,7 +147,8 @@ void findThrottling(Examination& examination, const QList<Reader>& readers, Quot
         const auto byBroker = fetchingOf(history, readers, quota.clientId);
         for (const auto& [broker, fetching] : byBroker.asKeyValueRange())
             if (fitOf(quota, fetching) == fit)
-                report(fetching.behind, byteQuotaFinding(quota, broker, fetching));
+                report(fetching.behind, byteQuotaFinding(quota, broker, fetching),
+                       quota.user.isEmpty() && fetching.highPerSecond >= kThrottledShareMin * quota.bytesPerSecond);
         if (fit == QuotaFit::Close || quota.requestPercent <= 0 || !quota.user.isEmpty())
             continue;
         // Nothing measures request time from outside, so only a small limit is worth naming.
@@ -145,7 +158,8 @@ void findThrottling(Examination& examination, const QList<Reader>& readers, Quot
                 report(examination.waiting(reader.partitions),
                        quotaFinding(quota, Text::tr("The quota for %1 allows %2 % of the time of one broker thread. "
                                                     "Samsa cannot measure how much the client uses.")
-                                               .arg(quota.entity, QLocale().toString(quota.requestPercent))));
+                                               .arg(quota.entity, QLocale().toString(quota.requestPercent))),
+                       false);
     }
 }
 

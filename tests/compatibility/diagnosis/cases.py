@@ -153,7 +153,7 @@ def unavailable(world, name):
     yield
 
 
-@case("throttled", partitions=1, shows=["quotaBytesPerSecond"])
+@case("throttled", partitions=1, also=("too-slow",), shows=["quotaBytesPerSecond"])
 def throttled(world, name):
     """A fast member may fetch half of what is written."""
     world.samsa("quota", "set", "consumer_byte_rate=4000", "--client-id", name + "-1", "--yes", "-c", world.name)

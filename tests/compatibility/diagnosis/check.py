@@ -6,6 +6,7 @@ It takes about four minutes. --record tests/models/diagnosis/histories renews th
 """
 import argparse
 import concurrent.futures
+import contextlib
 import json
 import os
 import pathlib
@@ -16,7 +17,7 @@ import time
 
 import clients
 from cases import CASES
-from confluent_kafka import Consumer, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
 SCENE_SECONDS = 30
@@ -37,7 +38,7 @@ class World:
         self.servers = ",".join(json.loads(self.samsa(*up))["bootstrapServers"].split(",")[:2])
         self.settings = {"bootstrap.servers": self.servers, "log_level": 0}
         self.admin = AdminClient(self.settings)
-        self.traffic = clients.Traffic(self.settings)
+        self.traffic = None
 
     @staticmethod
     def samsa(*arguments):
@@ -55,14 +56,23 @@ class World:
         """Kafka creates its internal topics only while it has three brokers."""
         self.create("first", 1)
         consumer = Consumer(self.settings | {"group.id": "first"})
-        consumer.committed([TopicPartition("first", 0)], 120)
+        with contextlib.suppress(KafkaException):  # The coordinator may still be loading, but its topic exists then.
+            consumer.committed([TopicPartition("first", 0)], 120)
         consumer.close()
         Producer(self.settings | {"transactional.id": "first"}).init_transactions(120)
         self.samsa("cluster", "kill", self.name, "3")
-        deadline = time.monotonic() + 120
+        deadline = time.monotonic() + 180
         while 3 in self.admin.list_topics(timeout=60).brokers:
             assert time.monotonic() < deadline, "the cluster still lists broker 3"
             time.sleep(1)
+        self.traffic = clients.Traffic(self.settings)
+        # A cold JVM would spend the scene on loading its coordinators.
+        self.traffic.send("first", 0)
+        for name in ("first", "second", "third", "fourth"):
+            consumer = Consumer(self.settings | {"group.id": name, "auto.offset.reset": "earliest"})
+            consumer.subscribe(["first"])
+            assert consumer.poll(120), "the cluster serves no group"
+            consumer.close()
 
 
 def play(world, case, ready, watching):
@@ -88,6 +98,8 @@ def check(world, cases, record):
     for case in cases:
         world.create(case.name, case.partitions, case.topic_settings)
     world.lose_third_broker()
+    for case in cases:
+        world.traffic.producer.partitions_for(case.name)
     watching, ready = threading.Event(), {case.name: threading.Event() for case in cases}
     for case in cases:
         clients.start(play, world, case, ready[case.name], watching)

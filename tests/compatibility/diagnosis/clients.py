@@ -3,7 +3,8 @@ import json
 import threading
 import time
 
-from confluent_kafka import Consumer, KafkaException, Producer
+from confluent_kafka import Consumer, KafkaException
+from kafka import KafkaProducer
 
 stop = threading.Event()
 failures = []
@@ -26,10 +27,14 @@ def order(number, total=12.9, padding=0):
 
 
 class Traffic:
-    """One producer for all topics. A topic's rates are messages a second for each partition, and may be changed."""
+    """One producer for all topics. A topic's rates are messages a second for each partition, and may be changed.
+
+    It is kafka-python's, because librdkafka sends a request for each partition, which a busy broker cannot keep up with.
+    """
 
     def __init__(self, settings):
-        self.producer = Producer(settings | {"linger.ms": 20, "enable.idempotence": False})
+        self.producer = KafkaProducer(bootstrap_servers=settings["bootstrap.servers"], linger_ms=100, acks=1,
+                                      enable_idempotence=False)
         self.rates, self.padding, self.keys = {}, {}, {}
         self.count = 0
         start(self.run)
@@ -38,7 +43,8 @@ class Traffic:
         for _ in range(count):
             self.count += 1
             key = self.keys.get((topic, partition), f"key-{self.count % 50}")
-            self.producer.produce(topic, order(self.count, padding=self.padding.get(topic, 0), **fields), key, partition)
+            value = order(self.count, padding=self.padding.get(topic, 0), **fields)
+            self.producer.send(topic, value=value.encode(), key=key.encode(), partition=partition)
 
     def run(self):
         owed, before = {}, time.monotonic()
@@ -49,7 +55,6 @@ class Traffic:
                     count, owed[topic, partition] = divmod(owed.get((topic, partition), 0) + rate * (now - before), 1)
                     self.send(topic, partition, int(count))
             before = now
-            self.producer.poll(0)
 
 
 class Member:

@@ -221,10 +221,16 @@ const Plot kTroubles[] = {
          setQuota(s, u"user"_s, u"billing"_s, 30'000);
          s.watch(60);
      }},
-    {"it reads far below its quota", "too-slow",
+    {"it reads at half of a quota that is too small", "throttled too-slow",
+     [](Scene& s) {
+         startUsual(s, {15});
+         setQuota(s, u"client-id"_s, u"member-1"_s, 30'000);
+         s.watch(60);
+     }},
+    {"it reads far below a quota that would do", "too-slow",
      [](Scene& s) {
          startUsual(s, {10});
-         setQuota(s, u"client-id"_s, u"member-1"_s, 50'000);
+         setQuota(s, u"client-id"_s, u"member-1"_s, 100'000);
          s.watch(60);
      }},
     {"a share group is too slow", "too-slow",
