@@ -12,7 +12,6 @@
 namespace models::diagnosis {
 namespace {
 
-constexpr qint64 kSummaryFreshMs = 10'000;
 constexpr qint64 kSweepEveryMs = 20'000;
 
 } // namespace
@@ -40,9 +39,14 @@ struct Diagnoser::Private {
             return;
         sweptMs = recorder.nowMs();
         recorder.setSeesTransactions(wire::WireClient::supportsConfig(session->config().client));
-        summaries.removeIf([this](const auto& it) { return sweptMs - it->diagnosis->takenMs > kSummaryFreshMs; });
+        summaries.removeIf([this](const auto& it) { return sweptMs - it->diagnosis->takenMs > summaryFreshMs(); });
         if (canAsk())
             ask(recorder.takeInquiry());
+    }
+
+    /// The more groups there are, the longer a summary is reused.
+    [[nodiscard]] qint64 summaryFreshMs() const {
+        return std::clamp<qint64>(session->groups() ? 30 * session->groups()->groups.size() : 0, 5000, 30'000);
     }
 
     [[nodiscard]] bool canAsk() const {
@@ -108,7 +112,7 @@ std::shared_ptr<const Diagnosis> Diagnoser::summary(const QString& group, const 
     const Recorder& recorder = m_private->recorder;
     const auto known = m_private->summaries.value({group, topic});
     const bool isFresh = known.diagnosis && known.revision == recorder.revisionOf(group) &&
-                         std::abs(recorder.nowMs() - known.diagnosis->takenMs) < kSummaryFreshMs;
+                         std::abs(recorder.nowMs() - known.diagnosis->takenMs) < m_private->summaryFreshMs();
     return isFresh ? known.diagnosis : m_private->diagnoseNow(group, topic);
 }
 

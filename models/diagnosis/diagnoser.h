@@ -25,7 +25,7 @@ public:
     /// needs. A group that is not known gets Cause::Unknown.
     [[nodiscard]] Diagnosis diagnose(const QString& group, const QString& topic = {});
     /// For lists, which may ask about every group after every snapshot. The answer is never null. It is reused for
-    /// some seconds unless the group's members or verdict change, so its figures may be that old.
+    /// up to half a minute unless the group's members or verdict change, so its figures may be that old.
     [[nodiscard]] std::shared_ptr<const Diagnosis> summary(const QString& group, const QString& topic = {});
     /// Oldest first, for as long as the group has been recorded, up to half an hour.
     [[nodiscard]] QList<RatePoint> rates(const QString& group, const QString& topic = {});

@@ -137,11 +137,15 @@ std::optional<Finding> churnOf(const Examination& examination) {
     return finding;
 }
 
-/// A member may commit just before it leaves, so only a later commit counts.
-bool hasCommittedWithoutMember(const Reader& reader) {
-    return std::ranges::any_of(reader.partitions, [](const auto* each) {
-        return each->commits.stillSinceMs() > std::max(each->ownerSinceMs + 5000, each->commits.firstMs());
-    });
+/// A member may commit just before it leaves, so only a later commit counts. A single one after a long wait is
+/// somebody's reset, unless the group has never had members.
+bool hasCommittedWithoutMember(const History& history, const Reader& reader) {
+    qint64 emptySinceMs = 0;
+    for (const auto* each : reader.partitions)
+        emptySinceMs = std::max(emptySinceMs, each->ownerSinceMs);
+    const auto count =
+        std::ranges::count_if(reader.commits, [&](const Commit& each) { return each.timeMs > emptySinceMs + 5000; });
+    return count > 1 || (count == 1 && (!history.hasProtocol || reader.commits.last().waitMs < kUnreadMinMs));
 }
 
 QString departureText(const Examination& examination) {
@@ -173,6 +177,8 @@ void findUnavailable(Examination& examination) {
     for (const auto* each : std::as_const(down))
         brokers.append(QString::number(each->log.leader.broker));
     brokers.removeDuplicates();
+    if (!examination.findings.isEmpty() && brokers == QStringList{QString::number(examination.findings.last().broker)})
+        return; // The finding about the coordinator has named this broker.
     const QString sentence = brokers.size() == 1
                                  ? Text::tr("The group cannot read %1, because broker %2 is unavailable.")
                                  : Text::tr("The group cannot read %1, because brokers %2 are unavailable.");
@@ -254,7 +260,7 @@ void findRebalancing(Examination& examination) {
 }
 
 qint64 abandonedAfterMs(const History& history, const Reader& reader) {
-    const bool hasCommitted = hasCommittedWithoutMember(reader);
+    const bool hasCommitted = hasCommittedWithoutMember(history, reader);
     if (hasCommitted && reader.patienceMs() >= 0)
         return std::max(kLongRebalanceMs, reader.patienceMs());
     return hasCommitted || !history.hasProtocol ? std::max(kMemberlessMinMs, 2 * reader.usualWaitMs()) : kUnreadMinMs;
@@ -267,13 +273,18 @@ void findMissingMembers(Examination& examination) {
         return;
     Partitions unowned = examination.unexplained();
     unowned.removeIf([&](const auto* each) { return examination.member(each->memberId) != nullptr || each->lag < 0; });
-    const Reader reader = measureReader(history, nullptr, unowned);
-    const bool commitsWithoutMember = hasCommittedWithoutMember(reader);
+    const auto unreadMs = [&](const auto* each) {
+        return std::max(uncommittedMs(history, *each), history.nowMs - std::max(each->clearMs, each->ownerSinceMs));
+    };
+    if (std::ranges::none_of(unowned, [&](const auto* each) { return unreadMs(each) >= kUnreadMinMs; }))
+        return;
+    const Reader reader{.partitions = unowned, .commits = commitsOf(unowned)};
+    const bool commitsWithoutMember = hasCommittedWithoutMember(history, reader);
     const qint64 patienceMs = abandonedAfterMs(history, reader);
     // A member that has just left and come back may do so again.
     const qint64 awayMinMs = shortLivedReplacements(history).isEmpty() ? kOutageMinMs : kLongRebalanceMs;
     const auto isAbandoned = [&](const auto* each) {
-        return uncommittedMs(history, *each) >= patienceMs && history.nowMs - each->ownerSinceMs >= awayMinMs;
+        return unreadMs(each) >= patienceMs && history.nowMs - each->ownerSinceMs >= awayMinMs;
     };
     if (std::ranges::none_of(unowned, isAbandoned))
         return;

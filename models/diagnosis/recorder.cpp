@@ -132,7 +132,9 @@ void Recorder::recordGroup(Entry& entry, const session::Group& group) {
     }
     history.idleNote = idleNoteOf(group);
     recordCoordinator(history);
-    if (const auto health = session::groupHealth(group); std::exchange(entry.health, health) != health || hadBreak)
+    // The lesser verdicts come and go with each commit.
+    if (const auto health = std::max(session::groupHealth(group), session::GroupHealth::LagGrowing);
+        std::exchange(entry.health, health) != health || hadBreak)
         entry.revision = ++m_revision;
     // The members of a group that could not be read are not known to have left.
     const bool isUnread = group.error || (group.partitions.isEmpty() && group.pending);
@@ -339,6 +341,9 @@ void Recorder::addQuestions(const Entry& entry, bool isLookedAt, Inquiry& inquir
     if (!isBehind)
         return;
     inquiry.quotas = inquiry.quotas || isDue(m_quotasAskedMs, freshMs);
+    // Earlier traffic takes a request for each point in time, so groups that nobody looks at share a budget.
+    if (!isLookedAt && m_nowMs - m_earlierEndsAskedMs < freshMs)
+        return;
     for (qsizetype i = 0; i < history.partitions.size() && inquiry.earlierEnds.size() < kEarlierEndsMax; ++i)
         if (SharedLog& shared = *entry.logs[i];
             m_nowMs - shared.log.ends.firstMs() < kKeptMs / 3 && !std::exchange(shared.earlierEndsAsked, true))
@@ -356,6 +361,8 @@ Inquiry Recorder::takeInquiry() {
     Inquiry inquiry;
     for (const auto& entry : std::as_const(m_groups))
         addQuestions(entry, false, inquiry);
+    if (!inquiry.earlierEnds.isEmpty())
+        m_earlierEndsAskedMs = m_nowMs;
     return inquiry;
 }
 

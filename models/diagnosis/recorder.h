@@ -62,6 +62,7 @@ private:
     const session::Topic* m_offsetsTopic = nullptr; ///< Within `m_topics`.
     std::optional<QList<client::Quota>> m_quotas;
     qint64 m_quotasAskedMs = 0;
+    qint64 m_earlierEndsAskedMs = 0;
     qint64 m_nowMs = 0;
     qint64 m_offsetsDownSinceMs = 0; ///< Since when some partition of __consumer_offsets has had no leader.
     qsizetype m_pointsMax = 0;

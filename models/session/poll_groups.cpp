@@ -15,12 +15,6 @@ constexpr int kGroupsPerRound = 50;
 
 constexpr auto kStableOffsetsInterval = 8s;
 
-/// Whether a message has been waiting for longer than a few commits take.
-bool mayBeHeld(const GroupPartition& partition, qint64 nowMs) {
-    constexpr qint64 kWaitingMs = 12'000;
-    return partition.lag > 0 && (partition.unreadAtLeast || nowMs - partition.unreadSinceMs > kWaitingMs);
-}
-
 void noteOpenTransactions(Group& group, const QHash<client::TopicPartition, qint64>& stableOffsets) {
     for (auto& each : group.partitions) {
         const qint64 stable = each.lag > 0 ? stableOffsets.value(each.partition, -1) : -1;
@@ -155,14 +149,18 @@ void PollThread::pollBacklogs() {
 void PollThread::pollStableOffsets() {
     if (!m_groupsBefore || !m_topicsBefore || m_singleLook || Clock::now() < m_stableOffsetsAt)
         return;
-    const qint64 nowMs = wallMs();
+    m_stableOffsetsAt = Clock::now() + kStableOffsetsInterval;
+    const auto before = std::exchange(m_waitingAt, {});
     QSet<client::TopicPartition> still;
     for (const auto& group : m_groupsBefore->groups)
-        for (const auto& each : group.partitions)
-            if (mayBeHeld(each, nowMs))
+        for (const auto& each : group.partitions) {
+            if (each.lag <= 0)
+                continue;
+            const std::pair place(each.partition, each.position());
+            m_waitingAt.insert(place);
+            if (before.contains(place))
                 still.insert(each.partition);
-    if (!still.isEmpty())
-        m_stableOffsetsAt = Clock::now() + kStableOffsetsInterval;
+        }
     m_stableOffsets.removeIf([&still](auto it) { return !still.contains(it.key()); });
     std::map<int, QList<client::OffsetQuery>> byLeader;
     for (const auto& partition : std::as_const(still))

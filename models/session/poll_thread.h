@@ -213,6 +213,7 @@ private:
     QHash<client::TopicPartition, qint64> m_stableOffsets;
     QSet<int> m_stableInFlight;
     Clock::time_point m_stableOffsetsAt{};
+    QSet<std::pair<client::TopicPartition, qint64>> m_waitingAt; ///< The positions of groups with lag, at that time.
     std::shared_ptr<const BrokersSnapshot> m_brokersBefore;
     std::shared_ptr<const TopicsSnapshot> m_topicsBefore;
     std::shared_ptr<const GroupsSnapshot> m_groupsBefore;

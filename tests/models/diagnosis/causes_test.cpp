@@ -45,6 +45,13 @@ const Plot kTroubles[] = {
          s.consumers.clear();
          s.watch(15);
      }},
+    {"a message of a stopped group is skipped", "no-members",
+     [](Scene& s) {
+         s.addPartitions({10, 10});
+         s.watch(40);
+         ++s.partitions[0].committed;
+         s.watch(2);
+     }},
     {"a topic has no owner", "no-members",
      [](Scene& s) {
          startUsual(s, {100});
