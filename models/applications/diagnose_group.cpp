@@ -133,6 +133,12 @@ Result<operations::Section> messageSection(const operations::Context& context, c
             messages::readStuckMessage(TRY(sourceOf(context, partition.topic)), partition.partition, stalled.position);
         if (!chosen)
             chosen = TRY(message);
+        if (message && message->difference.previousOffset >= 0) { // It is committed, so a skip would lose a good one.
+            chosen = *message;
+            finding.next = {.text =
+                                Text::tr("Look at the member's log, and restart it. Do not skip the next message.")};
+            break;
+        }
         if (message && !message->difference.found.isEmpty()) {
             chosen = *message;
             finding.next.command = diagnosis::skipCommand(history.group, stalled);
