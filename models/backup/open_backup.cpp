@@ -1,6 +1,5 @@
 // The change `backup open`. A producer cannot choose offsets, so the topics are created empty, and their segments are
 // written while the cluster is stopped.
-#include "embedded-broker/cluster/fork.h"
 #include "embedded-broker/platform/files.h"
 #include "models/backup/batches.h"
 #include "models/backup/originals.h"
@@ -12,6 +11,7 @@
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/masked_messages.h"
+#include "models/localcluster/cluster_folder.h"
 #include "models/localcluster/local_control.h"
 #include "models/localcluster/new_cluster.h"
 #include "models/masking/saved_masks.h"
@@ -49,13 +49,8 @@ struct OpenBackup {
     SAMSA_CHANGE(OpenBackup);
 };
 
-QString folderOfCluster(const QString& name) {
-    return QString::fromStdString(broker::cluster::clusterDirectory(name.toStdString()));
-}
-
-QString unfinishedMark(const QString& name) {
-    return folderOfCluster(name) + u'/' + QLatin1String(broker::cluster::kUnfinishedBackupFile);
-}
+using localcluster::folderOfCluster;
+using localcluster::unfinishedMark;
 
 /// The name of a cluster that was left unfinished can be used again.
 Result<void> checkClusterName(const QString& name) {
