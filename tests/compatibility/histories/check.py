@@ -45,6 +45,8 @@ def play(history, port):
                 transcript.append(f"-- {step}")
                 player.play(step)
         except Exception as error:
+            if interrupted.is_set():  # The signal has also reached the command that was running.
+                sys.exit("interrupted")
             is_broken = isinstance(error, Broken)
             report = "\n".join([*transcript[-60:], str(error) if is_broken else traceback.format_exc()])
             kind = f"{played[-1].verb if played else 'start'}: {error.kind if is_broken else type(error).__name__}"

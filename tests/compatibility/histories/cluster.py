@@ -218,6 +218,15 @@ class Cluster:
             wait(f"{SHARE_GROUP} has worked through {topic}", is_done)
             assert not any(consumer.commit_sync().values())
 
+    @contextlib.contextmanager
+    def watching_share_group(self):
+        """Setting a start offset makes the share group forget what it has accepted."""
+        before = self.committed(SHARE_GROUP) if self.memory.accepted else {}
+        yield
+        for (topic, partition), offset in self.committed(SHARE_GROUP).items() if before else ():
+            if offset != before.get((topic, partition)):
+                self.memory.accepted.pop((str(self.describe(topic).topic_id), partition), None)
+
     def ask_registry(self, path, method="GET", body=None):
         """Returns None for what the registry does not have."""
         def ask():

@@ -53,7 +53,7 @@ class Samsa:
             output, errors = process.communicate(timeout=3 * PATIENCE)
         finally:
             process.kill()
-        command = " ".join(["samsa", *process.args[1:-1]])
+        command = " ".join(["samsa", *(word for word in process.args[1:-1] if not word.startswith("--set="))])
         assert process.returncode >= 0, f"{command} crashed: {errors}"
         answer = json.loads(output or "{}")
         answer = (answer if isinstance(answer, dict) else {}) | {"exit": process.returncode}

@@ -13,13 +13,14 @@ CAUSES = {
     "gap split-transaction": {"open transaction"},
     "mixed": {"other messages"},
     "replaces": {"other messages"},
+    "deleted-again": {"purged target"},
     "retention": {"short retention"},
     "key-schema": {"typed keys"},
     "compacted": {"until, compacted"},
     "transaction": {"until, transactions"},
     "recreated": {"until, replaced"},
     "doubled": {"until, restored"},
-    "ends-early": {"no later point"},
+    "ends-early": {"no later point", "until, replaced"},
     "replicas": {"fewer brokers"},
     "settings": {"other settings"},
     "partitions": {"more partitions"},
@@ -77,12 +78,14 @@ class Partition:
         self.newer = [each for each in self.later.ever() if each.offset >= self.saved.end or each.offset in undecided]
         self.known = sorted(self.saved.ever() + self.newer, key=lambda each: each.offset)
 
+    def was_delivered(self, message):
+        saved, before = self.expected.saved, self.expected.before
+        return before and (before.id, saved.id, self.number, message.offset, message.number) in self.expected.delivered
+
     def is_there_already(self, message):
         """Whether the target has this very message, so that adding it would double it."""
-        saved, before = self.expected.saved, self.expected.before
-        return message.number in self.had and (
-            (before.id == saved.id and message in self.before.messages)
-            or (before.id, saved.id, self.number, message.offset, message.number) in self.expected.delivered)
+        return message.number in self.had and (self.was_delivered(message) or (
+            self.expected.before.id == self.expected.saved.id and message in self.before.messages))
 
     def lack(self, message):
         """Returns the difference that a missing message makes, or None if nothing is lost."""
@@ -96,6 +99,8 @@ class Partition:
             is_erased = message.value is None and all(each.key != message.key for each in self.added)
             return None if message.key and (is_old or is_erased) else Difference(
                 "a value that was compacted later is missing", details, ("compacted",))
+        if self.was_delivered(message) and message.number in numbers(self.before.purged):
+            return Difference("a message that was restored and then purged is missing", details, ("deleted-again",))
         behind = {each.number for each in self.saved.messages if each.offset > message.offset} - self.had
         if behind & set(numbers(self.added)):
             return Difference("a message is missing", details)

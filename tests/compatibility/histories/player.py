@@ -91,7 +91,8 @@ class Player(World):
             judge_notices(point.gaps, topic, causes_of(self.causes | point.causes, topic))
         self.verify()
         if has_succeeded:
-            (status,) = self.samsa.must("backup", "status", "-c", "home")["places"]
+            places = self.samsa.must("backup", "status", "-c", "home")["places"]
+            (status,) = (each for each in places if self.place.samefile(each["place"]))
             require(status["state"] == ("gaps" if point.gaps else "complete"), "status and list disagree", status)
 
     def prune(self, keep=1):
@@ -145,6 +146,7 @@ class Player(World):
                  "limits": effective(saved.settings) or (before and effective(before.settings)),
                  "other settings": before and effective(before.settings) != effective(saved.settings),
                  "more partitions": before and len(before.logs) > len(saved.logs),
+                 "purged target": before and any(log.start > 0 for log in before.logs),
                  "other positions": before and any(log.positions for log in before.logs)}
         return Expectation(saved, before, causes | {cause for cause, holds in facts.items() if holds},
                            (before or saved).replicas, [(before or saved).settings], cluster.memory.delivered)
@@ -185,12 +187,13 @@ class Player(World):
 
     def carry_out(self, words, kill, down):
         """Runs a restore or an undo, and again if it was killed or has failed while a broker was down."""
-        with self.outage(down):
-            notices = differences_in(self.samsa.run(*words, "--plan")) if kill else set()
-            answer = self.attempt(words, kill)
-        if answer is None or (down and answer["exit"] != 0):
-            notices |= differences_in(answer or {})
-            answer = self.attempt(words, None)
+        with self.home.watching_share_group():
+            with self.outage(down):
+                notices = differences_in(self.samsa.run(*words, "--plan")) if kill else set()
+                answer = self.attempt(words, kill)
+            if answer is None or (down and answer["exit"] != 0):
+                notices |= differences_in(answer or {})
+                answer = self.attempt(words, None)
         return answer, notices | differences_in(answer)
 
     def conclude(self, cluster, expectations, answer, notices, may_refuse=False):
