@@ -10,6 +10,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/changes/copy_offer.h"
 #include "models/changes/operator_check.h"
+#include "models/changes/state_check.h"
 #include "models/masking/saved_masks.h"
 #include "models/operations/shell_text.h"
 #include "models/store/state_paths.h"
@@ -114,6 +115,16 @@ struct BringBack {
         return deletedAfterCopy(context, restore.address.place, shortened);
     }
 
+    /// Whether the topics have their old settings again, as after an undo that was interrupted. `first` plans `others`.
+    [[nodiscard]] bool areSettingsBack(const Plan& first) const {
+        const auto isOfTopic = [](const Change& part) {
+            const auto* settings = part.as<topics::AlterConfig>();
+            return settings != nullptr && settings->resource.kind == client::ResourceKind::Topic;
+        };
+        return others && std::ranges::all_of(changes::partsOf(others), isOfTopic) &&
+               std::ranges::all_of(first.lines, [](const auto& line) { return line.before == line.after; });
+    }
+
     Result<Plan> plan(Context& context) const {
         if (!QFileInfo::exists(restore.address.place))
             return fail(ErrorCode::NotFound, {}, Text::tr("the copy of the messages has expired, or was deleted"));
@@ -141,7 +152,8 @@ struct BringBack {
         // Messages that were written since are no obstacle, so only the other changes have expectations.
         if (messages)
             plan.assumptions += first.assumptions;
-        plan.expectation = operations::fingerprint({restore.address.place, first.expectation});
+        plan.expectation = areSettingsBack(first) ? changes::kOverwritesNothing
+                                                  : operations::fingerprint({restore.address.place, first.expectation});
         plan.change = BringBack{messages ? *messages->change.as<RestoreBackup>() : restore,
                                 first.change ? first.change : others, gaps};
         plan.undo = {};

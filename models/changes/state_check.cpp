@@ -126,7 +126,7 @@ QString changedSince(const QString& found, const Plan& undo) {
     const QJsonObject json = QJsonDocument::fromJson(found.toUtf8()).object();
     if (const QString broken = brokenAssumptions(stateIn(json).assumptions, undo); !broken.isEmpty())
         return broken;
-    if (json[u"expectation"] == QJsonValue(undo.expectation))
+    if (json[u"expectation"] == QJsonValue(undo.expectation) || undo.expectation == kOverwritesNothing)
         return {};
     const QString values =
         differingValues(json[u"values"].toObject(), undo, Text::tr("%1 is now %2, but the change set it to %3"));

@@ -11,6 +11,9 @@ QString changedSincePlan(const operations::Plan& shown, const operations::Plan& 
 /// Makes the plan depend on the addresses of its servers, which an edit of the connection can change.
 void assumeServers(operations::Plan& plan, const client::ClientConfig& config);
 
+/// The expectation of an undo that finds its values already put back, and so cannot overwrite a later change.
+inline const QString kOverwritesNothing = QStringLiteral("nothing");
+
 /// The state that the plan of an undo finds right after the change, as text for the audit log.
 QString foundBy(const operations::Plan& undo);
 /// A plan with the expectation and the assumptions that foundBy() has stored.

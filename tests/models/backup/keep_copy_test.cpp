@@ -67,6 +67,13 @@ private slots:
             "says 'No copy is kept' dev topic set young retention.ms=30d --keep-copy\n");
     }
 
+    void anUndoContinuesIfTheRetentionIsAlreadyBack() {
+        VERIFY_SCRIPT("put back 1 3; dev topic set back retention.ms=10min --keep-copy\n"
+                      "id=$(samsa audit list --json | grep -om1 '\"id\": *[0-9]*' | head -n 1 | tr -dc 0-9)\n"
+                      "dev topic purge back; dev topic set back retention.ms=20min; fails 'is now' dev undo $id\n"
+                      "dev topic unset back retention.ms; dev undo $id; same $(get back) 1,2,3\n");
+    }
+
     void aCleanupPolicyIsJudgedByWhatItWillRemove() {
         VERIFY_SCRIPT(
             "dev topic create policy --partitions 1\n"
