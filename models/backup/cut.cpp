@@ -157,6 +157,7 @@ private:
 
     /// A share group's start offset trails what it has finished. Only its lag shows by how much.
     void placeShareGroups(SavedTopic& topic) const {
+        const bool isEndKnown = !m_request.limits.contains(topic.name); // The lag counts beyond a limit.
         for (auto& group : topic.groups)
             for (auto& each : group.offsets) {
                 if (!group.isShare)
@@ -164,7 +165,7 @@ private:
                 const int number = each.partition.partition;
                 if (each.lag == 0)
                     each.offset = std::max(each.offset, m_before.value(topic.name).value(number));
-                else if (each.lag < m_after.value(topic.name).value(number) - each.offset)
+                else if (!isEndKnown || each.lag < m_after.value(topic.name).value(number) - each.offset)
                     group.mayRepeat = true;
             }
     }
@@ -190,8 +191,8 @@ private:
         probe.take = [&](const wire::ScanBatch& batch) -> Result<void> {
             const int i = batch.partition;
             markers[i].take(batch);
-            if (batch.baseOffset >= ends.at(i) && batch.baseOffset < atFirst.at(i) &&
-                !m_ongoing.contains(batch.producerId))
+            const qint64 first = std::max(batch.baseOffset, batch.first); // A purge can end inside a batch.
+            if (first >= ends.at(i) && first < atFirst.at(i) && !m_ongoing.contains(batch.producerId))
                 survey.heldBack.insert(i);
             return {};
         };
