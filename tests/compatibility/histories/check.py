@@ -88,7 +88,7 @@ def shrink(failure, port):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     source = parser.add_mutually_exclusive_group()
-    source.add_argument("--seeds", type=int, nargs="+", default=range(1, 101), help="the default is 1 to 100")
+    source.add_argument("--seeds", type=int, nargs="+", default=range(1, 101), help="1 to 100 by default; saved/ follows")
     source.add_argument("--minutes", type=float, help="plays fresh seeds for so long")
     source.add_argument("--replay", type=pathlib.Path, nargs="+", help="plays histories that a failure has printed")
     parser.add_argument("--jobs", type=int, default=2, help="how many histories are played at once")
@@ -100,14 +100,15 @@ def main():
         signal.signal(number, lambda *_: interrupted.set())
     began = time.monotonic()
     seeds = iter(lambda: time.monotonic() < began + 60 * options.minutes and random.randrange(1000, 2**31), False)
-    names = iter(options.replay or (seeds if options.minutes else options.seeds))
+    saved = sorted(pathlib.Path(__file__).with_name("saved").iterdir())
+    names = iter(options.replay or (seeds if options.minutes else [*options.seeds, *saved]))
     results, shrunk = [], set()
 
     def work(job):
         port = options.port and options.port + job * PORTS_PER_JOB
         for name in names:
             start = time.monotonic()
-            history = steps.parse(name.read_text()) if options.replay else steps.from_seed(name)
+            history = steps.from_seed(name) if isinstance(name, int) else steps.parse(name.read_text())
             failure = play(history, port)
             results.append(failure is None)
             print(f"{'FAIL' if failure else 'PASS'} {name} ({time.monotonic() - start:.0f} s)"

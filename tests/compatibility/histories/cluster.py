@@ -12,13 +12,12 @@ from confluent_kafka import (Consumer, ConsumerGroupTopicPartitions, KafkaError,
 from confluent_kafka.admin import (AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource, NewPartitions, NewTopic,
                                    OffsetSpec)
 
-from model import Memory, Message, Topic
+from model import SHARE_GROUP, Memory, Message, Topic
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "queues"))
 from wire import Connection  # noqa: E402
 
 PATIENCE = 120
-SHARE_GROUP = "workers"
 # Nothing is deleted or compacted unless a step asks for it. One broker alone coordinates the groups.
 BROKER_SETTINGS = {
     "log.retention.ms": -1, "log.retention.check.interval.ms": 86_400_000, "log.cleaner.backoff.ms": 86_400_000,

@@ -3,16 +3,9 @@ import json
 import os
 import subprocess
 import time
-from typing import NamedTuple
 
 from cluster import PATIENCE
-
-
-class Notice(NamedTuple):
-    """A gap of a point, or a difference that a plan announces."""
-    topic: str
-    kind: str
-    group: str | None = None
+from model import Notice
 
 
 def gaps_in(rows):

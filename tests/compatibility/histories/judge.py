@@ -2,7 +2,7 @@
 from collections import Counter
 from typing import NamedTuple
 
-from model import Log
+from model import SHARE_GROUP, Log, Notice
 
 # The notices that Samsa may give, each with the causes of which the topic must have one.
 CAUSES = {
@@ -21,7 +21,7 @@ CAUSES = {
     "recreated": {"until, replaced"},
     "doubled": {"until, restored"},
     "ends-early": {"no later point", "until, replaced"},
-    "replicas": {"fewer brokers"},
+    "replicas": {"fewer replicas"},
     "settings": {"other settings"},
     "partitions": {"more partitions"},
     "lifted": {"limits"},
@@ -198,9 +198,12 @@ class Partition:
         owed = set(numbers(self.after.messages)) - read
         if skipped := owed - set(numbers(coming)):
             yield Difference("a group skips messages", f"{where}, and never gets {sorted(skipped)}")
+        if group == SHARE_GROUP and was == self.before.end and any(each.offset < was for each in coming):
+            yield Difference("a share group that had finished starts again", where)
         unread = {each.number for each in self.known if each.offset >= least}
-        again = [each.number for each in coming if (each.number not in unread if each.offset >= self.before.end
-                                                    else was is not None and each.offset < was)]
+        again = [each.number for each in coming if each.offset >= self.before.end and each.number not in unread]
+        if was is not None and f"stale offsets of {group}" not in self.expected.causes:
+            again += [each.number for each in coming if each.offset < was]
         if again:
             yield Difference("a group repeats messages", f"{where}, and gets {again} again", ("repeats",), group)
 
@@ -224,6 +227,10 @@ def topic_differences(expected, after):
             yield Difference("a deleted schema is back", f"{after.name} has {schema}")
     if not before and saved.name != "events" and (lost := set.intersection(*versions) - set(after.schemas)):
         yield Difference("a schema is missing", f"{after.name} lacks {lost}")
+
+
+def justified_notices(topic, causes):
+    return {Notice(topic, kind) for kind, needed in CAUSES.items() if needed & causes}
 
 
 def judge_notices(notices, topic, causes):

@@ -1,7 +1,17 @@
-"""The plain model: what topics held at certain moments, and what has happened to them. It knows nothing of Samsa."""
+"""The plain model: what topics held at certain moments, and what has happened to them."""
 import collections
 import dataclasses
 from dataclasses import dataclass, field
+from typing import NamedTuple
+
+SHARE_GROUP = "workers"
+
+
+class Notice(NamedTuple):
+    """A gap of a point, or a difference that a plan announces."""
+    topic: str
+    kind: str
+    group: str | None = None
 
 
 @dataclass(frozen=True)

@@ -4,7 +4,7 @@ import time
 
 from cluster import subject_of
 from commands import Samsa, differences_in, gaps_in
-from judge import effective, judge_notices, judge_restore, numbers, require
+from judge import effective, judge_notices, judge_restore, justified_notices, numbers, require
 from model import Expectation
 from steps import TOPICS
 from world import SHORT_RETENTION, World
@@ -141,8 +141,9 @@ class Player(World):
     def expectation(self, saved, cluster, target, causes):
         """What is the same for a restore and an undo."""
         before = cluster.look(target)
-        causes = causes | causes_of(self.causes, saved.name) - {"other messages"}
-        facts = {"fewer brokers": cluster.brokers < saved.replicas, "other messages": has_offsets(before),
+        causes = causes | causes_of(self.causes, saved.name)
+        facts = {"fewer replicas": (before.replicas if before else cluster.brokers) < saved.replicas,
+                 "other messages": has_offsets(before),
                  "limits": effective(saved.settings) or (before and effective(before.settings)),
                  "other settings": before and effective(before.settings) != effective(saved.settings),
                  "more partitions": before and len(before.logs) > len(saved.logs),
@@ -206,6 +207,9 @@ class Player(World):
             require(may_refuse, "a restore is refused", answer.get("error"))
             return
         require(all(after for _, after in results), "a topic is missing", list(expectations))
+        if not answer.get("plan") and all(contents(after) == contents(each.before) for each, after in results):
+            # With nothing to do there is no plan, and Samsa names the differences only in a sentence.
+            notices = notices.union(*(justified_notices(after.name, each.causes) for each, after in results))
         judge_restore(results, notices)
         for expected, after in results:
             self.causes.add(("restored", after.name))
@@ -254,7 +258,7 @@ class Player(World):
             takes_earlier = any(each[:2] in ((target, "ends-early"), (target, "recreated")) for each in notices)
             expectations[target] = fallback if takes_earlier and fallback else expected
             expectations[target].registered = registered[target]
-            expectations[target].causes |= {"fewer brokers"} if down else set()
+            expectations[target].causes |= {"fewer replicas"} if down else set()
         self.conclude(cluster, expectations, answer, notices)
         for name, source in sources.items() if answer.get("applied") and not mark else ():
             if contents(cluster.look(targets[name])) != contents(expectations[targets[name]].before):
@@ -288,7 +292,9 @@ class Player(World):
             require(now and (contents(now), now.settings) == (contents(state), state.settings),
                     "a refused deletion has deleted", state.name)
         elif copy and answer.get("applied"):
-            self.copies.append((verb, answer["auditId"], saved or state))
+            # Groups keep their offsets unless the topic goes, so only then must the copy have them all.
+            causes = {"outage"} if down and verb != "delete" else set()
+            self.copies.append((verb, answer["auditId"], saved or state, causes))
         return answer["exit"] == 0
 
     def state_before_deletion(self, topic, hanging):
@@ -328,8 +334,8 @@ class Player(World):
     def undo(self, kill=None, down=None):
         if not self.copies:
             return
-        verb, audit_id, saved = self.copies.pop()
-        expected = self.expectation(saved, self.home, saved.name, {"fewer brokers"} if down else set())
+        verb, audit_id, saved, causes = self.copies.pop()
+        expected = self.expectation(saved, self.home, saved.name, causes | ({"fewer replicas"} if down else set()))
         before, may_refuse = expected.before, verb == "purge" and not any(contents(saved))
         if verb == "delete" and before:
             expected.settings = [saved.settings, before.settings | saved.settings]

@@ -195,7 +195,7 @@ class World:
         if state := self.home.look(topic):
             self.last_commits[group, topic] = {number: max(log.start, log.end - back)
                                                for number, log in enumerate(state.logs)}
-            self.recommit(topic, group)
+            self.home.commit(group, topic, self.last_commits[group, topic])
 
     def recommit(self, topic, group="billing"):
         """A consumer commits its position again as it closes, even if the topic has been created again meanwhile."""
@@ -203,6 +203,7 @@ class World:
             self.ensure(topic)
             count = len(self.home.describe(topic).partitions)
             self.home.commit(group, topic, {number: offset for number, offset in offsets.items() if number < count})
+            self.causes.add((f"stale offsets of {group}", topic))
 
     def work(self, topic):
         if topic in self.existing():
