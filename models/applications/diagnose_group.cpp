@@ -179,7 +179,11 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
     const auto isEnough = [&](const diagnosis::History& history, qint64 watchedMs) {
         if (lacksTopic(history) || watchedMs >= (watchMs >= 0 ? watchMs : kWatchMaxMs))
             return true;
-        return watchMs < 0 && watchedMs >= kWatchMinMs && diagnose(history, topic).cause() != Cause::Unknown;
+        if (watchMs >= 0 || watchedMs < kWatchMinMs)
+            return false;
+        // A lag that has only begun to grow looks harmless at first.
+        const Diagnosis found = diagnose(history, topic);
+        return isAlarming(found.cause()) || (found.cause() == Cause::None && found.lag.value <= 0);
     };
     auto* observer = TRY(context.backend<session::Observer>());
     const auto history = TRY(diagnosis::watchGroup(*observer, context.cluster().config, group, isEnough));
@@ -232,8 +236,8 @@ void declareDiagnoseGroup(operations::Registry& registry) {
                         .required = true,
                         .completion = Parameter::Names::Groups},
                        {.name = u"watch"_s,
-                        .help = Text::tr("Watch for this long, such as 3m. By default it stops when it knows the "
-                                         "cause, and within a minute."),
+                        .help = Text::tr("Watch for this long, such as 3m. By default it stops when it finds a "
+                                         "problem or no lag, and within a minute."),
                         .chooser = Parameter::Chooser::Duration},
                        {.name = u"topic"_s,
                         .help = Text::tr("Report only on this topic."),

@@ -23,6 +23,8 @@ std::optional<Remainder> remainderOf(const History& history, const Reader& reade
         return partition.lag > 0 && !partition.hasCommit && partition.log.ends.last() > partition.position + 2
                    ? std::optional(Remainder::Uncommitted)
                    : std::nullopt;
+    if (history.members.isEmpty() && reader.commits.isEmpty() && partition.hasCommit && partition.resetMs == 0)
+        return Remainder::Silent;
     if (reader.trend == Trend::KeepingUp)
         return std::nullopt;
     if (reader.trend == Trend::CommitsRarely)

@@ -58,7 +58,7 @@ QHash<client::TopicPartition, OpenTransaction> askTransactions(wire::AdminClient
 QHash<client::TopicPartition, Trail> askEarlierEnds(wire::AdminClient& admin,
                                                     const QSet<client::TopicPartition>& partitions, qint64 nowMs) {
     QHash<client::TopicPartition, Trail> trails;
-    for (const qint64 seconds : {1800, 900, 480, 240, 150, 100, 70, 50, 35, 20, 10}) {
+    for (const qint64 seconds : {1800, 600, 240, 120, 70, 40, 20, 10}) {
         const qint64 thenMs = nowMs - seconds * 1000;
         QList<client::OffsetQuery> queries;
         for (const auto& partition : partitions)

@@ -349,6 +349,11 @@ const Plot kCalms[] = {
          s.write(0, 600);
          s.watch(200);
      }},
+    {"nobody runs, and messages have only just arrived", "unknown",
+     [](Scene& s) {
+         s.addPartitions({10});
+         s.watch(5);
+     }},
     {"nobody runs, and nothing waits", "none",
      [](Scene& s) {
          s.addPartitions({0});
