@@ -77,10 +77,14 @@ operations::Section otherCausesSection(const Diagnosis& found) {
     for (const auto& finding : found.findings.mid(1)) {
         DiagnosisRecord record(nameOf(finding.cause), {});
         record.addFinding(finding);
-        table = {record.section.table.columns, table.rows + record.section.table.rows};
+        const auto& [columns, rows] = record.section.table;
+        table.columns.resize(columns.size());
+        for (qsizetype i = 0; i < columns.size(); ++i)
+            if (table.columns[i].title.isEmpty())
+                table.columns[i] = {
+                    .id = columns[i].id, .title = columns[i].title, .shownAtFirst = !columns[i].title.isEmpty()};
+        table.rows += rows;
     }
-    for (auto& column : table.columns)
-        column.shownAtFirst = column.id == u"cause" || column.id == u"summary" || column.id == u"evidence";
     return {.id = u"otherCauses"_s, .title = Text::tr("Also fits"), .table = table};
 }
 

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// What can be said about readers that no rule has found fault with. Only the first kind that occurs is reported.
-enum class Remainder { Unseen, Uncommitted, Silent, Steady, Unclear, Reset, CatchingUp, CommitsRarely };
+enum class Remainder { Unseen, Uncommitted, Silent, Steady, OneLeft, Unclear, Reset, CatchingUp, CommitsRarely };
 
 std::optional<Remainder> remainderOf(const History& history, const Reader& reader, const PartitionHistory& partition) {
     constexpr qint64 kResetExplainsMs = 60'000;
@@ -29,16 +29,18 @@ std::optional<Remainder> remainderOf(const History& history, const Reader& reade
         return std::nullopt;
     if (reader.trend == Trend::CommitsRarely)
         return Remainder::CommitsRarely;
+    if (partition.lag == 1 && reader.member != nullptr && mayBeOffByOne(history, partition))
+        return Remainder::OneLeft;
     const bool isStill = stillMs(history, partition) >= std::max(kTurnMs, 2 * reader.usualWaitMs());
     // An offset that keeps going back is a consumer's retry, and no reset.
     if (partition.resetMs >= reader.behindSinceMs - kResetExplainsMs && partition.resetMs > partition.clearMs &&
         partition.resets < 3 && !isStill &&
         (reader.trend == Trend::Falling || history.nowMs - reader.behindSinceMs < kResetExplainsMs))
         return Remainder::Reset;
+    if (reader.trend == Trend::Falling)
+        return Remainder::CatchingUp;
     if (!partition.hasCommit)
         return Remainder::Uncommitted;
-    if (reader.trend == Trend::Falling && !isStill)
-        return Remainder::CatchingUp;
     if (reader.trend == Trend::Steady)
         return Remainder::Steady;
     return stillMs(history, partition) >= 10'000 ? Remainder::Silent : Remainder::Unclear;
@@ -52,6 +54,8 @@ QString verdictText(Remainder remainder) {
         return Text::tr("nothing committed");
     case Remainder::Steady:
         return Text::tr("staying behind");
+    case Remainder::OneLeft:
+        return Text::tr("one message left");
     case Remainder::Reset:
         return Text::tr("reading again");
     case Remainder::CatchingUp:
@@ -73,8 +77,11 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
         std::ranges::find_if(readers, [&](const Reader& each) { return each.partitions.contains(&first); });
     const Reader reader = owner == readers.end() ? Reader() : *owner;
     const QString names = Examination::namesOf(partitions);
-    const NextStep wait{.text = Text::tr("Keep watching."),
-                        .command = {u"group"_s, u"diagnose"_s, history.group, u"--watch"_s, u"3m"_s}};
+    const NextStep wait =
+        history.nowMs - history.fromMs < 170'000
+            ? NextStep{.text = Text::tr("Keep watching."),
+                       .command = {u"group"_s, u"diagnose"_s, history.group, u"--watch"_s, u"3m"_s}}
+            : NextStep{.text = Text::tr("Watching has not settled it. The members' logs show what they are doing.")};
     const NextStep relax{.text = Text::tr("This is no emergency.")};
     const QString watching = Text::tr("Samsa is still watching this group.");
     switch (remainder) {
@@ -93,9 +100,12 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
         else if (!history.isShare)
             evidence +=
                 u' ' + Text::tr("Its member may be stuck, may be busy with other partitions, or may commit rarely.");
+        // A member that commits other partitions is not silent, so no time can be promised for it.
+        const qint64 quietMs = reader.member != nullptr ? silenceMs(history, reader) : stillMs(history, first);
         const qint64 neededMs =
             reader.member != nullptr ? stuckAfterMs(reader, readers) : abandonedAfterMs(history, reader);
-        if (const qint64 leftMs = neededMs - stillMs(history, first); leftMs > 0 && !history.isShare)
+        if (const qint64 leftMs = neededMs - quietMs;
+            leftMs > 0 && !history.isShare && (reader.member == nullptr || quietMs >= 10'000))
             evidence += u' ' + Text::tr("If that does not change, Samsa can tell in about %1.").arg(spanText(leftMs));
         return {Cause::Unknown, watching, evidence, {{u"stillMs"_s, stillMs(history, first)}}, wait};
     }
@@ -107,6 +117,13 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
                 .arg(reader.name, format::rate(reader.read)),
             {{u"readPerSecond"_s, reader.read}},
             wait};
+    case Remainder::OneLeft:
+        return {Cause::Unknown,
+                Text::tr("Exactly one message stays uncommitted in %1.").arg(names),
+                Text::tr("The consumers probably commit the offset of their last message instead of the next one, "
+                         "which is harmless. They may also be stuck on that message."),
+                {},
+                {.text = Text::tr("Check which offset the consumers commit.")}};
     case Remainder::Unclear:
         break;
     case Remainder::Reset:
@@ -118,16 +135,25 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
                 {{u"reason"_s, u"reset"_s}, {u"resetBy"_s, first.resetBy}},
                 relax,
                 first.resetMs};
-    case Remainder::CatchingUp:
+    case Remainder::CatchingUp: {
+        Partitions untouched = partitions;
+        untouched.removeIf([&](const auto* each) { return stillMs(history, *each) < 30'000; });
+        const QString pending =
+            untouched.isEmpty()
+                ? QString()
+                : u' ' + Text::tr("It has not got to %1 yet, and Samsa cannot tell whether it will get through there.")
+                             .arg(Examination::namesOf(untouched));
         return {Cause::Harmless,
                 Text::tr("The group is catching up."),
                 Text::tr("%1 holds %2 of the lag. It reads %3, while %4 are written.")
-                    .arg(reader.name, format::percent(examination.shareOf(examination.reported(reader.partitions))),
-                         format::rate(reader.read), format::rate(reader.written)),
+                        .arg(reader.name, format::percent(examination.shareOf(examination.reported(reader.partitions))),
+                             format::rate(reader.read), format::rate(reader.written)) +
+                    pending,
                 {{u"reason"_s, u"catching-up"_s},
                  {u"readPerSecond"_s, reader.read},
                  {u"writtenPerSecond"_s, reader.written}},
                 relax};
+    }
     case Remainder::CommitsRarely:
         return {Cause::Harmless,
                 Text::tr("The group only looks behind, because it commits rarely."),
@@ -228,8 +254,14 @@ void measureGroup(const Examination& examination, const QList<Reader>& readers, 
     double read = 0;
     for (const auto& reader : readers) {
         const Partitions own = examination.reported(reader.partitions);
-        if (reader.trend <= Trend::CommitsRarely)
-            read += writeRate(own, fromMs, history.nowMs);
+        const auto recent = std::ranges::lower_bound(reader.commits, fromMs, {}, &Commit::timeMs);
+        if (reader.trend == Trend::KeepingUp && recent != reader.commits.end() &&
+            reader.commits.last().timeMs - recent->timeMs >= (history.nowMs - fromMs) / 2)
+            read += readRate(own, recent->timeMs, reader.commits.last().timeMs);
+        else if (reader.trend == Trend::KeepingUp)
+            read += readRate(own, fromMs, history.nowMs);
+        else if (reader.trend == Trend::CommitsRarely && reader.toMs == 0)
+            return;
         else if (reader.trend != Trend::Unclear)
             read += readRate(own, reader.fromMs, reader.toMs);
         else if (diagnosis.cause() == Cause::Unknown)

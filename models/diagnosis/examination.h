@@ -62,6 +62,10 @@ void findStuckPartitions(Examination& examination, const QList<Reader>& readers)
 void findStuckMembers(Examination& examination, const QList<Reader>& readers);
 /// `sentence` takes the names of the partitions, and `evidence` the time for which the first has not moved.
 void addStuck(Examination& examination, const Partitions& partitions, const QString& sentence, const QString& evidence);
+/// For how long the reader has committed nothing, although messages were waiting.
+qint64 silenceMs(const History& history, const Reader& reader);
+/// Some clients commit the offset of the last message instead of the next one, so their lag never falls below 1.
+bool mayBeOffByOne(const History& history, const PartitionHistory& partition);
 /// How long the reader must be silent to count as stuck.
 qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers);
 // throttling.cpp. A quota that fits only loosely is a second cause, so it is looked for after the others.

@@ -148,6 +148,19 @@ bool hasCommittedWithoutMember(const History& history, const Reader& reader) {
     return count > 1 || (count == 1 && (!history.hasProtocol || reader.commits.last().waitMs < kUnreadMinMs));
 }
 
+/// Whether the members come one after the other, and the last one left after reading what it had found.
+bool runsAsJob(const History& history) {
+    if (history.departed.isEmpty() || history.rebalancingSinceMs > 0)
+        return false;
+    const Member& last = history.departed.last();
+    return last.joinedMs > 0 &&
+           std::ranges::all_of(history.members, [&](const Member& each) { return each.joinedMs > last.leftMs; }) &&
+           std::ranges::all_of(history.partitions, [&](const PartitionHistory& each) {
+               return each.clearMs >= last.joinedMs ||
+                      each.commits.at(history.nowMs) >= each.log.ends.at(last.joinedMs);
+           });
+}
+
 QString departureText(const Examination& examination) {
     const History& history = examination.history;
     if (history.departed.isEmpty())
@@ -237,6 +250,17 @@ void findRebalancing(Examination& examination) {
     const auto churn = history.isShare ? std::nullopt : churnOf(examination);
     if (!churn)
         return;
+    if (churn->figures.contains(u"departures") && runsAsJob(history)) {
+        const qint64 intervalMs = churn->figures[u"intervalMs"].toInteger();
+        examination.add(
+            {Cause::Harmless,
+             Text::tr("The group runs from time to time, and catches up when it does."),
+             Text::tr("A member joins about every %1, reads what is waiting, and leaves.").arg(spanText(intervalMs)),
+             {{u"reason"_s, u"periodic"_s}, {u"intervalMs"_s, intervalMs}},
+             {.text = Text::tr("If it is meant to keep running, look in its log for why it exits.")}},
+            examination.explain(examination.unexplained(), Cause::Harmless, Text::tr("read periodically")));
+        return;
+    }
     // A message that makes its consumer crash causes both: members come and go, and its offset stays.
     Partitions still = examination.unexplained();
     still.removeIf([&](const auto* each) { return uncommittedMs(history, *each) < kLongRebalanceMs; });

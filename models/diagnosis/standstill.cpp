@@ -33,14 +33,6 @@ qint64 worstDelayMs(const Partitions& moving, qint64 fromMs) {
     return worstMs;
 }
 
-/// For how long the reader has committed nothing, although messages were waiting.
-qint64 silenceMs(const History& history, const Reader& reader) {
-    qint64 longestMs = 0;
-    for (const auto* each : reader.partitions)
-        longestMs = std::max(longestMs, stillMs(history, *each));
-    return reader.commits.isEmpty() ? longestMs : std::min(longestMs, history.nowMs - reader.commits.last().timeMs);
-}
-
 /// Members of one group run the same code, so those that commit show how often the others should.
 qint64 peersPatienceMs(const QList<Reader>& readers) {
     qint64 patienceMs = -1;
@@ -50,6 +42,25 @@ qint64 peersPatienceMs(const QList<Reader>& readers) {
 }
 
 } // namespace
+
+qint64 silenceMs(const History& history, const Reader& reader) {
+    qint64 longestMs = 0;
+    for (const auto* each : reader.partitions)
+        if (!mayBeOffByOne(history, *each))
+            longestMs = std::max(longestMs, stillMs(history, *each));
+    return reader.commits.isEmpty() ? longestMs : std::min(longestMs, history.nowMs - reader.commits.last().timeMs);
+}
+
+bool mayBeOffByOne(const History& history, const PartitionHistory& partition) {
+    return partition.hasCommit && partition.lag > 0 &&
+           history.nowMs - partition.log.ends.timeOf(partition.position + 2) < kPassedOverMinMs / 2 &&
+           std::ranges::none_of(
+               history.partitions,
+               [&](const PartitionHistory& each) {
+                   // At first, a single offset has not been counted yet and passes for a marker.
+                   return each.position > 0 && each.clearMs > history.fromMs + kPassedOverMinMs / 2;
+               });
+}
 
 QStringList skipCommand(const QString& group, const PartitionHistory& partition) {
     return {u"group"_s,
@@ -83,14 +94,16 @@ void addStuck(Examination& examination, const Partitions& partitions, const QStr
                         .arg(format::count(first.position), client::partitionName(first.partition)),
         .figures = {{u"stillMs"_s, lastedMs}, {u"lag"_s, lagOf(shown)}, {u"share"_s, examination.shareOf(shown)}},
         .next = {NextStep::Kind::Message,
-                 Text::tr("Look at the message and at the member's log. To skip the message, stop the group first."),
-                 skipCommand(history.group, first)},
+                 Text::tr("Look at the message and at the member's log. Skip the message only if it is the cause."),
+                 {u"group"_s, u"describe"_s, history.group}},
         .sinceMs = history.nowMs - lastedMs,
         .offset = first.position,
         .memberId = first.memberId};
-    if (partitions.size() > 1) { // Skipping in the wrong partition would lose a good message.
-        finding.evidence += u' ' + Text::tr("The cause may be in any of the stalled partitions.");
-        finding.next.command = {u"group"_s, u"describe"_s, history.group};
+    if (partitions.size() > 1) {
+        finding.evidence += u' ' + Text::tr("Several partitions stop together if the consumer waits for something "
+                                            "else, such as a database, or if it blocks on a message in one of them.");
+        finding.next.text =
+            Text::tr("Look in the member's log for what it waits for. Skipping helps only if a message is the cause.");
     }
     if (const auto* member = examination.member(first.memberId))
         finding.evidence += u' ' + Text::tr("Its member is %1 on %2.").arg(examination.nameOf(*member), member->host);
@@ -101,7 +114,7 @@ void addStuck(Examination& examination, const Partitions& partitions, const QStr
 
 void findStuckPartitions(Examination& examination, const QList<Reader>& readers) {
     const History& history = examination.history;
-    Partitions passedOver, starved;
+    Partitions passedOver, starved, circling;
     for (const auto& reader : readers) {
         const qint64 recentMs = history.nowMs - std::max(kPassedOverMinMs, 3 * reader.usualWaitMs());
         Partitions moving = reader.partitions;
@@ -110,7 +123,11 @@ void findStuckPartitions(Examination& examination, const QList<Reader>& readers)
         const qint64 excuseMs = std::min(5 * delayMs, std::max(kUnexplainedSilenceMs, delayMs * 5 / 2));
         for (const auto* each : reader.partitions) {
             const qint64 lastedMs = stillMs(history, *each);
-            if (history.isShare || lastedMs < kPassedOverMinMs || each->transactionAt >= 0)
+            if (each->resets >= 3 && history.nowMs - each->resetMs < kSilenceMinMs && reader.member != nullptr &&
+                each->ownerSinceMs < each->resetMs - kPassedOverMinMs / 2 && each->clearMs < each->resetMs)
+                circling.append(each);
+            if (history.isShare || lastedMs < kPassedOverMinMs || each->transactionAt >= 0 ||
+                mayBeOffByOne(history, *each))
                 continue;
             const auto meanwhile = std::ranges::count_if(reader.commits, [&](const Commit& commit) {
                 return commit.beforeMs > std::max(history.nowMs - lastedMs + 5000, recentMs);
@@ -124,12 +141,34 @@ void findStuckPartitions(Examination& examination, const QList<Reader>& readers)
         }
     }
     if (!passedOver.isEmpty())
-        addStuck(examination, passedOver, Text::tr("The group is stuck on one message in %1."),
+        addStuck(examination, passedOver,
+                 passedOver.size() == 1 ? Text::tr("The group is stuck on one message in %1.")
+                                        : Text::tr("The group is stuck in %1."),
                  Text::tr("The offset has not moved for %1, while the same member keeps up in other partitions."));
     else if (!starved.isEmpty())
         addStuck(examination, starved, Text::tr("The group may be stuck on one message in %1."),
                  Text::tr("The offset has not moved for %1. The same member is still working through other "
                           "partitions, which may also be the reason."));
+    // Only here is the member known to be alive and well, which points to the message.
+    if (passedOver.size() == 1 && !examination.reported(passedOver).isEmpty())
+        examination.findings.last().next.command = skipCommand(history.group, *passedOver.first());
+
+    circling = examination.explain(circling, Cause::Stuck, Text::tr("going in circles"));
+    if (circling.isEmpty())
+        return;
+    const PartitionHistory& first = *circling.first();
+    examination.add({.cause = Cause::Stuck,
+                     .sentence = Text::tr("The group keeps going back to messages that it has read in %1.")
+                                     .arg(Examination::namesOf(circling)),
+                     .evidence = Text::tr("Its committed offset has gone back %Ln time(s), most recently by %1.",
+                                          nullptr, first.resets)
+                                     .arg(format::count(first.resetBy)),
+                     .figures = {{u"resets"_s, first.resets}, {u"resetBy"_s, first.resetBy}},
+                     .next = {NextStep::Kind::Member,
+                              Text::tr("Look in the member's log for the failure that makes it seek back.")},
+                     .offset = first.position,
+                     .memberId = first.memberId},
+                    circling);
 }
 
 qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers) {
@@ -155,13 +194,13 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
         }
     const bool isWholeGroup = silent.size() > 1 && silent.size() == readers.size();
     if (isWholeGroup)
-        addStuck(examination, stuck, Text::tr("All members are stuck, in %1."),
-                 Text::tr("None has committed for %1. That may be a message in each partition, or something that they "
-                          "all wait for, such as a database."));
+        addStuck(examination, stuck, Text::tr("All members are stuck, in %1."), Text::tr("None has committed for %1."));
     else if (!stuck.isEmpty())
         addStuck(examination, stuck,
-                 stuck.size() == 1 ? Text::tr("The group is stuck on one message in %1.")
-                                   : Text::tr("The group is stuck in %1."),
+                 !silent.isEmpty() && !silent.first()->member->instanceId.isEmpty()
+                     ? Text::tr("A member may be stuck in %1.")
+                 : stuck.size() == 1 ? Text::tr("The group is stuck on one message in %1.")
+                                     : Text::tr("The group is stuck in %1."),
                  Text::tr("The member has committed nothing for %1, but Kafka still counts it as alive."));
     if (silent.isEmpty())
         return;
@@ -176,7 +215,7 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
                          .next = {NextStep::Kind::Member, Text::tr("Check whether its process is running.")},
                          .memberId = reader.member->id},
                         examination.reported(stuck));
-    if (reader.patienceMs() >= 0)
+    if (reader.patienceMs() >= 0 || (!reader.member->instanceId.isEmpty() && peersPatienceMs(readers) >= 0))
         return;
     Finding other{.figures = {{u"stillMs"_s, lastedMs}}, .memberId = reader.member->id};
     if (peersPatienceMs(readers) >= 0) {

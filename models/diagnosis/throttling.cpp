@@ -133,7 +133,7 @@ void findThrottling(Examination& examination, const QList<Reader>& readers, Quot
             examination.add(finding, shown);
             auto& all = examination.findings;
             const auto slowness = std::ranges::find_if(all, [](const Finding& each) {
-                return each.cause == Cause::SlowMember || each.cause == Cause::TooSlow;
+                return each.cause >= Cause::SlowMember && each.cause <= Cause::TooSlow;
             });
             if (isLikely && slowness != all.end())
                 std::rotate(slowness, std::prev(all.end()), all.end());

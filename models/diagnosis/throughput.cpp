@@ -400,11 +400,12 @@ void findBottlenecks(Examination& examination, const QList<Reader>& readers) {
 
     overloaded += overloadedAnyway;
     const auto surge = findSurge(loadOf(examination, growing), examination.history.nowMs);
+    const bool wasEnough =
+        surge && !overloaded.isEmpty() &&
+        sumOf(overloaded, &Reader::read) >= 0.9 * sumOf(overloaded, &Reader::written) * surge->before / surge->now;
     // Beside another cause, only a large rise is worth naming.
-    if (surge && (!overloaded.empty() || surge->now >= 2 * surge->before))
+    if (wasEnough || (surge && surge->now >= 2 * surge->before))
         addSurge(examination, overloaded.isEmpty() ? growing : overloaded, readers, *surge);
-    const bool wasEnough = surge && sumOf(overloaded, &Reader::read) >=
-                                        0.9 * sumOf(overloaded, &Reader::written) * surge->before / surge->now;
     if (overloaded.isEmpty() || wasEnough)
         return;
     addTooSlow(examination, overloaded, overloaded.size() < readers.size() && (othersKeepUp || !slow.isEmpty()));

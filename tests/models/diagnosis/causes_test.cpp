@@ -354,6 +354,14 @@ const Plot kCalms[] = {
          s.addPartitions({10});
          s.watch(5);
      }},
+    {"it drains one partition for minutes before the next", "harmless",
+     [](Scene& s) {
+         startUsual(s, {150});
+         s.consumers[0].batch = 100'000;
+         for (int partition = 0; partition < 6; ++partition)
+             s.write(partition, 30'000);
+         s.watch(180);
+     }},
     {"nobody runs, and nothing waits", "none",
      [](Scene& s) {
          s.addPartitions({0});

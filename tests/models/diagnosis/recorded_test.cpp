@@ -30,7 +30,8 @@ private:
         QVERIFY(historyFromJson(toJson(history)) == history);
 
         const Diagnosis found = diagnose(history);
-        const QByteArray said = (recorded[u"planted"].toString() + u'\n' + found.headline()).toUtf8();
+        const QByteArray said =
+            (recorded[u"planted"].toString() + u' ' + found.headline() + u' ' + found.first().evidence).toUtf8();
         QVERIFY2(recorded[u"causes"].toArray().contains(nameOf(found.cause())), said.constData());
         for (const auto& other : found.findings.mid(1))
             QVERIFY2(recorded[u"also"].toArray().contains(nameOf(other.cause)), said.constData());
