@@ -1121,6 +1121,8 @@
     <translation>Kafka-Streams- und Flink-Anwendungen auflisten</translation></message>
   <message><source>Local state stays. Before you start the application, delete the folder %1 in the state.dir of every instance, or call KafkaStreams.cleanUp().</source>
     <translation>Der lokale Zustand bleibt erhalten. Löschen Sie vor dem Start der Anwendung den Ordner %1 im state.dir jeder Instanz, oder rufen Sie KafkaStreams.cleanUp() auf.</translation></message>
+  <message><source>Look at the member's log, and restart it. Do not skip the next message.</source>
+    <translation>Sehen Sie sich das Log des Mitglieds an, und starten Sie es neu. Überspringen Sie die nächste Nachricht nicht.</translation></message>
   <message><source>Make a Kafka Streams application start over</source>
     <translation>Kafka-Streams-Anwendung von vorn beginnen lassen</translation></message>
   <message><source>Messages</source>
@@ -1231,8 +1233,8 @@
     <translation>Grund der Unsicherheit</translation></message>
   <message><source>Updates and deletes need the whole old row. In PostgreSQL, set REPLICA IDENTITY FULL.</source>
     <translation>Updates und Löschungen brauchen die ganze alte Zeile. Setzen Sie in PostgreSQL REPLICA IDENTITY FULL.</translation></message>
-  <message><source>Watch for this long, such as 3m. By default it stops when it knows the cause, and within a minute.</source>
-    <translation>So lange beobachten, etwa 3m. Standardmäßig endet der Befehl, sobald die Ursache feststeht, spätestens nach einer Minute.</translation></message>
+  <message><source>Watch for this long, such as 3m. By default it stops when it finds a problem or no lag, and within a minute.</source>
+    <translation>So lange beobachten, etwa 3m. Standardmäßig endet der Befehl, sobald er ein Problem oder keinen Lag findet, spätestens nach einer Minute.</translation></message>
   <message><source>Watches the group, and gives the cause, the evidence, a forecast and the next step. A group that commits nothing may take three minutes to tell from one that commits rarely.</source>
     <translation>Beobachtet die Gruppe und nennt die Ursache, die Belege, eine Prognose und den nächsten Schritt. Es kann drei Minuten dauern, eine Gruppe, die nichts committet, von einer zu unterscheiden, die selten committet.</translation></message>
   <message><source>With flink-connector-kafka instead, remove org.apache.flink.kafka.shaded. from the class names.</source>
@@ -1365,6 +1367,8 @@
     <translation>%1 behält seine eigenen Einstellungen. Das gesicherte Topic hatte %2.</translation></message>
   <message><source>%1 lacks %2 that could not be masked.</source>
     <translation>%1: Für %2 war keine Maskierung möglich, daher ist die Sicherung unvollständig.</translation></message>
+  <message><source>%1 may have deleted messages that an earlier restore had brought, and they are not restored again. To get them, choose another name (--rename).</source>
+    <translation>%1 hat möglicherweise Nachrichten aus einer früheren Wiederherstellung gelöscht, und sie werden nicht erneut wiederhergestellt. Um sie zu erhalten, wählen Sie einen anderen Namen (--rename).</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
   <message><source>%1 more</source>
@@ -1421,6 +1425,8 @@
     <translation>Eine spätere Sicherung läuft oder wurde unterbrochen. Ein erneuter Start setzt sie fort.</translation></message>
   <message><source>A partition that turns out to be compacted or rewound is saved again.</source>
     <translation>Stellt sich heraus, dass eine Partition eine Compaction durchlaufen hat oder zurückgespult wurde, wird sie erneut gesichert.</translation></message>
+  <message><source>A partition was rewound or truncated between this backup and one that was restored to %1 earlier, so it may get its older messages twice.</source>
+    <translation>Zwischen dieser Sicherung und einer, die früher in %1 wiederhergestellt wurde, wurde eine Partition zurückgespult oder gekürzt. Sie erhält ihre älteren Nachrichten daher möglicherweise doppelt.</translation></message>
   <message><source>A topic is deleted only if the copy is complete, and no message has arrived for a second.</source>
     <translation>Ein Topic wird nur gelöscht, wenn die Kopie vollständig ist und eine Sekunde lang keine Nachricht eingetroffen ist.</translation></message>
   <message><source>ACLs</source>
@@ -2042,6 +2048,8 @@
     <translation>Sicherungen</translation></message>
   <message><source>Check that the folder or bucket can be reached, and try again.</source>
     <translation>Prüfen Sie, ob der Ordner oder Bucket erreichbar ist, und versuchen Sie es erneut.</translation></message>
+  <message><source>Choose a connected cluster</source>
+    <translation>Wählen Sie einen verbundenen Cluster</translation></message>
   <message><source>Choose another point, or try again.</source>
     <translation>Wählen Sie einen anderen Sicherungspunkt, oder versuchen Sie es erneut.</translation></message>
   <message><source>Enter its passphrase to see its points in time.</source>
@@ -4967,8 +4975,14 @@
     <translation>%1 liest %2, so schnell, wie Nachrichten eintreffen. Möglicherweise ist die Leistungsgrenze erreicht, oder Nachrichten werden absichtlich verzögert.</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1: %2</translation></message>
+  <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
+    <translation>Etwa alle %1 tritt ein Mitglied bei, liest die wartenden Nachrichten und tritt wieder aus.</translation></message>
+  <message><source>A member may be stuck in %1.</source>
+    <translation>Ein Mitglied hängt möglicherweise in %1 fest.</translation></message>
   <message><source>A quota may be throttling the client %1.</source>
     <translation>Möglicherweise drosselt eine Quota den Client %1.</translation></message>
+  <message><source>A static member keeps its partitions until its session times out.</source>
+    <translation>Ein statisches Mitglied behält seine Partitionen, bis seine Sitzung abläuft.</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>Brechen Sie die hängende Transaktion ab.</translation></message>
   <message numerus="yes"><source>Add %Ln member(s), which makes %1. The partitions allow that.</source>
@@ -4991,12 +5005,20 @@
     <translation>Prüfen Sie die Broker. Die Gruppe macht danach von selbst weiter.</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
     <translation>Prüfen Sie, was die Mitglieder abonnieren. Brauchen sie das Topic nicht mehr, sind diese Offsets nur Überbleibsel.</translation></message>
+  <message><source>Check whether its process is running.</source>
+    <translation>Prüfen Sie, ob sein Prozess läuft.</translation></message>
+  <message><source>Check which offset the consumers commit.</source>
+    <translation>Prüfen Sie, welchen Offset die Consumer committen.</translation></message>
+  <message><source>Exactly one message stays uncommitted in %1.</source>
+    <translation>In %1 bleibt genau eine Nachricht ohne Commit.</translation></message>
   <message><source>Find out whether the rise will last.</source>
     <translation>Klären Sie, ob der Anstieg von Dauer ist.</translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>Suchen Sie den Producer der Transaktion.</translation></message>
   <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
     <translation><numerusform>Seit mindestens %1 antwortet für %Ln Partition kein Leader.</numerusform><numerusform>Seit mindestens %1 antwortet für %Ln Partitionen kein Leader.</numerusform></translation></message>
+  <message><source>If it is meant to keep running, look in its log for why it exits.</source>
+    <translation>Falls der Consumer dauerhaft laufen soll, suchen Sie in seinem Log, warum er sich beendet.</translation></message>
   <message><source>If that does not change, Samsa can tell in about %1.</source>
     <translation>Bleibt das so, kann Samsa es in etwa %1 sagen.</translation></message>
   <message><source>In that share, %1 are written and %2 are read.</source>
@@ -5017,6 +5039,8 @@
     <translation>Er antwortet seit mindestens %1 nicht, daher kann Samsa die Gruppe weder sehen noch bestätigen, dass es sie gibt.</translation></message>
   <message><source>It has not answered for at least %1, so members can neither join nor commit.</source>
     <translation>Er antwortet seit mindestens %1 nicht, daher können Mitglieder weder beitreten noch committen.</translation></message>
+  <message><source>It has not got to %1 yet, and Samsa cannot tell whether it will get through there.</source>
+    <translation>Die Gruppe ist noch nicht zu %1 gekommen, und Samsa kann nicht sagen, ob sie dort durchkommt.</translation></message>
   <message><source>It has not seen the group yet.</source>
     <translation>Samsa hat die Gruppe noch nicht gesehen.</translation></message>
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
@@ -5029,6 +5053,8 @@
     <translation>Ihre ID ist %1. Sie ist seit %2 offen und läuft nach %3 ab.</translation></message>
   <message><source>Its commits are at least %1 apart, and at the last one it had read everything.</source>
     <translation>Ihre Commits liegen mindestens %1 auseinander, und beim letzten hatte sie alles gelesen.</translation></message>
+  <message numerus="yes"><source>Its committed offset has gone back %Ln time(s), most recently by %1.</source>
+    <translation><numerusform>Ihr committeter Offset ist %Ln-mal zurückgegangen, zuletzt um %1.</numerusform><numerusform>Ihr committeter Offset ist %Ln-mal zurückgegangen, zuletzt um %1.</numerusform></translation></message>
   <message><source>Its coordinator does not know it, so it will never end by itself.</source>
     <translation>Ihr Koordinator kennt sie nicht, daher endet sie nie von selbst.</translation></message>
   <message><source>Its member is %1 on %2.</source>
@@ -5055,8 +5081,12 @@
     <translation>Beobachten Sie weiter. Ein Commit würde Klarheit schaffen.</translation></message>
   <message><source>Let its producer finish, or abort the transaction.</source>
     <translation>Lassen Sie den Producer die Transaktion abschließen, oder brechen Sie sie ab.</translation></message>
-  <message><source>Look at the message and at the member's log. To skip the message, stop the group first.</source>
-    <translation>Sehen Sie sich die Nachricht und das Log des Mitglieds an. Um die Nachricht zu überspringen, stoppen Sie zuerst die Gruppe.</translation></message>
+  <message><source>Look at the message and at the member's log. Skip the message only if it is the cause.</source>
+    <translation>Sehen Sie sich die Nachricht und das Log des Mitglieds an. Überspringen Sie die Nachricht nur, wenn sie die Ursache ist.</translation></message>
+  <message><source>Look in the member's log for the failure that makes it seek back.</source>
+    <translation>Suchen Sie im Log des Mitglieds nach dem Fehler, der es zurückspringen lässt.</translation></message>
+  <message><source>Look in the member's log for what it waits for. Skipping helps only if a message is the cause.</source>
+    <translation>Suchen Sie im Log des Mitglieds, worauf es wartet. Überspringen hilft nur, wenn eine Nachricht die Ursache ist.</translation></message>
   <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
     <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
@@ -5071,8 +5101,8 @@
     <translation>Sie ist keinem Mitglied zugewiesen, aber vielleicht startet ein Consumer gerade neu oder committet, ohne beizutreten.</translation></message>
   <message><source>No member reads %1.</source>
     <translation>Kein Mitglied liest %1.</translation></message>
-  <message><source>None has committed for %1. That may be a message in each partition, or something that they all wait for, such as a database.</source>
-    <translation>Seit %1 hat keines committet. Das kann an einer Nachricht in jeder Partition liegen oder an etwas, auf das alle warten, etwa einer Datenbank.</translation></message>
+  <message><source>None has committed for %1.</source>
+    <translation>Seit %1 hat keines committet.</translation></message>
   <message><source>Not at this rate</source>
     <translation>Nicht bei dieser Rate</translation></message>
   <message><source>Not known yet</source>
@@ -5089,6 +5119,8 @@
     <translation>Auf Broker %1 warten %2, und %3 werden geschrieben. Der Client hat zu selten committet, um seine Rate zu messen, wie es in den langen Pausen einer Drosselung vorkommt.</translation></message>
   <message><source>One message in %1 may make its members fail.</source>
     <translation>Möglicherweise lässt eine Nachricht in %1 die Mitglieder scheitern.</translation></message>
+  <message><source>Or %1 is no longer running.</source>
+    <translation>Oder %1 läuft nicht mehr.</translation></message>
   <message><source>Or %1 is so slow that one batch takes longer than %2.</source>
     <translation>Oder %1 ist so langsam, dass ein Batch länger als %2 dauert.</translation></message>
   <message><source>Or %1, with %2 of the lag, is slower than the other members.</source>
@@ -5115,18 +5147,20 @@
     <translation>Samsa erkennt das Lesen nur an Commits. Die Consumer haben vielleicht am Ende begonnen oder speichern ihre Positionen anderswo.</translation></message>
   <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
     <translation>Sehen Sie nach, welche Keys die Partition füllen, und verteilen Sie sie. Mitglieder können sich eine Partition nicht teilen.</translation></message>
+  <message><source>Several partitions stop together if the consumer waits for something else, such as a database, or if it blocks on a message in one of them.</source>
+    <translation>Mehrere Partitionen bleiben zugleich stehen, wenn der Consumer auf etwas anderes wartet, etwa eine Datenbank, oder wenn er an einer Nachricht in einer von ihnen festhängt.</translation></message>
   <message><source>Since about %1 they write %2, after %3 in the %4 before.</source>
     <translation>Seit etwa %1 schreiben sie %2. Davor waren es %4 lang %3.</translation></message>
   <message><source>Some already have</source>
     <translation>Teils schon geschehen</translation></message>
   <message><source>Start its consumers. If nobody needs the group any more, delete it.</source>
     <translation>Starten Sie ihre Consumer. Wenn niemand die Gruppe mehr braucht, löschen Sie sie.</translation></message>
-  <message><source>The cause may be in any of the stalled partitions.</source>
-    <translation>Die Ursache kann in jeder der stockenden Partitionen liegen.</translation></message>
   <message><source>The client reads about %1 from broker %2, where %3 are written.</source>
     <translation>Der Client liest etwa %1 von Broker %2, wo %3 geschrieben werden.</translation></message>
   <message><source>The committed offset has not moved for %1, while members came and went.</source>
     <translation>Der committete Offset hat sich seit %1 nicht bewegt, während Mitglieder kamen und gingen.</translation></message>
+  <message><source>The consumers probably commit the offset of their last message instead of the next one, which is harmless. They may also be stuck on that message.</source>
+    <translation>Die Consumer committen wahrscheinlich den Offset ihrer letzten Nachricht statt der nächsten, was harmlos ist. Sie können aber auch an dieser Nachricht festhängen.</translation></message>
   <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
     <translation>Die Gruppe kann %1 nicht lesen, weil Broker %2 nicht verfügbar ist.</translation></message>
   <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
@@ -5143,10 +5177,14 @@
     <translation>Die Gruppe hat zu wenige Mitglieder: Der Anteil von %1 ist zu groß.</translation></message>
   <message><source>The group is catching up.</source>
     <translation>Die Gruppe holt auf.</translation></message>
+  <message><source>The group is not behind, but it has missed messages.</source>
+    <translation>Die Gruppe ist nicht im Rückstand, hat aber Nachrichten verpasst.</translation></message>
   <message><source>The group is stuck in %1.</source>
     <translation>Die Gruppe hängt in %1 fest.</translation></message>
   <message><source>The group is stuck on one message in %1.</source>
     <translation>Die Gruppe hängt an einer Nachricht in %1 fest.</translation></message>
+  <message><source>The group keeps going back to messages that it has read in %1.</source>
+    <translation>Die Gruppe kehrt in %1 immer wieder zu schon gelesenen Nachrichten zurück.</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>Die Gruppe ist immer wieder im Rebalancing.</translation></message>
   <message><source>The group keeps up.</source>
@@ -5163,6 +5201,8 @@
     <translation>Die Gruppe liest langsamer, als Nachrichten eintreffen.</translation></message>
   <message><source>The group reads no topic.</source>
     <translation>Die Gruppe liest kein Topic.</translation></message>
+  <message><source>The group runs from time to time, and catches up when it does.</source>
+    <translation>Die Gruppe läuft von Zeit zu Zeit und holt dann auf.</translation></message>
   <message><source>The group's coordinator, broker %1, cannot store commits.</source>
     <translation>Der Koordinator der Gruppe, Broker %1, kann keine Commits speichern.</translation></message>
   <message><source>The group's coordinator, broker %1, is unavailable.</source>
@@ -5181,8 +5221,8 @@
     <translation>Der Lag von %1 steigt nicht und sinkt nicht.</translation></message>
   <message><source>The last member, %1 on %2, left at %3.</source>
     <translation>Das letzte Mitglied, %1 auf %2, ist um %3 ausgetreten.</translation></message>
-  <message><source>The member is still in the group, but has committed nothing for %1.</source>
-    <translation>Das Mitglied ist noch in der Gruppe, hat aber seit %1 nichts committet.</translation></message>
+  <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
+    <translation>Das Mitglied hat seit %1 nichts committet, gilt für Kafka aber noch als aktiv.</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
     <translation>Der Offset hat sich seit %1 nicht bewegt, während dasselbe Mitglied in anderen Partitionen Schritt hält.</translation></message>
   <message><source>The offset has not moved for %1. The same member is still working through other partitions, which may also be the reason.</source>
@@ -5201,12 +5241,16 @@
     <translation>Die ungelesenen Nachrichten sind gerade erst eingetroffen.</translation></message>
   <message><source>They read %1 before, so something has slowed them down.</source>
     <translation>Zuvor lasen sie %1, also hat etwas sie gebremst.</translation></message>
+  <message><source>They were deleted before it read them.</source>
+    <translation>Sie wurden gelöscht, bevor die Gruppe sie gelesen hat.</translation></message>
   <message><source>This is no emergency.</source>
     <translation>Das ist kein Notfall.</translation></message>
   <message><source>Unread messages of %1 are beyond its retention.</source>
     <translation>Ungelesene Nachrichten von %1 haben die Retention überschritten.</translation></message>
-  <message><source>at the earliest, in %1</source>
-    <translation>frühestens, in %1</translation></message>
+  <message><source>Watching has not settled it. The members' logs show what they are doing.</source>
+    <translation>Die Beobachtung hat keine Klarheit gebracht. Die Logs der Mitglieder zeigen, was sie tun.</translation></message>
+  <message><source>at the earliest, in %1, if the rates stay</source>
+    <translation>frühestens, in %1, bei gleichbleibenden Raten</translation></message>
   <message><source>at the present rates</source>
     <translation>bei den aktuellen Raten</translation></message>
   <message><source>behind a hot partition</source>
@@ -5223,6 +5267,8 @@
     <translation>Gruppe %1 diagnostizieren</translation></message>
   <message><source>falling behind</source>
     <translation>fällt zurück</translation></message>
+  <message><source>going in circles</source>
+    <translation>dreht sich im Kreis</translation></message>
   <message><source>held by a transaction</source>
     <translation>wartet auf Transaktion</translation></message>
   <message><source>hot</source>
@@ -5251,8 +5297,12 @@
     <translation>noch unbekannt</translation></message>
   <message><source>nothing committed</source>
     <translation>nichts committet</translation></message>
+  <message><source>one message left</source>
+    <translation>eine Nachricht übrig</translation></message>
   <message><source>open transaction</source>
     <translation>offene Transaktion</translation></message>
+  <message><source>read periodically</source>
+    <translation>periodisch gelesen</translation></message>
   <message><source>reading again</source>
     <translation>liest erneut</translation></message>
   <message><source>rebalancing</source>
@@ -7922,24 +7972,14 @@
   <name>Groups</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> und %n weitere</numerusform><numerusform> und %n weitere</numerusform></translation></message>
-  <message><source>%1 ends before the committed offset.</source>
-    <translation>%1 endet vor dem committeten Offset.</translation></message>
   <message><source>%1 exists</source>
     <translation>%1 existiert</translation></message>
-  <message><source>%1 has not advanced for %2.</source>
-    <translation>%1 ist %2 lang nicht vorangekommen.</translation></message>
   <message><source>%1 is not a share group, so Kafka does not count its deliveries.</source>
     <translation>%1 ist keine Share-Gruppe, daher zählt Kafka ihre Zustellungen nicht.</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 wird noch nicht aufgeführt</translation></message>
-  <message><source>%1 message behind</source>
-    <translation>%1 Nachricht im Rückstand</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 Nachrichten</translation></message>
-  <message><source>%1 messages behind</source>
-    <translation>%1 Nachrichten im Rückstand</translation></message>
-  <message><source>%1 messages waiting</source>
-    <translation>%1 Nachrichten warten</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
     <translation>%1 von %2 Partitionen wie geplant</translation></message>
   <message><source>%1 on %2</source>
@@ -7954,12 +7994,6 @@
     <translation>%1 existiert noch</translation></message>
   <message><source>%1 will continue from the new offsets.</source>
     <translation>%1 macht bei den neuen Offsets weiter.</translation></message>
-  <message><source>%1, about %2 to go</source>
-    <translation>%1, noch etwa %2</translation></message>
-  <message><source>%1, since %2</source>
-    <translation>%1, seit %2</translation></message>
-  <message><source>%1, steady</source>
-    <translation>%1, gleichbleibend</translation></message>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
   <message numerus="yes"><source>%n group(s) will be deleted, and lose their positions.</source>
@@ -7982,18 +8016,8 @@
     <translation>0 s</translation></message>
   <message><source>1 message</source>
     <translation>1 Nachricht</translation></message>
-  <message><source>1 message waiting</source>
-    <translation>1 Nachricht wartet</translation></message>
-  <message numerus="yes"><source>; %n more partition(s) affected</source>
-    <translation><numerusform>; %n weitere Partition betroffen</numerusform><numerusform>; %n weitere Partitionen betroffen</numerusform></translation></message>
-  <message><source>; earlier messages were deleted unread</source>
-    <translation>; frühere Nachrichten wurden ungelesen gelöscht</translation></message>
   <message><source>A topic, or some of its partitions: orders:0,2.</source>
     <translation>Ein Topic oder einige seiner Partitionen: orders:0,2.</translation></message>
-  <message><source>An open transaction at offset %1 of %2 holds up read_committed consumers; %3</source>
-    <translation>Eine offene Transaktion bei Offset %1 von %2 hält Consumer mit read_committed auf; %3</translation></message>
-  <message><source>An open transaction holds up %1.</source>
-    <translation>Eine offene Transaktion hält %1 auf.</translation></message>
   <message><source>Assignor</source>
     <translation>Assignor</translation></message>
   <message><source>Behind</source>
@@ -8056,8 +8080,6 @@
     <translation>Zustellungen</translation></message>
   <message><source>From offset</source>
     <translation>Ab Offset</translation></message>
-  <message><source>Fully caught up.</source>
-    <translation>Vollständig aufgeholt.</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>Groups</source>
@@ -8070,28 +8092,16 @@
     <translation>Läuft der Consumer noch, tritt er von selbst wieder bei.</translation></message>
   <message><source>If the group does not exist, create it as a share group.</source>
     <translation>Die Gruppe als Share-Gruppe erstellen, falls sie nicht existiert.</translation></message>
-  <message><source>It holds the position of a replay that is running or was interrupted.</source>
-    <translation>Sie hält die Position eines Replays, das läuft oder unterbrochen wurde.</translation></message>
   <message><source>Its consumers begin at these offsets.</source>
     <translation>Ihre Consumer beginnen bei diesen Offsets.</translation></message>
-  <message><source>Its consumers stopped a moment ago.</source>
-    <translation>Ihre Consumer haben gerade gestoppt.</translation></message>
-  <message><source>Its members have no partitions.</source>
-    <translation>Ihre Mitglieder haben keine Partitionen.</translation></message>
   <message><source>Its members may pause while the group rebalances.</source>
     <translation>Ihre Mitglieder können während des Rebalancings pausieren.</translation></message>
-  <message><source>Its offsets expired, or its topics were deleted.</source>
-    <translation>Ihre Offsets sind abgelaufen, oder ihre Topics wurden gelöscht.</translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
     <translation>Kafka kann keine Mitglieder einer Gruppe vom Typ %1 entfernen; stoppen Sie stattdessen den Client</translation></message>
   <message><source>Kafka records a delivery only when it ends. The login needs Read on __share_group_state.</source>
     <translation>Kafka erfasst eine Zustellung erst, wenn sie endet. Die Anmeldung braucht Read auf __share_group_state.</translation></message>
-  <message><source>Keeping up: its lag keeps returning to near zero.</source>
-    <translation>Hält Schritt: Der Lag kehrt immer wieder auf nahezu null zurück.</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
-  <message><source>Lag growing by %1 per second</source>
-    <translation>Lag wächst um %1 pro Sekunde</translation></message>
   <message><source>List groups with their lag</source>
     <translation>Gruppen mit ihrem Lag auflisten</translation></message>
   <message><source>List only the groups that match. * stands for any text.</source>
@@ -8106,8 +8116,6 @@
     <translation>Um so viele Offsets verschieben. Eine negative Zahl geht zurück.</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
-  <message><source>Nearly caught up.</source>
-    <translation>Fast aufgeholt.</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
     <translation><numerusform>Keine Änderung für %n Partition.</numerusform><numerusform>Keine Änderung für %n Partitionen.</numerusform></translation></message>
   <message><source>No committed offset to shift, so left unchanged: %1.</source>
@@ -8116,24 +8124,12 @@
     <translation>Es wurde keine Gruppe gefunden.</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
     <translation>Keine Nachricht wartet auf eine erneute Zustellung.</translation></message>
-  <message><source>Nobody has read %1 for %2.</source>
-    <translation>Niemand hat %1 gelesen, schon %2 lang.</translation></message>
-  <message><source>Nobody has read %1 for %2; %3</source>
-    <translation>Niemand hat %1 gelesen, schon %2 lang; %3</translation></message>
-  <message><source>Nothing is committed in %1, although messages arrived %2 ago; up to %3</source>
-    <translation>In %1 ist nichts committet, obwohl Nachrichten schon %2 lang vorliegen; bis zu %3</translation></message>
-  <message><source>Nothing is committed in %1.</source>
-    <translation>In %1 ist nichts committet.</translation></message>
-  <message><source>Nothing is committed in %1; up to %2.</source>
-    <translation>In %1 ist nichts committet; bis zu %2.</translation></message>
-  <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
-    <translation>Offset %1 von %2 ist committet, aber die Partition endet bei %3: Das Topic wurde neu erstellt oder hat Nachrichten verloren.</translation></message>
   <message><source>On Heroku's shared plans, a group has to be created before consumers can join it. Elsewhere, create one so that it gets every message that arrives from now on.</source>
     <translation>In Herokus geteilten Tarifen muss eine Gruppe erstellt werden, bevor Consumer ihr beitreten können. Anderswo erstellen Sie eine, damit sie jede Nachricht erhält, die ab jetzt ankommt.</translation></message>
   <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
     <translation>In diesem %1-Tarif beginnt jeder Gruppenname mit „%2“. Clients verwenden den ganzen Namen.</translation></message>
-  <message><source>One look cannot tell whether a lag is growing or a consumer is stalled. `samsa watch` and the window follow groups over time.</source>
-    <translation>Ein einzelner Blick zeigt nicht, ob ein Lag wächst oder ein Consumer stockt. `samsa watch` und das Fenster verfolgen Gruppen über die Zeit.</translation></message>
+  <message><source>One look cannot tell whether a lag is growing or a consumer is stalled. `samsa group diagnose` watches a group over time.</source>
+    <translation>Ein einzelner Blick zeigt nicht, ob ein Lag wächst oder ein Consumer stockt. `samsa group diagnose` beobachtet eine Gruppe über die Zeit.</translation></message>
   <message><source>Out of range, so set to the nearest offset: %1.</source>
     <translation>Außerhalb des Bereichs, daher auf den nächstgelegenen Offset gesetzt: %1.</translation></message>
   <message><source>Partition</source>
@@ -8180,16 +8176,12 @@
     <translation>Subtopologie</translation></message>
   <message><source>The cluster does not report this group's lag, so the numbers ignore messages that were acknowledged after the start offset.</source>
     <translation>Der Cluster meldet den Lag dieser Gruppe nicht, daher berücksichtigen die Zahlen keine Nachrichten, die nach dem Start-Offset bestätigt wurden.</translation></message>
-  <message><source>The consumer of %1 has not advanced for %2; %3</source>
-    <translation>Der Consumer von %1 ist %2 lang nicht vorangekommen; %3</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
     <translation>Die Consumer dieser Gruppe committen, ohne ihr beizutreten, wie die von Flink, und Samsa konnte nicht prüfen, ob sie laufen. Stoppen Sie sie zuerst, sonst überschreibt ihr nächster Commit diese Änderung.</translation></message>
   <message><source>The group %1 will be created.</source>
     <translation>Die Gruppe %1 wird erstellt.</translation></message>
   <message><source>The group %1 will be deleted, and lose its position in every topic.</source>
     <translation>Die Gruppe %1 wird gelöscht und verliert ihre Position in jedem Topic.</translation></message>
-  <message><source>The group could not be read completely: %1</source>
-    <translation>Die Gruppe konnte nicht vollständig gelesen werden: %1</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
     <translation>Die Gruppe vergisst ihre Zustellzähler und welche späteren Nachrichten bestätigt wurden.</translation></message>
   <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
@@ -8212,14 +8204,6 @@
     <translation>Die zu löschenden Gruppen.</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
     <translation>Der Lag ist die Zahl der Nachrichten, die eine Gruppe noch lesen kann. Rückstand ist das Alter der ältesten davon.</translation></message>
-  <message><source>The lag is unknown because %1.</source>
-    <translation>Der Lag ist unbekannt. Grund: %1.</translation></message>
-  <message><source>The lag may be higher because %1.</source>
-    <translation>Der Lag kann höher sein. Grund: %1.</translation></message>
-  <message><source>The lag of %1 has not fallen for %2.</source>
-    <translation>Der Lag von %1 ist %2 lang nicht gesunken.</translation></message>
-  <message><source>The lag of %1 has not fallen for %2: it went from %3 to %4</source>
-    <translation>Der Lag von %1 ist %2 lang nicht gesunken: Er ging von %3 auf %4</translation></message>
   <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
     <translation><numerusform>Der Lag von %n weiteren Gruppe ist nicht exakt.</numerusform><numerusform>Der Lag von %n weiteren Gruppen ist nicht exakt.</numerusform></translation></message>
   <message><source>The member will leave %1, and its partitions will be assigned again.</source>
@@ -8228,14 +8212,8 @@
     <translation>Die ID des Mitglieds, seine Instanz-ID oder eine Client-ID, die kein anderes Mitglied hat.</translation></message>
   <message><source>The name of the new group.</source>
     <translation>Der Name der neuen Gruppe.</translation></message>
-  <message><source>The offset of %1 went back from %2 to %3, %4</source>
-    <translation>Der Offset von %1 ging von %2 auf %3 zurück, %4</translation></message>
   <message><source>The share group.</source>
     <translation>Die Share-Gruppe.</translation></message>
-  <message><source>The workers of a Kafka Connect cluster.</source>
-    <translation>Die Worker eines Kafka-Connect-Clusters.</translation></message>
-  <message><source>These numbers are %1 old, because %2.</source>
-    <translation>Diese Zahlen sind %1 alt. Grund: %2.</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
     <translation>Diese Offsets konnten nicht gelesen werden und lassen sich daher nicht wiederherstellen: %1.</translation></message>
   <message><source>These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.</source>
@@ -8270,8 +8248,6 @@
     <translation>Bis zu %1 Nachrichten werden erneut gelesen.</translation></message>
   <message><source>Up to %1 messages will be skipped: this group will never read them.</source>
     <translation>Bis zu %1 Nachrichten werden übersprungen: Diese Gruppe wird sie nie lesen.</translation></message>
-  <message><source>Waiting for more commits.</source>
-    <translation>Wartet auf weitere Commits.</translation></message>
   <message><source>a group needs a name</source>
     <translation>eine Gruppe braucht einen Namen</translation></message>
   <message><source>a group with this name already exists</source>
@@ -8304,8 +8280,6 @@
     <translation>leer</translation></message>
   <message><source>every partition is already at that offset</source>
     <translation>jede Partition steht bereits auf diesem Offset</translation></message>
-  <message><source>fine</source>
-    <translation>in Ordnung</translation></message>
   <message><source>gone</source>
     <translation>entfernt</translation></message>
   <message><source>group</source>
@@ -8316,26 +8290,18 @@
     <translation><numerusform>sie hat %n Mitglied: Stoppen Sie es zuerst</numerusform><numerusform>sie hat %n Mitglieder: Stoppen Sie diese zuerst</numerusform></translation></message>
   <message><source>it has already left the group</source>
     <translation>es hat die Gruppe bereits verlassen</translation></message>
-  <message><source>lag growing</source>
-    <translation>Lag wächst</translation></message>
-  <message><source>lagging</source>
-    <translation>im Rückstand</translation></message>
   <message><source>no offsets</source>
     <translation>keine Offsets</translation></message>
   <message><source>none skipped or read again</source>
     <translation>nichts übersprungen oder erneut gelesen</translation></message>
   <message><source>not acknowledged</source>
     <translation>nicht bestätigt</translation></message>
-  <message><source>not known yet</source>
-    <translation>noch unbekannt</translation></message>
   <message><source>not ready</source>
     <translation>nicht bereit</translation></message>
   <message><source>past the end</source>
     <translation>hinter dem Ende</translation></message>
   <message><source>rebalancing</source>
     <translation>Rebalancing</translation></message>
-  <message><source>recovering</source>
-    <translation>holt auf</translation></message>
   <message><source>remove a member from %1</source>
     <translation>ein Mitglied aus %1 entfernen</translation></message>
   <message><source>replay</source>
@@ -8344,16 +8310,10 @@
     <translation>Offsets zurücksetzen</translation></message>
   <message><source>reset offsets of %1</source>
     <translation>Offsets von %1 zurücksetzen</translation></message>
-  <message><source>rewound</source>
-    <translation>zurückgespult</translation></message>
   <message><source>several members are called %1; use a member ID from `samsa group describe`</source>
     <translation>mehrere Mitglieder heißen %1; verwenden Sie eine Mitglieds-ID aus `samsa group describe`</translation></message>
   <message><source>stable</source>
     <translation>stabil</translation></message>
-  <message><source>stalled</source>
-    <translation>stockt</translation></message>
-  <message><source>stopped</source>
-    <translation>gestoppt</translation></message>
   <message><source>the group exists, but %1</source>
     <translation>die Gruppe existiert, aber: %1</translation></message>
   <message numerus="yes"><source>the group has %n member(s)</source>
@@ -10927,6 +10887,8 @@
     <translation>Die spätere Nachricht bei Offset %1 weicht dagegen ab und kann die Ursache sein, falls der Consumer in Batches committet. %2</translation></message>
   <message><source>There are no earlier messages to compare it with.</source>
     <translation>Es gibt keine früheren Nachrichten zum Vergleich.</translation></message>
+  <message><source>This message looks ordinary, but the one before it, at offset %1, does not. %2 If the consumer hangs on that one, it has committed it already: a restart passes it, and a skip would lose a good message.</source>
+    <translation>Diese Nachricht wirkt unauffällig, die davor bei Offset %1 aber nicht. %2 Hängt der Consumer an jener fest, hat er sie bereits committet: Ein Neustart führt an ihr vorbei, und beim Überspringen ginge eine intakte Nachricht verloren.</translation></message>
   <message><source>a boolean</source>
     <translation>ein boolescher Wert</translation></message>
   <message><source>a decimal number</source>
@@ -14774,8 +14736,10 @@
     <translation>Die Segmentgröße von __share_group_state.</translation></message>
   <message><source>Segment size of __transaction_state.</source>
     <translation>Die Segmentgröße von __transaction_state.</translation></message>
-  <message><source>Set by the lab after a rewind: members of groups that no longer exist are told to join again.</source>
-    <translation>Wird vom Labor nach dem Zurückspulen gesetzt: Mitglieder von Gruppen, die nicht mehr existieren, werden zum erneuten Beitritt aufgefordert.</translation></message>
+  <message><source>Set after a reset: the first producer ID that a newly formatted cluster gives out.</source>
+    <translation>Wird nach dem Zurücksetzen gesetzt: die erste Producer-ID, die ein neu formatierter Cluster vergibt.</translation></message>
+  <message><source>Set after a rewind or a reset: members of groups that no longer exist are told to join again.</source>
+    <translation>Wird nach dem Zurückspulen oder Zurücksetzen gesetzt: Mitglieder von Gruppen, die nicht mehr existieren, werden zum erneuten Beitritt aufgefordert.</translation></message>
   <message><source>Size at which a segment of the metadata log is closed.</source>
     <translation>Die Größe, bei der ein Segment des Metadaten-Logs geschlossen wird.</translation></message>
   <message><source>Size of the metadata log and its snapshots above which the oldest are deleted; -1 for no limit.</source>
@@ -20512,6 +20476,8 @@
     <translation>ACLs</translation></message>
   <message><source>An existing topic keeps its retention.</source>
     <translation>Ein vorhandenes Topic behält seine Retention.</translation></message>
+  <message><source>Choose a connected cluster</source>
+    <translation>Wählen Sie einen verbundenen Cluster</translation></message>
   <message><source>Enter a time such as “yesterday 14:00”, or leave the field empty.</source>
     <translation>Geben Sie eine Zeit wie „gestern 14:00“ ein, oder lassen Sie das Feld leer.</translation></message>
   <message><source>Into</source>
@@ -23064,6 +23030,8 @@
     <translation>Nachricht überspringen</translation></message>
   <message><source>Stop the group's consumers first, because Kafka moves an offset only while the group has no members. Still running: %1.</source>
     <translation>Stoppen Sie zuerst die Consumer der Gruppe, denn Kafka verschiebt einen Offset nur, solange die Gruppe keine Mitglieder hat. Es laufen noch: %1.</translation></message>
+  <message><source>The group still has members. A consumer that was killed stays one until its session times out.</source>
+    <translation>Die Gruppe hat noch Mitglieder. Ein hart beendeter Consumer bleibt Mitglied, bis seine Sitzung abläuft.</translation></message>
 </context>
 <context>
   <name>ui::ksql::CatalogCard</name>

@@ -247,6 +247,8 @@
     <translation><numerusform>In the last %1, %Ln member left soon after joining, about one every %2: %3.</numerusform><numerusform>In the last %1, %Ln members left soon after joining, about one every %2: %3.</numerusform></translation></message>
   <message numerus="yes"><source>It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add partitions, which moves keys to other partitions.</source>
     <translation><numerusform>It would take %1 members, but %2 has only %Ln partition. Make the members faster, or add partitions, which moves keys to other partitions.</numerusform><numerusform>It would take %1 members, but %2 has only %Ln partitions. Make the members faster, or add partitions, which moves keys to other partitions.</numerusform></translation></message>
+  <message numerus="yes"><source>Its committed offset has gone back %Ln time(s), most recently by %1.</source>
+    <translation><numerusform>Its committed offset has gone back %Ln time, most recently by %1.</numerusform><numerusform>Its committed offset has gone back %Ln times, most recently by %1.</numerusform></translation></message>
   <message numerus="yes"><source>Its members have joined again %Ln time(s), about every %1.</source>
     <translation><numerusform>Its members have joined again %Ln time, about every %1.</numerusform><numerusform>Its members have joined again %Ln times, about every %1.</numerusform></translation></message>
   <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
@@ -379,8 +381,6 @@
     <translation><numerusform>%n partition as planned</numerusform><numerusform>%n partitions as planned</numerusform></translation></message>
   <message numerus="yes"><source>%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.</source>
     <translation><numerusform>%n partition will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform><numerusform>%n partitions will have no committed offset, so auto.offset.reset decides where consumers start.</numerusform></translation></message>
-  <message numerus="yes"><source>; %n more partition(s) affected</source>
-    <translation><numerusform>; %n more partition affected</numerusform><numerusform>; %n more partitions affected</numerusform></translation></message>
   <message numerus="yes"><source>Commits an offset for %n partition(s) that had none.</source>
     <translation><numerusform>Commits an offset for %n partition that had none.</numerusform><numerusform>Commits an offset for %n partitions that had none.</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>

@@ -1121,6 +1121,8 @@
     <translation>列出 Kafka Streams 和 Flink 应用</translation></message>
   <message><source>Local state stays. Before you start the application, delete the folder %1 in the state.dir of every instance, or call KafkaStreams.cleanUp().</source>
     <translation>本地状态会保留。启动应用前，请删除每个实例 state.dir 中的文件夹 %1，或调用 KafkaStreams.cleanUp()。</translation></message>
+  <message><source>Look at the member's log, and restart it. Do not skip the next message.</source>
+    <translation>请查看该成员的日志，然后重启该成员。不要跳过下一条消息。</translation></message>
   <message><source>Make a Kafka Streams application start over</source>
     <translation>让 Kafka Streams 应用从头开始</translation></message>
   <message><source>Messages</source>
@@ -1231,8 +1233,8 @@
     <translation>不确定的原因</translation></message>
   <message><source>Updates and deletes need the whole old row. In PostgreSQL, set REPLICA IDENTITY FULL.</source>
     <translation>更新和删除需要完整的旧行。在 PostgreSQL 中请设置 REPLICA IDENTITY FULL。</translation></message>
-  <message><source>Watch for this long, such as 3m. By default it stops when it knows the cause, and within a minute.</source>
-    <translation>观察的时长，例如 3m。默认在查明原因后停止，最长一分钟。</translation></message>
+  <message><source>Watch for this long, such as 3m. By default it stops when it finds a problem or no lag, and within a minute.</source>
+    <translation>观察的时长，例如 3m。默认在发现问题或确认没有积压后停止，最长一分钟。</translation></message>
   <message><source>Watches the group, and gives the cause, the evidence, a forecast and the next step. A group that commits nothing may take three minutes to tell from one that commits rarely.</source>
     <translation>观察该组，并给出原因、证据、预测和下一步。区分从不提交的组和很少提交的组可能需要三分钟。</translation></message>
   <message><source>With flink-connector-kafka instead, remove org.apache.flink.kafka.shaded. from the class names.</source>
@@ -1365,6 +1367,8 @@
     <translation>%1 保留自己的配置。所备份主题的配置为 %2。</translation></message>
   <message><source>%1 lacks %2 that could not be masked.</source>
     <translation>%1 缺少 %2，因为无法对其脱敏。</translation></message>
+  <message><source>%1 may have deleted messages that an earlier restore had brought, and they are not restored again. To get them, choose another name (--rename).</source>
+    <translation>%1 可能已删除之前恢复过的消息，这些消息不会再次恢复。要取回它们，请选择其他名称（--rename）。</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 条消息</numerusform></translation></message>
   <message><source>%1 more</source>
@@ -1421,6 +1425,8 @@
     <translation>之后的一次备份正在运行或已中断。再次运行即可继续。</translation></message>
   <message><source>A partition that turns out to be compacted or rewound is saved again.</source>
     <translation>如果发现分区已被压实或回退，将重新备份该分区。</translation></message>
+  <message><source>A partition was rewound or truncated between this backup and one that was restored to %1 earlier, so it may get its older messages twice.</source>
+    <translation>在此备份与之前恢复到 %1 的备份之间，有分区被回退或截断，因此其较早的消息可能会重复。</translation></message>
   <message><source>A topic is deleted only if the copy is complete, and no message has arrived for a second.</source>
     <translation>只有数据拷贝完整且一秒内没有新消息到达，才会删除主题。</translation></message>
   <message><source>ACLs</source>
@@ -2042,6 +2048,8 @@
     <translation>备份</translation></message>
   <message><source>Check that the folder or bucket can be reached, and try again.</source>
     <translation>请检查文件夹或存储桶是否可以访问，然后重试。</translation></message>
+  <message><source>Choose a connected cluster</source>
+    <translation>请选择已连接的集群</translation></message>
   <message><source>Choose another point, or try again.</source>
     <translation>请选择其他备份点，或重试。</translation></message>
   <message><source>Enter its passphrase to see its points in time.</source>
@@ -4967,8 +4975,14 @@
     <translation>%1 的读取速率为 %2，与消息到达的速率相同。它可能已达到极限，也可能在有意延迟处理消息。</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1：%2</translation></message>
+  <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
+    <translation>约每 %1 有一个成员加入，读完等待中的消息后离开。</translation></message>
+  <message><source>A member may be stuck in %1.</source>
+    <translation>可能有成员卡在 %1。</translation></message>
   <message><source>A quota may be throttling the client %1.</source>
     <translation>客户端 %1 可能正被配额限流。</translation></message>
+  <message><source>A static member keeps its partitions until its session times out.</source>
+    <translation>静态成员在会话超时前会一直保留其分区。</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>请中止悬挂的事务。</translation></message>
   <message numerus="yes"><source>Add %Ln member(s), which makes %1. The partitions allow that.</source>
@@ -4991,12 +5005,20 @@
     <translation>请检查 Broker。之后该组会自行继续。</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
     <translation>请检查成员订阅的内容。如果成员不再需要该主题，这些偏移量只是残留。</translation></message>
+  <message><source>Check whether its process is running.</source>
+    <translation>请检查其进程是否在运行。</translation></message>
+  <message><source>Check which offset the consumers commit.</source>
+    <translation>请检查消费者提交的是哪个偏移量。</translation></message>
+  <message><source>Exactly one message stays uncommitted in %1.</source>
+    <translation>%1 中始终恰好有一条消息未提交。</translation></message>
   <message><source>Find out whether the rise will last.</source>
     <translation>请确认这次增长是否会持续。</translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>请找到该事务的生产者。</translation></message>
   <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
     <translation><numerusform>%Ln 个分区已至少 %1 没有 Leader 响应。</numerusform></translation></message>
+  <message><source>If it is meant to keep running, look in its log for why it exits.</source>
+    <translation>如果该消费者本应持续运行，请在其日志中查找退出的原因。</translation></message>
   <message><source>If that does not change, Samsa can tell in about %1.</source>
     <translation>如果情况不变，Samsa 约 %1 后即可判断。</translation></message>
   <message><source>In that share, %1 are written and %2 are read.</source>
@@ -5017,6 +5039,8 @@
     <translation>它已至少 %1 没有响应，因此 Samsa 无法查看该组，也无法确认其是否存在。</translation></message>
   <message><source>It has not answered for at least %1, so members can neither join nor commit.</source>
     <translation>它已至少 %1 没有响应，因此成员既无法加入，也无法提交。</translation></message>
+  <message><source>It has not got to %1 yet, and Samsa cannot tell whether it will get through there.</source>
+    <translation>该组尚未开始处理 %1，Samsa 无法判断届时能否顺利读取。</translation></message>
   <message><source>It has not seen the group yet.</source>
     <translation>Samsa 尚未观察到该组。</translation></message>
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
@@ -5029,6 +5053,8 @@
     <translation>其 ID 为 %1，已持续 %2，超时时间为 %3。</translation></message>
   <message><source>Its commits are at least %1 apart, and at the last one it had read everything.</source>
     <translation>其提交间隔至少为 %1，且上次提交时已读完所有消息。</translation></message>
+  <message numerus="yes"><source>Its committed offset has gone back %Ln time(s), most recently by %1.</source>
+    <translation><numerusform>其已提交的偏移量已回退 %Ln 次，最近一次回退了 %1。</numerusform></translation></message>
   <message><source>Its coordinator does not know it, so it will never end by itself.</source>
     <translation>其协调器不知道该事务，因此它永远不会自行结束。</translation></message>
   <message><source>Its member is %1 on %2.</source>
@@ -5055,8 +5081,12 @@
     <translation>请继续观察。出现一次提交即可确定。</translation></message>
   <message><source>Let its producer finish, or abort the transaction.</source>
     <translation>请等待其生产者完成，或中止该事务。</translation></message>
-  <message><source>Look at the message and at the member's log. To skip the message, stop the group first.</source>
-    <translation>请查看该消息和成员的日志。要跳过该消息，请先停止该组。</translation></message>
+  <message><source>Look at the message and at the member's log. Skip the message only if it is the cause.</source>
+    <translation>请查看该消息和成员的日志。只有确认该消息是原因时才跳过它。</translation></message>
+  <message><source>Look in the member's log for the failure that makes it seek back.</source>
+    <translation>请在该成员的日志中查找导致其回退消费位置的错误。</translation></message>
+  <message><source>Look in the member's log for what it waits for. Skipping helps only if a message is the cause.</source>
+    <translation>请在该成员的日志中查看它在等待什么。只有原因是某条消息时，跳过才有用。</translation></message>
   <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
     <translation>请在成员的日志中查找崩溃，以及耗时超过 max.poll.interval.ms 的处理。</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
@@ -5071,8 +5101,8 @@
     <translation>没有成员负责该分区，但可能有消费者正在重启，或只提交而不加入组。</translation></message>
   <message><source>No member reads %1.</source>
     <translation>没有成员读取 %1。</translation></message>
-  <message><source>None has committed for %1. That may be a message in each partition, or something that they all wait for, such as a database.</source>
-    <translation>已有 %1 没有任何成员提交。原因可能是每个分区中各有一条消息，也可能是所有成员都在等待同一事物，例如数据库。</translation></message>
+  <message><source>None has committed for %1.</source>
+    <translation>已有 %1 没有任何成员提交。</translation></message>
   <message><source>Not at this rate</source>
     <translation>按此速率不会</translation></message>
   <message><source>Not known yet</source>
@@ -5089,6 +5119,8 @@
     <translation>Broker %1 上有 %2 等待读取，写入速率为 %3。客户端提交次数太少，无法测量其速率；限流造成的长时间暂停就会如此。</translation></message>
   <message><source>One message in %1 may make its members fail.</source>
     <translation>%1 中的某条消息可能导致成员出错。</translation></message>
+  <message><source>Or %1 is no longer running.</source>
+    <translation>也可能是 %1 已不再运行。</translation></message>
   <message><source>Or %1 is so slow that one batch takes longer than %2.</source>
     <translation>也可能是 %1 太慢，处理一个批次的时间超过 %2。</translation></message>
   <message><source>Or %1, with %2 of the lag, is slower than the other members.</source>
@@ -5115,18 +5147,20 @@
     <translation>Samsa 只能通过提交得知读取情况。消费者可能是从末尾开始读取的，或将消费位置保存在别处。</translation></message>
   <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
     <translation>请查看哪些键占满了该分区，并将其分散。多个成员无法分担同一个分区。</translation></message>
+  <message><source>Several partitions stop together if the consumer waits for something else, such as a database, or if it blocks on a message in one of them.</source>
+    <translation>如果消费者在等待其他事物（例如数据库），或阻塞在其中某个分区的一条消息上，多个分区就会同时停滞。</translation></message>
   <message><source>Since about %1 they write %2, after %3 in the %4 before.</source>
     <translation>大约从 %1 起，写入速率为 %2，而此前 %4 内为 %3。</translation></message>
   <message><source>Some already have</source>
     <translation>部分已过期</translation></message>
   <message><source>Start its consumers. If nobody needs the group any more, delete it.</source>
     <translation>请启动其消费者。如果不再需要该组，请将其删除。</translation></message>
-  <message><source>The cause may be in any of the stalled partitions.</source>
-    <translation>原因可能在任何一个停滞的分区中。</translation></message>
   <message><source>The client reads about %1 from broker %2, where %3 are written.</source>
     <translation>客户端从 Broker %2 读取的速率约为 %1，而那里的写入速率为 %3。</translation></message>
   <message><source>The committed offset has not moved for %1, while members came and went.</source>
     <translation>已提交的偏移量已有 %1 未移动，其间不断有成员加入和离开。</translation></message>
+  <message><source>The consumers probably commit the offset of their last message instead of the next one, which is harmless. They may also be stuck on that message.</source>
+    <translation>消费者提交的很可能是最后一条消息的偏移量，而不是下一条的，这并无害处。但它们也可能卡在了这条消息上。</translation></message>
   <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
     <translation>由于 Broker %2 不可用，该组无法读取 %1。</translation></message>
   <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
@@ -5143,10 +5177,14 @@
     <translation>该组成员太少：%1 承担的份额过大。</translation></message>
   <message><source>The group is catching up.</source>
     <translation>该组正在追赶。</translation></message>
+  <message><source>The group is not behind, but it has missed messages.</source>
+    <translation>该组没有落后，但漏掉了消息。</translation></message>
   <message><source>The group is stuck in %1.</source>
     <translation>该组卡在 %1。</translation></message>
   <message><source>The group is stuck on one message in %1.</source>
     <translation>该组卡在 %1 中的一条消息上。</translation></message>
+  <message><source>The group keeps going back to messages that it has read in %1.</source>
+    <translation>该组在 %1 中反复回到已读过的消息。</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>该组在反复再均衡。</translation></message>
   <message><source>The group keeps up.</source>
@@ -5163,6 +5201,8 @@
     <translation>该组的读取速度低于消息到达的速度。</translation></message>
   <message><source>The group reads no topic.</source>
     <translation>该组未读取任何主题。</translation></message>
+  <message><source>The group runs from time to time, and catches up when it does.</source>
+    <translation>该组间歇运行，每次运行时都能追上。</translation></message>
   <message><source>The group's coordinator, broker %1, cannot store commits.</source>
     <translation>该组的协调器 Broker %1 无法存储提交。</translation></message>
   <message><source>The group's coordinator, broker %1, is unavailable.</source>
@@ -5181,8 +5221,8 @@
     <translation>%1 的积压不增也不减。</translation></message>
   <message><source>The last member, %1 on %2, left at %3.</source>
     <translation>最后一个成员（%2 上的 %1）已于 %3 离开。</translation></message>
-  <message><source>The member is still in the group, but has committed nothing for %1.</source>
-    <translation>该成员仍在组中，但已有 %1 没有任何提交。</translation></message>
+  <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
+    <translation>该成员已有 %1 没有任何提交，但 Kafka 仍认为它存活。</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
     <translation>偏移量已有 %1 未移动，而同一成员在其他分区中跟得上。</translation></message>
   <message><source>The offset has not moved for %1. The same member is still working through other partitions, which may also be the reason.</source>
@@ -5201,12 +5241,16 @@
     <translation>未读消息都是刚刚到达的。</translation></message>
   <message><source>They read %1 before, so something has slowed them down.</source>
     <translation>之前的读取速率为 %1，说明有因素拖慢了它们。</translation></message>
+  <message><source>They were deleted before it read them.</source>
+    <translation>这些消息在该组读取之前已被删除。</translation></message>
   <message><source>This is no emergency.</source>
     <translation>情况并不紧急。</translation></message>
   <message><source>Unread messages of %1 are beyond its retention.</source>
     <translation>%1 的未读消息已超过保留期限。</translation></message>
-  <message><source>at the earliest, in %1</source>
-    <translation>最早的情况，位于 %1</translation></message>
+  <message><source>Watching has not settled it. The members' logs show what they are doing.</source>
+    <translation>观察未能得出结论。成员的日志会显示它们正在做什么。</translation></message>
+  <message><source>at the earliest, in %1, if the rates stay</source>
+    <translation>速率不变时最早的情况，位于 %1</translation></message>
   <message><source>at the present rates</source>
     <translation>按当前速率</translation></message>
   <message><source>behind a hot partition</source>
@@ -5223,6 +5267,8 @@
     <translation>诊断组 %1</translation></message>
   <message><source>falling behind</source>
     <translation>越落越远</translation></message>
+  <message><source>going in circles</source>
+    <translation>反复重读</translation></message>
   <message><source>held by a transaction</source>
     <translation>被事务阻塞</translation></message>
   <message><source>hot</source>
@@ -5251,8 +5297,12 @@
     <translation>尚不清楚</translation></message>
   <message><source>nothing committed</source>
     <translation>无提交</translation></message>
+  <message><source>one message left</source>
+    <translation>剩一条消息</translation></message>
   <message><source>open transaction</source>
     <translation>事务未结束</translation></message>
+  <message><source>read periodically</source>
+    <translation>定期读取</translation></message>
   <message><source>reading again</source>
     <translation>正在重读</translation></message>
   <message><source>rebalancing</source>
@@ -7922,24 +7972,14 @@
   <name>Groups</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> 及另外 %n 个</numerusform></translation></message>
-  <message><source>%1 ends before the committed offset.</source>
-    <translation>%1 的末尾在已提交的偏移量之前。</translation></message>
   <message><source>%1 exists</source>
     <translation>%1 已存在</translation></message>
-  <message><source>%1 has not advanced for %2.</source>
-    <translation>%1 已有 %2没有进展。</translation></message>
   <message><source>%1 is not a share group, so Kafka does not count its deliveries.</source>
     <translation>%1 不是共享组，因此 Kafka 不统计其投递次数。</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 尚未列出</translation></message>
-  <message><source>%1 message behind</source>
-    <translation>落后 %1 条消息</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 条消息</translation></message>
-  <message><source>%1 messages behind</source>
-    <translation>落后 %1 条消息</translation></message>
-  <message><source>%1 messages waiting</source>
-    <translation>%1 条消息等待中</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
     <translation>%2 个分区中有 %1 个符合计划</translation></message>
   <message><source>%1 on %2</source>
@@ -7954,12 +7994,6 @@
     <translation>%1 仍然存在</translation></message>
   <message><source>%1 will continue from the new offsets.</source>
     <translation>%1 将从新的偏移量继续。</translation></message>
-  <message><source>%1, about %2 to go</source>
-    <translation>%1，大约还需 %2</translation></message>
-  <message><source>%1, since %2</source>
-    <translation>%1，自 %2 起</translation></message>
-  <message><source>%1, steady</source>
-    <translation>%1，保持平稳</translation></message>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
   <message numerus="yes"><source>%n group(s) will be deleted, and lose their positions.</source>
@@ -7982,18 +8016,8 @@
     <translation>0 秒</translation></message>
   <message><source>1 message</source>
     <translation>1 条消息</translation></message>
-  <message><source>1 message waiting</source>
-    <translation>1 条消息等待中</translation></message>
-  <message numerus="yes"><source>; %n more partition(s) affected</source>
-    <translation><numerusform>；另有 %n 个分区受影响</numerusform></translation></message>
-  <message><source>; earlier messages were deleted unread</source>
-    <translation>；更早的消息未被读取就已删除</translation></message>
   <message><source>A topic, or some of its partitions: orders:0,2.</source>
     <translation>一个主题或其部分分区：orders:0,2。</translation></message>
-  <message><source>An open transaction at offset %1 of %2 holds up read_committed consumers; %3</source>
-    <translation>%2 中偏移量 %1 处未结束的事务阻塞了 read_committed 消费者；%3</translation></message>
-  <message><source>An open transaction holds up %1.</source>
-    <translation>一个未结束的事务阻塞了 %1。</translation></message>
   <message><source>Assignor</source>
     <translation>分配器</translation></message>
   <message><source>Behind</source>
@@ -8056,8 +8080,6 @@
     <translation>投递次数</translation></message>
   <message><source>From offset</source>
     <translation>起始偏移量</translation></message>
-  <message><source>Fully caught up.</source>
-    <translation>已完全追上。</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Groups</source>
@@ -8070,28 +8092,16 @@
     <translation>如果消费者仍在运行，它会自行重新加入。</translation></message>
   <message><source>If the group does not exist, create it as a share group.</source>
     <translation>如果该组不存在，则将其创建为共享组。</translation></message>
-  <message><source>It holds the position of a replay that is running or was interrupted.</source>
-    <translation>它保存着一次正在运行或已中断的重放的位置。</translation></message>
   <message><source>Its consumers begin at these offsets.</source>
     <translation>其消费者从这些偏移量开始。</translation></message>
-  <message><source>Its consumers stopped a moment ago.</source>
-    <translation>其消费者刚刚停止。</translation></message>
-  <message><source>Its members have no partitions.</source>
-    <translation>其成员没有分区。</translation></message>
   <message><source>Its members may pause while the group rebalances.</source>
     <translation>组再均衡期间，其成员可能会暂停。</translation></message>
-  <message><source>Its offsets expired, or its topics were deleted.</source>
-    <translation>其偏移量已过期，或其主题已被删除。</translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
     <translation>Kafka 无法移除 %1 组的成员；请改为停止客户端</translation></message>
   <message><source>Kafka records a delivery only when it ends. The login needs Read on __share_group_state.</source>
     <translation>Kafka 仅在投递结束时才记录它。登录身份需要 __share_group_state 的 Read 权限。</translation></message>
-  <message><source>Keeping up: its lag keeps returning to near zero.</source>
-    <translation>跟得上：积压总是回落到接近零。</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
-  <message><source>Lag growing by %1 per second</source>
-    <translation>积压每秒增长 %1</translation></message>
   <message><source>List groups with their lag</source>
     <translation>列出各组及其积压</translation></message>
   <message><source>List only the groups that match. * stands for any text.</source>
@@ -8106,8 +8116,6 @@
     <translation>移动指定数量的偏移量。负数表示后退。</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
-  <message><source>Nearly caught up.</source>
-    <translation>即将追上。</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
     <translation><numerusform>%n 个分区没有变化。</numerusform></translation></message>
   <message><source>No committed offset to shift, so left unchanged: %1.</source>
@@ -8116,24 +8124,12 @@
     <translation>未找到组。</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
     <translation>没有等待再次投递的消息。</translation></message>
-  <message><source>Nobody has read %1 for %2.</source>
-    <translation>%1 已有 %2无人读取。</translation></message>
-  <message><source>Nobody has read %1 for %2; %3</source>
-    <translation>%1 已有 %2无人读取；%3</translation></message>
-  <message><source>Nothing is committed in %1, although messages arrived %2 ago; up to %3</source>
-    <translation>%1 中没有任何提交，尽管消息在 %2前就已到达；最多 %3</translation></message>
-  <message><source>Nothing is committed in %1.</source>
-    <translation>%1 中没有任何提交。</translation></message>
-  <message><source>Nothing is committed in %1; up to %2.</source>
-    <translation>%1 中没有任何提交；最多 %2。</translation></message>
-  <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
-    <translation>%2 已提交偏移量 %1，但分区在 %3 处结束：主题被重新创建过，或丢失了消息。</translation></message>
   <message><source>On Heroku's shared plans, a group has to be created before consumers can join it. Elsewhere, create one so that it gets every message that arrives from now on.</source>
     <translation>在 Heroku 的共享套餐中，必须先创建组，消费者才能加入。在其他地方，创建组可使其收到从现在起到达的每条消息。</translation></message>
   <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
     <translation>在此 %1 套餐中，所有组名都以“%2”开头。客户端使用完整名称。</translation></message>
-  <message><source>One look cannot tell whether a lag is growing or a consumer is stalled. `samsa watch` and the window follow groups over time.</source>
-    <translation>单次查看无法判断积压是否在增长或消费者是否停滞。`samsa watch` 和窗口会持续跟踪各组。</translation></message>
+  <message><source>One look cannot tell whether a lag is growing or a consumer is stalled. `samsa group diagnose` watches a group over time.</source>
+    <translation>单次查看无法判断积压是否在增长或消费者是否停滞。`samsa group diagnose` 会持续观察一个组。</translation></message>
   <message><source>Out of range, so set to the nearest offset: %1.</source>
     <translation>超出范围，因此设为最接近的偏移量：%1。</translation></message>
   <message><source>Partition</source>
@@ -8180,16 +8176,12 @@
     <translation>子拓扑</translation></message>
   <message><source>The cluster does not report this group's lag, so the numbers ignore messages that were acknowledged after the start offset.</source>
     <translation>集群不报告该组的积压，因此这些数字未考虑起始偏移量之后已确认的消息。</translation></message>
-  <message><source>The consumer of %1 has not advanced for %2; %3</source>
-    <translation>%1 的消费者已有 %2没有进展；%3</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
     <translation>该组的消费者不加入组就提交（如 Flink 的消费者），Samsa 无法检查它们是否正在运行。请先停止它们，否则其下一次提交会覆盖此更改。</translation></message>
   <message><source>The group %1 will be created.</source>
     <translation>将创建组 %1。</translation></message>
   <message><source>The group %1 will be deleted, and lose its position in every topic.</source>
     <translation>将删除组 %1，它在所有主题中的消费位置都将丢失。</translation></message>
-  <message><source>The group could not be read completely: %1</source>
-    <translation>无法完整读取该组：%1</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
     <translation>该组会忘记其投递次数，以及之后哪些消息已被确认。</translation></message>
   <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
@@ -8212,14 +8204,6 @@
     <translation>要删除的组。</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
     <translation>积压是组仍可读取的消息数。落后是其中最早一条距今的时间。</translation></message>
-  <message><source>The lag is unknown because %1.</source>
-    <translation>积压未知。原因：%1。</translation></message>
-  <message><source>The lag may be higher because %1.</source>
-    <translation>积压可能更高。原因：%1。</translation></message>
-  <message><source>The lag of %1 has not fallen for %2.</source>
-    <translation>%1 的积压已有 %2未下降。</translation></message>
-  <message><source>The lag of %1 has not fallen for %2: it went from %3 to %4</source>
-    <translation>%1 的积压已有 %2未下降：从 %3 变为 %4</translation></message>
   <message numerus="yes"><source>The lag of %n more group(s) is not exact.</source>
     <translation><numerusform>另有 %n 个组的积压不精确。</numerusform></translation></message>
   <message><source>The member will leave %1, and its partitions will be assigned again.</source>
@@ -8228,14 +8212,8 @@
     <translation>成员的 ID、其实例 ID，或其他成员都没有的客户端 ID。</translation></message>
   <message><source>The name of the new group.</source>
     <translation>新组的名称。</translation></message>
-  <message><source>The offset of %1 went back from %2 to %3, %4</source>
-    <translation>%1 的偏移量从 %2 回退到 %3，%4</translation></message>
   <message><source>The share group.</source>
     <translation>共享组。</translation></message>
-  <message><source>The workers of a Kafka Connect cluster.</source>
-    <translation>Kafka Connect 集群的 Worker。</translation></message>
-  <message><source>These numbers are %1 old, because %2.</source>
-    <translation>这些数字是 %1前的。原因：%2。</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
     <translation>无法读取这些偏移量，因此撤销无法恢复它们：%1。</translation></message>
   <message><source>These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.</source>
@@ -8270,8 +8248,6 @@
     <translation>最多 %1 条消息将被再次读取。</translation></message>
   <message><source>Up to %1 messages will be skipped: this group will never read them.</source>
     <translation>最多 %1 条消息将被跳过：该组永远不会读取它们。</translation></message>
-  <message><source>Waiting for more commits.</source>
-    <translation>正在等待更多提交。</translation></message>
   <message><source>a group needs a name</source>
     <translation>组需要名称</translation></message>
   <message><source>a group with this name already exists</source>
@@ -8304,8 +8280,6 @@
     <translation>空</translation></message>
   <message><source>every partition is already at that offset</source>
     <translation>所有分区都已位于该偏移量</translation></message>
-  <message><source>fine</source>
-    <translation>正常</translation></message>
   <message><source>gone</source>
     <translation>已消失</translation></message>
   <message><source>group</source>
@@ -8316,26 +8290,18 @@
     <translation><numerusform>该组有 %n 个成员：请先停止它们</numerusform></translation></message>
   <message><source>it has already left the group</source>
     <translation>它已离开该组</translation></message>
-  <message><source>lag growing</source>
-    <translation>积压增长中</translation></message>
-  <message><source>lagging</source>
-    <translation>落后</translation></message>
   <message><source>no offsets</source>
     <translation>无偏移量</translation></message>
   <message><source>none skipped or read again</source>
     <translation>无跳过，也无重新读取</translation></message>
   <message><source>not acknowledged</source>
     <translation>未确认</translation></message>
-  <message><source>not known yet</source>
-    <translation>尚不清楚</translation></message>
   <message><source>not ready</source>
     <translation>未就绪</translation></message>
   <message><source>past the end</source>
     <translation>超出末尾</translation></message>
   <message><source>rebalancing</source>
     <translation>再均衡中</translation></message>
-  <message><source>recovering</source>
-    <translation>恢复中</translation></message>
   <message><source>remove a member from %1</source>
     <translation>从 %1 中移除成员</translation></message>
   <message><source>replay</source>
@@ -8344,16 +8310,10 @@
     <translation>重置偏移量</translation></message>
   <message><source>reset offsets of %1</source>
     <translation>重置 %1 的偏移量</translation></message>
-  <message><source>rewound</source>
-    <translation>已回退</translation></message>
   <message><source>several members are called %1; use a member ID from `samsa group describe`</source>
     <translation>有多个成员名为 %1；请使用 `samsa group describe` 中的成员 ID</translation></message>
   <message><source>stable</source>
     <translation>稳定</translation></message>
-  <message><source>stalled</source>
-    <translation>停滞</translation></message>
-  <message><source>stopped</source>
-    <translation>已停止</translation></message>
   <message><source>the group exists, but %1</source>
     <translation>该组存在，但%1</translation></message>
   <message numerus="yes"><source>the group has %n member(s)</source>
@@ -10927,6 +10887,8 @@
     <translation>其后偏移量 %1 处的消息确有差异；如果消费者按批次提交，它可能就是原因。%2</translation></message>
   <message><source>There are no earlier messages to compare it with.</source>
     <translation>没有更早的消息可供对比。</translation></message>
+  <message><source>This message looks ordinary, but the one before it, at offset %1, does not. %2 If the consumer hangs on that one, it has committed it already: a restart passes it, and a skip would lose a good message.</source>
+    <translation>此消息看起来正常，但它的前一条（偏移量 %1）有异常。%2如果消费者卡在那一条上，则已经提交了它：重启即可越过，而跳过会丢失一条正常的消息。</translation></message>
   <message><source>a boolean</source>
     <translation>布尔值</translation></message>
   <message><source>a decimal number</source>
@@ -14774,8 +14736,10 @@
     <translation>__share_group_state 的日志段大小。</translation></message>
   <message><source>Segment size of __transaction_state.</source>
     <translation>__transaction_state 的日志段大小。</translation></message>
-  <message><source>Set by the lab after a rewind: members of groups that no longer exist are told to join again.</source>
-    <translation>由实验室在回退后设置：通知已不存在的组的成员重新加入。</translation></message>
+  <message><source>Set after a reset: the first producer ID that a newly formatted cluster gives out.</source>
+    <translation>在重置后设置：新格式化的集群分配的第一个生产者 ID。</translation></message>
+  <message><source>Set after a rewind or a reset: members of groups that no longer exist are told to join again.</source>
+    <translation>在回退或重置后设置：通知已不存在的组的成员重新加入。</translation></message>
   <message><source>Size at which a segment of the metadata log is closed.</source>
     <translation>元数据日志的日志段达到多大时关闭。</translation></message>
   <message><source>Size of the metadata log and its snapshots above which the oldest are deleted; -1 for no limit.</source>
@@ -20512,6 +20476,8 @@
     <translation>ACL</translation></message>
   <message><source>An existing topic keeps its retention.</source>
     <translation>现有主题的保留策略不变。</translation></message>
+  <message><source>Choose a connected cluster</source>
+    <translation>请选择已连接的集群</translation></message>
   <message><source>Enter a time such as “yesterday 14:00”, or leave the field empty.</source>
     <translation>请输入“昨天 14:00”这样的时间，或留空。</translation></message>
   <message><source>Into</source>
@@ -23064,6 +23030,8 @@
     <translation>跳过消息</translation></message>
   <message><source>Stop the group's consumers first, because Kafka moves an offset only while the group has no members. Still running: %1.</source>
     <translation>请先停止该组的消费者，因为 Kafka 只在组没有成员时才移动偏移量。仍在运行：%1。</translation></message>
+  <message><source>The group still has members. A consumer that was killed stays one until its session times out.</source>
+    <translation>该组仍有成员。被强制终止的消费者在会话超时前仍是成员。</translation></message>
 </context>
 <context>
   <name>ui::ksql::CatalogCard</name>
