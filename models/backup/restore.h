@@ -100,7 +100,7 @@ struct Demands {
     qint64 newestMs = 0;
     bool hasKeyless = false;
     bool mayBeCompressed = false; ///< A broker that unpacks the batches may find them too large.
-    bool areComplete = true; ///< It is false if a file that the manifest does not describe may ask for more.
+    bool areComplete = true;      ///< It is false if a file that the manifest does not describe may ask for more.
 };
 
 QMap<QString, QString> settingValues(const QList<client::ConfigEntry>& entries);

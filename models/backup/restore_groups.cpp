@@ -257,7 +257,7 @@ Result<Placement> placeGroup(const client::ApprovedPlan& approved, operations::C
     for (const auto& each : offsets.value_or(QList<client::CommittedOffset>()))
         if (each.partition.topic == topic.target)
             now.offsets.insert(each.partition.partition, each);
-    const Placement placement = TRY(placementOf(archive, topic, name, now));
+    Placement placement = TRY(placementOf(archive, topic, name, now));
     if (placement.moves.isEmpty())
         return placement;
     if (isShare)

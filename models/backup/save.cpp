@@ -245,7 +245,7 @@ private:
     }
 
     Result<QList<client::Record>> recordsToKeep(int worker, const wire::ScanBatch& batch) {
-        const auto records = TRY(recordsIn(batch));
+        auto records = TRY(recordsIn(batch));
         auto& lane = m_lanes.at(batch.partition);
         if (!records.isEmpty()) {
             lane.piece.last = lastMessageOf(records.last(), batch.leaderEpoch, !m_makeMasker);

@@ -14,11 +14,11 @@ class Database;
 namespace models::changes {
 
 struct ArrivingMessages {
-    QStringList topics;         ///< Where they are written.
-    bool areMasked = false;     ///< They are masked on their way, or come from a masked file or backup.
-    QString sourceTopicId = {}; ///< The topic that they come from. It may hold a masked copy.
+    QStringList topics;           ///< Where they are written.
+    bool areMasked = false;       ///< They are masked on their way, or come from a masked file or backup.
+    QString sourceTopicId = {};   ///< The topic that they come from. It may hold a masked copy.
     bool isWithinCluster = false; ///< That topic is on this cluster, which has taken its messages already.
-    bool isAllowed = false;     ///< The user has given --allow-masked, or the window will ask.
+    bool isAllowed = false;       ///< The user has given --allow-masked, or the window will ask.
 };
 
 /// Refuses masked messages that a protected cluster was not allowed to take. Otherwise it adds to the plan what has to

@@ -95,10 +95,10 @@ groups::ResetOffsets resetPast(const SkipMessage& skip) {
 
 Result<operations::Change> makeSkipMessage(const operations::Arguments& arguments, operations::Context&) {
     bool isNumber = false;
-    const SkipMessage skip{arguments.text(u"group"_s),
-                           {arguments.text(u"topic"_s), arguments.integer(u"partition"_s)},
-                           arguments.text(u"offset"_s).toLongLong(&isNumber),
-                           arguments.text(u"dead-letter-topic"_s)};
+    SkipMessage skip{arguments.text(u"group"_s),
+                     {arguments.text(u"topic"_s), arguments.integer(u"partition"_s)},
+                     arguments.text(u"offset"_s).toLongLong(&isNumber),
+                     arguments.text(u"dead-letter-topic"_s)};
     if (!isNumber || skip.offset < 0 || skip.partition.partition < 0)
         return fail(ErrorCode::Invalid, skipAttempt(skip.group),
                     SkipText::tr("the partition and the offset must be whole numbers, 0 or more"));

@@ -220,6 +220,10 @@ QList<MemberLag> lagByMember(const Examination& examination) {
         byMember[examination.member(each->memberId) != nullptr ? each->memberId : QString()].append(each);
     QList<MemberLag> members;
     for (const auto& [id, partitions] : byMember.asKeyValueRange()) {
+        // A lag that could not be read must not appear as 0.
+        if (!examination.history.problem.isEmpty() &&
+            std::ranges::all_of(partitions, [](const auto* each) { return each->lag < 0; }))
+            continue;
         const Member* member = examination.member(id);
         MemberLag row{id, member != nullptr ? examination.nameOf(*member) : Text::tr("no member"),
                       member != nullptr ? member->host : QString(), lagOf(partitions), examination.shareOf(partitions)};
@@ -258,16 +262,13 @@ void measureGroup(const Examination& examination, const QList<Reader>& readers, 
         if (reader.trend == Trend::KeepingUp && recent != reader.commits.end() &&
             reader.commits.last().timeMs - recent->timeMs >= (history.nowMs - fromMs) / 2)
             read += readRate(own, recent->timeMs, reader.commits.last().timeMs);
-        else if (reader.trend == Trend::KeepingUp)
+        else if ((reader.trend == Trend::CommitsRarely && reader.toMs == 0) ||
+                 (reader.trend == Trend::Unclear && diagnosis.cause() == Cause::Unknown))
+            return;
+        else if (reader.trend == Trend::KeepingUp || reader.trend == Trend::Unclear)
             read += readRate(own, fromMs, history.nowMs);
-        else if (reader.trend == Trend::CommitsRarely && reader.toMs == 0)
-            return;
-        else if (reader.trend != Trend::Unclear)
-            read += readRate(own, reader.fromMs, reader.toMs);
-        else if (diagnosis.cause() == Cause::Unknown)
-            return;
         else
-            read += readRate(own, fromMs, history.nowMs);
+            read += readRate(own, reader.fromMs, reader.toMs);
     }
     diagnosis.readPerSecond = read;
 }

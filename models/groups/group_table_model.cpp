@@ -21,7 +21,10 @@ using session::GroupPartition;
 
 namespace {
 
-bool isRebalancing(const QString& state) { return state.contains(QLatin1String("Rebalance")) || state == QLatin1String("Assigning") || state == QLatin1String("Reconciling"); }
+bool isRebalancing(const QString& state) {
+    return state.contains(QLatin1String("Rebalance")) || state == QLatin1String("Assigning") ||
+           state == QLatin1String("Reconciling");
+}
 
 template <class Row>
 QVariant lagToolTip(const Row& row, bool inTime) {

@@ -147,7 +147,7 @@ private:
 
     /// Sends the answer of a future to the queue as a message.
     template <class T, class ResponseHandler>
-    void whenDone(client::Answer<T> answer, ResponseHandler take) {
+    void whenDone(const client::Answer<T>& answer, ResponseHandler take) {
         task::then(answer, QtFuture::Launch::Sync,
                    [weak = weak_from_this(), take = std::move(take)](const Result<T>& result) {
                        if (const auto self = weak.lock())

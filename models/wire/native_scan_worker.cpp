@@ -432,7 +432,8 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
         m_sink->marker(worker.id, part->partition, batch.baseOffset(), batch.lastOffset());
         return;
     }
-    if (batch.isTransactional() && std::find(worker.aborting.begin(), worker.aborting.end(), batch.producerId()) != worker.aborting.end()) {
+    if (batch.isTransactional() &&
+        std::find(worker.aborting.begin(), worker.aborting.end(), batch.producerId()) != worker.aborting.end()) {
         // Like a marker, an aborted batch takes offsets that hold no message and that compaction has not removed.
         m_sink->marker(worker.id, part->partition, batch.baseOffset(), batch.lastOffset());
         return;
