@@ -317,7 +317,7 @@ class EveryOperationTest : public QObject {
     /// JSON does not tell a plan's details from its other sentences, so the undo is planned here.
     static void checkWordsOfUndo(qint64 id) {
         workbench::Workbench bench({u"test"_s});
-        const auto cluster = bench.open({u"prod"_s}).value();
+        const auto cluster = bench.open({u"dev"_s}).value();
         const auto pipeline = cluster->pipeline().value();
         const auto entry = changes::entryToUndo(*pipeline.setup().audit, pipeline.setup().cluster.key, id);
         VERIFY_RESULT(entry);
