@@ -302,7 +302,7 @@ private slots:
         VERIFY_SAYS(u"topic create members --partitions 1 --yes -c staging"_s, 0, "members");
         VERIFY_SAYS(uR"(send -c staging -t members --yes --key k {"email":"member@example.org","total":3})"_s, 0,
                     "members");
-        VERIFY_SAYS(u"mask add members value.email -c staging --yes"_s, 0, "originals");
+        VERIFY_SAYS(u"mask add members value.email -c staging --yes"_s, 0, "Masked");
         const auto sql = [](const QString& query, const QString& format) {
             return tests::samsa({u"sql"_s, u"-c"_s, u"staging"_s, u"--format"_s, format, query}).out;
         };
@@ -337,7 +337,7 @@ private slots:
         VERIFY_SAYS(u"cluster up original --brokers 1"_s, 0, "original");
         VERIFY_SAYS(u"topic create people --partitions 1 --yes -c original"_s, 0, "people");
         VERIFY_SAYS(uR"(send -c original -t people --yes {"email":"person@example.org"})"_s, 0, "people");
-        VERIFY_SAYS(u"mask add people value.email -c original --yes"_s, 0, "originals");
+        VERIFY_SAYS(u"mask add people value.email -c original --yes"_s, 0, "Masked");
         const auto emailIn = [](const QString& cluster) {
             return tests::samsa({u"sql"_s, u"-c"_s, cluster, u"SELECT email FROM people"_s}).out;
         };

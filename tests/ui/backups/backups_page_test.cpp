@@ -7,10 +7,13 @@
 #include "tests/ui/maintenance/operator_rig.h"
 #include "tests/ui/walk/in_german.h"
 #include "ui/backups/backups_page.h"
+#include "ui/backups/restore_panel.h"
+#include "ui/backups/saved_topic_table.h"
 #include "ui/widgets/fields.h"
 
 #include <QAbstractItemView>
 #include <QCheckBox>
+#include <QComboBox>
 #include <QCompleter>
 #include <QListWidget>
 #include <QMenu>
@@ -57,7 +60,7 @@ class BackupsPageTest : public QObject {
     }
     [[nodiscard]] QListWidget* strip() const { return m_rig->named<QListWidget>("Points in time", m_rig->page); }
     void tick(const QString& topic) const {
-        auto* table = m_rig->table("Saved topics");
+        auto* table = m_rig->page->findChild<ui::backups::SavedTopicTable*>();
         table->selectKey(topic);
         QTest::keyClick(table, Qt::Key_Space);
     }
@@ -237,6 +240,16 @@ private slots:
         EVENTUALLY(isRead(0) && says(u"0 of 1 ticked"_s));
         openBackup(u"nightly"_s);
         EVENTUALLY(lists(u"orders.old"_s));
+    }
+
+    void aTargetThatLosesItsConnectionIsNotReplaced() {
+        m_rig->open<RiggedPage>(u"backups"_s);
+        auto* panel = m_rig->page->findChild<ui::backups::RestorePanel*>();
+        const std::pair own(panel->targetKey(), u"own"_s), other(u"c-other"_s, u"other"_s);
+        panel->setClusters({own, other});
+        m_rig->named<QComboBox>("Into", panel)->setCurrentIndex(1);
+        panel->setClusters({own});
+        QCOMPARE(panel->targetKey(), QString());
     }
 
     void itFitsASmallWindowInGerman() {
