@@ -21,7 +21,7 @@ public:
     };
     RestorePanel(const Actions& actions, QWidget* parent);
 
-    /// `clusters` has their keys and names. The choice stays if it is still among them, and is the first otherwise.
+    /// `clusters` has their keys and names. If the chosen one is no longer among them, none is chosen.
     void setClusters(const QList<std::pair<QString, QString>>& clusters);
     [[nodiscard]] QString targetKey() const;
     /// Options that the user has not touched get the value that suits these topics.

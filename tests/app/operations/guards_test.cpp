@@ -299,6 +299,7 @@ private slots:
     }
 
     void maskedDataIsRecognizedWhicheverWayItTakes() {
+        VERIFY_SAYS(u"topic create arrivals --partitions 1 --yes -c prod --unlock prod"_s, 0, "arrivals");
         VERIFY_SAYS(u"topic create members --partitions 1 --yes -c staging"_s, 0, "members");
         VERIFY_SAYS(uR"(send -c staging -t members --yes --key k {"email":"member@example.org","total":3})"_s, 0,
                     "members");
@@ -308,11 +309,11 @@ private slots:
         };
         QCOMPARE(sql(u"SELECT count(email) AS n FROM members"_s, u"csv"_s), "n\n1\n");
         QCOMPARE(sql(u"SELECT total FROM members"_s, u"csv"_s), "total\n3\n");
-        QStringList ways{u"send -t orders --input row.json"_s};
+        QStringList ways{u"send -t arrivals --input row.json"_s};
         for (const auto& format : {u"json"_s, u"csv"_s}) {
             write(u"message."_s + format, sql(u"SELECT key, value FROM members"_s, format));
             write(u"row."_s + format, sql(u"SELECT email, total FROM members"_s, format));
-            ways << u"import -t orders message."_s + format << u"import -t orders row."_s + format;
+            ways << u"import -t arrivals message."_s + format << u"import -t arrivals row."_s + format;
         }
         VERIFY_SAYS(u"backup create masked-members -c staging -t members --masked --yes"_s, 0, "members");
         ways << u"backup restore masked-members"_s;
@@ -321,13 +322,13 @@ private slots:
             VERIFY_SAYS(line, 3, "(--allow-masked)");
             VERIFY_SAYS(line + u" --allow-masked"_s, 0, "substitutes");
         }
-        QVERIFY(!samsa(u"search -q --where offset>=0 -c prod -t orders"_s).out.contains("maskedFields"));
+        QVERIFY(!samsa(u"search -q --where offset>=0 -c prod -t arrivals"_s).out.contains("maskedFields"));
 
         VERIFY_SAYS(u"topic create detour --partitions 1 --yes -c staging"_s, 0, "detour");
         VERIFY_SAYS(u"import message.json -c staging -t detour --yes"_s, 0, "detour");
         VERIFY_SAYS(u"topic create onward --partitions 1 --yes -c staging"_s, 0, "onward");
         VERIFY_SAYS(u"replay -c staging -t detour --to-topic onward --yes"_s, 0, "onward");
-        VERIFY_SAYS(u"replay -c staging -t onward --to-cluster prod --to-topic orders --yes --unlock prod"_s, 3,
+        VERIFY_SAYS(u"replay -c staging -t onward --to-cluster prod --to-topic arrivals --yes --unlock prod"_s, 3,
                     "holds a masked copy");
         VERIFY_SAYS(u"backup create detour -c staging -t detour --yes"_s, 0, "detour");
         VERIFY_SAYS(u"backup restore detour -c prod --unlock prod --yes"_s, 3, "holds a masked copy");
@@ -348,7 +349,7 @@ private slots:
         VERIFY_SAYS(u"cluster snapshot child two"_s, 0, "two");
         VERIFY_SAYS(u"cluster fork child@two grandchild"_s, 0, "grandchild");
         VERIFY_SAYS(u"cluster down child --delete"_s, 0, "child");
-        VERIFY_SAYS(u"mask remove people value.email -c original --yes --confirm people"_s, 0, "people");
+        VERIFY_SAYS(u"mask remove people value.email -c original --yes"_s, 0, "people");
         QVERIFY(emailIn(u"original"_s).contains("person@"));
         QCOMPARE(emailIn(u"grandchild"_s), masked);
         VERIFY_SAYS(u"cluster down original --delete"_s, 0, "original");
