@@ -85,10 +85,16 @@ def shrink(failure, port):
     return failure
 
 
+def interrupt(*_):
+    """Each job stops its clusters first, unless it hangs."""
+    interrupted.set()
+    signal.alarm(60)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     source = parser.add_mutually_exclusive_group()
-    source.add_argument("--seeds", type=int, nargs="+", default=range(1, 101), help="1 to 100 by default; saved/ follows")
+    source.add_argument("--seeds", type=int, nargs="+", default=range(1, 101), help="default: 1 to 100; then saved/")
     source.add_argument("--minutes", type=float, help="plays fresh seeds for so long")
     source.add_argument("--replay", type=pathlib.Path, nargs="+", help="plays histories that a failure has printed")
     parser.add_argument("--jobs", type=int, default=2, help="how many histories are played at once")
@@ -96,8 +102,8 @@ def main():
     parser.add_argument("--port", type=int, help=f"uses {PORTS_PER_JOB} ports for each job from here, not free ones")
     options = parser.parse_args()
 
-    for number in (signal.SIGINT, signal.SIGTERM):  # Each job stops its clusters first.
-        signal.signal(number, lambda *_: interrupted.set())
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, interrupt)
     began = time.monotonic()
     seeds = iter(lambda: time.monotonic() < began + 60 * options.minutes and random.randrange(1000, 2**31), False)
     saved = sorted(pathlib.Path(__file__).with_name("saved").iterdir())

@@ -195,6 +195,8 @@ class Player(World):
             if answer is None or (down and answer["exit"] != 0):
                 notices |= differences_in(answer or {})
                 answer = self.attempt(words, None)
+                if kill and "already been undone" in answer.get("error", {}).get("message", ""):
+                    answer["exit"] = 0  # The kill came after the undo had ended.
         return answer, notices | differences_in(answer)
 
     def conclude(self, cluster, expectations, answer, notices, may_refuse=False):

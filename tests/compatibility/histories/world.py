@@ -26,6 +26,7 @@ def framed(schema_id, text):
 class Transaction:
     def __init__(self, producer, number):
         self.producer, self.number, self.topics = producer, number, set()
+        self.has_outlived_a_broker = False
         producer.begin_transaction()
 
 
@@ -81,6 +82,9 @@ class World:
     def restart(self, broker=1):
         self.samsa.must("cluster", "restart", "home", broker)
         self.home.reconnect()
+        for each in self.transactions.values():
+            each.has_outlived_a_broker = True
+        self.producers = {}
 
     # Messages and transactions
 
@@ -108,9 +112,9 @@ class World:
         return [(message.partition(), message.offset()) for error, message in reports if not error]
 
     def transaction(self, txn):
-        if txn not in self.producers:
-            self.producers[txn] = self.home.producer(f"writer-{next(self.counter)}")
         if txn not in self.transactions:
+            if txn not in self.producers:
+                self.producers[txn] = self.home.producer(f"writer-{next(self.counter)}")
             self.transactions[txn] = Transaction(self.producers[txn], next(self.counter))
         return self.transactions[txn]
 
@@ -136,6 +140,8 @@ class World:
         self.ensure(topic)
         ends = self.home.ends(topic, range(len(self.home.describe(topic).partitions)))
         current = self.transaction(txn)
+        if current.has_outlived_a_broker:  # Such a producer has hung in this call, beyond its timeout.
+            return
         with self.home.consumer("billing") as consumer:
             current.producer.send_offsets_to_transaction([TopicPartition(topic, *each) for each in ends.items()],
                                                          consumer.consumer_group_metadata(), PATIENCE)
@@ -162,7 +168,7 @@ class World:
         """The producers go too, because they would remember the topic's partitions and leaders."""
         for txn in [txn for txn, each in self.transactions.items() if topic is None or topic in each.topics]:
             self.abort(txn)
-        self.producers = {txn: self.producers[txn] for txn in self.transactions}
+        self.producers = {}
 
     @contextlib.contextmanager
     def busy_producer(self, topic):
