@@ -568,7 +568,9 @@ private slots:
         }
 
         checkFilesForMarkers();
-        if (operation.needs.kafka && obeysLock && operation.noun() != u"cluster" && !admitsMessages)
+        // The marker of an aborted transaction takes an offset, but is no message.
+        if (operation.needs.kafka && obeysLock && operation.noun() != u"cluster" && id != u"transaction abort" &&
+            !admitsMessages)
             QVERIFY2(tests::observe(devConfig()).written <= original.written,
                      "It writes messages, so its plan must call changes::admitMessages().");
 
