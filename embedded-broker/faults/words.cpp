@@ -1,6 +1,7 @@
 #include "embedded-broker/faults/words.h"
 
 #include "embedded-broker/faults/rule.h"
+#include "embedded-broker/platform/real_number.h"
 
 #include <algorithm>
 #include <array>
@@ -23,7 +24,7 @@ struct Unit {
 std::optional<double> quantityOf(std::string_view text, std::span<const Unit> units) {
     const auto digits = text.substr(0, text.find_first_not_of("0123456789."));
     double value = 0;
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), value, std::chars_format::fixed);
+    const auto read = platform::realFromChars(digits.data(), digits.data() + digits.size(), value);
     if (read.ec != std::errc() || read.ptr != digits.data() + digits.size())
         return std::nullopt;
     for (const Unit& unit : units)

@@ -1,6 +1,7 @@
 #include "embedded-broker/settings/values.h"
 
 #include "embedded-broker/base/names.h"
+#include "embedded-broker/platform/real_number.h"
 
 #include <algorithm>
 #include <array>
@@ -209,7 +210,7 @@ std::optional<double> decimalNumber(std::string_view text) {
     if (text.starts_with('+') && text.size() > 1 && text[1] != '-')
         text.remove_prefix(1);
     double number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    const auto [end, error] = platform::realFromChars(text.data(), text.data() + text.size(), number);
     return error == std::errc{} && end == text.data() + text.size() && std::isfinite(number) ? std::optional(number)
                                                                                              : std::nullopt;
 }
