@@ -1,5 +1,6 @@
 #include "models/sql/sql_tokens.h"
 
+#include <QStringTokenizer>
 #include <utility>
 
 namespace models::sql {
@@ -95,6 +96,13 @@ QList<Token> tokensOf(const QString& sql) {
         }
     }
     return tokens;
+}
+
+bool isOneOf(QStringView word, QStringView words) {
+    for (const QStringView each : words.tokenize(u' ', Qt::SkipEmptyParts))
+        if (each.size() == word.size() && each.compare(word, Qt::CaseInsensitive) == 0)
+            return true;
+    return false;
 }
 
 QString quotedText(QString text) {

@@ -34,6 +34,8 @@ struct Token {
 /// Leaves out spaces and comments. It never fails, so that SQLite reports what is wrong.
 QList<Token> tokensOf(const QString& sql);
 
+/// Whether the word, in any case, is one of `words`, which spaces separate.
+bool isOneOf(QStringView word, QStringView words);
 /// The text as a literal of SQL.
 QString quotedText(QString text);
 

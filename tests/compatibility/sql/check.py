@@ -3,7 +3,7 @@
 It needs SAMSA, BOOTSTRAP_SERVERS and SCHEMA_REGISTRY_URL. One `samsa mcp` answers all queries.
 
 DuckDB is set to the two rules that the manual names: whole numbers divide without a fraction, and NULL sorts first.
-Samsa runs in a time zone other than UTC, on which no answer may depend.
+Samsa runs in a time zone other than UTC, which may matter only where `timestamp` is compared with a plain text.
 """
 
 import argparse
@@ -19,7 +19,7 @@ from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 
 import duckdb
-from typed_queries import QueryWriter, for_duckdb, for_samsa
+from typed_queries import LOCAL_ZONE, QueryWriter, for_duckdb, for_samsa
 from typed_topics import write_orders
 
 REFUSED_PERCENT_MAX = 5
@@ -120,7 +120,7 @@ def main():
     orders = write_orders(f"t{uuid.uuid4().hex[:4]}", servers, registry, database, options.seed)
     writers = [QueryWriter(options.seed * 1_000_000 + number, orders) for number in range(options.queries * 5 // 4)]
     command = [os.environ["SAMSA"], "mcp", "-b", servers, "--registry", registry]
-    environment = {**os.environ, "TZ": "Asia/Kolkata"}
+    environment = {**os.environ, "TZ": LOCAL_ZONE}
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, env=environment) as process:
         samsa = Samsa(process)
         queries = [judge_query(samsa, database, writer) for writer in writers[: options.queries]]

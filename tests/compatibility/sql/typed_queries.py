@@ -13,6 +13,7 @@ NUMBERS = ["id", "qty", "kg", "price", "amount", "serial", "customer.age", "cust
 TIMES = ["created", "shipped", "customer.since"]
 FLAGS = ["vip", "customer.active"]
 TEXTS = ["status", "customer.city"]
+LOCAL_ZONE = "Asia/Kolkata"
 COMPARISONS = ["=", "!=", "<", "<=", ">", ">="]
 
 
@@ -61,13 +62,19 @@ class QueryWriter:
     def constant(self, path):
         value = self.sample(path)
         if isinstance(value, datetime):
-            return f"{self.pick(['', '', '', 'TIMESTAMPTZ '])}'{self.spelled(value)}'"
+            kind, text = self.pick(["", "", "", "TIMESTAMPTZ "]), self.spelled(value)
+            if path == "timestamp" and not kind and "T" not in text:
+                return either(f"'{text}'", f"(TIMESTAMP '{text}' AT TIME ZONE '{LOCAL_ZONE}')")
+            return f"{kind}'{text}'"
         if isinstance(value, bool):
             return self.pick([str(value).lower()] * 3 + [f"'{str(value).lower()}'"])
         if isinstance(value, int | float | Decimal):
             digits = f"{value:f}" if isinstance(value, Decimal) else str(value)
             return self.pick([digits] * 4 + [f"'{digits}'"])
         return f"'{value}'"
+
+    def instant(self):
+        return f"'{self.spelled(self.sample('created'), with_offset=True)}'"
 
     def interval(self):
         return self.pick(["INTERVAL '90 minutes'", "INTERVAL 1 DAY", "INTERVAL '2' HOUR", "'1 day 6 hours'::interval"])
@@ -122,7 +129,7 @@ class QueryWriter:
             lambda: f"{self.field(flag)} {self.pick(['=', '!='])} {self.constant(flag)}",
             lambda: negated + self.field(flag),
             lambda: f"{self.number()} {compare} {self.one_of(self.number, lambda: self.pick([0, 5, 12.5, 100]))}",
-            lambda: f"{self.time()} {compare} {self.one_of(self.time, lambda: self.constant('created'))}",
+            lambda: f"{self.time()} {compare} {self.one_of(self.time, self.instant)}",
             lambda: f"{self.field('shipped')} - {self.field('created')} {compare} {self.interval()}",
             lambda: f"{self.field(*TIMES)}::date {compare} {self.field('due')}",
             lambda: f"{self.field(*TEXTS)} {negated}ILIKE '{self.pick(['pa%', '%Ü%', '_erlin'])}'",
@@ -205,7 +212,7 @@ class QueryWriter:
         path = self.pick([*NUMBERS, *TIMES, *TIMES, *FLAGS, *TEXTS, "due", "timestamp", "mixed"])
         value = self.sample(path)
         if isinstance(value, datetime):
-            value = self.spelled(value, with_offset=path == "timestamp")
+            value = self.spelled(value)
         elif path in NUMBERS:
             value = Decimal(str(value))
             value = self.pick([value] * 4 + [f"{value:f}"])

@@ -113,6 +113,7 @@ def protobuf_schema():
     field_type = descriptor_pb2.FieldDescriptorProto
     file = descriptor_pb2.FileDescriptorProto(name="typed.proto", dependency=[each.name for each in IMPORTS])
     text = 'syntax = "proto3";\n' + "".join(f'import "{each.name}";\n' for each in IMPORTS)
+    text = text.replace("confluent/types/", "confluent/type/")  # Registries have it under the name that Java uses.
     for name, fields in (("Order", ORDER), ("Customer", CUSTOMER)):
         message = file.message_type.add(name=name)
         text += f"message {name} {{\n"
