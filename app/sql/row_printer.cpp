@@ -27,31 +27,34 @@ RowPrinter::RowPrinter(std::string_view format, const QStringList& columns, cons
     QStringList titles;
     for (const auto& name : columns) {
         models::serdes::appendJsonText(m_names.emplace_back(), name.toStdString());
-        titles.append(m_isCsv ? models::csvCell(name) : models::serdes::safeText(name));
+        titles.append(m_isCsv ? name : models::serdes::safeText(name));
     }
     if (!maskedFields.isEmpty() && m_isCsv) {
         titles.append(models::masking::kMaskColumn);
-        m_maskMark = ',' + models::csvCell(maskedFields).toStdString();
+        m_maskMark = ',' + models::spreadsheetLine({{maskedFields}}).toStdString();
     } else if (!maskedFields.isEmpty() && m_isJson) {
         m_maskMark = ",\"" + QString(models::masking::kMaskColumn).toStdString() + "\":";
         models::serdes::appendJsonText(m_maskMark, maskedFields.toStdString());
     }
     if (m_isCsv)
-        m_pending = titles.join(u',').toStdString() + '\n';
+        m_pending = models::spreadsheetTitles(titles).toStdString() + '\n';
     else if (!m_isJson)
         m_held.append(titles);
 }
 
 int RowPrinter::add(const models::sql::Query& query) {
+    using Kind = models::SpreadsheetCell::Kind;
     QStringList cells;
+    QList<models::SpreadsheetCell> csv;
     for (qsizetype i = 0; i < m_isNumeric.size(); ++i) {
         const Value value = query.value(i);
-        const bool isNumber = value.kind < Value::Kind::Text;
+        const bool isNumber = value.kind < Value::Kind::Text || value.isLongNumber;
         if (m_isJson) {
             m_pending.append(i == 0 ? "{" : ",").append(m_names[static_cast<std::size_t>(i)]).append(":");
             appendJson(m_pending, value);
         } else if (m_isCsv) {
-            cells.append(value.kind == Value::Kind::Null ? QString() : models::csvCell(cellOf(value).text, !isNumber));
+            csv.append({value.kind == Value::Kind::Null ? QString() : cellOf(value).text,
+                        isNumber ? Kind::Number : Kind::Text});
         } else {
             cells.append(models::serdes::safeText(cellOf(value).text));
             m_isNumeric[i] = m_isNumeric[i] && (isNumber || !m_widths.isEmpty());
@@ -59,7 +62,7 @@ int RowPrinter::add(const models::sql::Query& query) {
         }
     }
     if (m_isJson || m_isCsv)
-        m_pending += m_isJson ? m_maskMark + "}\n" : cells.join(u',').toStdString() + m_maskMark + '\n';
+        m_pending += m_isJson ? m_maskMark + "}\n" : models::spreadsheetLine(csv).toStdString() + m_maskMark + '\n';
     else if (m_widths.isEmpty())
         m_held.append(cells);
     else

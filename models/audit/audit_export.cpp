@@ -43,12 +43,14 @@ QByteArray toCsv(const QList<AuditEntry>& entries) {
     QStringList lines, head;
     for (const auto& [name, value] : fieldsOf({}))
         head.append(name);
-    lines.append(head.join(u','));
+    lines.append(spreadsheetTitles(head));
     for (const auto& entry : entries) {
-        QStringList cells;
-        for (const auto& [name, value] : fieldsOf(entry))
-            cells.append(csvCell(value));
-        lines.append(cells.join(u','));
+        QList<SpreadsheetCell> cells;
+        for (const auto& [name, value] : fieldsOf(entry)) {
+            const bool isId = name == u"id" || name == u"undone_by" || name == u"undoes";
+            cells.append({value, isId ? SpreadsheetCell::Kind::Number : SpreadsheetCell::Kind::Text});
+        }
+        lines.append(spreadsheetLine(cells));
     }
     return lines.join(u'\n').toUtf8() + '\n';
 }

@@ -5,7 +5,7 @@
 
 namespace models::audit {
 
-/// With a header; times in UTC. What would run as a formula in a spreadsheet is made harmless.
+/// With a header; times in UTC. Text that a spreadsheet would run or convert gets an apostrophe.
 QByteArray toCsv(const QList<AuditEntry>& entries);
 /// An array of objects, byte for byte what is in the log.
 QByteArray toJson(const QList<AuditEntry>& entries);

@@ -1,11 +1,27 @@
 #pragma once
-// Cells of comma-separated values (RFC 4180). Pure; any thread.
+// The one writer of rows for spreadsheets, as CSV (RFC 4180) or with tabs for the clipboard. A spreadsheet runs
+// formulas and converts what looks like a number or a date, even in quotes. So such cells get an apostrophe before
+// them, which an import removes again. Pure; any thread.
 
-#include <QString>
+#include <QStringList>
 
 namespace models {
 
-/// Quoted where it has to be. `guarded`: a spreadsheet runs cells that begin like a formula; such text gets a ' before it and is then not the text itself.
-QString csvCell(QString text, bool guarded = true);
+struct SpreadsheetCell {
+    enum class Kind {
+        Text,     ///< It stays text: 01067, +4917, 1E5, 3-4 and =A1 get the apostrophe. An ISO date does not.
+        Number,   ///< It gets the apostrophe only if a spreadsheet would round it or run it. It may have a unit.
+        Verbatim, ///< It never gets one. This is for files that only programs read.
+    };
+    QString text = {};
+    Kind kind = Kind::Text;
+};
+
+/// One row without its line break. `separator` is a comma or a tab.
+QString spreadsheetLine(const QList<SpreadsheetCell>& cells, QChar separator = u',');
+/// A row of texts, such as the titles.
+QString spreadsheetTitles(const QStringList& titles, QChar separator = u',');
+/// Whether `cell` begins with an apostrophe that spreadsheetLine() would have added to the rest of it.
+bool hasSpreadsheetMark(const QString& cell);
 
 } // namespace models

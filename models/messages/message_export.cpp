@@ -6,6 +6,9 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QSaveFile>
 #include <QStringDecoder>
 
@@ -35,21 +38,44 @@ Shown shown(const std::optional<QByteArray>& bytes) {
     return {text, {}};
 }
 
-QByteArray csvLine(const client::Record& record, const QString& topic, bool guarded, bool hasMaskColumn) {
-    const Shown key = shown(record.key), value = shown(record.value);
-    std::string headers;
-    for (const auto& header : record.headers) {
+/// "name=value; name", or the list of json_lines.h if that short form could not be read back.
+QString headersCell(const QList<client::Header>& headers) {
+    using namespace Qt::StringLiterals;
+    QStringList pairs;
+    QJsonArray list;
+    bool isAmbiguous = false;
+    for (const auto& header : headers) {
         const Shown name = shown(header.name), content = shown(header.value);
-        headers += headers.empty() ? "" : "; ";
-        headers += (name.text + (content.encoding == QLatin1String("null") ? QString() : u'=' + content.text)).toStdString();
+        pairs.append(header.value ? QString(name.text + u'=' + content.text) : name.text);
+        QJsonObject entry{{u"key"_s, name.text}, {u"value"_s, header.value ? content.text : QJsonValue()}};
+        if (name.encoding == u"base64")
+            entry.insert(u"keyEncoding"_s, name.encoding);
+        if (content.encoding == u"base64")
+            entry.insert(u"encoding"_s, content.encoding);
+        list.append(entry);
+        isAmbiguous = isAmbiguous || entry.size() > 2 || pairs.last().contains(u"; ") || name.text.isEmpty() ||
+                      name.text.contains(u'=') || name.text.startsWith(u'[') || name.text.startsWith(u'\'');
     }
+    return isAmbiguous ? QString::fromUtf8(QJsonDocument(list).toJson(QJsonDocument::Compact)) : pairs.join(u"; ");
+}
+
+QByteArray csvLine(const client::Record& record, const QString& topic, bool guarded, bool hasMaskColumn) {
+    using Kind = SpreadsheetCell::Kind;
+    const Kind text = guarded ? Kind::Text : Kind::Verbatim;
     const QString time = record.timestampMs < 0 ? QString() : QDateTime::fromMSecsSinceEpoch(record.timestampMs).toUTC().toString(Qt::ISODateWithMs);
-    QStringList cells;
-    for (const auto& cell : {topic, QString::number(record.partition), QString::number(record.offset), time, key.text, key.encoding, value.text, value.encoding, QString::fromStdString(headers)})
-        cells.append(csvCell(cell, guarded));
+    QList<SpreadsheetCell> cells{{topic, text},
+                                 {QString::number(record.partition), Kind::Number},
+                                 {QString::number(record.offset), Kind::Number},
+                                 {time}};
+    for (const Shown& part : {shown(record.key), shown(record.value)}) {
+        cells.append({part.text, text});
+        // The encoding "text" tells an import that the apostrophe belongs to the message.
+        cells.append({!guarded && hasSpreadsheetMark(part.text) ? QStringLiteral("text") : part.encoding});
+    }
+    cells.append({headersCell(record.headers), text});
     if (hasMaskColumn)
-        cells.append(csvCell(record.mask ? record.mask->fields.join(QStringLiteral(", ")) : QString()));
-    return cells.join(u',').toUtf8() + "\r\n";
+        cells.append({record.mask ? record.mask->fields.join(QStringLiteral(", ")) : QString()});
+    return spreadsheetLine(cells).toUtf8() + "\r\n";
 }
 
 } // namespace

@@ -12,7 +12,7 @@ namespace models::messages {
 enum class ExportFormat {
     JsonLines,    ///< as `samsa search` prints them: every byte comes back
     DecodedLines, ///< the same with what keys and values say: Avro, Protobuf and others as JSON
-    Csv,          ///< for spreadsheets: what would be taken for a formula gets a ' before it
+    Csv,          ///< for spreadsheets: what they would run or convert gets a ' before it
     ExactCsv,     ///< the text itself
 };
 

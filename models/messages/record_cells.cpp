@@ -1,12 +1,12 @@
 #include "models/messages/record_cells.h"
 
+#include "models/base/csv.h"
 #include "models/base/moment.h"
 #include "models/messages/topic_decoding.h"
 #include "models/serdes/value_text.h"
 #include "models/serdes/wrapped_fields.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 #include <QSaveFile>
 
 namespace models::messages {
@@ -20,8 +20,6 @@ using serdes::JsonValue;
 struct CellText {
     Q_DECLARE_TR_FUNCTIONS(Export)
 };
-
-constexpr int kSpreadsheetDigits = 15;
 
 QString jsonOf(const JsonValue& value, serdes::JsonWriter::Style style = serdes::JsonWriter::Style::Line) {
     std::string json;
@@ -71,31 +69,31 @@ void removeField(JsonValue& root, const FieldPath& path) {
         members.erase(members.begin() + (member - members.data()));
 }
 
-QString tableLine(const QStringList& cells, QChar separator) {
-    QStringList quoted;
-    for (const QString& cell : cells) {
-        // In many countries a spreadsheet splits CSV at semicolons, which could uncover a formula.
-        static const QRegularExpression inCsv(u"[,;\"\\t\\r\\n]"_s), inTsv(u"^\"|[\\t\\r\\n]"_s);
-        quoted << (cell.contains(separator == u',' ? inCsv : inTsv)
-                       ? QString(u'"' + QString(cell).replace(u'"', u"\"\""_s) + u'"')
-                       : cell);
-    }
-    return quoted.join(separator);
+SpreadsheetCell forSpreadsheet(const Cell& cell) {
+    if (cell.kind == Cell::Kind::Null)
+        return {u"null"_s};
+    if (cell.kind == Cell::Kind::Number)
+        return {cell.text, SpreadsheetCell::Kind::Number};
+    // Tabs and line breaks stay, inside quotes. Other control characters become visible escapes.
+    QStringList parts = cell.text.split(u'\t');
+    for (auto& part : parts)
+        part = serdes::safeText(part, true);
+    return {parts.join(u'\t')};
 }
 
 QString titleLine(const QList<Column>& columns, QChar separator) {
-    QStringList cells;
+    QList<SpreadsheetCell> cells;
     for (const auto& column : columns)
-        cells << spreadsheetText({Cell::Kind::Text, column.title});
-    return tableLine(cells, separator);
+        cells << forSpreadsheet({Cell::Kind::Text, column.title});
+    return spreadsheetLine(cells, separator);
 }
 
 QString rowLine(const RowSet& rows, qsizetype row, const QList<Column>& columns, QChar separator) {
     RecordCells record(rows.records[row], rows.topicOf(row));
-    QStringList cells;
+    QList<SpreadsheetCell> cells;
     for (const auto& column : columns)
-        cells << spreadsheetText(record.at(column));
-    return tableLine(cells, separator);
+        cells << forSpreadsheet(record.at(column));
+    return spreadsheetLine(cells, separator);
 }
 
 QString objectLine(const RowSet& rows, qsizetype row, const QList<Column>& columns) {
@@ -254,25 +252,6 @@ QString RecordCells::toJson() {
         message.children.push_back(
             JsonValue::string(m_record.mask->fields.join(u", "_s).toStdString()).named("masked"));
     return jsonOf(message, serdes::JsonWriter::Style::Lines);
-}
-
-QString spreadsheetText(const Cell& cell) {
-    if (cell.kind == Cell::Kind::Null)
-        return u"null"_s;
-    if (cell.kind == Cell::Kind::Number) {
-        const bool isLong = std::ranges::count_if(cell.text, [](QChar c) { return c.isDigit(); }) > kSpreadsheetDigits;
-        return isLong ? QString(u'\'' + cell.text) : cell.text;
-    }
-    static const QRegularExpression converted(
-        u"^\\s*[=+\\-@＝＋－＠]|^[\\s$€£(.,]*[0-9][0-9\\s.,:/%)-]*(?:[eE][+-]?[0-9]+)?\\s*$"_s);
-    // Tabs and line breaks stay, inside quotes. Other control characters become visible escapes.
-    QStringList parts = cell.text.split(u'\t');
-    for (auto& part : parts)
-        part = serdes::safeText(part, true);
-    const QString text = parts.join(u'\t');
-    return converted.match(text.left(200)).hasMatch() || converted.match(text.trimmed().left(200)).hasMatch()
-               ? QString(u'\'' + text)
-               : text;
 }
 
 QString rowsAsText(const RowSet& rows, const QList<Column>& columns) {

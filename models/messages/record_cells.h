@@ -55,9 +55,6 @@ struct RowSet {
     [[nodiscard]] const ExportedTopic& topicOf(qsizetype row) const { return topics[sources[row]]; }
 };
 
-/// What a spreadsheet would run or convert gets an apostrophe before it: a formula, text that looks like a number or a
-/// date, and a number with more digits than a spreadsheet keeps.
-QString spreadsheetText(const Cell& cell);
 /// Lines of cells with tabs between them, for the clipboard. Several rows get a line of titles.
 QString rowsAsText(const RowSet& rows, const QList<Column>& columns);
 

@@ -1,5 +1,6 @@
 #include "models/replay/import_table.h"
 
+#include "models/base/csv.h"
 #include "models/masking/mask_column.h"
 #include "models/replay/import_tools.h"
 #include "models/replay/text.h"
@@ -127,7 +128,8 @@ QList<ImportColumn> columnsOf(const QStringList& header) {
     QList<ImportColumn> columns;
     for (const auto& cell : header) {
         const bool unnamed = cell.trimmed().isEmpty();
-        const QString base = unnamed ? QString::number(columns.size() + 1) : cell.trimmed();
+        const QString base =
+            unnamed ? QString::number(columns.size() + 1) : cell.sliced(hasSpreadsheetMark(cell) ? 1 : 0).trimmed();
         QString name = base;
         while (used.contains(name) || ((unnamed || name != base) && written.contains(name)))
             name = base + u'_' + QString::number(++repeats[base] + 1);
@@ -342,6 +344,8 @@ QByteArray rowAsJson(const QStringList& cells, const QList<ImportColumn>& column
 std::expected<QList<client::Header>, QString> headersOfCell(const QString& cell, bool own) {
     if (!own && (cell.startsWith(u'{') || cell.startsWith(u'[')))
         return parseToolHeaders(viewOfBytes(cell.toUtf8()), JsonShape::OtherTool);
+    if (cell.startsWith(u"[{\""))
+        return TRY(parseJsonMessage(viewOfBytes(R"({"value":null,"headers":)" + cell.toUtf8() + '}'))).record.headers;
     QList<client::Header> headers;
     for (const auto& header : cell.split(QStringLiteral("; "), Qt::SkipEmptyParts)) {
         const auto equals = header.indexOf(u'=');
@@ -353,13 +357,30 @@ std::expected<QList<client::Header>, QString> headersOfCell(const QString& cell,
     return headers;
 }
 
-std::expected<std::optional<QByteArray>, QString> bytesOfCell(QString text, const QString& encoding, const char* name,
-                                                              bool own) {
+/// Removes the apostrophes that kept cells as text in a spreadsheet, and returns whether there were any.
+bool removeSpreadsheetMarks(QStringList& cells, const QList<ImportColumn>& columns) {
+    const auto isVerbatim = [&](ColumnRole role) {
+        if (role != ColumnRole::Key && role != ColumnRole::Value)
+            return false;
+        const auto encoding =
+            std::ranges::find(columns, role == ColumnRole::Key ? ColumnRole::KeyEncoding : ColumnRole::ValueEncoding,
+                              &ImportColumn::role);
+        return cells.value(encoding - columns.begin()).trimmed() == u"text";
+    };
+    bool hadMarks = false;
+    for (qsizetype i = 0; i < cells.size(); ++i)
+        if (hasSpreadsheetMark(cells[i]) && !isVerbatim(columns[i].role)) {
+            cells[i].remove(0, 1);
+            hadMarks = true;
+        }
+    return hadMarks;
+}
+
+std::expected<std::optional<QByteArray>, QString> bytesOfCell(const QString& text, const QString& encoding,
+                                                              const char* name) {
     if (encoding == QLatin1String("null"))
         return std::nullopt;
     if (encoding == QLatin1String("base64")) {
-        if (own && text.startsWith(u'\'')) // base64 can begin with a plus sign
-            text.remove(0, 1);
         if (auto decoded = bytesOfBase64(text.toLatin1()))
             return decoded;
         return std::unexpected(Text::tr("“%1” is not base64.").arg(QLatin1String(name)));
@@ -367,9 +388,6 @@ std::expected<std::optional<QByteArray>, QString> bytesOfCell(QString text, cons
     if (!encoding.isEmpty() && encoding != QLatin1String("text"))
         return std::unexpected(Text::tr("Unknown encoding “%1” for “%2”. Use base64, or leave it out.")
                                    .arg(encoding.left(60), QLatin1String(name)));
-    // Samsa's export puts an apostrophe before what a spreadsheet would run as a formula.
-    if (own && text.size() > 1 && text[0] == u'\'' && QStringLiteral("=+-@\t\r").contains(text[1]))
-        text.remove(0, 1);
     return text.toUtf8();
 }
 
@@ -394,11 +412,11 @@ MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& 
     client::Record record;
     record.partition = -1;
     record.mask = maskNoteOfRow(cells, columns);
-    record.value = TRY(
-        bytesOfCell(given.value(ColumnRole::Value), given.value(ColumnRole::ValueEncoding).trimmed(), "value", own));
+    record.value =
+        TRY(bytesOfCell(given.value(ColumnRole::Value), given.value(ColumnRole::ValueEncoding).trimmed(), "value"));
     if (own ? given.contains(ColumnRole::Key) : !given.value(ColumnRole::Key).isEmpty())
         record.key =
-            TRY(bytesOfCell(given.value(ColumnRole::Key), given.value(ColumnRole::KeyEncoding).trimmed(), "key", own));
+            TRY(bytesOfCell(given.value(ColumnRole::Key), given.value(ColumnRole::KeyEncoding).trimmed(), "key"));
     if (const QString time = given.value(ColumnRole::Time).trimmed(); !time.isEmpty())
         record.timestampMs = TRY(timestampOf(time));
     if (const QString partition = given.value(ColumnRole::Partition).trimmed(); !partition.isEmpty()) {
@@ -476,6 +494,9 @@ MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QSt
             Text::tr("Wrong number of cells: found %1, expected %2.").arg(row.cells.size()).arg(format.columns.size()));
     if (!std::ranges::all_of(missing, &ImportColumn::unnamed))
         caveats.append(Text::tr("Some rows have fewer cells than the header. The missing cells are taken as empty."));
+    if (removeSpreadsheetMarks(row.cells, format.columns) && countRole(format.columns, ColumnRole::ValueEncoding) == 0)
+        caveats.append(Text::tr("An apostrophe before a number or a formula, as in '01067, only keeps it as text in a "
+                                "spreadsheet. It is not sent."));
     if (messages)
         return messageOfCells(row.cells, format.columns, caveats);
     if (countRole(format.columns, ColumnRole::Key) > 0 && countRole(format.columns, ColumnRole::Value) > 0 &&

@@ -91,18 +91,18 @@ QImage TimeChart::picture() {
 }
 
 QString TimeChart::csv() const {
-    QStringList cells{QStringLiteral("time")};
+    QStringList titles{QStringLiteral("time")};
     for (const auto& line : m_lines)
-        cells.append(models::csvCell(line.name));
-    QString text = cells.join(u',') + u'\n';
+        titles.append(line.name);
+    QString text = models::spreadsheetTitles(titles) + u'\n';
     const auto all = rows();
     for (auto row = all.crbegin(); row != all.crend(); ++row) { // a file begins with the oldest
-        cells = {models::zone::at(row->timeMs)
-                     .toOffsetFromUtc(models::zone::at(row->timeMs).offsetFromUtc())
-                     .toString(Qt::ISODateWithMs)};
+        const QDateTime time = models::zone::at(row->timeMs);
+        QList<models::SpreadsheetCell> cells{{time.toOffsetFromUtc(time.offsetFromUtc()).toString(Qt::ISODateWithMs)}};
         for (const double value : row->values)
-            cells.append(std::isnan(value) ? QString() : QString::number(value, 'g', 12));
-        text += cells.join(u',') + u'\n';
+            cells.append({std::isnan(value) ? QString() : QString::number(value, 'g', 12),
+                          models::SpreadsheetCell::Kind::Number});
+        text += models::spreadsheetLine(cells) + u'\n';
     }
     return text;
 }

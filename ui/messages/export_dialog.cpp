@@ -36,7 +36,7 @@ public:
                  tr("Has one object for each message, with exact values."), TableFormat::JsonLines},
                 {tr("JSON lines, as printed by samsa search"), lines, whole, ExportFormat::JsonLines},
                 {tr("JSON lines with bytes and decoded values"), lines, whole, ExportFormat::DecodedLines},
-                {tr("CSV with bytes, formulas disabled"), csv, whole, ExportFormat::Csv},
+                {tr("CSV with bytes, safe for spreadsheets"), csv, whole, ExportFormat::Csv},
                 {tr("CSV with bytes, exact"), csv, whole, ExportFormat::ExactCsv}};
     }
 };

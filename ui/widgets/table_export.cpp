@@ -28,10 +28,12 @@ QString oneLine(QString text, QChar instead) {
     return text;
 }
 
-/// A spreadsheet runs pasted text that begins like a formula, even in quotes.
-QString pastedAsText(const QString& text) {
-    static const QRegularExpression formula(QStringLiteral("^[\\s\"]*(?:[=@]|[+-](?![0-9.,]*\\s*[\\w%/]*$))"));
-    return formula.match(text).hasMatch() ? QString(u'\'' + text) : text;
+/// Many tables show settings, IDs and counts without saying that they are numbers. A spreadsheet shows a short whole
+/// number as it is.
+models::SpreadsheetCell::Kind kindOfCell(const QString& text, const QVariant& number) {
+    static const QRegularExpression shortWhole(QStringLiteral("\\A(?:0|-?[1-9][0-9]{0,10})\\z"));
+    return number.isValid() || text.contains(shortWhole) ? models::SpreadsheetCell::Kind::Number
+                                                         : models::SpreadsheetCell::Kind::Text;
 }
 
 /// Words a number again if `text` is how the window shows it as a count, a size or a duration.
@@ -140,32 +142,34 @@ QString TableView::textOf(const Excerpt& excerpt, Format format) {
         }
         return QString::fromUtf8(QJsonDocument(all).toJson());
     }
+    const QStringList titles = english && models::language::isTranslated() ? excerpt.ids : excerpt.titles;
     QStringList lines;
-    const auto line = [&](auto&& text) {
-        QStringList cells;
-        for (qsizetype i = 0; i < excerpt.columns.size(); ++i) {
-            QString value = text(i);
-            if (format == Format::Csv)
-                cells.append(models::csvCell(value));
-            else if (format == Format::Markdown)
-                cells.append(oneLine(value, u' ').replace(u'|', QStringLiteral("\\|")));
-            else
-                cells.append(pastedAsText(oneLine(value, u' ')));
-        }
-        if (format == Format::Markdown)
-            lines.append(QStringLiteral("| ") + cells.join(QStringLiteral(" | ")) + QStringLiteral(" |"));
-        else
-            lines.append(cells.join(format == Format::Csv ? u',' : u'\t'));
-    };
-    line([&](qsizetype i) { return (english && models::language::isTranslated() ? excerpt.ids : excerpt.titles)[i]; });
     if (format == Format::Markdown) {
+        const auto line = [&](auto&& text) {
+            QStringList cells;
+            for (qsizetype i = 0; i < excerpt.columns.size(); ++i)
+                cells.append(oneLine(text(i), u' ').replace(u'|', QStringLiteral("\\|")));
+            lines.append(QStringLiteral("| ") + cells.join(QStringLiteral(" | ")) + QStringLiteral(" |"));
+        };
+        line([&](qsizetype i) { return titles[i]; });
         QStringList rule;
         for (const bool numeric : excerpt.numeric)
             rule.append(numeric ? QStringLiteral("---:") : QStringLiteral("---"));
         lines.append(QStringLiteral("|") + rule.join(u'|') + QStringLiteral("|"));
+        for (const int row : excerpt.rows)
+            line([&](qsizetype i) { return cell(row, i); });
+    } else {
+        const QChar separator = format == Format::Csv ? u',' : u'\t';
+        lines.append(models::spreadsheetTitles(titles, separator).replace(u'\n', u' '));
+        for (const int row : excerpt.rows) {
+            QList<models::SpreadsheetCell> cells;
+            for (qsizetype i = 0; i < excerpt.columns.size(); ++i) {
+                const QString text = format == Format::Csv ? cell(row, i) : oneLine(cell(row, i), u' ');
+                cells.append({text, kindOfCell(text, excerpt.facts->at(row, excerpt.columns[i], models::NumberRole))});
+            }
+            lines.append(models::spreadsheetLine(cells, separator));
+        }
     }
-    for (const int row : excerpt.rows)
-        line([&](qsizetype i) { return cell(row, i); });
     return lines.join(u'\n') + u'\n';
 }
 

@@ -62,12 +62,28 @@ private slots:
     void cellsForSpreadsheets() {
         const auto text = exported(ExportFormat::Csv);
         QVERIFY2(text.startsWith("topic,partition,offset,time,key,keyEncoding,value,valueEncoding,headers\r\n"), text);
-        QVERIFY2(text.contains(",\"a,\"\"b\"\"\nc\",,'=cmd|' /C calc'!A0,,source=web; none\r\n"), text);
+        QVERIFY2(text.contains(",\"a,\"\"b\"\"\nc\",,'=cmd|' /C calc'!A0,,\"source=web; none\"\r\n"), text);
         QVERIFY2(text.contains("orders,2,9876543210,,,null,/wA=,base64,\r\n"), text);
         QVERIFY2(text.contains(",k,,,null,\r\n"), text);
         QVERIFY(exported(ExportFormat::ExactCsv).contains(",=cmd|' /C calc'!A0,"));
-        QCOMPARE(csvCell(QStringLiteral("-12.5")), QStringLiteral("-12.5"));
-        QCOMPARE(csvCell(QStringLiteral("-x")), QStringLiteral("'-x"));
+    }
+
+    void textStaysTextAndNumbersStayNumbers() {
+        const auto written = [](const char* text, SpreadsheetCell::Kind kind) {
+            return spreadsheetLine({{QString::fromUtf8(text), kind}, {}}, u'\t').chopped(1).toUtf8();
+        };
+        for (const char* text : {"01067", "+491701234567", "1E5", "3-4", "1/2", "4711", "-12.5", "12 %", "(5)", "9 PM",
+                                 "MARCH1", "1-Dec", "1234567890123456789", "=1+2", " @SUM(A1)", "＝1", "'01067"}) {
+            QCOMPARE(written(text, SpreadsheetCell::Kind::Text), '\'' + QByteArray(text));
+            QVERIFY2(hasSpreadsheetMark(u'\'' + QString::fromUtf8(text)), text);
+        }
+        for (const char* text : {"", "A-1", "Zürich", "May", "market1", "'tis", "2026-11-26", "2026-11-26T14:00:00Z"})
+            QCOMPARE(written(text, SpreadsheetCell::Kind::Text), text);
+        for (const char* number : {"0", "-703.81", "1e-07", "999999999999999", "33.333333333333336", "1.5 MB",
+                                   "5000.000000000000000000", "0.00000000000000000012"})
+            QCOMPARE(written(number, SpreadsheetCell::Kind::Number), number);
+        for (const char* number : {"9007199254740993", "99999999999999.99", "0.123456789012345678", "+5/s"})
+            QCOMPARE(written(number, SpreadsheetCell::Kind::Number), '\'' + QByteArray(number));
     }
 
     void nothingHalf() {

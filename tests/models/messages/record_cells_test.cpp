@@ -32,13 +32,11 @@ private slots:
     }
 
     void cellsStayTextInASpreadsheet() {
-        for (const auto& text : {u"=1+2"_s, u" @SUM(A1)"_s, u"\t-x"_s, u"+4915112"_s, u"00123"_s, u"1-2"_s, u"1E5"_s,
-                                 u"4111111111111111"_s})
-            QCOMPARE(spreadsheetText({Cell::Kind::Text, text}), u'\'' + text);
-        for (const auto& text : {u"A-1"_s, u"Zürich"_s, u"2026-11-26T14:00:00Z"_s})
-            QCOMPARE(spreadsheetText({Cell::Kind::Text, text}), text);
-        QCOMPARE(spreadsheetText({Cell::Kind::Number, u"-703.81"_s}), u"-703.81"_s);
-        QCOMPARE(spreadsheetText({Cell::Kind::Number, u"9007199254740993"_s}), u"'9007199254740993"_s);
+        const auto rows = rowsOf({R"({"zip":"01067","total":-703.81,"id":9007199254740993})"});
+        QList<Column> columns;
+        for (const auto& name : {u"zip"_s, u"total"_s, u"id"_s})
+            columns.append({.path = {u"value"_s, name}});
+        QCOMPARE(rowsAsText(rows, columns), u"'01067\t-703.81\t'9007199254740993"_s);
     }
 
     void aWithheldMessageIsNotATombstone() {

@@ -272,8 +272,25 @@ private slots:
         QCOMPARE(facts->problems.value(0).first, 5);
     }
 
+    void theApostrophesOfAQueryAreNotSent() {
+        const QString path = m_home.filePath(u"query.csv"_s);
+        for (const auto& [table, value] : {std::pair{"key,value\n'1,'01067\n", "01067"},
+                                           {"zip,name\n'01067,'t Hooft\n", R"({"zip":"01067","name":"'t Hooft"})"}}) {
+            QFile file(path);
+            QVERIFY(file.open(QIODevice::WriteOnly) && file.write(table) > 0 && file.flush());
+            ReplayControl control;
+            QCOMPARE(messagesOf(path, inspectFile(path, control).value()).first().value, QByteArray(value));
+        }
+    }
+
+    void ourOwnTableComesBack_data() {
+        QTest::addColumn<bool>("isExact");
+        QTest::newRow("for spreadsheets") << false;
+        QTest::newRow("exact") << true;
+    }
     /// What the window exports comes back, also when a spreadsheet saved it again.
     void ourOwnTableComesBack() {
+        QFETCH(const bool, isExact);
         client::Record record;
         record.partition = 3;
         record.offset = 7;
@@ -287,10 +304,16 @@ private slots:
             record.value = value;
             records.append(record);
         }
+        for (const QByteArray text : {"01067", "'01067", "''=1", "-1", "'tis", "@type", "a=b; c", "\xF8\x01"}) {
+            record.key = record.value = text;
+            record.headers = {{text, text}};
+            records.append(record);
+        }
         JobControl job;
         ReplayControl control;
         const QString path = m_home.filePath(u"export.csv"_s);
-        QVERIFY(messages::exportMessages(records, u"orders"_s, path, messages::ExportFormat::Csv, job));
+        QVERIFY(messages::exportMessages(
+            records, u"orders"_s, path, isExact ? messages::ExportFormat::ExactCsv : messages::ExportFormat::Csv, job));
         const auto facts = inspectFile(path, control);
         QVERIFY2(facts && facts->problemCount == 0, facts ? qPrintable(facts->problems.value(0).second) : "");
         const auto back = messagesOf(path, *facts);

@@ -318,7 +318,8 @@ class OwnTopics(unittest.TestCase):
         numbers = ["9007199254740993", "18446744073709551615", "0.1", "99999999999999.99", "0.30000000000000004"]
         fill("sql.numbers", [f'{{"n": {number}, "cents": 0.1}}' for number in numbers])
         done = sql('SELECT n, value->>\'n\' FROM "sql.numbers"', form="csv")
-        self.assertEqual(done.stdout.splitlines()[1:], [f"{number},{number}" for number in numbers])
+        self.assertEqual(done.stdout.replace("'", "").splitlines()[1:], [f"{number},{number}" for number in numbers])
+        self.assertEqual([line[0] == "'" for line in done.stdout.splitlines()[1:]], [True, True, False, True, False])
         self.assertIn("exact texts", done.stderr)
         self.assertEqual(rows_of(sql('SELECT sum(cents), sum(n) FROM "sql.numbers" WHERE offset < 3')),
                          [[0.3, "18455751272964292608.1"]])  # fmt: skip
