@@ -216,6 +216,7 @@ int wrongPattern(const QString& text, const models::search::ExpressionProblem& p
 struct Totals {
     qint64 matched = 0, bytes = 0;
     int searched = 0;
+    models::search::Evaluator::SkipCounts skipped;
     bool over = false;                           ///< the other topics are not searched
     std::shared_ptr<workbench::Cluster> cluster; ///< Opened for the first topic.
 };
@@ -384,9 +385,12 @@ int searchTopic(workbench::Workbench& workbench, const Request& request, const Q
     if (!request.quiet)
         printToStderr((request.topics.size() > 1 ? topic + QStringLiteral(": ") : QString()) + why +
                       QStringLiteral(": ") + progressLine(progress));
-    if (const QString aside = toText(search.aside(), progress.matched);
-        !aside.isEmpty() && (!request.quiet || progress.matched == 0 || search.aside().hasCutLists))
+    const auto skipped = search.aside();
+    if (const QString aside = toText(skipped, progress.matched);
+        !aside.isEmpty() &&
+        (!request.quiet || progress.matched == 0 || skipped.hasCutLists || !skipped.mistake().isEmpty()))
         printToStderr(aside);
+    totals.skipped.add(skipped);
     return interrupted ? kInterrupted : code;
 }
 
@@ -407,6 +411,9 @@ int run(const Request& request) {
         if (totals.over)
             break;
     }
+    // Only a look at all of the messages shows that none of them has a field.
+    if (code == kOk && !totals.over && !totals.skipped.mistake().isEmpty())
+        return kUsage;
     if (!request.count || totals.searched == 0)
         return code;
     Printer printer({}, true, {});

@@ -122,14 +122,14 @@ Masker::Masker(const Masks& masks, const QString& topic, std::shared_ptr<const s
     auto& d = *m_private;
     QString problem = masks.problem;
     for (int i = 0; i < d.rules.size(); ++i) {
-        const auto path = parsePath(d.rules[i].field);
+        const auto path = serdes::parseFieldName(d.rules[i].field);
         if (!path) {
             problem = path.error().toString();
             break;
         }
         if (d.rules[i].method == Method::Pseudonym && masks.key.isEmpty() && problem.isEmpty())
             problem = Text::tr("there is no key for pseudonyms");
-        using Part = RulePath::Part;
+        using Part = FieldName::Part;
         auto& tree = path->part == Part::Key ? d.key.rules : path->part == Part::Value ? d.value.rules : d.headerRules;
         tree.add(i, path->steps, d.rules[i].method);
         auto& shown = path->part == Part::Key     ? d.repeatsInKey.shown

@@ -12,6 +12,18 @@ namespace models::masking {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Rules are stored with [2] for a member named "2", too.
+QString ruleFieldText(FieldName name) {
+    for (auto& step : name.steps)
+        if (isIndex(step) && !isAny(step))
+            step.kind = PathStep::Kind::Index;
+    return serdes::toText(name);
+}
+
+} // namespace
+
 QString toId(Method method) {
     switch (method) {
     case Method::Remove:
@@ -61,7 +73,7 @@ Result<Rule> parseRule(const QString& topic, const QString& text) {
         rule.method = *method;
         rule.field = rule.field.first(equals).trimmed();
     }
-    rule.field = toText(TRY(parsePath(rule.field)));
+    rule.field = ruleFieldText(TRY(serdes::parseFieldName(rule.field)));
     return rule;
 }
 
@@ -85,26 +97,26 @@ Result<QList<Rule>> rulesFromJson(const QJsonArray& json) {
 }
 
 QString fieldOf(const QStringList& path) {
-    using Part = RulePath::Part;
+    using Part = FieldName::Part;
     const QString part = path.value(0);
-    RulePath made{part == u"key" ? Part::Key : part == u"headers" ? Part::Headers : Part::Value};
+    FieldName made{part == u"key" ? Part::Key : part == u"headers" ? Part::Headers : Part::Value};
     for (const auto& name : path.mid(1)) {
-        const PathStep step{name.toStdString()};
-        made.steps.push_back(step.isIndex() && made.part != Part::Headers ? PathStep{.any = true} : step);
+        const PathStep step{.name = name.toStdString()};
+        made.steps.push_back(isIndex(step) && made.part != Part::Headers ? PathStep{PathStep::Kind::Any} : step);
     }
-    return toText(made);
+    return ruleFieldText(made);
 }
 
 bool covers(const QString& field, const QStringList& path) {
-    const auto rule = parsePath(field);
-    if (!rule || toText(RulePath{rule->part}) != path.value(0))
+    const auto rule = serdes::parseFieldName(field);
+    if (!rule || serdes::toText(FieldName{rule->part}) != path.value(0))
         return false;
     auto step = rule->steps.begin();
     for (qsizetype i = 1; i < path.size() && step != rule->steps.end(); ++i) {
-        const PathStep place{path[i].toStdString()};
-        if (step->any || step->name == place.name)
+        const PathStep place{.name = path[i].toStdString()};
+        if (isAny(*step) || step->name == place.name)
             ++step;
-        else if (!place.isIndex() || step->isIndex()) // A name is also looked for in each element of an array.
+        else if (!isIndex(place) || isIndex(*step)) // A name is also looked for in each element of an array.
             return false;
     }
     return step == rule->steps.end();

@@ -2,6 +2,7 @@
 
 #include "models/masking/text.h"
 #include "models/serdes/avro_schema.h"
+#include "models/serdes/field_lookup.h"
 #include "models/serdes/inflate.h"
 #include "models/serdes/protobuf_fields.h"
 #include "models/serdes/self_describing.h"
@@ -53,15 +54,9 @@ public:
 };
 
 /// Connect's converter also reads envelopes that are indented, begin with the payload or have a null schema.
-bool mayBeEnvelope(std::string_view json) {
-    const auto name = json.substr(std::min(json.find('"'), json.size()));
-    return name.starts_with(R"("schema")") || name.starts_with(R"("payload")");
-}
-
-bool isEnvelope(const serdes::JsonValue& root) {
-    const auto* schema = root.find("schema");
-    return root.children.size() == 2 && root.find("payload") != nullptr && schema != nullptr &&
-           (schema->kind == serdes::JsonValue::Kind::Null || schema->find("type") != nullptr);
+bool hasConnectSchema(const serdes::JsonValue& root) {
+    const auto* schema = serdes::isEnvelope(root) ? root.find("schema") : nullptr;
+    return schema != nullptr && (schema->kind == serdes::JsonValue::Kind::Null || schema->find("type") != nullptr);
 }
 
 /// Without standard message indexes the type is a guess, which counts only if every field can be read with it.
@@ -126,7 +121,7 @@ std::expected<QByteArray, QString> PartMasker::mask(const serdes::Part& part) {
         return QByteArray::fromStdString(*wrapped);
     }
     // The decoder would check plain JSON twice before the rewriter checks it.
-    if (part.bytes[0] == '{' && m_decoder->choice().isAutomatic() && !mayBeEnvelope(part.bytes) &&
+    if (part.bytes[0] == '{' && m_decoder->choice().isAutomatic() && !serdes::mayBeEnvelope(part.bytes) &&
         !serdes::framingOf(part).id && maskJson(part.bytes, 0, m_rewrite) == Obstacle::None)
         return result();
 
@@ -244,9 +239,16 @@ Obstacle PartMasker::maskJsonPart(const serdes::Part& part, const Outcome& outco
         if (!guide.isIndifferent())
             return maskTree(editable(part), {.guide = &guide}, m_rewrite);
     }
-    if (!outcome.id && mayBeEnvelope(part.bytes))
-        if (const auto message = editable(part); message.hasFields() && isEnvelope(message.value()))
-            return maskTree(message, {.isConnectEnvelope = true}, m_rewrite);
+    if (serdes::mayBeEnvelope(part.bytes.substr(static_cast<std::size_t>(outcome.begin))))
+        if (const auto message = editable(part); message.hasFields()) {
+            if (!outcome.id && hasConnectSchema(message.value()))
+                return maskTree(message, {.isConnectEnvelope = true}, m_rewrite);
+            // Conditions also look into the payload of what only resembles an envelope. Rules follow them there,
+            // unless one names the payload or the schema, which it would then cover less.
+            if (serdes::isEnvelope(message.value()) && rules.member(rules.root(), "schema") == nullptr &&
+                rules.member(rules.root(), "payload") == nullptr)
+                return maskTree(message, {.isConnectEnvelope = true}, m_rewrite);
+        }
     return maskJson(part.bytes, outcome.begin, m_rewrite);
 }
 

@@ -124,13 +124,13 @@ std::expected<void, QString> RepeatMasker::mask(const serdes::Part& part, QByteA
         m_masker.emplace(m_decoder, m_substitutes);
         int rule = Substitutes::kFirstUncountedRule;
         for (const auto& [names, method] : m_places) {
-            RulePath path{part.isKey ? RulePath::Part::Key : RulePath::Part::Value};
+            FieldName path{part.isKey ? FieldName::Part::Key : FieldName::Part::Value};
             for (const auto& name : names)
-                path.steps.push_back({name});
+                path.steps.push_back({.name = name});
             m_masker->rules.add(rule++, path.steps, m_forced.value_or(method));
             for (auto& step : path.steps)
-                step.any = step.isIndex();
-            m_fields.append(toText(path));
+                step.kind = isIndex(step) ? PathStep::Kind::Any : step.kind;
+            m_fields.append(serdes::toText(path));
         }
         m_fields.removeDuplicates();
     }

@@ -1,28 +1,19 @@
 #pragma once
-// Inside models/masking: the field of a rule, taken apart.
+// Inside models/masking: the field of a rule, taken apart. A rule is wider than a condition, because its digits name
+// both an element and a member. So a step counts by its `name`, unless it is [*].
 
-#include "models/base/error.h"
-
-#include <string>
-#include <vector>
+#include "models/serdes/field_name.h"
 
 namespace models::masking {
 
-struct PathStep {
-    std::string name = {}; ///< A member's name or an element's index, in UTF-8.
-    bool any = false;      ///< [*]
-    [[nodiscard]] bool isIndex() const {
-        return !name.empty() && name.find_first_not_of("0123456789") == std::string::npos;
-    }
-};
+using serdes::FieldName;
+using serdes::PathStep;
 
-struct RulePath {
-    enum class Part { Key, Value, Headers } part = Part::Value;
-    std::vector<PathStep> steps = {};
-};
-
-Result<RulePath> parsePath(const QString& field);
-/// The one spelling under which a path is stored.
-QString toText(const RulePath& path);
+inline bool isAny(const PathStep& step) {
+    return step.kind == PathStep::Kind::Any;
+}
+inline bool isIndex(const PathStep& step) {
+    return !step.name.empty() && step.name.find_first_not_of("0123456789") == std::string::npos;
+}
 
 } // namespace models::masking

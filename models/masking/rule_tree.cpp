@@ -43,9 +43,9 @@ RuleNode* RuleTree::step(const Node& from, const std::string* name, bool inArray
         const auto& steps = m_rules.at(rule).steps;
         if (taken >= steps.size())
             next.emplace_back(rule, steps.size() + 1);
-        else if (steps[taken].any || (name != nullptr && steps[taken].name == *name))
+        else if (isAny(steps[taken]) || (name != nullptr && steps[taken].name == *name))
             next.emplace_back(rule, taken + 1);
-        else if (inArray && !steps[taken].isIndex()) // value.items.note must not let value.items[0].note pass.
+        else if (inArray && !isIndex(steps[taken])) // value.items.note must not let value.items[0].note pass.
             next.emplace_back(rule, taken);
     }
     return nodeOf(std::move(next));
@@ -90,7 +90,7 @@ RuleNode* RuleTree::nodeOf(Node::Positions positions) {
         if (taken == steps.size())
             node.endingRules.push_back(rule);
         const auto rest = steps.begin() + static_cast<std::ptrdiff_t>(std::min(taken, steps.size()));
-        if (method != Method::Show && std::all_of(rest, steps.end(), [](const PathStep& each) { return each.any; })) {
+        if (method != Method::Show && std::all_of(rest, steps.end(), isAny)) {
             if (!isInside)
                 node.scalarRules.push_back(rule);
             if (own >= scalarRank) {
@@ -98,10 +98,10 @@ RuleNode* RuleTree::nodeOf(Node::Positions positions) {
                 node.scalarMethod = method;
             }
         }
-        if (rest == steps.end() || rest->any)
+        if (rest == steps.end() || isAny(*rest))
             continue;
         node.m_members.push_back({rest->name});
-        if (rest->isIndex())
+        if (isIndex(*rest))
             node.m_elements.push_back({rest->name});
     }
     return &node;

@@ -1,6 +1,7 @@
 #include "models/masking/formats.h"
 #include "models/masking/schema_guide.h"
 #include "models/serdes/connect_types.h"
+#include "models/serdes/field_lookup.h"
 #include "models/serdes/number_parse.h"
 #include "models/serdes/number_text.h"
 
@@ -82,11 +83,7 @@ private:
     [[nodiscard]] Schemas inside(const Schemas& outer, const Value& group, std::size_t index) const {
         const bool isObject = group.kind == Kind::Object;
         const auto& name = group.children[index].name;
-        Schemas inner{.connect = connectMember(outer.connect, isObject ? "values" : "items")};
-        if (const auto* fields = connectMember(outer.connect, "fields"))
-            for (const auto& field : fields->children)
-                if (connectText(&field, "field") == name)
-                    inner.connect = &field;
+        Schemas inner{.connect = serdes::connectSchemaOf(outer.connect, group, index)};
         if (m_hints.guide != nullptr)
             inner.place =
                 isObject ? m_hints.guide->member(outer.place, name) : m_hints.guide->element(outer.place, index);

@@ -1,8 +1,8 @@
 #include "models/messages/field_path.h"
 
 #include "models/masking/masks.h"
+#include "models/messages/envelope_path.h"
 #include "models/messages/topic_decoding.h"
-#include "models/serdes/value_text.h"
 
 namespace models::messages {
 namespace {
@@ -15,9 +15,8 @@ QString headerText(const client::Record& record, const QString& name) {
         if (serdes::safeText(header->name) != name)
             continue;
         const QByteArray bytes = header->value.value_or("null");
-        const auto number = serdes::binaryNumber(bytes);
-        return number ? QString::number(*number)
-                      : serdes::preview(bytes, serdes::Format::Automatic, kCellCharactersMax);
+        const auto value = serdes::headerValue({bytes.constData(), static_cast<std::size_t>(bytes.size())});
+        return serdes::preview(QByteArray::fromStdString(value.text), serdes::Format::Automatic, kCellCharactersMax);
     }
     return {};
 }
@@ -78,8 +77,9 @@ QString fieldText(const client::Record& record, const FieldPath& path, const ser
     const auto reading = decoder.read(PartOf(record, path.value(0) == u"key").part(), kCellNodesMax);
     *pending = reading.pending;
     const auto* node = &reading.root;
-    for (qsizetype i = 1; node != nullptr && i < path.size(); ++i)
-        node = node->child(path[i]);
+    const FieldPath inMessage = pathIn(path, [node](const QString& name) { return node->child(name) != nullptr; });
+    for (qsizetype i = 1; node != nullptr && i < inMessage.size(); ++i)
+        node = node->child(inMessage[i]);
     if (node == nullptr) // unknown is not the same as absent
         return reading.isCut || !reading.problem.isEmpty() ? QStringLiteral("?") : QString();
     const QString text = leafText(*node);

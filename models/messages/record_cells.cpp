@@ -1,6 +1,7 @@
 #include "models/messages/record_cells.h"
 
 #include "models/base/moment.h"
+#include "models/messages/envelope_path.h"
 #include "models/messages/topic_decoding.h"
 #include "models/serdes/value_text.h"
 #include "models/serdes/wrapped_fields.h"
@@ -54,10 +55,8 @@ JsonValue valueOf(const Cell& cell) {
 JsonValue headerValue(const std::optional<QByteArray>& bytes) {
     if (!bytes)
         return {};
-    if (const auto number = serdes::binaryNumber(*bytes))
-        return JsonValue::number(std::to_string(*number));
-    const std::string text = bytes->toStdString();
-    return JsonValue::string(serdes::isUtf8(text) ? text : "base64:" + bytes->toBase64().toStdString());
+    const JsonValue value = serdes::headerValue({bytes->constData(), static_cast<std::size_t>(bytes->size())});
+    return serdes::isUtf8(value.text) ? value : JsonValue::string("base64:" + bytes->toBase64().toStdString());
 }
 
 void removeField(JsonValue& root, const FieldPath& path) {
@@ -115,11 +114,8 @@ const JsonValue* RecordCells::child(const JsonValue& group, const QString& name)
         const auto index = name.toULongLong(&isIndex);
         return isIndex && index < group.children.size() ? &group.children[index] : nullptr;
     }
-    if (const auto* member = group.find(name.toStdString()))
+    if (const auto* member = serdes::memberOf(group, name.toStdString()))
         return member;
-    for (const auto& member : group.children)
-        if (name == u"data" && serdes::isEventData(member.name))
-            return &member;
     if (!name.contains(u'\\'))
         return nullptr;
     for (const auto& member : group.children) { // The tree shows some characters as escapes.
@@ -200,9 +196,10 @@ Cell RecordCells::field(const Column& column) {
                 removeField(rest, other);
         return cellOf(rest);
     }
-    const auto follow = [&path](const JsonValue* node) {
-        for (qsizetype i = 1; node != nullptr && i < path.size(); ++i)
-            node = child(*node, path[i]);
+    const FieldPath inMessage = pathIn(path, [&root](const QString& name) { return child(*root, name) != nullptr; });
+    const auto follow = [&inMessage](const JsonValue* node) {
+        for (qsizetype i = 1; node != nullptr && i < inMessage.size(); ++i)
+            node = child(*node, inMessage[i]);
         return node;
     };
     const JsonValue* node = follow(&*root);

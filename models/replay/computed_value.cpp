@@ -3,6 +3,8 @@
 #include "models/messages/topic_decoding.h"
 #include "models/replay/text.h"
 #include "models/serdes/editable.h"
+#include "models/serdes/field_lookup.h"
+#include "models/serdes/number_text.h"
 #include "models/sql/value.h"
 
 #include <algorithm>
@@ -18,24 +20,58 @@ JsonValue textOf(const QByteArray& bytes) {
     return JsonValue::string(std::move(text));
 }
 
-std::expected<JsonValue, QString> decoded(const client::Record& record, const serdes::Decoder& decoder, bool ofKey) {
+/// Writes a whole double as 5.0, because SQL would divide 5 as an integer.
+class FormulaInputSink final : public serdes::Sink {
+public:
+    explicit FormulaInputSink(JsonValue* root)
+        : m_to(root) {}
+    bool field(std::string_view name) override { return m_to.field(name); }
+    bool element(std::size_t index) override { return m_to.element(index); }
+    void open(bool object, const serdes::ValueSpan& spot) override { m_to.open(object, spot); }
+    void close(qsizetype end) override { m_to.close(end); }
+    void restart() override { m_to.restart(); }
+    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) override {
+        using LeafKind = serdes::Leaf::Kind;
+        std::string digits;
+        if (leaf.kind == LeafKind::Real || leaf.kind == LeafKind::Single)
+            serdes::appendReal(digits, leaf.real, leaf.kind == LeafKind::Single);
+        if (digits.empty() || digits.find_first_not_of("-0123456789") != std::string::npos)
+            return m_to.leaf(leaf, spot);
+        digits += ".0";
+        m_to.leaf({.kind = LeafKind::Decimal, .text = digits}, spot);
+    }
+
+private:
+    serdes::ValueSink m_to;
+};
+
+std::expected<JsonValue, QString> decoded(const client::Record& record, const serdes::Decoder& decoder, bool ofKey,
+                                          bool seesEnvelope) {
     const auto& bytes = ofKey ? record.key : record.value;
     if (!bytes || bytes->isEmpty())
         return bytes ? textOf(*bytes) : JsonValue();
-    const auto part =
-        serdes::Editable::open(decoder, messages::PartOf(record, ofKey).part(), serdes::SchemaSource::Wait::Yes);
+    const messages::PartOf whole(record, ofKey);
+    const auto part = serdes::Editable::open(decoder, whole.part(), serdes::SchemaSource::Wait::Yes);
     if (!part.why().isEmpty() && !part.hasFields())
         return std::unexpected(part.why());
     if (!part.hasFields() && !serdes::isUtf8({bytes->begin(), bytes->end()}))
         return std::unexpected(ReplayEditsText::tr("The expression uses a key or value that is not text."));
-    return part.hasFields() ? part.value() : textOf(*bytes);
+    if (!part.hasFields())
+        return textOf(*bytes);
+    if (serdes::isEnvelope(part.value()) ? seesEnvelope : part.format() == serdes::Format::Json)
+        return part.value();
+    JsonValue typed;
+    FormulaInputSink sink(&typed);
+    return decoder.tell(whole.part(), sink, serdes::SchemaSource::Wait::Yes, nullptr).isTold() ? typed : part.value();
 }
 
 /// Names in SQL ignore case. Of a name that is repeated, the first value counts, as in a query.
-JsonValue fieldOf(const JsonValue& value, const QString& name) {
-    if (const auto exact = std::ranges::find(value.children, name.toStdString(), &JsonValue::name);
-        exact != value.children.end())
-        return *exact;
+JsonValue fieldOf(const JsonValue& root, const QString& name) {
+    const std::string exactName = name.toStdString();
+    const bool isInPayload = serdes::pathIn(root, {serdes::PathStep{.name = exactName}}).size() > 1;
+    const JsonValue& value = isInPayload ? *root.find("payload") : root;
+    if (const auto* member = serdes::memberOf(value, exactName))
+        return *std::ranges::find(value.children, member->name, &JsonValue::name);
     const auto found = std::ranges::find_if(value.children, [&name](const JsonValue& member) {
         return name.compare(QString::fromStdString(member.name), Qt::CaseInsensitive) == 0;
     });
@@ -46,24 +82,29 @@ JsonValue headersOf(const client::Record& record) {
     auto headers = JsonValue::object({});
     for (const auto& [name, value] : record.headers) {
         std::erase_if(headers.children, [wanted = textOf(name).text](const auto& old) { return old.name == wanted; });
-        headers.children.push_back((value ? textOf(*value) : JsonValue()).named(textOf(name).text));
+        JsonValue shown =
+            value ? serdes::headerValue({value->constData(), static_cast<std::size_t>(value->size())}) : JsonValue();
+        if (shown.kind == JsonValue::Kind::Text)
+            shown = textOf(QByteArray::fromStdString(shown.text));
+        headers.children.push_back(std::move(shown).named(textOf(name).text));
     }
     return headers;
 }
 
 std::expected<std::vector<JsonValue>, QString> inputsOf(const sql::Formula& formula, const client::Record& record,
-                                                        const messages::Decoders& decoders) {
+                                                        const messages::Decoders& decoders, bool seesEnvelope) {
+    const auto whole = [seesEnvelope](const JsonValue& part) { return seesEnvelope ? part : serdes::payloadOf(part); };
     std::vector<JsonValue> values;
     std::optional<JsonValue> value;
     for (const auto& input : formula.inputs()) {
         const QString name = input.name.toLower();
         if (input.isField || name == u"value") {
             if (!value)
-                value = TRY(decoded(record, *decoders.value, false));
-            values.push_back(input.isField ? fieldOf(*value, input.name) : *value);
+                value = TRY(decoded(record, *decoders.value, false, seesEnvelope));
+            values.push_back(input.isField ? fieldOf(*value, input.name) : whole(*value));
         } else if (name == u"key") {
-            auto key = TRY(decoded(record, *decoders.key, true));
-            values.push_back(std::move(key));
+            const auto key = TRY(decoded(record, *decoders.key, true, seesEnvelope));
+            values.push_back(whole(key));
         } else if (name == u"headers") {
             values.push_back(headersOf(record));
         } else {
@@ -81,10 +122,11 @@ QString usesMaskedFieldText() {
 }
 
 std::expected<JsonValue, QString> computedValue(sql::Formula& formula, const client::Record& record,
-                                                const messages::Decoders& decoders, masking::Masker* hidden) {
-    const auto values = TRY(inputsOf(formula, record, decoders));
+                                                const messages::Decoders& decoders, masking::Masker* hidden,
+                                                bool seesEnvelope) {
+    const auto values = TRY(inputsOf(formula, record, decoders, seesEnvelope));
     if (hidden != nullptr) {
-        const auto shown = inputsOf(formula, hidden->maskOrWithhold(record), decoders);
+        const auto shown = inputsOf(formula, hidden->maskOrWithhold(record), decoders, seesEnvelope);
         if (!shown || !std::ranges::equal(values, *shown, serdes::same))
             return std::unexpected(usesMaskedFieldText());
     }

@@ -8,9 +8,11 @@
 namespace models::replay {
 
 /// `hidden` masks what the user may not see, and may be null. An expression cannot use such a value, because its result
-/// would show it. An error is a sentence.
+/// would show it. With `seesEnvelope`, it gets Kafka Connect's JSON as it is written, and otherwise the payload with
+/// its decimals and times. An error is a sentence.
 std::expected<serdes::JsonValue, QString> computedValue(sql::Formula& formula, const client::Record& record,
-                                                        const messages::Decoders& decoders, masking::Masker* hidden);
+                                                        const messages::Decoders& decoders, masking::Masker* hidden,
+                                                        bool seesEnvelope);
 /// The error for that. It quotes nothing of the message.
 QString usesMaskedFieldText();
 

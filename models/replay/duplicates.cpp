@@ -2,8 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/replay/text.h"
-#include "models/search/expression.h"
-#include "models/search/program.h"
+#include "models/serdes/field_name.h"
 
 #include <QCryptographicHash>
 #include <algorithm>
@@ -16,23 +15,15 @@ constexpr std::size_t kComparedMessagesMax = 20'000'000;
 } // namespace
 
 Result<messages::FieldPath> parseDistinctField(const QString& text) {
-    using Kind = search::Operand::Kind;
-    const auto refusal =
-        fail(ErrorCode::Invalid, text, Text::tr("name one field, such as value.orderId, key or headers.id"));
-    const auto parsed = search::Expression::parse(text);
-    if (!parsed || parsed->program().nodes.size() != 1 || parsed->program().nodes[0].op != search::Op::Truth)
-        return refusal;
-    const auto& place = parsed->program().operands[0];
-    if (place.kind == Kind::Header)
-        return messages::FieldPath{QStringLiteral("headers"), serdes::safeText(QString::fromStdString(place.name))};
-    if (place.kind != Kind::Key && place.kind != Kind::Value)
-        return refusal;
-    messages::FieldPath path{place.kind == Kind::Key ? QStringLiteral("key") : QStringLiteral("value")};
-    for (const auto& step : place.path) {
-        if (step.kind == search::PathStep::Kind::Any)
-            return refusal;
-        path << (step.kind == search::PathStep::Kind::Index ? QString::number(step.index)
-                                                            : QString::fromStdString(step.name));
+    const auto field = TRY(serdes::parseFieldName(text));
+    const bool isHeader = field.part == serdes::FieldName::Part::Headers;
+    if ((isHeader && field.steps.empty()) ||
+        std::ranges::count(field.steps, serdes::PathStep::Kind::Any, &serdes::PathStep::kind) > 0)
+        return fail(ErrorCode::Invalid, text, Text::tr("name one field, such as value.orderId, key or headers.id"));
+    messages::FieldPath path{serdes::toText(serdes::FieldName{field.part})};
+    for (const auto& step : field.steps) {
+        const QString name = QString::fromStdString(step.name);
+        path << (isHeader ? serdes::safeText(name) : name);
     }
     return path;
 }

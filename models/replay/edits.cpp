@@ -7,23 +7,24 @@
 #include "models/registry/registry.h"
 #include "models/replay/computed_value.h"
 #include "models/replay/text.h"
-#include "models/search/expression.h"
-#include "models/search/program.h"
 #include "models/serdes/decoder_program.h"
 #include "models/serdes/editable.h"
+#include "models/serdes/field_lookup.h"
 #include "models/serdes/wrapped_fields.h"
 
 #include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
+#include <QScopedValueRollback>
 
 namespace models::replay {
 namespace {
 
-using search::Operand;
-using search::PathStep;
 using serdes::Editable;
 using serdes::JsonValue;
+using serdes::PathStep;
+using EditedPart = serdes::FieldName::Part;
 using Kind = Edit::Kind;
 using Of = JsonValue::Kind;
 
@@ -94,33 +95,35 @@ struct Literal {
 
 struct Rule {
     Kind kind = Kind::Set;
-    Operand place;
+    std::optional<serdes::FieldName> field; ///< Without one, the rule is for the timestamp.
     Literal literal;
     std::string find, with; ///< of Replace
     qint64 timestampMs = client::kUnknown;
     std::shared_ptr<sql::Formula> formula = {}; ///< Computes the literal and the timestamp for each message.
+    bool seesEnvelope = false; ///< The formula names Connect's payload or schema, so it gets the message as it is.
 
-    [[nodiscard]] bool appliesTo(Operand::Kind part) const {
-        return place.kind == part && (!formula || literal.json.kind != Of::Null);
+    [[nodiscard]] bool hasEffect() const { return !formula || literal.json.kind != Of::Null; }
+    [[nodiscard]] bool appliesTo(EditedPart part) const { return field && field->part == part && hasEffect(); }
+    [[nodiscard]] bool setsTimestamp() const { return !field && hasEffect(); }
+    /// Where the rule's field is in this key or value. A whole that was computed from Connect's payload replaces that.
+    [[nodiscard]] std::vector<PathStep> pathIn(const JsonValue& root) const {
+        const auto isOwnPart = [this](const sql::Formula::Input& input) {
+            return !input.isField && input.name.toLower() == serdes::toText(*field);
+        };
+        if (formula && !seesEnvelope && serdes::isEnvelope(root) && std::ranges::any_of(formula->inputs(), isOwnPart))
+            return {PathStep{.name = "payload"}};
+        return serdes::pathIn(root, field->steps);
     }
 };
 
 Result<Rule> ruleOf(const Edit& edit) {
     const auto refuse = [&edit](const QString& why) { return fail(ErrorCode::Invalid, edit.place, why); };
-    const auto parsed = search::Expression::parse(edit.place);
-    if (!parsed)
-        return refuse(search::toText(parsed.error()));
-    const auto& program = parsed->program();
-    if (program.nodes.size() != 1 || program.nodes[0].op != search::Op::Truth ||
-        program.operands[0].kind == Operand::Kind::Literal)
+    Rule rule{edit.kind, {}, Literal(edit.text), edit.text.toStdString(), edit.with.toStdString()};
+    if (edit.place.trimmed() != u"timestamp")
+        rule.field = TRY(serdes::parseFieldName(edit.place));
+    if (rule.field && rule.field->part == EditedPart::Headers &&
+        (rule.field->steps.empty() || rule.field->steps.front().kind == PathStep::Kind::Any))
         return refuse(ReplayEditsText::tr("specify a field, for example value.amount or headers.source"));
-    Rule rule{
-        edit.kind,       program.operands[0], Literal(edit.text), edit.text.toStdString(), edit.with.toStdString(),
-        client::kUnknown};
-    const auto place = rule.place.kind;
-    if (place == Operand::Kind::Partition || place == Operand::Kind::Offset || place == Operand::Kind::Size ||
-        place == Operand::Kind::KeyHex)
-        return refuse(ReplayEditsText::tr("only key, value, headers and timestamp can be changed"));
     if (edit.kind == Kind::Replace && edit.text.isEmpty())
         return refuse(ReplayEditsText::tr("the text to look for is missing"));
     if (edit.kind == Kind::Compute) {
@@ -129,7 +132,10 @@ Result<Rule> ruleOf(const Edit& edit) {
             return refuse(formula.error().why);
         rule.kind = Kind::Set;
         rule.formula = *formula;
-    } else if (place == Operand::Kind::Timestamp) {
+        static const QRegularExpression envelope(QStringLiteral("\\b(payload|schema)\\b"),
+                                                 QRegularExpression::CaseInsensitiveOption);
+        rule.seesEnvelope = edit.text.contains(envelope);
+    } else if (!rule.field) {
         if (edit.kind != Kind::Set)
             return refuse(ReplayEditsText::tr("a timestamp can only be set"));
         if (edit.text.trimmed() == QLatin1String("now")) {
@@ -160,6 +166,9 @@ public:
         , m_use(use) {}
     /// An error is a sentence.
     std::expected<void, QString> operator()(JsonValue& root) {
+        m_path = m_rule.pathIn(root);
+        if (serdes::isEnvelope(root) && !m_path.empty() && m_path.front().name == "payload")
+            m_payloadSchema = root.find("schema");
         walk(root, 0);
         if (const QString why = m_problem.isEmpty() ? m_opener.problem() : m_problem; !why.isEmpty())
             return std::unexpected(why);
@@ -170,15 +179,39 @@ public:
     }
 
 private:
+    /// The new value in the form that Connect's schema demands, such as base64 for a decimal.
+    JsonValue valueOver(const JsonValue* was) {
+        JsonValue value = m_rule.literal.over(was);
+        JsonValue form = m_rule.literal.json;
+        if (m_schema == nullptr)
+            return value;
+        if (!serdes::toConnectForm(form, m_schema, was))
+            m_problem = ReplayEditsText::tr("The new value of %1 does not fit its type in Kafka Connect's schema.")
+                            .arg(serdes::toText(*m_rule.field));
+        return same(form, m_rule.literal.json) ? value : form;
+    }
+    [[nodiscard]] const JsonValue* schemaOf(const JsonValue& group, std::size_t index, std::size_t step) const {
+        return step == 0 ? m_payloadSchema : serdes::connectSchemaOf(m_schema, group, index);
+    }
+    void walkChild(JsonValue& group, std::size_t index, std::size_t step) {
+        const QScopedValueRollback inside(m_schema, schemaOf(group, index, step));
+        walk(group.children[index], step + 1);
+    }
+    void addChild(JsonValue& group, const std::string& name, std::size_t step) {
+        group.children.push_back(JsonValue().named(name));
+        const QScopedValueRollback inside(m_schema, schemaOf(group, group.children.size() - 1, step));
+        group.children.back() = valueOver(nullptr).named(name);
+        m_added = true;
+    }
     void walk(JsonValue& at, std::size_t step) {
-        const auto& path = m_rule.place.path;
+        const auto& path = m_path;
         if (step == path.size()) {
             if (m_rule.kind == Kind::Replace)
                 return replaceIn(at);
             m_hit = true;
             if (m_rule.kind != Kind::Set)
                 return;
-            JsonValue value = m_rule.literal.over(&at);
+            JsonValue value = valueOver(&at);
             if (serdes::isEventData(at.name) && at.name != path.back().name && at.kind == Of::Text) {
                 const QByteArray bytes = m_rule.literal.bytes().value_or(QByteArray());
                 value = JsonValue::string((at.name == "text_data" ? bytes : bytes.toBase64()).toStdString());
@@ -192,27 +225,22 @@ private:
         const bool last = step + 1 == path.size();
         auto& children = at.children;
         if (next.kind == PathStep::Kind::Field && at.kind == Of::Object) {
-            auto* child = at.find(next.name);
-            for (auto& member : children)
-                if ((child == nullptr || child->kind == Of::Null) && serdes::answersTo(member.name, next.name))
-                    child = &member;
+            const auto* child = serdes::memberOf(at, next.name);
             if (child == nullptr && last && m_rule.kind == Kind::Set) {
-                children.push_back(m_rule.literal.over(nullptr).named(next.name));
-                m_added = true;
+                addChild(at, next.name, step);
             } else if (child != nullptr && last && m_rule.kind == Kind::Remove) {
                 std::erase_if(children, [name = child->name](const JsonValue& each) { return each.name == name; });
                 m_hit = true;
             } else if (child != nullptr) {
-                for (auto& member : children) // If JSON repeats a name, readers disagree on which one counts.
-                    if (member.name == child->name)
-                        walk(member, step + 1);
+                // If JSON repeats a name, readers disagree on which one counts.
+                for (std::size_t i = 0; i < children.size(); ++i)
+                    if (children[i].name == child->name)
+                        walkChild(at, i, step);
             }
         } else if (next.kind != PathStep::Kind::Field && at.kind == Of::Array) {
             const bool all = next.kind == PathStep::Kind::Any;
-            if (!all && next.index == children.size() && last && m_rule.kind == Kind::Set) {
-                children.push_back(m_rule.literal.over(nullptr));
-                m_added = true;
-            }
+            if (!all && next.index == children.size() && last && m_rule.kind == Kind::Set)
+                addChild(at, {}, step);
             const auto end = all ? children.size() : std::min(next.index + 1, children.size());
             const auto begin = all ? 0 : next.index;
             if (begin < end && last && m_rule.kind == Kind::Remove) {
@@ -222,7 +250,7 @@ private:
                 return;
             }
             for (auto i = begin; i < end; ++i)
-                walk(children[i], step + 1);
+                walkChild(at, i, step);
         }
     }
     /// The JSON inside a text is changed, and wrapped as it was.
@@ -252,7 +280,7 @@ private:
         if (!inner || (inner->layers.empty() && !serdes::mayHaveEncodedField(value.text))) {
             replaceText(value.text);
         } else if (serdes::isJsonGroup(inner->bytes)) {
-            walkInside(value, *inner, m_rule.place.path.size());
+            walkInside(value, *inner, m_path.size());
         } else if (replaceText(inner->bytes)) {
             value.text = *inner->wrapped(inner->bytes);
         }
@@ -267,6 +295,9 @@ private:
     }
     serdes::FieldOpener m_opener;
     QString m_problem;
+    std::vector<PathStep> m_path;
+    const JsonValue* m_payloadSchema = nullptr;
+    const JsonValue* m_schema = nullptr; ///< What Connect's schema says of the value that is being visited.
     const Rule& m_rule;
     Editor::Use& m_use;
     bool m_hit = false, m_added = false, m_retyped = false;
@@ -400,15 +431,15 @@ struct Editor::Private {
             auto& rule = rules[i];
             if (!rule.formula)
                 continue;
-            if (rule.place.kind == Operand::Kind::Value && !record.value) {
+            if (rule.field && rule.field->part == EditedPart::Value && !record.value) {
                 rule.literal = Literal(JsonValue()); // A value would bring a deleted key back.
                 continue;
             }
-            auto computed = TRY(computedValue(*rule.formula, record, {key, value}, hidden.get()));
+            auto computed = TRY(computedValue(*rule.formula, record, {key, value}, hidden.get(), rule.seesEnvelope));
             rule.literal = Literal(std::move(computed));
             rule.timestampMs = rule.literal.raw.toLongLong();
             uses[i].nulls += rule.literal.json.kind == Of::Null ? 1 : 0;
-            if (rule.appliesTo(Operand::Kind::Timestamp) && rule.timestampMs <= 0)
+            if (rule.setsTimestamp() && rule.timestampMs <= 0)
                 return std::unexpected(
                     ReplayEditsText::tr("A timestamp is a whole number of milliseconds since 1970."));
         }
@@ -416,7 +447,7 @@ struct Editor::Private {
     }
 
     std::expected<void, QString> part(client::Record& record, bool ofKey) {
-        const auto place = ofKey ? Operand::Kind::Key : Operand::Kind::Value;
+        const auto place = ofKey ? EditedPart::Key : EditedPart::Value;
         auto& bytes = ofKey ? record.key : record.value;
         std::optional<Editable> was; // opened when an edit needs it
         JsonValue now;
@@ -425,7 +456,7 @@ struct Editor::Private {
             const auto& rule = rules[i];
             if (!rule.appliesTo(place))
                 continue;
-            const bool whole = rule.place.path.empty();
+            const bool whole = rule.field->steps.empty();
             if (whole &&
                 (rule.kind == Kind::Remove || (rule.kind == Kind::Set && rule.literal.json.kind == Of::Null))) {
                 uses[i].hits += bytes ? 1 : 0;
@@ -472,9 +503,9 @@ struct Editor::Private {
     void headers(client::Record& record) {
         for (qsizetype i = 0; i < rules.size(); ++i) {
             const auto& rule = rules[i];
-            if (!rule.appliesTo(Operand::Kind::Header))
+            if (!rule.appliesTo(EditedPart::Headers))
                 continue;
-            const auto name = QByteArray::fromStdString(rule.place.name);
+            const auto name = QByteArray::fromStdString(rule.field->steps.front().name);
             const auto count = record.headers.size();
             bool hit = false;
             if (rule.kind == Kind::Remove)
@@ -567,7 +598,7 @@ std::expected<Editor::EditedRecord, QString> Editor::edit(const client::Record& 
     m_private->headers(made.record);
     bool timed = false;
     for (qsizetype i = 0; i < m_private->rules.size(); ++i)
-        if (m_private->rules[i].appliesTo(Operand::Kind::Timestamp)) {
+        if (m_private->rules[i].setsTimestamp()) {
             made.record.timestampMs = m_private->rules[i].timestampMs;
             ++m_private->uses[i].hits;
             timed = true;

@@ -62,6 +62,7 @@ public:
         return found;
     }
 
+    [[nodiscard]] QString mistake() const { return m_matcher.aside().mistake(); }
     [[nodiscard]] QStringList warnings(qint64 matched) const {
         QStringList all;
         if (const auto reasons = m_unread->reasons(); !reasons.isEmpty())
@@ -228,6 +229,9 @@ Result<MessageSelection> selectMessages(const Order& order, ReplayControl& contr
     auto selection = runs.finish();
     selection.complete = complete;
     selection.offsetsRead = total;
+    // Only a look at all of the messages shows that none of them has a field.
+    if (filter && !isFull() && complete && order.alreadySent.isEmpty() && !filter->mistake().isEmpty())
+        return fail(ErrorCode::Invalid, Text::tr("the filter"), filter->mistake());
     if (filter)
         selection.warnings = filter->warnings(selection.messages);
     if (duplicates) {

@@ -13,17 +13,6 @@ namespace {
 
 constexpr qsizetype kEvaluatorPadding = 256;
 
-QString textLiteral(const QString& text) {
-    QString literal = u"\""_s;
-    for (const QChar c : text) {
-        if (c == u'"' || c == u'\\')
-            literal += u'\\';
-        literal += c.isPrint() || c.isSurrogate() ? QString(c)
-                                                  : u"\\u%1"_s.arg(static_cast<int>(c.unicode()), 4, 16, QChar(u'0'));
-    }
-    return literal + u'"';
-}
-
 void appendSized(QByteArray& to, const std::optional<QByteArray>& bytes) {
     quint64 zigzag = bytes ? static_cast<quint64>(bytes->size()) << 1 : 1;
     for (; zigzag >= 0x80; zigzag >>= 7)
@@ -66,11 +55,6 @@ QString firstThatHolds(const QStringList& conditions, const client::Record& reco
 
 } // namespace
 
-QString memberStep(const QString& name) {
-    static const QRegularExpression plain(u"^[\\p{L}_$@][\\p{L}0-9_$@-]*\\z"_s);
-    return plain.match(name).hasMatch() ? QString(u'.' + name) : QString(u'[' + textLiteral(name) + u']');
-}
-
 QString conditionForField(const client::Record& record, const messages::ExportedTopic& topic,
                           const messages::FieldPath& path) {
     using messages::Cell;
@@ -95,14 +79,14 @@ QString conditionForField(const client::Record& record, const messages::Exported
     place += u" == "_s;
     if (cell.kind != Cell::Kind::Text)
         return firstThatHolds(
-            {place + (cell.kind == Cell::Kind::Null ? u"null"_s : cell.text), place + textLiteral(cell.text)}, record,
-            topic);
+            {place + (cell.kind == Cell::Kind::Null ? u"null"_s : cell.text), place + serdes::inQuotes(cell.text)},
+            record, topic);
     // JSON writes long numbers as text and bytes as base64, but conditions compare what the message holds.
     static const QRegularExpression digits(u"^-?[0-9.]+\\z"_s);
-    QStringList conditions{place + textLiteral(cell.text)};
+    QStringList conditions{place + serdes::inQuotes(cell.text)};
     if (digits.match(cell.text).hasMatch())
         conditions << place + cell.text;
-    conditions << place + textLiteral(QString::fromUtf8(QByteArray::fromBase64(cell.text.toLatin1())));
+    conditions << place + serdes::inQuotes(QString::fromUtf8(QByteArray::fromBase64(cell.text.toLatin1())));
     return firstThatHolds(conditions, record, topic);
 }
 
@@ -111,8 +95,8 @@ QString conditionForKey(const client::Record& record, const messages::ExportedTo
         return {};
     QStringList conditions;
     if (serdes::looksLikeText(*record.key, false))
-        conditions << u"key == "_s + textLiteral(QString::fromUtf8(*record.key));
-    conditions << u"keyHex == "_s + textLiteral(QString::fromLatin1(record.key->toHex()));
+        conditions << u"key == "_s + serdes::inQuotes(QString::fromUtf8(*record.key));
+    conditions << u"keyHex == "_s + serdes::inQuotes(QString::fromLatin1(record.key->toHex()));
     return firstThatHolds(conditions, record, topic);
 }
 

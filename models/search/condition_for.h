@@ -3,6 +3,7 @@
 // search with it never wrongly finds nothing. It may wait for a schema, so it runs on a worker.
 
 #include "models/messages/record_cells.h"
+#include "models/serdes/field_name.h"
 
 namespace models::search {
 
@@ -14,7 +15,6 @@ QString conditionForField(const client::Record& record, const messages::Exported
 /// `key == "A-1"` for text, and `keyHex == "0000000107"` for everything else. It is empty without a key.
 QString conditionForKey(const client::Record& record, const messages::ExportedTopic& topic);
 
-/// `.name`, or `["a name"]` if it is not a plain word.
-QString memberStep(const QString& name);
+using serdes::memberStep;
 
 } // namespace models::search

@@ -1,13 +1,12 @@
 #include "models/search/decoded_fields.h"
 
-#include "models/search/decimal.h"
+#include "embedded-broker/platform/real_number.h"
 #include "models/serdes/connect_json.h"
-#include "models/serdes/number_parse.h"
 #include "models/serdes/number_text.h"
+#include "models/serdes/text_sink.h"
 
 #include <QCoreApplication>
 #include <algorithm>
-#include <charconv>
 #include <functional>
 
 namespace models::search {
@@ -19,71 +18,35 @@ struct Text {
 
 double numberOf(std::string_view digits) {
     double number = std::numeric_limits<double>::quiet_NaN(); // It stays if no double can hold the number.
-    std::from_chars(digits.data(), digits.data() + digits.size(), number);
+    platform::realFromChars(digits.data(), digits.data() + digits.size(), number);
     return number;
 }
 
-class ValueTester final : public serdes::Sink {
+class ValueTester final : public serdes::TextSink {
 public:
     explicit ValueTester(const std::function<bool(std::string_view)>& test)
         : m_test(test) {}
     [[nodiscard]] bool passed() const { return m_passed; }
-    [[nodiscard]] const QString& problem() const { return m_opener.problem(); }
 
-    bool field(std::string_view name) override {
-        m_isBase64 = name == "data_base64";
-        return !m_passed;
-    }
+    bool field(std::string_view name) override { return TextSink::field(name) && !m_passed; }
     bool element(std::size_t) override { return !m_passed; }
     void open(bool, const serdes::ValueSpan&) override {}
     void close(qsizetype) override {}
     void restart() override { m_passed = false; }
-    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) override {
-        using Kind = serdes::Leaf::Kind;
-        std::string digits;
-        if (leaf.kind == Kind::Integer)
-            digits = std::to_string(leaf.integer);
-        else if (leaf.kind == Kind::Unsigned)
-            digits = std::to_string(static_cast<std::uint64_t>(leaf.integer));
-        else if (leaf.kind == Kind::Real || leaf.kind == Kind::Single)
-            serdes::appendReal(digits, leaf.real, leaf.kind == Kind::Single);
-        const std::string_view text = digits.empty() ? leaf.text : digits;
-        m_passed = m_passed || (!text.empty() && m_test(text));
-        const bool isBase64 = std::exchange(m_isBase64, false);
-        if (m_passed || m_opener.walk(leaf, spot, *this))
-            return;
-        // It may be a text without fields.
-        if (const auto inner = m_opener.open(leaf.text))
-            m_passed = m_test(inner->bytes);
-        else if (isBase64)
-            m_passed = m_test(serdes::base64Bytes(leaf.text).value_or(std::string()));
-    }
 
 private:
+    void text(std::string_view text, serdes::Leaf::Kind /*kind*/) override { m_passed = m_passed || m_test(text); }
+    void wrapping(std::string_view stored) override { text(stored, serdes::Leaf::Kind::Text); }
+
     const std::function<bool(std::string_view)>& m_test;
-    serdes::FieldOpener m_opener;
-    bool m_isBase64 = false;
     bool m_passed = false;
 };
 
 } // namespace
 
-std::optional<std::int64_t> binaryNumber(std::string_view bytes) {
-    if (bytes.size() != 1 && bytes.size() != 2 && bytes.size() != 4 && bytes.size() != 8)
-        return std::nullopt;
-    if (std::all_of(bytes.begin(), bytes.end(), [](char c) { return c >= 0x20 && c < 0x7F; }))
-        return std::nullopt; // a word
-    // NOLINTNEXTLINE(bugprone-signed-char-misuse): the first byte carries the sign.
-    auto number = static_cast<std::int64_t>(static_cast<signed char>(bytes[0]));
-    for (const char byte : bytes.substr(1))
-        number = static_cast<std::int64_t>(static_cast<std::uint64_t>(number) << 8 | static_cast<unsigned char>(byte));
-    return number;
-}
-
-void FieldFinder::begin(std::string_view message, const std::vector<PathStep>& path, bool number, bool raw) {
+void FieldFinder::begin(std::string_view message, const std::vector<PathStep>& path, bool raw) {
     m_message = message;
     m_path = &path;
-    m_number = number;
     m_raw = raw;
     restart();
 }
@@ -196,10 +159,6 @@ void FieldFinder::leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) 
         return;
     }
     using Kind = serdes::Leaf::Kind;
-    const auto integer = [&] {
-        scalar.kind = Scalar::Kind::Integer;
-        scalar.integer = leaf.integer;
-    };
     const auto number = [&](double value) {
         scalar.kind = Scalar::Kind::Number;
         scalar.number = value;
@@ -218,7 +177,8 @@ void FieldFinder::leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) 
         scalar.truth = leaf.truth;
         break;
     case Kind::Integer:
-        integer();
+        scalar.kind = Scalar::Kind::Integer;
+        scalar.integer = leaf.integer;
         break;
     case Kind::Unsigned:
         scalar.kind = Scalar::Kind::Integer;
@@ -235,7 +195,7 @@ void FieldFinder::leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) 
     }
     case Kind::Decimal:
         number(numberOf(leaf.text));
-        if (isDecimal(leaf.text))
+        if (serdes::isNumberText(leaf.text))
             scalar.text = text() = leaf.text;
         break;
     case Kind::Text:
@@ -253,7 +213,9 @@ void FieldFinder::leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) 
     }
     case Kind::Name:
     case Kind::Moment:
-        m_number ? integer() : copied(leaf.text);
+        copied(leaf.text);
+        scalar.hasNumber = true;
+        scalar.integer = leaf.integer;
         break;
     }
     take(scalar);
@@ -291,9 +253,9 @@ bool DecodedFields::isBinary(const wire::RawRecord& record, bool ofKey) const {
            !(ofKey ? m_decoders.key : m_decoders.value)->choice().schemaFile.isEmpty();
 }
 
-std::optional<Scalar> DecodedFields::whole(const wire::RawRecord& record, bool ofKey, bool number, bool raw) {
+std::optional<Scalar> DecodedFields::whole(const wire::RawRecord& record, bool ofKey, bool raw) {
     static const std::vector<PathStep> kNoPath;
-    m_finder.begin(ofKey ? record.key : record.value, kNoPath, number, raw);
+    m_finder.begin(ofKey ? record.key : record.value, kNoPath, raw);
     const auto out = decode(partOf(record, ofKey), m_finder);
     if (!out.isTold() && !out.problem.isEmpty() && !raw)
         countUnread(out.problem);
@@ -328,16 +290,16 @@ bool DecodedFields::anyValue(const wire::RawRecord& record, const std::function<
 }
 
 void DecodedFields::readInside(std::string_view text, const std::vector<PathStep>& path, bool raw) {
-    m_finder.begin({}, path, false, raw);
+    m_finder.begin({}, path, raw);
     m_finder.leaf({.kind = serdes::Leaf::Kind::Text, .text = text}, {});
     if (!m_finder.problem().isEmpty())
         countUnread(m_finder.problem());
 }
 
-bool DecodedFields::read(const wire::RawRecord& record, bool ofKey, const std::vector<PathStep>& path, bool number,
-                         bool raw, qsizetype* begin) {
+bool DecodedFields::read(const wire::RawRecord& record, bool ofKey, const std::vector<PathStep>& path, bool raw,
+                         qsizetype* begin) {
     const auto bytes = ofKey ? record.key : record.value;
-    m_finder.begin(bytes, path, number, raw);
+    m_finder.begin(bytes, path, raw);
     if (bytes.data() == nullptr) {
         m_finder.leaf({}, {});
         return true;

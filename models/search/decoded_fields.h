@@ -24,9 +24,9 @@ struct Decoders {
 /// `[*]`.
 class FieldFinder : public serdes::Sink {
 public:
-    /// `message`: bytes that stay where they are for as long as the values are used; `number`: the other side is one;
+    /// `message`: bytes that stay where they are for as long as the values are used;
     /// `raw`: groups are wanted as their JSON.
-    void begin(std::string_view message, const std::vector<PathStep>& path, bool number, bool raw);
+    void begin(std::string_view message, const std::vector<PathStep>& path, bool raw);
     [[nodiscard]] const std::vector<Scalar>& values() const { return m_values; }
     /// Why a wrapped field on the path could not be opened.
     [[nodiscard]] const QString& problem() const { return m_opener.problem(); }
@@ -46,7 +46,7 @@ private:
     std::string& text();
     std::string_view m_message;
     const std::vector<PathStep>* m_path = nullptr;
-    bool m_number = false, m_raw = false;
+    bool m_raw = false;
     std::vector<bool> m_seen; ///< of each open group on the way: whether it had what the next step asks for
     std::vector<Scalar> m_values;
     std::deque<std::string> m_texts; ///< of values that are not written as they are compared; used again
@@ -63,8 +63,7 @@ public:
 
     void next() { m_counted = false; } ///< another message
     /// True: values() are what the path leads to, at least one. False: it is JSON, from `begin` on.
-    bool read(const wire::RawRecord& record, bool ofKey, const std::vector<PathStep>& path, bool number, bool raw,
-              qsizetype* begin);
+    bool read(const wire::RawRecord& record, bool ofKey, const std::vector<PathStep>& path, bool raw, qsizetype* begin);
     /// Follows the path into the JSON that a field's text holds. Then values() are what it leads to.
     void readInside(std::string_view text, const std::vector<PathStep>& path, bool raw);
     [[nodiscard]] const std::vector<Scalar>& values() const { return m_finder.values(); }
@@ -76,7 +75,7 @@ public:
     /// Whether the window shows something other than the bytes of this key or value. Looks at their start only.
     [[nodiscard]] bool isBinary(const wire::RawRecord& record, bool ofKey) const;
     /// A binary key or value as a whole, such as an Avro string. None: there is nothing better than its bytes.
-    std::optional<Scalar> whole(const wire::RawRecord& record, bool ofKey, bool number, bool raw);
+    std::optional<Scalar> whole(const wire::RawRecord& record, bool ofKey, bool raw);
     /// Whether any value in a binary key or value, or in a wrapped field, passes the test, as the window writes it.
     /// Binary formats hold texts as they are, but not numbers. So with `seeksNumber`, what cannot be decoded is unread.
     bool anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test, bool seeksNumber);
@@ -93,10 +92,6 @@ private:
     std::vector<serdes::HeaderView> m_headers;
     bool m_counted = false;
 };
-
-/// A number as Kafka's and Spring's serializers write it: 1, 2, 4 or 8 bytes, big-endian. None: it has another length,
-/// or is a text.
-std::optional<std::int64_t> binaryNumber(std::string_view bytes);
 
 /// Starts and ends like JSON: no decoder is asked. The start alone proves nothing, because a Protobuf message whose
 /// first field has 123 bytes starts with a line break and `{`.

@@ -1,5 +1,4 @@
 #include "models/search/decoded_fields.h"
-#include "models/search/envelope_paths.h"
 #include "models/search/expression.h"
 #include "models/search/json_document.h"
 #include "models/search/program.h"
@@ -35,6 +34,25 @@ struct Need {
     }
 };
 
+/// What JSON must contain to equal a literal in quotes. It is empty if the value can be written in many ways.
+std::string neededToEqual(const Operand& literal) {
+    const std::string& text = literal.name;
+    if (literal.constant->time || literal.constant->timeOfDay)
+        return {};
+    if (!literal.constant->number)
+        return text == "true" || text == "false" ? text : '"' + text + '"';
+    // 47110 may be written 4.711e4, which still has 711.
+    const auto first = text.find_first_not_of("-0");
+    return literal.constant->number->kind == Scalar::Kind::Integer && first != std::string::npos
+               ? text.substr(first + 1, text.find_last_not_of('0') - first)
+               : std::string();
+}
+
+std::string nameOf(const Operand& place) {
+    using Part = serdes::FieldName::Part;
+    return serdes::toText({place.kind == Operand::Kind::Key ? Part::Key : Part::Value, place.path}).toStdString();
+}
+
 /// The longest one of those that all have to be there; none where there is no such text.
 std::optional<Need> needOf(const Program& program, int index) { // as deep as the condition: bounded by the parser
     const auto& node = program.nodes[static_cast<std::size_t>(index)];
@@ -49,10 +67,10 @@ std::optional<Need> needOf(const Program& program, int index) { // as deep as th
     const bool inJson = (place.kind == Operand::Kind::Key || place.kind == Operand::Kind::Value) && !place.path.empty();
     if (!inJson || literal.kind != Operand::Kind::Literal || literal.literal.kind != Scalar::Kind::Text || literal.name.empty())
         return std::nullopt;
-    // What equals is the whole of a string, with its quotes; what contains may be an object. A number in quotes is
-    // looked at wherever the number stands: whoever wrote them has to be told that they are too many.
-    const bool quoted = node.op == Op::Equal && !asNumber(textScalar(literal.name)).isNumber();
-    return Need{TextFinder(quoted ? '"' + literal.name + '"' : literal.name),
+    const std::string needed = node.op == Op::Equal ? neededToEqual(literal) : literal.name;
+    if (needed.empty())
+        return std::nullopt;
+    return Need{TextFinder(needed),
                 place.kind == Operand::Kind::Key,
                 index,
                 std::ranges::all_of(literal.name, [](unsigned char c) { return c < 0x80; }),
@@ -61,21 +79,6 @@ std::optional<Need> needOf(const Program& program, int index) { // as deep as th
 }
 
 } // namespace
-
-std::optional<Whole> wholeOf(std::string_view text) {
-    constexpr std::size_t kDigitsMax = 38;
-    const bool negative = text.starts_with('-');
-    text.remove_prefix(negative ? 1 : 0);
-    if (text.empty() || text.size() > kDigitsMax)
-        return std::nullopt;
-    Whole number = 0;
-    for (const char c : text) {
-        if (c < '0' || c > '9')
-            return std::nullopt;
-        number = number * 10 + (c - '0');
-    }
-    return negative ? -number : number;
-}
 
 struct Evaluator::Private {
     Private(const Expression& of, const Decoders& decoders)
@@ -86,15 +89,30 @@ struct Evaluator::Private {
         if (decoders)
             decoded.emplace(decoders);
         envelopePaths.reserve(program.operands.size());
-        for (const auto& operand : program.operands)
-            envelopePaths.push_back(envelopePathOf(operand.path));
+        for (const auto& operand : program.operands) {
+            envelopePaths.push_back(serdes::envelopePathOf(operand.path));
+            if (!operand.isBare)
+                continue;
+            // An empty list is there, too.
+            const auto end = std::ranges::find_if(
+                operand.path, [](const PathStep& step) { return step.kind != PathStep::Kind::Field; });
+            const std::vector<PathStep> path(operand.path.begin(), end);
+            const QString name = serdes::toText({.steps = path}).sliced(std::string_view("value.").size());
+            unseen.push_back({name.toStdString(), path, serdes::envelopePathOf(path)});
+        }
     }
 
     Expression expression; ///< keeps the program
     const Program& program;
     std::optional<Need> need;
     const TextConverter converter;
-    std::vector<EnvelopePath> envelopePaths; ///< One for each operand.
+    std::vector<serdes::EnvelopePath> envelopePaths; ///< One for each operand.
+    struct BareName {
+        std::string name;
+        std::vector<PathStep> path;
+        serdes::EnvelopePath other;
+    };
+    std::vector<BareName> unseen; ///< No message has had these fields yet.
     const wire::RawRecord* record = nullptr;
     int partition = 0;
     Document key, value;
@@ -106,6 +124,7 @@ struct Evaluator::Private {
     SkipCounts aside;
     bool comparesFields = false;                     ///< no literal tells which kind is meant
     bool asksPresence = false, asksEquality = false; ///< of the test under way
+    bool asksQuotedNumber = false;
     bool valueHasNoFields = false;
     const bool needsValue = std::any_of(program.operands.begin(), program.operands.end(), [](const Operand& each) {
         return each.kind == Operand::Kind::Value && !each.path.empty();
@@ -116,7 +135,11 @@ struct Evaluator::Private {
     bool any(const Operand& operand, bool number, bool raw, F&& f) {
         switch (operand.kind) {
         case Operand::Kind::Literal: return f(operand.scalar());
-        case Operand::Kind::Timestamp: return f(integerScalar(record->timestampMs));
+        case Operand::Kind::Timestamp: {
+            Scalar timestamp = integerScalar(record->timestampMs);
+            timestamp.isTime = comparesFields;
+            return f(timestamp);
+        }
         case Operand::Kind::Partition: return f(integerScalar(partition));
         case Operand::Kind::Offset: return f(integerScalar(record->offset));
         case Operand::Kind::Size: return f(integerScalar(size()));
@@ -135,7 +158,7 @@ struct Evaluator::Private {
                 if (name != operand.name)
                     continue;
                 found = true;
-                if (f(number ? asNumber(textScalar(bytes)) : textScalar(bytes)))
+                if (number ? f(asNumber(textScalar(bytes))) : header(bytes, raw, f))
                     return true;
             }
             return !found && f(Scalar{});
@@ -146,18 +169,45 @@ struct Evaluator::Private {
         const bool ofKey = operand.kind == Operand::Kind::Key;
         if (operand.path.empty())
             return whole(ofKey, number, raw, f);
-        return anyAt(ofKey, pathFor(operand, ofKey), number, raw, f);
-    }
-    /// Adds or removes `payload` where the path as it was written finds nothing in this message's envelope.
-    const std::vector<PathStep>& pathFor(const Operand& operand, bool ofKey) {
         const auto& other = envelopePaths[static_cast<std::size_t>(&operand - program.operands.data())];
-        if (other.path.empty() || (other.isWrapped && !mayBeWrapped(ofKey ? record->key : record->value)))
-            return operand.path;
-        const auto has = [&](const std::vector<PathStep>& field) {
-            return anyAt(ofKey, field, false, false,
-                         [](const Scalar& scalar) { return scalar.kind != Scalar::Kind::Missing; });
-        };
-        return !has(other.absent) && std::ranges::all_of(other.present, has) ? other.path : operand.path;
+        return anyAt(ofKey, needs(other, ofKey) ? other.path : operand.path, number, raw, f);
+    }
+    /// A binary header counts as the number or UUID that it holds. It also equals and contains its bytes.
+    template <class F>
+    bool header(std::string_view bytes, bool raw, F&& f) {
+        if (bytes.size() != 4 && bytes.size() != 8 && bytes.size() != 16)
+            return f(textScalar(bytes));
+        const auto shown = serdes::headerValue(bytes);
+        const bool isNumber = shown.kind == serdes::JsonValue::Kind::Number && !raw;
+        return f(isNumber ? asNumber(textScalar(bytes)) : textScalar(shown.text)) ||
+               ((raw || asksEquality) && shown.text != bytes && f(textScalar(bytes)));
+    }
+    bool has(bool ofKey, const std::vector<PathStep>& path) {
+        const QScopedValueRollback presence(asksPresence, true);
+        return anyAt(ofKey, path, false, false,
+                     [](const Scalar& scalar) { return scalar.kind != Scalar::Kind::Missing; });
+    }
+    /// Whether this message's envelope needs the other spelling of a path, with or without `payload`.
+    bool needs(const serdes::EnvelopePath& other, bool ofKey) {
+        if (other.path.empty() || (other.isWrapped && !mayHaveEnvelope(ofKey)))
+            return false;
+        return other.applies([&](const std::string& name) { return has(ofKey, {PathStep{.name = name}}); });
+    }
+    [[nodiscard]] bool mayHaveEnvelope(bool ofKey) const {
+        const auto bytes = ofKey ? record->key : record->value;
+        if (bytes.starts_with('{') || !decoded)
+            return serdes::mayBeEnvelope(bytes);
+        const auto begin = serdes::jsonBegin(bytes);
+        return begin >= 0 ? serdes::mayBeEnvelope(bytes.substr(static_cast<std::size_t>(begin)))
+                          : serdes::mayBeWrapped(bytes) || decoded->hasProgram(ofKey);
+    }
+    /// A mistyped name must not pass for a field that is merely missing. This costs nothing once each has been seen.
+    void lookForBareNames() {
+        std::erase_if(unseen, [this](const BareName& each) {
+            const bool isSeen = has(false, needs(each.other, false) ? each.other.path : each.path);
+            aside.bareNames[each.name] = isSeen;
+            return isSeen;
+        });
     }
     template <class F>
     bool anyAt(bool ofKey, const std::vector<PathStep>& path, bool number, bool raw, F&& f) {
@@ -167,24 +217,32 @@ struct Evaluator::Private {
         const bool plain = isPlainJson(bytes) && !(comparesFields && serdes::isConnectEnvelope(bytes)) &&
                            !(decoded && decoded->hasProgram(ofKey));
         if (decoded && !plain) {
-            if (decoded->read(*record, ofKey, path, number, raw, &begin))
+            if (decoded->read(*record, ofKey, path, raw, &begin))
                 return std::ranges::any_of(decoded->values(), f);
             document.resetTo(bytes.substr(static_cast<std::size_t>(begin)));
         }
         ondemand::value root;
         const bool isJson = document.root(root);
         documentEnd = document.end();
-        bool otherKind = false;
-        if (isJson && walk(root, path, 0, raw, [&](const Scalar& scalar) {
-                otherKind = otherKind || (!nothing(scalar) && scalar.isNumber() != number);
-                return f(scalar);
-            }))
-            return true;
         // The decoder is much slower, so it is asked only where it may know better: about JSON that is not UTF-8, and
-        // about Connect's decimals, which look like text, and its dates, which look like numbers.
-        if (decoded && plain && (!isJson || (otherKind && serdes::isConnectEnvelope(bytes))) &&
-            decoded->read(*record, ofKey, path, number, raw, &begin))
+        // about Connect's decimals, which look like base64, and its dates, which look like numbers.
+        bool mayDefer = decoded && plain && !asksPresence && serdes::isConnectEnvelope(bytes);
+        bool isDeferred = false;
+        const auto visit = [&](const Scalar& scalar) {
+            const bool defers = mayDefer && (scalar.kind == Scalar::Kind::Text
+                                                 ? number || (asksQuotedNumber && scalar.text.size() % 4 == 0)
+                                             : scalar.isNumber() ? !number
+                                                                 : scalar.kind == Scalar::Kind::Container && !raw);
+            isDeferred = isDeferred || defers;
+            return !defers && f(scalar);
+        };
+        if (isJson && walk(root, path, 0, raw, visit))
+            return true;
+        if (decoded && plain && (!isJson || isDeferred) && decoded->read(*record, ofKey, path, raw, &begin))
             return std::ranges::any_of(decoded->values(), f);
+        mayDefer = false;
+        if (isDeferred)
+            return document.root(root) && walk(root, path, 0, raw, visit);
         if (decoded && !isJson && !ofKey && !std::exchange(valueHasNoFields, true))
             ++aside.withoutFields;
         return !isJson && f(Scalar{});
@@ -200,11 +258,13 @@ struct Evaluator::Private {
         if (converted)
             shown = textScalar(*converted);
         else if (decoded && decoded->isBinary(*record, ofKey))
-            shown = decoded->whole(*record, ofKey, number, raw);
+            shown = decoded->whole(*record, ofKey, raw);
         const auto value = shown.value_or(bytes);
         // Eight bytes that look like a double may be a long.
         if (number)
             return f(asNumber(value)) || (value.kind == Scalar::Kind::Number && asksEquality && f(asNumber(bytes)));
+        if (asksQuotedNumber && asksEquality && value.kind == Scalar::Kind::Number && f(asNumber(bytes)))
+            return true;
         return f(value) || (shown && raw && !converter.isChosen() && f(bytes));
     }
     template <class F>
@@ -272,19 +332,36 @@ struct Evaluator::Private {
         return total;
     }
 
-    /// Remembers the first number that was compared with a text, or the other way round: it is never equal, and nobody
-    /// would see why.
+    /// Remembers the first comparisons whose result the user would not understand.
     void note(const Operand& place, const Scalar& scalar, const Scalar& literal) {
+        if (scalar.kind == Scalar::Kind::Text && literal.constant != nullptr)
+            return noteTime(scalar, literal);
         const bool differ = (scalar.isNumber() && literal.kind == Scalar::Kind::Text) ||
                             (scalar.kind == Scalar::Kind::Text && literal.isNumber());
-        if (!differ || scalar.untyped || !aside.otherKind.empty() || place.path.empty())
+        if (!differ || scalar.untyped || place.path.empty())
             return;
-        aside.otherKind = place.kind == Operand::Kind::Key ? "key" : "value";
-        for (const auto& step : place.path)
-            aside.otherKind += step.kind == PathStep::Kind::Field ? '.' + step.name
-                               : step.kind == PathStep::Kind::Any ? "[*]"
-                                                                  : '[' + std::to_string(step.index) + ']';
-        aside.isNumber = scalar.isNumber();
+        const auto* constant = literal.constant;
+        // Such a small number is compared as a time in January 1970, which is hardly meant.
+        const bool isNoTime =
+            constant != nullptr && constant->time && scalar.asNumber() > 0 && scalar.asNumber() < kEpochNumberMin;
+        if (constant != nullptr && constant->time && !isNoTime)
+            aside.hasReadUtc = aside.hasReadUtc || constant->isUtcUnlikeUser;
+        if ((constant != nullptr && (constant->number || constant->time) && !isNoTime) ||
+            (constant == nullptr && order(scalar, literal) != std::partial_ordering::unordered))
+            return;
+        if (aside.otherKind.empty()) {
+            aside.otherKind = nameOf(place);
+            aside.isNumber = scalar.isNumber();
+        }
+        if (!asksEquality && constant == nullptr && aside.unordered.empty())
+            aside.unordered = nameOf(place);
+    }
+    void noteTime(const Scalar& scalar, const Scalar& literal) {
+        if (literal.constant->isUtcUnlikeUser && !aside.hasReadUtc) // Two clocks without an offset need no zone.
+            aside.hasReadUtc =
+                serdes::timeOf(scalar.text) && scalar.text.find_first_of("Z+-", 10) != std::string_view::npos;
+        if (!asksEquality && literal.constant->isNoTime && aside.notATime.empty() && serdes::timeOf(scalar.text))
+            aside.notATime = literal.text;
     }
 
     bool test(const Node& node) {
@@ -294,6 +371,8 @@ struct Evaluator::Private {
         asksPresence =
             node.op == Op::Truth ||
             (equates && program.operands[static_cast<std::size_t>(node.right)].literal.kind == Scalar::Kind::Null);
+        const auto isQuotedNumber = [](const Operand& each) { return each.constant && each.constant->number; };
+        asksQuotedNumber = false;
         if (node.op == Op::Truth)
             return any(left, false, false, [](const Scalar& scalar) {
                 const Scalar read = typed(scalar);
@@ -316,11 +395,12 @@ struct Evaluator::Private {
                 }
                 return false;
             };
-            // Enums, times and Connect's decimals are text or a number, whichever is asked for.
+            // Headers and Connect's decimals are text or a number, whichever is asked for.
             const auto items = std::span(program.operands)
                                    .subspan(static_cast<std::size_t>(node.right), static_cast<std::size_t>(node.count));
             const auto numbers =
                 std::ranges::count_if(items, [](const Operand& item) { return item.literal.isNumber(); });
+            asksQuotedNumber = std::ranges::any_of(items, isQuotedNumber);
             return (numbers < node.count && any(left, false, false, isListed)) ||
                    (numbers > 0 && any(left, true, false, isListed));
         }
@@ -331,12 +411,11 @@ struct Evaluator::Private {
         const bool leftNumber = left.kind == Operand::Kind::Literal && left.literal.isNumber();
         if (right.kind == Operand::Kind::Literal) {
             const Scalar literal = right.scalar();
+            asksQuotedNumber = isQuotedNumber(right);
             found = any(left, literal.isNumber(), raw, [&](const Scalar& scalar) {
-                if (compare(node.op, scalar, literal, finder))
-                    return true;
                 if (!raw)
                     note(left, scalar, literal);
-                return false;
+                return compare(node.op, scalar, literal, finder);
             });
         } else {
             // Two places: the document can only be walked for one of them at a time.
@@ -394,6 +473,11 @@ void Evaluator::SkipCounts::add(const SkipCounts& other) {
         otherKind = other.otherKind;
         isNumber = other.isNumber;
     }
+    unordered = unordered.empty() ? other.unordered : unordered;
+    notATime = notATime.empty() ? other.notATime : notATime;
+    hasReadUtc = hasReadUtc || other.hasReadUtc;
+    for (const auto& [name, isSeen] : other.bareNames)
+        bareNames[name] = bareNames[name] || isSeen;
 }
 
 const Evaluator::SkipCounts& Evaluator::aside() const {
@@ -403,14 +487,17 @@ const Evaluator::SkipCounts& Evaluator::aside() const {
 bool Evaluator::matches(const wire::RawRecord& record, int partition) {
     if (d->needsValue && !d->decoded && !record.value.empty() && !mayHaveFields(record.value))
         ++d->aside.withoutFields;
-    // Other formats write texts in other ways.
-    if (d->need && !d->need->isMet(record)) {
-        const auto bytes = d->need->ofKey ? record.key : record.value;
-        if (!d->decoded || (isPlainJson(bytes) && !d->decoded->hasProgram(d->need->ofKey) &&
-                            !(d->need->mayBeTime && serdes::isConnectEnvelope(bytes)) &&
-                            (d->need->isAscii || simdjson::validate_utf8(bytes))))
+    const auto lacksNeed = [&] {
+        if (!d->need || d->need->isMet(record))
             return false;
-    }
+        // Other formats write texts in other ways.
+        const auto bytes = d->need->ofKey ? record.key : record.value;
+        return !d->decoded || (isPlainJson(bytes) && !d->decoded->hasProgram(d->need->ofKey) &&
+                               !(d->need->mayBeTime && serdes::isConnectEnvelope(bytes)) &&
+                               (d->need->isAscii || simdjson::validate_utf8(bytes)));
+    };
+    if (d->unseen.empty() && lacksNeed())
+        return false;
     if (d->decoded)
         d->decoded->next();
     d->valueHasNoFields = false;
@@ -418,6 +505,8 @@ bool Evaluator::matches(const wire::RawRecord& record, int partition) {
     d->partition = partition;
     d->key.reset(record.key);
     d->value.reset(record.value);
+    if (!d->unseen.empty() && record.hasValue())
+        d->lookForBareNames();
     return d->ask(d->program.root());
 }
 

@@ -1,9 +1,10 @@
 // Text -> tokens -> Program. Recursion is bounded by kDepthMax, everything else by the length of the text.
 #include "models/search/expression.h"
 
+#include "models/base/time_zone.h"
 #include "models/base/typed_words.h"
-#include "models/search/program.h"
-#include "models/search/text_finder.h"
+#include "models/search/scalars.h"
+#include "models/serdes/number_parse.h"
 
 #include <QStringList>
 #include <QStringView>
@@ -36,6 +37,8 @@ class Lexer {
 public:
     explicit Lexer(QStringView text) : m_text(text) {}
 
+    [[nodiscard]] QStringView source() const { return m_text; }
+    void moveTo(qsizetype at) { m_at = at; }
     Token next() {
         while (m_at < m_text.size() && m_text[m_at].isSpace())
             ++m_at;
@@ -52,7 +55,7 @@ public:
         if (isDigit(c) || (c == u'-' && m_at + 1 < m_text.size() && isDigit(m_text[m_at + 1])))
             return number(token);
         if (c == u'"' || c == u'\'')
-            return text(token, c);
+            return text(token);
         static constexpr std::array<QStringView, 7> doubles{u"&&", u"||", u"==", u"!=", u"<=", u">=", u"=~"};
         for (const auto symbol : doubles)
             if (m_text.mid(m_at).startsWith(symbol)) {
@@ -103,39 +106,14 @@ private:
         }
         return token;
     }
-    Token text(Token& token, QChar quote) {
-        ++m_at;
-        bool badEscape = false;
-        while (m_at < m_text.size() && m_text[m_at] != quote) {
-            if (m_text[m_at] != u'\\') {
-                token.text += m_text[m_at++];
-                continue;
-            }
-            if (++m_at == m_text.size())
-                break;
-            const QChar escape = m_text[m_at++];
-            static constexpr QStringView from = u"nrtbf\"'\\/";
-            static constexpr QStringView to = u"\n\r\t\b\f\"'\\/";
-            if (const auto known = from.indexOf(escape); known >= 0) {
-                if (escape == u'b')
-                    token.backspaces.prepend(token.text.size());
-                token.text += to[known];
-            } else if (escape == u'u' && m_at + 4 <= m_text.size()) {
-                bool ok = false;
-                token.text += QChar(m_text.mid(m_at, 4).toUShort(&ok, 16));
-                badEscape |= !ok;
-                m_at += 4;
-            } else {
-                badEscape = true;
-            }
-        }
-        const bool closed = m_at < m_text.size();
-        if (closed)
-            ++m_at;
+    Token text(Token& token) {
+        const auto read = serdes::readQuoted(m_text, m_at);
+        token.text = read.text;
+        token.backspaces = read.backspaces;
         finish(token, Lex::Text);
-        if (!closed || badEscape) {
+        if (!read.isClosed || read.hasBadEscape) {
             token.lex = Lex::Bad;
-            token.problem = closed ? Kind::BadEscape : Kind::UnclosedText;
+            token.problem = read.isClosed ? Kind::BadEscape : Kind::UnclosedText;
         }
         return token;
     }
@@ -143,6 +121,20 @@ private:
     QStringView m_text;
     qsizetype m_at = 0;
 };
+
+std::shared_ptr<const QuotedConstant> constantOf(const std::string& text) {
+    QuotedConstant constant{numberInText(text), serdes::typedTimeOf(text), serdes::timeOfDayOf(text, 9)};
+    if (constant.number)
+        constant.number->text = {};
+    const bool isStartOfTime =
+        std::ranges::count(std::array<std::size_t, 4>{0, 4, 7, 13}, text.size()) > 0 &&
+        std::ranges::equal(text, std::string_view("0000-00-00T00").substr(0, text.size()),
+                           [](char c, char form) { return (isDigit(QLatin1Char(c)) ? '0' : c) == form; });
+    constant.isNoTime = !constant.time && !isStartOfTime;
+    const bool lacksOffset = serdes::timeOf(text) && text.find_first_of("ZU+-", 10) == std::string::npos;
+    constant.isUtcUnlikeUser = lacksOffset && zone::at(constant.time->epochMs()).offsetFromUtc() != 0;
+    return std::make_shared<const QuotedConstant>(constant);
+}
 
 class Parser {
 public:
@@ -262,7 +254,14 @@ private:
                 continue;
             const Token at = m_token;
             advance();
+            const Token word = m_token;
             const Index right = operand();
+            const bool orders = op == Op::Less || op == Op::LessEqual || op == Op::Greater || op == Op::GreaterEqual;
+            if (right && !orders && isBare(*right) && operandAt(*right).path.size() == 1 &&
+                operandAt(*left).kind != Operand::Kind::Literal)
+                return wrong(Kind::UnquotedText, word);
+            if (isBare(*left) && at.text == u"=" && word.position == at.position + 1)
+                m_program->mayBeProse = true;
             return right ? comparison(op, *left, *right, at) : right;
         }
         if (take(u"=~"))
@@ -272,8 +271,13 @@ private:
         const auto& only = m_program->operands[static_cast<std::size_t>(*left)];
         if (only.kind == Operand::Kind::Literal && only.literal.kind != Scalar::Kind::Bool)
             return m_token.lex == Lex::End ? wrong(Kind::NeverTrue, start) : wrong(Kind::ExpectedOperator);
+        m_program->mayBeProse = m_program->mayBeProse || only.isBare;
         return add({Op::Truth, *left, -1, 0, 0});
     }
+    [[nodiscard]] const Operand& operandAt(int index) const {
+        return m_program->operands[static_cast<std::size_t>(index)];
+    }
+    [[nodiscard]] bool isBare(int index) const { return operandAt(index).isBare; }
     [[nodiscard]] bool isNumber(int place) const {
         const auto kind = m_program->operands[static_cast<std::size_t>(place)].kind;
         return kind == Operand::Kind::Timestamp || kind == Operand::Kind::Partition || kind == Operand::Kind::Offset ||
@@ -285,13 +289,16 @@ private:
         auto& to = m_program->operands[static_cast<std::size_t>(other)];
         if (!isNumber(place) || to.kind != Operand::Kind::Literal || to.literal.isNumber())
             return true;
-        if (m_program->operands[static_cast<std::size_t>(place)].kind != Operand::Kind::Timestamp ||
-            to.literal.kind != Scalar::Kind::Text)
+        const bool isTimestamp = operandAt(place).kind == Operand::Kind::Timestamp;
+        if (!isTimestamp && to.constant && to.constant->number)
+            return true;
+        if (!isTimestamp || to.literal.kind != Scalar::Kind::Text)
             return wrong(Kind::NeverTrue, at).has_value();
         const auto ms = parsePortableMoment(QString::fromStdString(to.name));
         if (!ms)
             return wrong(Kind::BadTime, at, ms.error().why).has_value();
         to.literal = {};
+        to.constant.reset();
         to.literal.kind = Scalar::Kind::Integer;
         to.literal.integer = *ms;
         return true;
@@ -366,6 +373,8 @@ private:
         case Lex::Text:
             made.literal.kind = Scalar::Kind::Text;
             made.name = at.text.toStdString();
+            made.constant = constantOf(made.name);
+            made.literal.constant = made.constant.get();
             advance();
             return addOperand(std::move(made));
         case Lex::Name: break;
@@ -377,86 +386,45 @@ private:
             advance();
             return addOperand(std::move(made));
         }
-        static const std::array<std::pair<QStringView, Operand::Kind>, 8> places{
-            {{u"key", Operand::Kind::Key},
-             {u"value", Operand::Kind::Value},
-             {u"headers", Operand::Kind::Header},
-             {u"timestamp", Operand::Kind::Timestamp},
+        static const std::array<std::pair<QStringView, Operand::Kind>, 5> properties{
+            {{u"timestamp", Operand::Kind::Timestamp},
              {u"partition", Operand::Kind::Partition},
              {u"offset", Operand::Kind::Offset},
              {u"size", Operand::Kind::Size},
              {u"keyHex", Operand::Kind::KeyHex}}};
-        const auto place = std::find_if(places.begin(), places.end(), [&](const auto& each) { return each.first == at.text; });
-        if (place == places.end())
-            return wrong(Kind::UnknownName);
-        made.kind = place->second;
+        const auto property = std::ranges::find_if(properties, [&](const auto& each) { return each.first == at.text; });
+        if (property == properties.end())
+            return is(u"and") || is(u"or") || is(u"not") ? wrong(Kind::ExpectedOperand) : field();
+        made.kind = property->second;
         advance();
-        if (made.kind == Operand::Kind::Key || made.kind == Operand::Kind::Value) {
-            if (!path(made))
-                return std::nullopt;
-        } else if (made.kind == Operand::Kind::Header) {
-            if (!headerName(made))
-                return std::nullopt;
-        } else if (is(u".") || is(u"[")) {
-            return wrong(Kind::NoSuchField, at);
+        return is(u".") || is(u"[") ? wrong(Kind::NoSuchField, at) : addOperand(std::move(made));
+    }
+    Index field() {
+        using Part = serdes::FieldName::Part;
+        using Problem = serdes::FieldNameProblem::Kind;
+        const Token start = m_token;
+        qsizetype end = start.position;
+        auto name = serdes::readFieldName(m_lexer.source(), end);
+        m_lexer.moveTo(name ? end : name.error().position);
+        advance();
+        if (!name && name.error().kind == Problem::ExpectedClosing)
+            return wrong(Kind::ExpectedClosing, QStringLiteral("]"));
+        if (!name) // The token itself knows of a missing quote.
+            return wrong(name.error().kind == Problem::TooDeep ? Kind::TooDeep : Kind::ExpectedName);
+        if (const QString part = serdes::misspeltPart(*name); !part.isEmpty())
+            return wrong(Kind::UnknownName, start, part);
+        Operand made;
+        if (name->part != Part::Headers) {
+            made.kind = name->part == Part::Key ? Operand::Kind::Key : Operand::Kind::Value;
+            made.path = std::move(name->steps);
+            made.isBare = name->isBare;
+        } else if (!name->steps.empty() && name->steps.front().kind != PathStep::Kind::Any) {
+            made.kind = Operand::Kind::Header;
+            made.name = name->steps.front().name;
+        } else {
+            return wrong(Kind::HeadersNeedName);
         }
         return addOperand(std::move(made));
-    }
-    bool path(Operand& to) {
-        while (is(u".") || is(u"[")) {
-            if (to.path.size() >= static_cast<std::size_t>(Expression::kDepthMax))
-                return wrong(Kind::TooDeep).has_value();
-            PathStep step;
-            if (take(u".")) {
-                if (m_token.lex != Lex::Name && m_token.lex != Lex::Text)
-                    return wrong(Kind::ExpectedName).has_value();
-                step.name = m_token.text.toStdString();
-                advance();
-            } else {
-                advance();
-                bool number = false;
-                if (take(u"*")) {
-                    step.kind = PathStep::Kind::Any;
-                } else if (m_token.lex == Lex::Text) {
-                    step.name = m_token.text.toStdString();
-                    advance();
-                } else if (const auto index = m_token.text.toUInt(&number); m_token.lex == Lex::Number && number) {
-                    step.kind = PathStep::Kind::Index;
-                    step.index = index;
-                    advance();
-                } else {
-                    return wrong(Kind::ExpectedName).has_value();
-                }
-                if (!take(u"]"))
-                    return wrong(Kind::ExpectedClosing, QStringLiteral("]")).has_value();
-            }
-            to.path.push_back(std::move(step));
-        }
-        return true;
-    }
-    bool headerName(Operand& to) {
-        if (take(u".")) {
-            if (m_token.lex != Lex::Name && m_token.lex != Lex::Text)
-                return wrong(Kind::ExpectedName).has_value();
-            to.name = m_token.text.toStdString();
-            advance();
-            // Header names often have dots: headers.app.version is one name.
-            while (is(u".")) {
-                advance();
-                if (m_token.lex != Lex::Name)
-                    return wrong(Kind::ExpectedName).has_value();
-                to.name += '.' + m_token.text.toStdString();
-                advance();
-            }
-            return true;
-        }
-        if (!take(u"["))
-            return wrong(Kind::HeadersNeedName).has_value();
-        if (m_token.lex != Lex::Text)
-            return wrong(Kind::ExpectedText).has_value();
-        to.name = m_token.text.toStdString();
-        advance();
-        return take(u"]") ? true : wrong(Kind::ExpectedClosing, QStringLiteral("]")).has_value();
     }
 
     Lexer m_lexer;
@@ -473,6 +441,11 @@ std::expected<Expression, ExpressionProblem> Expression::parse(const QString& te
     Parser parser(text);
     auto program = TRY(parser.parse());
     return Expression(std::move(program));
+}
+
+bool Expression::readsAsCondition(const QString& text) {
+    const auto parsed = parse(text);
+    return parsed && !parsed->program().mayBeProse;
 }
 
 std::vector<Expression::Token> Expression::tokens(const QString& text) {

@@ -12,21 +12,21 @@
 //     term       := operand [ ("==" | "!=" | "<" | "<=" | ">" | ">=" | "contains" | "startsWith" | "endsWith") operand
 //                           | "=~" text | "in" "[" literal { "," literal } "]" ]
 //     operand    := place | literal                      literal := number | text | true | false | null
-//     place      := ("key" | "value") { "." name | "[" number | "*" | text "]" }
-//                 | "headers" ( "." name | "[" text "]" ) | "timestamp" | "partition" | "offset" | "size" | "keyHex"
+//     place      := field | "timestamp" | "partition" | "offset" | "size" | "keyHex"
 //
-// key and value alone are their bytes as text (a JSON string is not unquoted); with a path they are fields of JSON.
-// What is not there, and what is not JSON, is missing: it equals null, and is unequal to everything else; other
-// comparisons with it are false. Values of different kinds are unequal. Headers are text; against a number they are
-// read as one, also from the bytes that Java's serializers make of one. A name may stand more than once among headers:
-// any of them counts. A place alone asks whether it is there and neither null nor false. [*] is any element. timestamp
-// against a text is a time as people write it (base/moment.h): "2026-11-26 14:00", "yesterday 14:00", "2 h ago".
+// A field is named as serdes/field_name.h says. key and value alone are their bytes as text (a JSON string is not
+// unquoted). What is not there, and what cannot be decoded, is missing: it equals null, and is unequal to everything
+// else; other comparisons with it are false. Numbers compare by value and times as times, in quotes or not
+// (serdes/value_order.h). A name may stand more than once among headers: any of them counts. A place alone asks whether
+// it is there and neither null nor false. [*] is any element. timestamp against a text is a time as people write it
+// (base/moment.h): "2026-11-26 14:00", "yesterday 14:00", "2 h ago".
 
 #include "models/wire/record_cursor.h"
 
 #include <QString>
 #include <cstdint>
 #include <expected>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -38,7 +38,7 @@ struct ExpressionProblem {
     enum class Kind {
         Empty,
         TooLong,
-        TooDeep,          ///< brackets or negations within each other
+        TooDeep, ///< brackets or negations within each other
         TooManyTerms,
         UnknownCharacter,
         UnclosedText,
@@ -50,12 +50,13 @@ struct ExpressionProblem {
         ExpectedClosing,  ///< `)` or `]`
         ExpectedText,
         ExpectedLiteral,
-        UnknownName,      ///< no such place
-        NoSuchField,      ///< `timestamp.x`
+        UnknownName, ///< A bare name that probably misspells key, value or headers.
+        NoSuchField, ///< `timestamp.x`
         HeadersNeedName,
         BadRegex,
         BadTime,
-        NeverTrue,        ///< kinds that never compare: partition == "x"
+        NeverTrue,    ///< kinds that never compare: partition == "x"
+        UnquotedText, ///< A word that may be a text or a field: state == NEW
     };
     Kind kind = Kind::Empty;
     qsizetype position = 0;
@@ -77,6 +78,9 @@ public:
     static constexpr int kDepthMax = 64;
     static constexpr int kTermsMax = 500;
     static std::expected<Expression, ExpressionProblem> parse(const QString& text);
+    /// Whether text that a user typed without choosing its kind is a condition. `error`, `cats and dogs` and `id=7` are
+    /// valid ones, but are more likely a text to look for.
+    static bool readsAsCondition(const QString& text);
     /// What the text is made of, for colours and completion: never fails.
     struct Token {
         enum class Kind { Place, Number, Text, Operator, Word, Bad } kind = Kind::Bad;
@@ -112,8 +116,15 @@ public:
                                   ///< round; empty = none
         bool isNumber = false;    ///< it is a number, and the condition has a text
         bool hasCutLists = false; ///< A list was too long to compare all of it with another field.
+        std::string unordered;    ///< A field with a text that was to be ordered against a number, and is none.
+        std::string notATime;     ///< A literal that was ordered against a time, and is none.
+        bool hasReadUtc = false;  ///< A time without an offset was read as UTC, which is not the user's time zone.
+        /// The fields that the condition names without `value.`, and whether any message had them.
+        std::map<std::string, bool> bareNames;
 
         void add(const SkipCounts& other);
+        /// A translated sentence if the messages so far show that the condition is mistyped, or else nothing.
+        [[nodiscard]] QString mistake() const;
     };
     [[nodiscard]] const SkipCounts& aside() const;
 

@@ -37,9 +37,9 @@ public:
         case Kind::ExpectedLiteral:
             return tr("expected a list of values, for example [1, 2]");
         case Kind::UnknownName:
-            return tr("there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and "
-                      "strings need quotes")
-                .arg(word);
+            return tr("did you mean %1? A field of the value with such a name needs value. before it").arg(word);
+        case Kind::UnquotedText:
+            return tr("write \"%1\" for a string, or value.%1 for a field").arg(word);
         case Kind::NoSuchField: return tr("%1 has no fields").arg(word);
         case Kind::HeadersNeedName: return tr("headers needs a name, for example headers.source");
         case Kind::BadRegex:
@@ -51,8 +51,27 @@ public:
         }
         return {};
     }
+    static QString mistakeIn(const Evaluator::SkipCounts& aside) {
+        for (const auto& [name, isSeen] : aside.bareNames)
+            if (!isSeen)
+                return tr("None of the messages that were read has the field %1. Check its spelling. If it may be "
+                          "missing from all of them, write value.%1.")
+                    .arg(QString::fromStdString(name).left(80));
+        if (aside.notATime.empty())
+            return {};
+        return tr("\"%1\" is compared with a time, but is not one. Write a time like \"2026-11-26 14:00\".")
+            .arg(QString::fromStdString(aside.notATime).left(80));
+    }
     static QString of(const Evaluator::SkipCounts& aside, std::int64_t matched) {
         QStringList sentences;
+        if (const QString mistake = mistakeIn(aside); !mistake.isEmpty())
+            sentences << mistake;
+        if (matched > 0 && !aside.unordered.empty())
+            sentences << tr("In some messages, %1 is a string that could not be compared with a number.")
+                             .arg(QString::fromStdString(aside.unordered).left(80));
+        if (aside.hasReadUtc)
+            sentences << tr("A time without an offset is read as UTC when it is compared with a field. For another "
+                            "time zone, add its offset, such as +01:00.");
         if (matched == 0 && !aside.otherKind.empty()) {
             const QString place = QString::fromStdString(aside.otherKind).left(80);
             sentences << (aside.isNumber ? tr("%1 is a number: compare it with a number, without quotes.")
@@ -72,6 +91,9 @@ public:
 };
 } // namespace
 
+QString Evaluator::SkipCounts::mistake() const {
+    return ExpressionText::mistakeIn(*this);
+}
 QString toText(const Evaluator::SkipCounts& aside, std::int64_t matched) {
     return ExpressionText::of(aside, matched);
 }

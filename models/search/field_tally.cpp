@@ -1,6 +1,6 @@
 #include "models/search/field_tally.h"
 
-#include "models/search/condition_for.h"
+#include "models/serdes/field_name.h"
 
 #include <QCoreApplication>
 
@@ -37,7 +37,7 @@ std::string stepTo(const std::string& name) {
     const auto isLetter = [](char c) { return c == '_' || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z'); };
     return !name.empty() && std::ranges::all_of(name, isLetter)
                ? '.' + name
-               : memberStep(QString::fromStdString(name)).toStdString();
+               : serdes::memberStep(QString::fromStdString(name)).toStdString();
 }
 
 } // namespace

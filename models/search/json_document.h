@@ -78,16 +78,6 @@ private:
     ondemand::document m_document;
 };
 
-/// The digits of a number that no double was printed as; else empty, so that 19.989999999999998 equals 19.99.
-inline std::string_view beyondDouble(std::string_view token) {
-    constexpr int kDigits = std::numeric_limits<double>::max_digits10;
-    if (token.size() <= kDigits + 1)
-        return {};
-    const auto significant = token.substr(std::min(token.find_first_of("123456789"), token.size()));
-    const bool more = std::ranges::count_if(significant, [](char c) { return c >= '0' && c <= '9'; }) > kDigits;
-    return more ? token.substr(0, token.find_first_of(" \t\r\n")) : std::string_view();
-}
-
 inline Scalar scalarOf(ondemand::value value, bool wantsRaw) {
     Scalar scalar;
     ondemand::json_type type{};
@@ -112,7 +102,7 @@ inline Scalar scalarOf(ondemand::value value, bool wantsRaw) {
             if (const auto whole = wholeOf(raw))
                 return integerScalar(*whole);
             scalar.text = digits;
-            if (std::from_chars(raw.data(), raw.data() + raw.size(), scalar.number).ec == std::errc())
+            if (platform::realFromChars(raw.data(), raw.data() + raw.size(), scalar.number).ec == std::errc())
                 scalar.kind = Scalar::Kind::Number;
         }
         break;

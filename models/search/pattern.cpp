@@ -1,6 +1,7 @@
 #include "models/search/pattern.h"
 
 #include "models/base/reason.h"
+#include "models/serdes/field_lookup.h"
 #include "models/serdes/json_text.h"
 #include "models/serdes/text_encoding.h"
 
@@ -76,8 +77,11 @@ Matcher::Matcher(const Pattern& pattern)
     , m_converter(pattern.decoders()) {
     if (const auto* expression = std::get_if<Expression>(&m_pattern.m_what))
         m_evaluator = std::make_unique<Evaluator>(*expression, m_pattern.decoders());
-    else if (const auto* text = std::get_if<EscapedTextFinder>(&m_pattern.m_what))
+    else if (const auto* text = std::get_if<EscapedTextFinder>(&m_pattern.m_what)) {
         m_otherEncodings = TextConverter::findersFor(text->text());
+        for (const auto& bytes : serdes::binaryHeadersOf(text->text()))
+            m_binaryHeaders.emplace_back(bytes);
+    }
     if (!m_evaluator && pattern.decoders())
         m_decoded.emplace(pattern.decoders());
 }
@@ -92,6 +96,10 @@ bool Matcher::matchesAsShown(const wire::RawRecord& record) {
     // A detected encoding is a guess, so the bytes count too. With a chosen one they would only bring false hits.
     if (!m_converter.isChosen() && matchesBytes(record))
         return true;
+    wire::HeaderCursor headers(record);
+    for (std::string_view name, bytes; !m_binaryHeaders.empty() && headers.next(name, bytes);)
+        if (std::ranges::any_of(m_binaryHeaders, [bytes](const TextFinder& form) { return form.text() == bytes; }))
+            return true;
     if (m_decoded && !m_decoded->hasProgram(false) && serdes::mayBeWrapped(record.value)) {
         const auto inner = m_pattern.decoders().value->unwrapped({record.value});
         if (!inner.problem.isEmpty()) {
@@ -136,17 +144,19 @@ bool Matcher::needsEachRecord(const wire::ScanBatch& batch) {
     };
     m_timestamps.clear();
     wire::RecordCursor cursor(batch);
-    bool hasSeenKey = false, hasSeenValue = false;
+    bool hasSeenKey = false, hasSeenValue = false, hasHeaders = false;
     for (wire::RawRecord record; cursor.next(record);) {
         if (m_decoded && (serdes::mayBeWrapped(record.value) || isBinary(record, false, hasSeenValue) ||
                           isBinary(record, true, hasSeenKey)))
             return true;
+        hasHeaders = hasHeaders || record.headerCount > 0;
         mayDiffer = mayDiffer || serdes::mayBeUtf16(record.value) || serdes::mayBeUtf16(record.key);
         if (m_times.contains(record.timestampMs))
             m_timestamps.push_back(record.timestampMs);
     }
     const auto isThere = [&](const TextFinder& finder) { return finder.isIn(batch.records); };
-    return cursor.broken() || (mayDiffer && std::ranges::any_of(m_otherEncodings, isThere));
+    return cursor.broken() || (mayDiffer && std::ranges::any_of(m_otherEncodings, isThere)) ||
+           (hasHeaders && !m_binaryHeaders.empty() && isThere(m_binaryHeaders.back()));
 }
 
 template <class Test>

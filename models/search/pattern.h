@@ -74,6 +74,7 @@ private:
     std::vector<qint64> m_timestamps;
     std::optional<DecodedFields> m_decoded;
     std::vector<TextFinder> m_otherEncodings; ///< of a text
+    std::vector<TextFinder> m_binaryHeaders;  ///< The bytes of a text that is a number or a UUID.
     std::unique_ptr<Evaluator> m_evaluator;
 };
 

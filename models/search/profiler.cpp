@@ -8,6 +8,7 @@
 #include "models/registry/registry.h"
 #include "models/search/search_run.h"
 #include "models/serdes/connect_json.h"
+#include "models/serdes/field_lookup.h"
 
 #include <QJsonDocument>
 #include <cmath>
@@ -34,13 +35,40 @@ JsonValue jsonOfBytes(std::string_view bytes) {
     return JsonValue::string(base64.empty() ? std::string(bytes) : base64);
 }
 
+JsonValue jsonOfHeader(const QByteArray& bytes) {
+    const JsonValue value = serdes::headerValue({bytes.constData(), static_cast<std::size_t>(bytes.size())});
+    return value.kind == JsonValue::Kind::Text ? jsonOfBytes(value.text) : value;
+}
+
 struct ProfiledPart {
     JsonValue json;
     QString format;
     QString problem;
 };
 
-ProfiledPart profiledPart(const client::Record& record, bool ofKey, const serdes::Decoder& decoder) {
+/// The spelling under which FieldTally lists a field.
+QString talliedName(const serdes::FieldName& field) {
+    QString name = serdes::toText(serdes::FieldName{field.part});
+    for (const auto& step : field.steps) {
+        const QString text = QString::fromStdString(step.name);
+        name += step.kind == serdes::PathStep::Kind::Field ? serdes::memberStep(text)
+                : step.kind == serdes::PathStep::Kind::Any ? u"[*]"_s
+                                                           : QString(u'[' + text + u']');
+    }
+    return name;
+}
+
+/// Adds or removes Connect's `payload`, so that the path finds its field.
+void reshapeFor(const std::vector<serdes::PathStep>& path, JsonValue& root) {
+    const std::size_t steps = serdes::pathIn(root, path).size();
+    if (steps > path.size())
+        root = JsonValue(*root.find("payload"));
+    else if (steps < path.size())
+        root = JsonValue::object({JsonValue(root).named("payload")});
+}
+
+ProfiledPart profiledPart(const client::Record& record, bool ofKey, const serdes::Decoder& decoder,
+                          const serdes::FieldName& wanted) {
     ProfiledPart made;
     if (!(ofKey ? record.key : record.value))
         return made;
@@ -50,7 +78,10 @@ ProfiledPart profiledPart(const client::Record& record, bool ofKey, const serdes
     const auto rest = whole.part().bytes.substr(static_cast<std::size_t>(out.begin));
     if (!out.isTold() && !(out.format == serdes::Format::Json && serdes::walkJson(rest, sink)))
         made.json = jsonOfBytes(rest);
-    if (out.format == serdes::Format::Connect) // Its schema is the same in every message.
+    if (wanted.part == (ofKey ? serdes::FieldName::Part::Key : serdes::FieldName::Part::Value))
+        reshapeFor(wanted.steps, made.json);
+    if (out.format == serdes::Format::Connect &&
+        made.json.find("payload") != nullptr) // Its schema is the same in every message.
         std::erase_if(made.json.children, [](const JsonValue& member) { return member.name == "schema"; });
     if (made.json.isGroup())
         serdes::FieldOpener().unfold(made.json);
@@ -81,20 +112,20 @@ QString shownValue(const QString& json, const FieldCounts& field) {
 
 struct Profiler::Private final : MatchSink {
     explicit Private(ProfileOrder given)
-        : order(std::move(given)) {}
+        : order(std::move(given))
+        , wanted(serdes::parseFieldName(order.field).value_or(serdes::FieldName())) {}
 
     void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& raw) override {
         auto& masker = maskers.at(static_cast<std::size_t>(worker));
         if (!masker)
             masker.emplace(masks, order.topic, key, value);
         const auto record = masker->mask(wire::recordOf(batch, raw));
-        const auto ofKey = record ? profiledPart(*record, true, *key) : ProfiledPart();
-        const auto ofValue = record ? profiledPart(*record, false, *value) : ProfiledPart();
+        const auto ofKey = record ? profiledPart(*record, true, *key, wanted) : ProfiledPart();
+        const auto ofValue = record ? profiledPart(*record, false, *value, wanted) : ProfiledPart();
         JsonValue headers = JsonValue::object({});
         for (const auto& header : record ? record->headers : QList<client::Header>())
-            headers.children.push_back(
-                (header.value ? jsonOfBytes({header.value->begin(), header.value->end()}) : JsonValue())
-                    .named(jsonOfBytes({header.name.begin(), header.name.end()}).text));
+            headers.children.push_back((header.value ? jsonOfHeader(*header.value) : JsonValue())
+                                           .named(jsonOfBytes({header.name.begin(), header.name.end()}).text));
         qint64 sizeClass = kSmallestSizeClass;
         while (sizeClass < std::ssize(raw.key) + std::ssize(raw.value))
             sizeClass *= 4;
@@ -131,6 +162,7 @@ struct Profiler::Private final : MatchSink {
     void remoteData(qint64 /*offsets*/) override { profile.isSample = true; }
 
     const ProfileOrder order;
+    const serdes::FieldName wanted;
     masking::Masks masks;
     std::shared_ptr<const serdes::Decoder> key, value;
     std::array<std::optional<masking::Masker>, wire::TopicScan::kWorkersMax> maskers;
@@ -276,14 +308,15 @@ void declareProfiler(operations::Registry& registry) {
                           operations::Context& context) -> Result<operations::Answer> {
         constexpr int kSecondsMax = 3600;
         const int sample = TRY(operations::countUpTo(arguments, u"sample"_s, INT_MAX));
-        Profiler profiler({.topic = arguments.text(u"topic"_s),
-                           .sampleSize = arguments.flag(u"all"_s) ? 0 : sample,
-                           .field = arguments.text(u"field"_s)});
+        const auto wanted =
+            TRY(serdes::parseFieldName(arguments.has(u"field"_s) ? arguments.text(u"field"_s) : u"key"_s));
+        const QString field = talliedName(wanted);
+        Profiler profiler(
+            {.topic = arguments.text(u"topic"_s), .sampleSize = arguments.flag(u"all"_s) ? 0 : sample, .field = field});
         const auto timer =
             stopAfter(std::chrono::seconds(TRY(operations::countUpTo(arguments, u"seconds"_s, kSecondsMax))),
                       [&profiler] { profiler.stop(); });
         const Profile profile = TRY(profiler.run(context));
-        const QString field = arguments.has(u"field"_s) ? arguments.text(u"field"_s) : u"key"_s;
         if (arguments.has(u"field"_s) && std::ranges::count(profile.fields, field, &FieldCounts::path) == 0)
             return fail(ErrorCode::NotFound, field,
                         ProfileText::tr("no message that was read has this field. Write it like value.customer.id"));

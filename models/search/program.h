@@ -1,6 +1,9 @@
 #pragma once
 // Inside models/search: a parsed condition. The parser makes it, the evaluator walks it.
 
+#include "models/serdes/field_name.h"
+#include "models/serdes/value_order.h"
+
 #include <QtGlobal>
 #include <cstdint>
 #include <memory>
@@ -16,6 +19,8 @@ class RE2;
 namespace models::search {
 
 class TextFinder;
+struct QuotedConstant;
+using serdes::PathStep;
 
 __extension__ using Whole =
     __int128; ///< of 38 digits: JSON has numbers that 64 bits do not hold, and money is counted in them
@@ -27,7 +32,10 @@ std::optional<Whole> wholeOf(std::string_view text);
 struct Scalar {
     enum class Kind { Missing, Null, Bool, Integer, Number, Text, Container } kind = Kind::Missing;
     bool truth = false;
-    bool untyped = false; ///< of Text: see serdes::Leaf
+    bool untyped = false;   ///< of Text: see serdes::Leaf
+    bool hasNumber = false; ///< Of Text: it shows an enum or a time, whose number in the message is `integer`.
+    bool isTime = false;    ///< Of an Integer: it is the message's timestamp, and the other side is a field.
+    const QuotedConstant* constant = nullptr; ///< Of a Text that is a literal.
     Whole integer = 0;
     double number = 0;
     std::string_view text; ///< of a Number: its digits, where they are exact
@@ -35,10 +43,13 @@ struct Scalar {
     [[nodiscard]] double asNumber() const { return kind == Kind::Integer ? static_cast<double>(integer) : number; }
 };
 
-struct PathStep {
-    enum class Kind { Field, Index, Any } kind = Kind::Field;
-    std::string name;
-    std::size_t index = 0;
+/// What a literal in quotes may mean besides its text. The parser decides this once.
+struct QuotedConstant {
+    std::optional<Scalar> number; ///< It has no digits, because those are the literal's text.
+    std::optional<serdes::Time> time;
+    std::optional<std::int64_t> timeOfDay;
+    bool isNoTime = false;        ///< It cannot be ordered against a time, not even as the start of one: "2026-11".
+    bool isUtcUnlikeUser = false; ///< It is a time without an offset, and the user's clock does not show UTC.
 };
 
 struct Operand {
@@ -46,6 +57,8 @@ struct Operand {
     std::vector<PathStep> path; ///< of Key and Value
     std::string name;           ///< of a header; the text of a literal
     Scalar literal;             ///< its text is `name`, see scalar()
+    bool isBare = false;        ///< It is a field that was written without `value.`.
+    std::shared_ptr<const QuotedConstant> constant; ///< It owns what `literal` points to.
     [[nodiscard]] Scalar scalar() const {
         Scalar value = literal;
         if (value.kind == Scalar::Kind::Text || value.kind == Scalar::Kind::Number)
@@ -69,6 +82,7 @@ struct Program {
     std::vector<Operand> operands;
     std::vector<std::shared_ptr<const re2::RE2>> regexes;
     std::vector<std::shared_ptr<const TextFinder>> finders; ///< by operand: of texts that `contains` looks for
+    bool mayBeProse = false;                                ///< See Expression::readsAsCondition().
     [[nodiscard]] int root() const { return static_cast<int>(nodes.size()) - 1; }
 };
 

@@ -1,13 +1,13 @@
 #pragma once
 // Inside models/search: how the two sides of a condition are converted and compared. Inline: it runs for every message.
 
-#include "models/search/decimal.h"
+#include "embedded-broker/platform/real_number.h"
 #include "models/search/decoded_fields.h"
 #include "models/search/text_finder.h"
-#include "models/serdes/number_parse.h"
+#include "models/serdes/field_lookup.h"
 
-#include <charconv>
 #include <cmath>
+#include <compare>
 
 namespace models::search {
 
@@ -24,22 +24,30 @@ inline Scalar integerScalar(Whole number) {
     return scalar;
 }
 
-/// Bytes that are compared with a number are read as one.
+/// A smaller number is not a time since 1970, but a count of days, for example.
+inline constexpr double kEpochNumberMin = 1e8;
+
+/// The number that all of a text spells.
+std::optional<Scalar> numberInText(std::string_view text);
+
+/// A key, a value or a header that is compared with a number is read as one.
 inline Scalar asNumber(const Scalar& from) {
-    if (from.kind != Scalar::Kind::Text)
+    if (from.kind != Scalar::Kind::Text || from.hasNumber)
         return from;
-    if (const auto whole = wholeOf(from.text))
-        return integerScalar(*whole);
-    Scalar scalar;
-    const char* end = from.text.data() + from.text.size();
-    if (const auto [at, error] = std::from_chars(from.text.data(), from.text.data() + from.text.size(), scalar.number);
-        error == std::errc() && at == end && !from.text.empty()) {
-        scalar.kind = Scalar::Kind::Number;
-        return scalar;
-    }
-    if (const auto binary = binaryNumber(from.text))
-        return integerScalar(*binary);
-    return from;
+    if (const auto number = numberInText(from.text))
+        return *number;
+    const auto binary = serdes::numberInBytes(from.text);
+    return binary ? integerScalar(*binary) : from;
+}
+
+/// The digits of a number that no double was printed as; else empty, so that 19.989999999999998 equals 19.99.
+inline std::string_view beyondDouble(std::string_view token) {
+    constexpr int kDigits = std::numeric_limits<double>::max_digits10;
+    if (token.size() <= kDigits + 1)
+        return {};
+    const auto significant = token.substr(std::min(token.find_first_of("123456789"), token.size()));
+    const bool more = std::ranges::count_if(significant, [](char c) { return c >= '0' && c <= '9'; }) > kDigits;
+    return more ? token.substr(0, token.find_first_of(" \t\r\n")) : std::string_view();
 }
 
 inline bool nothing(const Scalar& scalar) {
@@ -56,54 +64,34 @@ inline Scalar typed(Scalar scalar) {
         return {.kind = Scalar::Kind::Bool, .truth = word == "true", .text = {}};
     word.remove_prefix(word.starts_with('+') ? 1 : 0);
     Scalar number{.kind = Scalar::Kind::Number, .text = word};
-    const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number.number);
+    const auto [end, error] = platform::realFromChars(word.data(), word.data() + word.size(), number.number);
     return error == std::errc() && end == word.data() + word.size() && std::isfinite(number.number) ? number : scalar;
 }
 
-/// Untyped text is compared as text only with text.
-inline bool needsTypes(const Scalar& a, const Scalar& b) {
-    return (a.untyped || b.untyped) && (a.kind != b.kind || a.untyped == b.untyped);
+/// As order(), for all that is not two plain numbers.
+std::partial_ordering orderSlowly(const Scalar& a, const Scalar& b);
+
+/// Numbers are ordered by value and times as times, however they are written. Values that cannot be compared are
+/// unordered.
+inline std::partial_ordering order(const Scalar& a, const Scalar& b) {
+    if (a.isNumber() && b.isNumber() && !a.isTime && !b.isTime) {
+        if (a.kind == Scalar::Kind::Integer && b.kind == Scalar::Kind::Integer)
+            return a.integer <=> b.integer;
+        if (const auto byDouble = a.asNumber() <=> b.asNumber(); std::is_neq(byDouble))
+            return byDouble;
+    }
+    return orderSlowly(a, b);
 }
 
 inline bool equal(const Scalar& a, const Scalar& b) {
-    if (needsTypes(a, b))
-        return equal(typed(a), typed(b));
     if (nothing(a) || nothing(b))
         return nothing(a) && nothing(b);
-    if (a.kind == Scalar::Kind::Integer && b.kind == Scalar::Kind::Integer)
-        return a.integer == b.integer;
-    if (a.isNumber() && b.isNumber())
-        return a.asNumber() == b.asNumber() && compareDigits(a, b) == 0;
-    if (a.kind != b.kind)
-        return false;
-    return a.kind == Scalar::Kind::Text ? a.text == b.text : a.kind == Scalar::Kind::Bool && a.truth == b.truth;
-}
-
-/// The instant of an ISO 8601 time that ends in Z or an offset. Any other time has no known zone.
-inline std::optional<serdes::Instant> zonedInstant(std::string_view text) {
-    constexpr std::size_t kZoneFrom = std::string_view("2026-11-26T14:00").size();
-    if (text.ends_with(']')) // Java adds the name of the zone.
-        text = text.substr(0, text.rfind('['));
-    if (text.size() <= kZoneFrom || text[4] != '-' || text.find_first_of("Z+-", kZoneFrom) == std::string_view::npos)
-        return std::nullopt;
-    return serdes::instantOf(text);
+    if (a.kind == Scalar::Kind::Text && b.constant != nullptr && !b.constant->time && !b.constant->timeOfDay)
+        return a.text == b.text;
+    return std::is_eq(order(a, b));
 }
 
 inline bool compare(Op op, const Scalar& a, const Scalar& b, const TextFinder* finder) {
-    const auto ordered = [op](const auto& left, const auto& right) {
-        switch (op) {
-        case Op::Less:
-            return left < right;
-        case Op::LessEqual:
-            return left <= right;
-        case Op::Greater:
-            return left > right;
-        case Op::GreaterEqual:
-            return left >= right;
-        default:
-            return false;
-        }
-    };
     const bool texts =
         (a.kind == Scalar::Kind::Text || a.kind == Scalar::Kind::Container) && b.kind == Scalar::Kind::Text;
     switch (op) {
@@ -116,21 +104,17 @@ inline bool compare(Op op, const Scalar& a, const Scalar& b, const TextFinder* f
         return texts && a.text.starts_with(b.text);
     case Op::EndsWith:
         return texts && a.text.ends_with(b.text);
+    case Op::Less:
+        return std::is_lt(order(a, b));
+    case Op::LessEqual:
+        return std::is_lteq(order(a, b));
+    case Op::Greater:
+        return std::is_gt(order(a, b));
+    case Op::GreaterEqual:
+        return std::is_gteq(order(a, b));
     default:
-        break;
-    }
-    if (needsTypes(a, b))
-        return compare(op, typed(a), typed(b), finder);
-    if (a.kind == Scalar::Kind::Integer && b.kind == Scalar::Kind::Integer)
-        return ordered(a.integer, b.integer);
-    if (a.isNumber() && b.isNumber())
-        return a.asNumber() != b.asNumber() ? ordered(a.asNumber(), b.asNumber()) : ordered(compareDigits(a, b), 0);
-    if (a.kind != Scalar::Kind::Text || b.kind != Scalar::Kind::Text)
         return false;
-    const auto right = zonedInstant(b.text);
-    if (const auto left = right ? zonedInstant(a.text) : std::nullopt; left && right)
-        return ordered(std::pair(left->seconds, left->nanos), std::pair(right->seconds, right->nanos));
-    return ordered(a.text, b.text);
+    }
 }
 
 } // namespace models::search

@@ -72,6 +72,7 @@ public:
     /// Values without fields, while a condition asked for some.
     [[nodiscard]] qint64 notRead() const { return m_skipCounts.withoutFields; }
     [[nodiscard]] bool hasCutLists() const { return m_skipCounts.hasCutLists; }
+    [[nodiscard]] bool isMistyped() const { return !isRunning() && !m_skipCounts.mistake().isEmpty(); }
     /// Matches were found that are not among the results.
     [[nodiscard]] bool resultsFull() const;
     /// With RemoteData::Ask: the search has stopped before so many remote offsets of the topic at topicIndex().

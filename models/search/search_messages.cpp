@@ -236,6 +236,8 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
         gaps.append(
             SampleText::tr("%n message(s) could not be decoded", nullptr, static_cast<int>(decoders.unread->count())));
     const auto aside = matchesMasked ? sink.aside() : search.aside();
+    if (const QString mistake = aside.mistake(); gaps.isEmpty() && !mistake.isEmpty())
+        return fail(ErrorCode::Invalid, pattern.source(), mistake);
     if (aside.hasCutLists)
         gaps.append(SampleText::tr("a list was too long to compare"));
 

@@ -19,7 +19,7 @@ samsa_qt_library(models_serdes
           avro_fingerprint.cpp ecma_pattern.cpp json_schema.cpp json_validator.cpp
           encoder.cpp json_outline.cpp outline.cpp protobuf_scalar_writer.cpp
     decoder_windows.cpp id_evidence.cpp internal_layouts.cpp mirror_records.cpp window_key.cpp wrapping.cpp
-    decoder_program.cpp decoder_reading.cpp wrapped_fields.cpp
+    decoder_program.cpp decoder_reading.cpp wrapped_fields.cpp field_lookup.cpp field_name.cpp value_order.cpp
   LINKS models_base Qt6::Core
   PRIVATE_LINKS broker_protocol models_protobuf models_store EXPAT::EXPAT $<TARGET_NAME_IF_EXISTS:Iconv::Iconv> PkgConfig::PROTOBUF PkgConfig::ZSTD ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
 # The validator is all templates, and only checks edited messages.

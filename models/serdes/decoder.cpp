@@ -98,6 +98,23 @@ bool emitEncoded(std::string_view encoding, std::string_view bytes, Sink& sink, 
     return true;
 }
 
+/// Opens JSON that is wrapped behind a registry's framing. The framing stays in front, both of the opened bytes and of
+/// those that are wrapped again. Anything else is left to the schema, whose data may begin like a wrapping by chance.
+Unwrapped unwrapBehind(const Framing& framing) {
+    const std::string prefix(framing.payload.bytes.substr(0, static_cast<std::size_t>(framing.payload.begin)));
+    Unwrapped inner = unwrap(framing.payload.bytes.substr(prefix.size()));
+    if (inner.layers.empty() || inner.layers.front() == Wrapping::JsonString || !isJsonGroup(inner.bytes))
+        return {};
+    inner.bytes.insert(0, prefix);
+    if (framing.compressed) // This byte of AWS Glue's framing names the compression.
+        inner.bytes[1] = '\0';
+    inner.encode = [prefix, layers = inner.layers](std::string_view changed) -> std::expected<std::string, QString> {
+        changed.remove_prefix(std::min(prefix.size(), changed.size()));
+        return prefix + *Unwrapped{layers}.wrapped(std::string(changed));
+    };
+    return inner;
+}
+
 /// Threads that copied the same pointer for each message would fight over its count.
 Lookup withOwnCount(Lookup found) {
     if (found.schema)
@@ -456,10 +473,14 @@ Unwrapped Decoder::unwrapped(const Part& part) const {
     if (m_program && !part.isUnwrapped && !part.bytes.empty())
         return m_program->open(part, m_topic);
     const Format wish = m_choice.format;
-    if (part.isKey || !mayBeWrapped(part.bytes) || framingOf(part).inHeaders ||
-        (wish != Format::Automatic && wish != Format::Avro && wish != Format::Protobuf))
+    if (part.isKey || (wish != Format::Automatic && wish != Format::Avro && wish != Format::Protobuf))
         return {};
-    return unwrap(part.bytes);
+    const Framing framing = framingOf(part);
+    if (!mayBeWrapped(part.bytes.substr(static_cast<std::size_t>(framing.payload.begin))))
+        return {};
+    if (!framing.id)
+        return unwrap(part.bytes);
+    return part.isUnwrapped || !m_choice.isAutomatic() ? Unwrapped() : unwrapBehind(framing);
 }
 
 Decoder::Outcome Decoder::asWrapped(const Part& part, const Unwrapped& inner, Sink& sink, SchemaSource::Wait wait,

@@ -1,8 +1,8 @@
 #include "models/serdes/value_text.h"
 
+#include "models/serdes/field_lookup.h"
 #include "models/serdes/text_encoding.h"
 
-#include <QtEndian>
 #include <algorithm>
 
 namespace models::serdes {
@@ -76,11 +76,7 @@ ValueText valueText(const Decoder& decoder, const Part& part) {
 }
 
 std::optional<qint64> binaryNumber(const QByteArray& bytes) {
-    if ((bytes.size() != 4 && bytes.size() != 8) ||
-        std::all_of(bytes.begin(), bytes.end(), [](char c) { return c >= 0x20 && c < 0x7F; }))
-        return std::nullopt;
-    return bytes.size() == 4 ? qint64(qFromBigEndian<qint32>(bytes.constData()))
-                             : qFromBigEndian<qint64>(bytes.constData());
+    return headerNumber({bytes.begin(), bytes.end()});
 }
 
 qsizetype endOfPart(const QString& text, qsizetype from, qsizetype charactersMax) {

@@ -166,6 +166,8 @@ Unwrapped unwrap(std::string_view bytes) {
 }
 
 std::expected<std::string, QString> Unwrapped::wrapped(std::string changed) const {
+    if (encode && !layers.empty() && layers.front() != Wrapping::Program) // The layers are behind a registry's framing.
+        return encode(changed);
     for (auto layer = layers.rbegin(); layer != layers.rend(); ++layer) {
         if (*layer == Wrapping::Program)
             return encode(changed);

@@ -67,7 +67,7 @@ public:
 
 bool looksLikeCondition(const Search& search) {
     return search.state() == Search::State::Over && search.pattern().kind() == PatternKind::Text &&
-           models::search::Pattern::make(PatternKind::Condition, search.pattern().source()).has_value();
+           models::search::Expression::readsAsCondition(search.pattern().source());
 }
 
 bool dependsOnCase(const Search& search) {
@@ -107,7 +107,8 @@ ResultText reportOn(const Search& search, const query::Query& query) {
                                        widgets::many(unread->count()))
                           .arg(format::count(unread->count()), unread->reasons().first().first);
     const bool hasFailed = search.state() == Search::State::Over && !search.end();
-    text.isAlarming = hasUnread || hasFailed || !search.problems().isEmpty() || search.hasCutLists();
+    text.isAlarming =
+        hasUnread || hasFailed || !search.problems().isEmpty() || search.hasCutLists() || search.isMistyped();
     return text;
 }
 

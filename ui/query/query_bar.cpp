@@ -113,8 +113,7 @@ struct QueryBar::Private : QObject {
         static const QRegularExpression comparison(
             uR"(^((value|key|headers)[.\[]\S*\s*[=<>]|[\w.]+\s+([=!]=|[<>]=?)\s))"_s);
         if (isKindChosen || field->kind() != PatternKind::Text ||
-            !(comparison.match(text.trimmed()).hasMatch() ||
-              models::search::Pattern::make(PatternKind::Condition, text)))
+            !(comparison.match(text.trimmed()).hasMatch() || models::search::Expression::readsAsCondition(text)))
             return;
         guessedFrom = operand.match(text.trimmed()).captured();
         if (!guessedFrom.isEmpty())

@@ -83,7 +83,7 @@ private slots:
             const auto applying = masks.rulesFor(u"orders"_s);
             RuleTree tree;
             for (int i = 0; i < applying.size(); ++i)
-                tree.add(i, parsePath(applying[i].field)->steps, applying[i].method);
+                tree.add(i, models::serdes::parseFieldName(applying[i].field)->steps, applying[i].method);
             Substitutes substitutes(masks.key, static_cast<std::size_t>(applying.size()));
             std::string slow;
             QVERIFY(maskTree(message, {}, {tree, substitutes, slow}) == Obstacle::None);

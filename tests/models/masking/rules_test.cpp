@@ -33,7 +33,13 @@ private slots:
         QCOMPARE(respelled(u" value[\"a\"].*.b = last4"_s), u"value.a[*].b=last4"_s);
         QCOMPARE(respelled(u"value['a=b']"_s), u"value[\"a=b\"]"_s);
         QCOMPARE(respelled(u"headers.__connect.errors.topic=pseudonym"_s), u"headers.__connect.errors.topic"_s);
-        for (const char* wrong : {"", "email", "value.", "value[", "value[\"a", "value[a]", "value.a b", "key=blur"})
+        QCOMPARE(respelled(u"customer.email=hide"_s), u"value.customer.email=hide"_s);
+        QCOMPARE(respelled(u"value.2fa['7'].8"_s), u"value.2fa[7][8]"_s);
+        for (const auto& stored : {u"value[\"a\\\\n\n\\\"\"]"_s, u"headers"_s, u"headers[*]"_s, u"headers[7]"_s,
+                                   u"headers..a..b."_s, u"value[123456789012345678901234567890]"_s})
+            QCOMPARE(respelled(stored), stored);
+        for (const char* wrong : {"", "vlaue.email", "header.token", "Key", "value.", "value[", "value[\"a", "value[a]",
+                                  "value.a b", "key=blur"})
             QCOMPARE(respelled(QString::fromUtf8(wrong)), u"refused"_s);
         QVERIFY(!models::masking::parseRule(u"a b"_s, u"key"_s));
         const QStringList path{u"value"_s, u"items"_s, u"3"_s, u"note"_s};

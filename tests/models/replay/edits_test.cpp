@@ -106,6 +106,43 @@ private slots:
             QVERIFY2(!parseSet(text, Kind::Compute), text);
     }
 
+    void editsReachThePayloadOfConnectsJson() {
+        const QByteArray schema =
+            R"({"schema":{"type":"struct","fields":[{"field":"amount","type":"int32"},{"field":"price","type":"bytes",)"
+            R"("name":"org.apache.kafka.connect.data.Decimal","parameters":{"scale":"2"}},{"field":"day","type":"int32",)"
+            R"("name":"org.apache.kafka.connect.data.Date"}]},"payload":)";
+        const auto edited = [&schema](const char* text, Kind kind) -> QByteArray {
+            Edits edits;
+            edits.list = {parseSet(QString::fromUtf8(text), kind).value()};
+            const auto out =
+                Editor::open(edits, {}).value()->edit(record(schema + R"({"amount":5,"price":"AeI=","day":1}})"));
+            return out ? QByteArray(*out->record.value).replace(schema, "") : QByteArray("refused");
+        };
+        const QByteArray seven = R"({"amount":7,"price":"AeI=","day":1}})";
+        for (const char* text : {"value.amount=7", "amount=7", "value.payload.amount=7"})
+            QCOMPARE(edited(text, Kind::Set), seven);
+        for (const char* text : {"amount=amount + 2", "value.payload.amount=payload->>'amount' + 2",
+                                 "amount=value->>'$.payload.amount' + 2", "value=json_set(value, '$.amount', 7)",
+                                 "amount=(headers->>'tries') + 4"})
+            QCOMPARE(edited(text, Kind::Compute), seven);
+        const QByteArray doubled = R"({"amount":5,"price":"A8Q=","day":1}})";
+        QCOMPARE(edited("price=price * 2", Kind::Compute), doubled);
+        QCOMPARE(edited("price=9.64", Kind::Set), doubled);
+        QCOMPARE(edited("price=A8Q=", Kind::Set), doubled);
+        QCOMPARE(edited("day=1970-01-04", Kind::Set), R"({"amount":5,"price":"AeI=","day":3}})");
+        for (const char* text : {"price=9.645", "price=9,64", "day=soon"})
+            QCOMPARE(edited(text, Kind::Set), "refused");
+    }
+
+    void aWholeDoubleIsDividedAsADouble() {
+        using namespace Qt::StringLiterals;
+        const auto messagePack = [](const char* bits) { return "\x81\xa2kg\xcb"_ba + QByteArray::fromHex(bits); };
+        Edits edits;
+        edits.value.format = serdes::Format::MessagePack;
+        edits.list = {parseSet("kg=kg / 2", Kind::Compute).value()};
+        QCOMPARE(made(edits, record(messagePack("4014000000000000"))).value, messagePack("4004000000000000"));
+    }
+
     void anExpressionCannotReadAMaskedField() {
         const auto from = record(R"({"amount":2,"email":"a@example.org"})");
         Order order;
@@ -180,7 +217,8 @@ private slots:
     }
 
     void whatCannotBeMeantIsSaid() {
-        for (const auto* text : {"value.amount", "amount=1", "partition=2", "value.a b=1", "timestamp=soon"})
+        for (const auto* text :
+             {"value.amount", "vlaue.amount=1", "headers=1", "partition=2", "value.a b=1", "timestamp=soon"})
             QVERIFY2(!parseSet(QLatin1String(text)), text);
         QVERIFY(!parseSet(QStringLiteral("value.total=…"))); // The audit log's command has this in place of the value.
         QVERIFY(!check({Kind::Replace, QStringLiteral("value"), QStringLiteral("a"), QStringLiteral("…")}));

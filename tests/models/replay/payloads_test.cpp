@@ -169,6 +169,46 @@ private slots:
         QCOMPARE(cell(replaced, typed + u".email"_s, decoder), u"seller@example.org"_s);
     }
 
+    void aNameLeadsPastEnvelopesWrappingsAndFramings_data() {
+        QTest::addColumn<QByteArray>("value");
+        const QByteArray confluent("\0\0\0\0\7", 5);
+        const std::string envelope = R"({"schema":{"type":"struct"},"payload":)" + std::string(kOrder) + '}';
+        QTest::newRow("an envelope") << QByteArray::fromStdString(envelope);
+        QTest::newRow("an envelope in gzip") << wrapped({Gzip}, envelope);
+        QTest::newRow("a schema's name") << QByteArray(R"({"schema":"v1","payload":)" + QByteArray(kOrder) + '}');
+        QTest::newRow("gzip behind an ID") << QByteArray(confluent + wrapped({Gzip}));
+        QTest::newRow("base64 behind an ID") << QByteArray(confluent + wrapped({Base64, Zstd}));
+        QTest::newRow("Glue's zlib") << QByteArray("\3\5" + QByteArray(16, 'g') + wrapped({Zlib}));
+    }
+    void aNameLeadsPastEnvelopesWrappingsAndFramings() {
+        QFETCH(QByteArray, value);
+        const auto decoder = std::make_shared<const Decoder>();
+        const Record record = tests::withValue(value);
+        QCOMPARE(cell(record, u"value.id"_s, decoder), u"A-1042"_s);
+        QCOMPARE(search(Kind::Condition, u"id == 'A-1042'"_s, record, decoder), u"1 found, 0 unread"_s);
+        const models::replay::Edits edits{
+            .list = {{.place = u"id"_s, .text = u"B-7"_s, .with = {}}}, .key = {}, .value = {}, .registry = {}};
+        const auto edited = models::replay::Editor::open(edits, {}).value()->edit(record).value().record;
+        QCOMPARE(cell(edited, u"value.id"_s, decoder), u"B-7"_s);
+        QCOMPARE(edited.value->left(6), value.left(6));
+        // A message whose schema cannot be had is withheld.
+        const auto masked =
+            models::masking::Masker(tests::masksOf(u"email=hide"_s), u"orders"_s, {}, decoder).maskOrWithhold(record);
+        QCOMPARE(cell(masked, u"value.email"_s, decoder), value[0] <= '\3' ? QString() : u"********"_s);
+    }
+
+    void aTextIsFoundInABinaryHeader() {
+        const auto decoder = std::make_shared<const Decoder>();
+        Record record = tests::withValue("{}");
+        const QString uuid = u"00112233-4455-6677-8899-aabbccddeeff"_s;
+        record.headers = {{"order", QByteArray::fromHex("0000000000001267")},
+                          {"id", QByteArray::fromHex(uuid.toLatin1())}};
+        for (const auto& text : {u"4711"_s, uuid})
+            QCOMPARE(search(Kind::Text, text, record, decoder), u"1 found, 0 unread"_s);
+        QCOMPARE(search(Kind::Text, u"4712"_s, record, decoder), u"0 found, 0 unread"_s);
+        QCOMPARE(search(Kind::Condition, u"headers.id == '%1'"_s.arg(uuid), record, decoder), u"1 found, 0 unread"_s);
+    }
+
     void anEncodedFieldIsNoticedAtEveryPlace() {
         QList<QByteArray> fields{wrapped({Base64, Gzip}), wrapped({Base64, Zlib}), wrapped({Base64, Zstd}),
                                  "data_base64\""};

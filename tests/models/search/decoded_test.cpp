@@ -200,6 +200,8 @@ private slots:
         add(avro, "value.float == 0.5 && value.double == 0.1", true);
         add(avro, "value.at >= \"2026-11-26\" && value.at < \"2026-11-27\"", true);
         add(avro, "value.at > 1795701900000", true);
+        add(avro, "at > '2026-11-26 14:00' && at < '2026-11-26 15:00' && at < 1795705200", true);
+        add(avro, "amount < '-1000' && rate == '1.250' && long == '9007199254740993'", true);
         add(avro, "value.id startsWith \"12345678-\"", true);
         add(avro, "value.colour == \"GREEN\"", true);
         add(avro, "value.colour == 1", true);
@@ -234,6 +236,8 @@ private slots:
         add(connect, "value.before.price == 4.820 and value.after.price < value.before.price", true);
         add(connect, R"(value.after.day == "2026-11-26")", true);
         add(connect, "value.before.price != 4.82", false);
+        add(connect, "before.price == '4.82' && after.day > '2026-11-25 23:00'", true);
+        add(connect, "after.day < '2026-01-01'", false);
         add(connect, "value.after == null", false);
         add(connect, R"(value.schema.type == "struct")", true);
         const char* proto = "every type of Protobuf";
@@ -298,6 +302,7 @@ private slots:
             .headers = {{"kafka_dlt-original-partition", "\0\0\0\3"s}, {"word", "abcd"}, {"text", "12"}}};
         QVERIFY(ask("headers[\"kafka_dlt-original-partition\"] == 3", message, false).matches);
         QVERIFY(ask("key == 4711", message, false).matches);
+        QVERIFY(ask("key == '4711' && key > '999'", message).matches);
         QVERIFY(ask("headers.text == 12", message, false).matches);
         QVERIFY(!ask("headers.word > 0", message, false).matches);
     }

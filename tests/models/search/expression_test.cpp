@@ -46,8 +46,12 @@ private slots:
         row("key =~ '\\u0008885944'", false);
         row("value.count == 3.0", true);
         row("value.count = 3", true);
-        row("value.count == \"3\"", false);
-        row("value.count != \"3\"", true);
+        row("value.count == \"3\"", true);
+        row("value.count != \"3.0\"", false);
+        row("count == 3 && customer.tags[0] == 'vip' && lines[*].n > count", true);
+        row("value . customer [ 'id' ] == 'c-1' && value.\"dotted.name\" == 7", true);
+        row("headers.original-offset == '4711' && headers.original-offset > '999'", true);
+        row("partition == '5'", true);
         row("value.big == 9007199254740993", true);
         row("value.big == 9007199254740992", false);
         row("value.huge > 9007199254740993", true);
@@ -195,8 +199,10 @@ private slots:
         QTest::newRow("another day") << "2026-11-27T01:00:00Z" << "2026-11-26 21:00:00-0500";
         QTest::newRow("PostgreSQL") << "2026-11-26T14:00:00Z" << "2026-11-26 15:00:00+00";
         QTest::newRow("Java") << "2026-11-26T14:30+01:00[Europe/Paris]" << "2026-11-26T14:00:00Z";
-        QTest::newRow("a date is text") << "2026-11-26" << "2026-11-26T00:30:00+09:00";
-        QTest::newRow("a local time is text") << "2026-11-26T14:00:00" << "2026-11-26T15:00:00+09:00";
+        QTest::newRow("a date is its midnight in UTC") << "2026-11-26T00:30:00+09:00" << "2026-11-26";
+        QTest::newRow("no offset means UTC") << "2026-11-26T15:00:00+09:00" << "2026-11-26T14:00:00";
+        QTest::newRow("a space") << "2026-12-31T17:59:59.999Z" << "2026-12-31 18:00:00";
+        QTest::newRow("Go") << "2026-11-26 14:30:00 +0100" << "2026-11-26 14:00:00 +0000 UTC";
     }
     void timesWithAnOffsetAreOrderedAsInstants() {
         QFETCH(QString, earlier);
@@ -206,6 +212,69 @@ private slots:
         const auto expression =
             Expression::parse(u"value.a < value.b && value.b > '%1' && !(value.a >= '%2')"_qs.arg(earlier, later));
         QVERIFY(Evaluator(*expression).matches(batch.first(), 0));
+    }
+
+    void valuesCompareWhateverTheirSpelling_data() {
+        QTest::addColumn<QByteArray>("json");
+        QTest::addColumn<QString>("literal");
+        QTest::addColumn<char>("order");
+        const auto row = [](const char* json, char order, const char* literal) {
+            QTest::addRow("%s %c %s", json, order, literal) << QByteArray(json) << QString::fromUtf8(literal) << order;
+        };
+        for (const char* time : {R"("2026-12-31T18:00:00.000Z")", R"("2026-12-31T23:30+05:30")", "1798740000",
+                                 "1798740000000", "1798740000000000", "1798740000000000000", "1798740000.0"}) {
+            row(time, '=', "'2026-12-31 18:00:00'");
+            row(time, '<', "'2026-12-31 18:00:00.000000001'");
+            row(time, '>', "'31.12.2026 18:00 +01:00'");
+        }
+        row(R"("2026-12-31T18:00:00Z")", '=', "1798740000");
+        row(R"("1798740000000")", '=', "'2026-12-31 18:00'");
+        row(R"("14:00:00.000")", '=', "'14:00'");
+        row("18446744073709551615", '=', "'18446744073709551615'");
+        row(R"("18446744073709551615")", '>', "18446744073709551614");
+        row("4.711e4", '=', "'47110'");
+        row(R"("12.50")", '=', "12.5");
+        row(R"("9.5")", '<', "100");
+        row(R"("007")", '<', "'7'");
+        row("0.1", '<', "0.1000000000000000000001");
+        row("-5000.000000000000000001", '<', "'-5e3'");
+        row("0.00120000000000000000001", '=', "120000000000000000001e-23");
+        row("true", '=', "'true'");
+        row(R"("12,50")", '?', "12");
+    }
+    void valuesCompareWhateverTheirSpelling() {
+        QFETCH(QByteArray, json);
+        QFETCH(QString, literal);
+        QFETCH(char, order);
+        const tests::EncodedMessages batch({{.value = "{\"a\":" + json.toStdString() + '}'}}, 0);
+        const auto holds = [&](const QString& form) {
+            return Evaluator(Expression::parse(form.arg(literal)).value()).matches(batch.first(), 0);
+        };
+        for (const auto& form : {u"a == %1"_qs, u"a in [%1]"_qs, u"!(%1 != a)"_qs})
+            QCOMPARE(holds(form), order == '=');
+        for (const auto& form : {u"a < %1"_qs, u"%1 > a"_qs})
+            QCOMPARE(holds(form), order == '<');
+        QCOMPARE(holds(u"a >= %1"_qs), order == '=' || order == '>');
+    }
+
+    void aMistypedConditionIsNotAnEmptyResult() {
+        const auto mistake = [](const char* condition) {
+            const auto expression = Expression::parse(QString::fromUtf8(condition)).value();
+            Evaluator::SkipCounts all;
+            for (const char* json : {R"({"total":null,"tags":[],"at":"2026-11-26"})", "{}"}) {
+                Evaluator worker(expression);
+                worker.matches(tests::EncodedMessages({{.value = json}}, 0).first(), 0);
+                all.add(worker.aside());
+            }
+            return all.mistake();
+        };
+        QCOMPARE(mistake("total == 'x' && tags[*] == 1 && value.other == 1 || at > '2026-11'"), QString());
+        QVERIFY(mistake("value.a == 'x' && totl > 1").contains(u"the field totl."));
+        QVERIFY(mistake("!(total.net == 1)").contains(u"the field total.net."));
+        QVERIFY(mistake("at > '2026-13-01'").contains(u"is not one"));
+        QVERIFY(Expression::readsAsCondition(u"total>2500"_qs));
+        for (const auto& prose : {u"error"_qs, u"not found"_qs, u"cats and dogs"_qs, u"status=404"_qs})
+            QVERIFY2(!Expression::readsAsCondition(prose), qPrintable(prose));
     }
 
     void aListThatIsComparedInPartIsReported() {
@@ -259,7 +328,9 @@ private slots:
         row("timestamp > \"noon\"", Kind::BadTime, 10, 1);
         row("partition == \"x\"", Kind::NeverTrue, 10, 2);
         row("offset contains \"x\"", Kind::NeverTrue, 7, 8);
-        row("partition in [0, \"1\"]", Kind::NeverTrue, 17, 3);
+        row("state == NEW", Kind::UnquotedText, 9, 3);
+        row("header.id == 1", Kind::UnknownName, 0, 6);
+        row("partition in [0, \"x\"]", Kind::NeverTrue, 17, 3);
         row("offset =~ \"1\"", Kind::NeverTrue, 10, 3);
         row("timestamp in [\"noon\"]", Kind::BadTime, 14, 6);
         row("3", Kind::NeverTrue, 0, 1);
@@ -352,12 +423,11 @@ private slots:
                 evaluator.matches(tests::EncodedMessages({message}, 0).first(), 0);
             return toText(evaluator.aside(), 0);
         };
-        QVERIFY(aside("value.count == \"3\"", {kOrder}).startsWith(QStringLiteral("value.count is a number")));
-        QVERIFY(
-            aside("value.n == \"990\"", {{.value = "{\"n\":990}"}}).startsWith(QStringLiteral("value.n is a number")));
+        QVERIFY(aside("value.count > \"x\"", {kOrder}).startsWith(QStringLiteral("value.count is a number")));
+        QVERIFY(aside("value.count > '2026-01-01'", {kOrder}).startsWith(QStringLiteral("value.count is a number")));
         QVERIFY(aside("value.order > 5", {kOrder}).startsWith(QStringLiteral("value.order is a string")));
         QVERIFY(
-            aside("value.lines[*].n in [\"1\"]", {kOrder}).startsWith(QStringLiteral("value.lines[*].n is a number")));
+            aside("value.lines[*].n in [\"x\"]", {kOrder}).startsWith(QStringLiteral("value.lines[*].n is a number")));
         QVERIFY(aside("value.customer.id == \"anna\"", {{.value = "\1\2anna"}, {.value = "\3"}, {.value = "{}"}, {}})
                     .startsWith(QStringLiteral("2 values could not be read")));
         QVERIFY(aside("value.count == 4 && key == 5", {kOrder}).isEmpty());

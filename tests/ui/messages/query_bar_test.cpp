@@ -96,11 +96,15 @@ private slots:
         QCOMPARE(kindOf(u"key"_s), PatternKind::Text);
         QCOMPARE(kindOf(u"value of the order"_s), PatternKind::Text);
         QCOMPARE(kindOf(u"value.total > 300 && "_s), PatternKind::Condition);
-        for (const auto& mistake : {u"value.state == NEW"_s, u"total > 300"_s, u"value.a=b"_s}) {
+        for (const auto& mistake : {u"value.state == NEW"_s, u"vlaue.total > 300"_s, u"value.a=b"_s}) {
             QCOMPARE(kindOf(mistake), PatternKind::Condition);
             QVERIFY(!bar.query().problem().isEmpty());
         }
         QCOMPARE(kindOf(u"key == 5\b\b\b\b\bboard"_s), PatternKind::Text);
+        QCOMPARE(kindOf(u"total > 2500"_s), PatternKind::Condition);
+        QCOMPARE(bar.query().problem(), QString());
+        QCOMPARE(kindOf(u"cats and dogs"_s), PatternKind::Text);
+        QCOMPARE(kindOf(u"status=404"_s), PatternKind::Text);
         QCOMPARE(kindOf(u"key=abc"_s), PatternKind::Text);
         QCOMPARE(kindOf(u"A-1042"_s), PatternKind::Text);
         bar.showFilterMenu();
