@@ -70,6 +70,9 @@ private slots:
 
         const auto count = [&](const QStringList& what) { return samsa(here + what + QStringList{u"--count"_s, u"-q"_s}); };
         QCOMPARE(count({u"--where"_s, u"value.type == \"paid\" && value.n >= 1500"_s}).out, QByteArray("500\n"));
+        QCOMPARE(count({u"--where"_s, u"type == \"paid\" && n >= 1500"_s}).out, QByteArray("500\n"));
+        const auto mistyped = count({u"--where"_s, u"tpye == \"paid\""_s});
+        QVERIFY2(mistyped.code == 2 && mistyped.out.isEmpty() && mistyped.err.contains("tpye"), mistyped.err);
         QCOMPARE(count({u"--where"_s, u"headers.source == \"web\" and partition in [0, 1, 2, 3, 4, 5]"_s}).out, QByteArray("3000\n"));
         QCOMPARE(count({u"--regex"_s, u"^k-29\\d\\d$"_s}).out, QByteArray("100\n"));
         QCOMPARE(count({u"--text"_s, u"nowhere"_s}).out, QByteArray("0\n"));
@@ -122,9 +125,6 @@ private slots:
             {u"search"_s, u"-b"_s, u"127.0.0.1:%1,127.0.0.1:%2"_s.arg(port).arg(port + 1), u"-t"_s, u"orders"_s, u"--text"_s, u"k-"_s, u"--count"_s});
         QVERIFY2(survived.code == 0 && survived.out == "3000\n", survived.err);
 
-        QCOMPARE(count({u"--where"_s, u"type == \"paid\" && n >= 1500"_s}).out, QByteArray("500\n"));
-        const auto mistyped = count({u"--where"_s, u"tpye == \"paid\""_s});
-        QVERIFY2(mistyped.code == 2 && mistyped.out.isEmpty() && mistyped.err.contains("tpye"), mistyped.err);
         const auto wrong = samsa(here + QStringList{u"--where"_s, u"value.n >"_s});
         QCOMPARE(wrong.code, 2);
         QVERIFY2(wrong.err.contains("value.n >\n") && wrong.err.contains("^"), wrong.err);
