@@ -1,3 +1,3 @@
 samsa_ui_library(ui_deadletters
   SOURCES dead_letter_tables.cpp dead_letter_tables.h dead_letters_actions.cpp dead_letters_page.cpp dead_letters_page.h letter_details.cpp letter_details.h
-  LINKS ui_shell ui_widgets models_deadletters models_masking models_messages models_replay models_serdes models_session)
+  LINKS ui_messages ui_shell ui_widgets models_deadletters models_masking models_messages models_replay models_serdes models_session)

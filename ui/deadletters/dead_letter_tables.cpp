@@ -2,8 +2,8 @@
 
 #include "models/base/format.h"
 #include "models/serdes/decode.h"
+#include "ui/messages/cell_text.h"
 
-#include <QDateTime>
 #include <algorithm>
 
 namespace ui::deadletters {
@@ -13,14 +13,12 @@ namespace format = models::format;
 
 namespace {
 
-QVariant timeCell(qint64 ms, int role) {
+QVariant dateCell(qint64 ms, int role) {
     return role == models::SortRole ? QVariant(ms) : ms < 0 ? QVariant() : QVariant(format::dateTime(ms));
 }
 
-/// Today's with the time only: there is little room.
-QVariant shortTimeCell(qint64 ms, int role) {
-    return role == Qt::DisplayRole && ms >= 0 ? QVariant(format::clockOrDay(ms, QDateTime::currentMSecsSinceEpoch()))
-                                              : timeCell(ms, role);
+QVariant timeCell(qint64 ms, int role) {
+    return role == Qt::DisplayRole && ms >= 0 ? QVariant(messages::timeText(ms)) : dateCell(ms, role);
 }
 
 QVariant groupCell(const GroupRow& row, int column, int role) {
@@ -47,9 +45,9 @@ QVariant groupCell(const GroupRow& row, int column, int role) {
     case GroupTable::SentColumn:
         return row.sent == 0 && role == Qt::DisplayRole ? QVariant() : number(row.sent);
     case GroupTable::FirstColumn:
-        return timeCell(group.firstMs, role);
+        return dateCell(group.firstMs, role);
     default:
-        return timeCell(group.lastMs, role);
+        return dateCell(group.lastMs, role);
     }
 }
 
@@ -74,7 +72,7 @@ QVariant letterCell(const LetterRow& row, int column, int role) {
     case LetterTable::PositionColumn:
         return place(letter.partition, letter.offset);
     case LetterTable::TimeColumn:
-        return shortTimeCell(letter.timestampMs, role);
+        return timeCell(letter.timestampMs, role);
     case LetterTable::FromColumn:
         return place(letter.fromPartition, letter.fromOffset);
     case LetterTable::KeyColumn:
@@ -82,7 +80,7 @@ QVariant letterCell(const LetterRow& row, int column, int role) {
     case LetterTable::MessageColumn:
         return letter.message;
     default:
-        return shortTimeCell(row.sentMs, role);
+        return timeCell(row.sentMs, role);
     }
 }
 

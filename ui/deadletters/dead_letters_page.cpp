@@ -2,15 +2,13 @@
 
 #include "models/base/failure_names.h"
 #include "models/base/format.h"
-#include "models/base/future_then.h"
 #include "models/base/task.h"
 #include "models/deadletters/dead_letter_topics.h"
 #include "models/masking/cluster_masks.h"
-#include "models/messages/topic_decoding.h"
-#include "models/replay/message_fetch.h"
-#include "models/serdes/decode.h"
 #include "models/session/cluster_session.h"
 #include "ui/deadletters/letter_details.h"
+#include "ui/messages/fetching_inspector.h"
+#include "ui/messages/stored_decoding.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/card.h"
@@ -91,8 +89,7 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     below->setHandleWidth(theme::kCardGap);
     makeLetterList(below);
     fitColumns(false);
-    m_details = new LetterDetails(m_copy, below);
-    below->addWidget(m_details);
+    makeDetails(below);
     below->setSizes({600, 500});
     below->setStretchFactor(0, 3);
     below->setStretchFactor(1, 2);
@@ -164,14 +161,14 @@ void DeadLettersPage::makeLetterList(QWidget* parent) {
     m_letterView->setAccessibleName(tr("Failed messages"));
     m_letterView->setEmptyText(tr("No dead letter matches."));
     m_letterView->setInitialWidths(
-        {{u"place"_s, 90}, {u"time"_s, 130}, {u"from"_s, 90}, {u"key"_s, 100}, {u"sent"_s, 110}}, u"said"_s);
+        {{u"place"_s, 100}, {u"time"_s, 120}, {u"from"_s, 100}, {u"key"_s, 100}, {u"sent"_s, 120}}, u"said"_s);
     m_letterView->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
-        if (index.column() == LetterTable::KeyColumn)
+        if (index.column() != LetterTable::MessageColumn)
             look.face = theme::Face::Mono;
         if (index.column() == LetterTable::SentColumn)
             look.ink = theme::Ink::Good;
-        else if (index.data(models::StateRole).toString() == u"sent")
+        else if (index.data(models::StateRole).toString() == u"sent" || index.column() < LetterTable::KeyColumn)
             look.ink = theme::Ink::Secondary;
         return look;
     });
@@ -191,6 +188,36 @@ void DeadLettersPage::makeLetterList(QWidget* parent) {
     // The filter applies without the usual delay, because Send again takes the letters that are listed.
     connect(filter, &QLineEdit::textChanged, this, [this] { fillLetters(); });
     connect(filter, &widgets::SearchField::leftDown, m_letterView, qOverload<>(&QWidget::setFocus));
+}
+
+void DeadLettersPage::makeDetails(QWidget* parent) {
+    auto* side = new QWidget(parent);
+    m_details = new LetterDetails(m_copy, side);
+    m_inspector = new messages::FetchingInspector(context(), m_session, m_tools.masks, side,
+                                                  messages::FetchingInspector::Subject::DeadLetter);
+    m_inspector->addTool(m_open, tr("Open in Messages"), theme::ButtonKind::Quiet);
+    m_inspector->addTool(m_edit, {}, theme::ButtonKind::Normal);
+    auto* column = new QVBoxLayout(side);
+    column->setContentsMargins({});
+    column->setSpacing(theme::kCardGap);
+    column->addWidget(m_details);
+    column->addWidget(m_inspector, 1);
+    connect(m_details, &LetterDetails::partChosen, this, &DeadLettersPage::arrangeDetails);
+    connect(m_inspector, &messages::FetchingInspector::failureShown, this,
+            [this](const std::optional<models::deadletters::DeadLetter>& failure) {
+                m_showsFailure = failure.has_value();
+                m_details->showLetter(failure.value_or(models::deadletters::DeadLetter()));
+                m_copy->setRefusal(!failure                           ? tr("Select a single message first")
+                                   : m_details->traceText().isEmpty() ? tr("There is no stack trace")
+                                                                      : QString());
+                arrangeDetails();
+            });
+}
+
+/// Without a letter, the inspector says why there is none.
+void DeadLettersPage::arrangeDetails() {
+    m_details->setVisible(m_showsFailure);
+    m_inspector->setVisible(!m_showsFailure || !m_details->showsTrace());
 }
 
 /// In a narrow window the error keeps its room, and a column of marks that is still empty goes first.
@@ -283,14 +310,8 @@ void DeadLettersPage::forget() {
 
 /// The payload is decoded as the Messages sub-tab was told to decode this topic.
 models::deadletters::LetterSource DeadLettersPage::sourceNow() const {
-    const shell::Location messages{m_place.cluster, u"messages"_s, {}, {}};
-    auto config = m_session->config().client;
-    if (const QString url = context().state(messages, u"registry"_s).toString();
-        m_session->config().local && !url.isEmpty())
-        config.set(u"schema.registry.url"_s, url);
     models::messages::TopicDecoding decoding;
-    decoding.open(config, m_topic,
-                  QJsonDocument::fromJson(context().state(messages, u"decoding/"_s + m_topic).toByteArray()).object());
+    messages::openAsStored(decoding, m_topic, context(), *m_session);
     return {m_topic, m_tools.masks != nullptr ? m_tools.masks->current() : models::masking::Masks(),
             decoding.decoder(true), decoding.decoder(false)};
 }
@@ -421,48 +442,10 @@ QList<Letter> DeadLettersPage::chosen() const {
 }
 
 void DeadLettersPage::showDetails() {
-    using models::deadletters::DeadLetter;
-    using models::deadletters::Payload;
-    const auto* letter = current();
-    const QString key = letter == nullptr ? QString() : LetterTable::keyOf(*letter);
-    if (letter != nullptr && key == m_detailsOf)
-        return;
-    m_detailsOf = key;
-    const quint64 number = ++m_request;
-    m_copy->setRefusal(tr("Select a single message first"));
-    QStringList note; // A narrow list has no room for these.
-    if (letter != nullptr && letter->timestampMs >= 0)
-        note << format::clockOrDay(letter->timestampMs, QDateTime::currentMSecsSinceEpoch());
-    if (letter != nullptr)
-        note << tr("partition %1, offset %2").arg(letter->partition).arg(format::count(letter->offset));
-    m_details->setNote(note.join(u", "_s));
-    if (letter == nullptr) {
-        m_details->showNone(tr("Select a single message"), tr("Its error, payload and stack trace appear here."));
-        return;
-    }
-    m_details->showLoading();
-    auto fetched = models::replay::fetchMessage(m_session->config().client, m_topic, letter->partition, letter->offset);
-    models::task::then(fetched, this, [this, number](const models::Result<models::client::Record>& record) {
-        if (number != m_request)
-            return;
-        if (!record) {
-            m_details->showNone(tr("The message could not be read"), shell::whatFailed(record.error()));
-            return;
-        }
-        const auto decode = [source = m_source, stored = *record] {
-            models::deadletters::LetterReader reader(source);
-            const auto shown = reader.read(stored);
-            return shown ? std::pair(shown->failure, reader.payloadOf(shown->record))
-                         : std::pair(DeadLetter(), Payload{{}, tr("The message at this offset cannot be shown.")});
-        };
-        const auto show = [this, number](const std::pair<DeadLetter, Payload>& details) {
-            if (number != m_request)
-                return;
-            m_details->showLetter(details.first, details.second);
-            m_copy->setRefusal(m_details->traceText().isEmpty() ? tr("There is no stack trace") : QString());
-        };
-        models::task::run(this, decode, show, models::task::Lane::Blocking);
-    });
+    if (const auto* letter = current())
+        m_inspector->showMessage(m_topic, letter->partition, letter->offset);
+    else
+        m_inspector->clear();
 }
 
 void DeadLettersPage::refresh() {
@@ -556,8 +539,7 @@ shell::PageHeader DeadLettersPage::header() const {
         sent += m_groups->rowAt(i).sent;
     if (sent > 0)
         header.pills.append({tr("%1 sent again").arg(format::count(sent)), theme::Tone::Good});
-    header.actions = {m_again, m_open, m_edit, m_send};
-    header.quiet = {m_again, m_open};
+    header.actions = {m_again, m_send};
     if (m_topic != m_place.name) {
         header.actions.prepend(m_readAll);
         header.quiet.prepend(m_readAll);

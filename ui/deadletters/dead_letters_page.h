@@ -4,6 +4,7 @@
 // The view's key "selected" is a letter's partition and offset, as in "0:17", and "in" is its topic if that is another.
 
 #include "models/base/job.h"
+#include "models/deadletters/letter_reader.h"
 #include "models/replay/selection.h"
 #include "ui/deadletters/dead_letter_tables.h"
 #include "ui/shell/page.h"
@@ -17,6 +18,9 @@ class ClusterMasks;
 }
 namespace models::session {
 class ClusterSession;
+}
+namespace ui::messages {
+class FetchingInspector;
 }
 namespace ui::widgets {
 class Card;
@@ -61,6 +65,8 @@ protected:
 private:
     void makeActions();
     void makeLetterList(QWidget* parent);
+    void makeDetails(QWidget* parent);
+    void arrangeDetails();
     void fitColumns(bool anyWasSent);
     /// The topic whose messages are to be listed.
     [[nodiscard]] QString topicToList() const;
@@ -96,6 +102,7 @@ private:
     widgets::TableView* m_letterView = nullptr;
     widgets::StateStack* m_stack;
     LetterDetails* m_details = nullptr;
+    messages::FetchingInspector* m_inspector = nullptr;
     shell::Action* m_readAll = nullptr;
     shell::Action* m_related = nullptr;
     shell::Action* m_send = nullptr;
@@ -108,13 +115,12 @@ private:
     QString m_read;                             ///< the topic that the letters are of
     models::deadletters::LetterSource m_source; ///< How the listed letters were read.
     QString m_registryUrl;                      ///< The one that the session had when the topic was read.
-    QString m_detailsOf;                        ///< The key of the letter that m_details shows or waits for.
     QString m_wantedLetter;                     ///< It is selected as soon as it has been read.
     QString m_wantedTopic;                      ///< The topic that this letter is in.
     bool m_readsAll = false;
     bool m_reading = false;
-    quint64 m_run = 0;     ///< of reading: what an older one still tells is dropped
-    quint64 m_request = 0; ///< a newer message drops an older answer
+    bool m_showsFailure = false;
+    quint64 m_run = 0; ///< of reading: what an older one still tells is dropped
 };
 
 } // namespace ui::deadletters

@@ -1,15 +1,10 @@
 #pragma once
-// The selected dead letter: why it failed, its payload and its stack trace.
+// Why the selected dead letter failed. The message itself is in the inspector below, unless the stack trace is shown.
 
-#include "models/deadletters/letter_reader.h"
+#include "models/deadletters/dead_letter.h"
 #include "ui/widgets/card.h"
 
 class QPlainTextEdit;
-
-namespace ui::widgets {
-class CodeEditor;
-class StateStack;
-} // namespace ui::widgets
 
 namespace ui::deadletters {
 
@@ -18,22 +13,18 @@ class LetterDetails : public widgets::Card {
 public:
     LetterDetails(QAction* copyTrace, QWidget* parent);
 
-    /// Removes the letter, and says why none is shown.
-    void showNone(const QString& title, const QString& text);
-    void showLoading();
-    void showLetter(const models::deadletters::DeadLetter& letter, const models::deadletters::Payload& payload);
+    void showLetter(const models::deadletters::DeadLetter& letter);
+    [[nodiscard]] bool showsTrace() const;
     /// The exception, its message and the stack trace. It is empty if no letter is shown.
     [[nodiscard]] QString traceText() const;
 
-private:
-    void setTexts(const models::deadletters::DeadLetter& letter, const models::deadletters::Payload& payload);
+signals:
+    void partChosen();
 
-    widgets::StateStack* m_stack;
+private:
     widgets::PlainLabel* m_exception;
     widgets::PlainLabel* m_said;
     widgets::PlainLabel* m_facts;
-    widgets::PlainLabel* m_payloadNote;
-    widgets::CodeEditor* m_payload;
     QPlainTextEdit* m_trace;
 };
 

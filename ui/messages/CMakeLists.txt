@@ -1,5 +1,6 @@
 samsa_ui_library(ui_messages
-  SOURCES compare_dialog.cpp compare_dialog.h decoder_choice.cpp decoder_choice.h export_dialog.cpp export_dialog.h
+  SOURCES cell_text.cpp fetching_inspector.cpp fetching_inspector.h inspector_requests.cpp value_grid.cpp
+          compare_dialog.cpp compare_dialog.h decoder_choice.cpp decoder_choice.h export_dialog.cpp export_dialog.h
           export_task.cpp export_task.h field_names.cpp field_names.h field_tools.cpp field_tools.h field_tree.cpp
           field_tree.h field_view.cpp field_view.h find_bar.cpp find_bar.h hex_view.cpp hex_view.h inspector.cpp
           inspector.h latest.h masked_fields.h message_view.cpp message_view.h message_view_accessible.cpp
@@ -10,4 +11,4 @@ samsa_ui_library(ui_messages
           value_pane.h
   LINKS ui_changes ui_masking ui_query ui_shell ui_widgets models_audit models_deadletters models_masking models_messages
         models_replay models_search models_serdes models_session)
-samsa_cold(ui_messages EXCEPT message_view.cpp message_view_cells.cpp)
+samsa_cold(ui_messages EXCEPT cell_text.cpp message_view.cpp message_view_cells.cpp)

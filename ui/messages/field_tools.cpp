@@ -133,9 +133,10 @@ void FieldTools::showMenu(const QPoint& at) {
         ->setEnabled(FieldTree::canFind(item));
     menu->addAction(tr("Count by this field"), this, [this, place] { emit m_fields->countRequested(place); })
         ->setEnabled(FieldTree::canFind(item));
-    menu->addAction(m_fields->isColumn(path) ? tr("Remove column") : tr("Add column"), this,
-                    [this, path] { emit m_fields->columnToggled(path); })
-        ->setEnabled(!path.isEmpty());
+    if (m_fields->serves(&FieldTree::columnToggled))
+        menu->addAction(m_fields->isColumn(path) ? tr("Remove column") : tr("Add column"), this,
+                        [this, path] { emit m_fields->columnToggled(path); })
+            ->setEnabled(!path.isEmpty());
     menu->addSeparator();
     menu->addAction(tr("Show in full"), this, [this, name, part] { read(name, part); })
         ->setEnabled(!part.bytes.isEmpty());
@@ -145,8 +146,9 @@ void FieldTools::showMenu(const QPoint& at) {
     });
     menu->addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
     menu->addSeparator();
-    menu->addAction(tr("Mask this field…"), this, [this, place] { emit m_fields->maskRequested(place); })
-        ->setEnabled(!place.isEmpty() && place != QStringList{QStringLiteral("headers")});
+    if (m_fields->serves(&FieldTree::maskRequested))
+        menu->addAction(tr("Mask this field…"), this, [this, place] { emit m_fields->maskRequested(place); })
+            ->setEnabled(!place.isEmpty() && place != QStringList{QStringLiteral("headers")});
     menu->popup(m_tree->viewport()->mapToGlobal(at));
 }
 

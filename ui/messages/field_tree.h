@@ -6,6 +6,7 @@
 #include "models/serdes/decoder.h"
 #include "ui/messages/masked_fields.h"
 
+#include <QMetaMethod>
 #include <QObject>
 #include <QTreeWidgetItem>
 #include <memory>
@@ -55,6 +56,11 @@ public:
     /// The fields that are columns of the list.
     void setColumns(const QList<QStringList>& columns) { m_columns = columns; }
     [[nodiscard]] bool isColumn(const QStringList& path) const { return m_columns.contains(path); }
+    /// Whether the page answers this signal. Views offer only the requests that it does.
+    template <class Signal>
+    [[nodiscard]] bool serves(Signal signal) const {
+        return isSignalConnected(QMetaMethod::fromSignal(signal));
+    }
     void setMasking(const std::shared_ptr<const models::client::MaskNote>& note, const MaskedFields& masked);
     /// What is shown instead of the item's value, if that is masked.
     [[nodiscard]] std::optional<QString> maskedText(const QTreeWidgetItem* item) const;

@@ -64,7 +64,8 @@ QMap<FieldView::Offer, QRect> FieldView::offersOf(const QTreeWidgetItem* item) c
         if (offer == Offer::Find && (!FieldTree::canFind(item) || m_fields->maskedText(item)))
             continue;
         if (offer == Offer::Column &&
-            (FieldTree::pathOf(item).isEmpty() || right - width - columnWidth(0) < kValueRoomLeast))
+            (!m_fields->serves(&FieldTree::columnToggled) || FieldTree::pathOf(item).isEmpty() ||
+             right - width - columnWidth(0) < kValueRoomLeast))
             continue;
         right -= width;
         offers.insert(offer, {right, row.top(), width, row.height()});

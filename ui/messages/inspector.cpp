@@ -39,6 +39,7 @@ Inspector::Inspector(QWidget* parent)
     , m_stack(new widgets::StateStack(m_content, this)) {
     setAccessibleName(tr("Selected message"));
     setMinimumWidth(kInspectorLeast);
+    m_stack->state()->asSecond();
     body()->setContentsMargins(1, 1, 1, 1);
     body()->addWidget(m_stack);
     m_column->setContentsMargins({});
@@ -184,6 +185,7 @@ QStringList Inspector::currentField() const {
 void Inspector::show(const Record* record) {
     m_change.reset();
     m_finding.drop();
+    m_onRecord.drop();
     m_latest.drop();
     m_record.reset();
     m_tree->clear(); // Its fields must not be offered for the next message.
@@ -209,10 +211,17 @@ void Inspector::show(const Record* record) {
     const QString time = record->timestampMs < 0
                              ? tr("no timestamp")
                              : format::clockOrDay(record->timestampMs, QDateTime::currentMSecsSinceEpoch());
-    m_where->setText(tr("Partition %1, offset %2, %3").arg(record->partition).arg(format::count(record->offset), time));
+    const QString where = m_namesTopic ? tr("%4, partition %1, offset %2, %3") : tr("Partition %1, offset %2, %3");
+    const QString place = where.arg(record->partition).arg(format::count(record->offset), time);
+    m_where->setText(m_namesTopic ? place.arg(m_decoding->topic()) : place);
     m_key->setText({});
     m_stack->showContent();
     fill();
+}
+
+widgets::StateView* Inspector::showState() {
+    show(nullptr);
+    return m_stack->state();
 }
 
 void Inspector::showBytes(bool ofKey) {

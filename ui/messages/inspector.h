@@ -2,6 +2,7 @@
 // The selected message beside the list, with its value first: as fields, as JSON or as bytes. Selecting a field
 // highlights its bytes.
 
+#include "models/messages/message_export.h"
 #include "models/messages/topic_decoding.h"
 #include "ui/messages/masked_fields.h"
 #include "ui/messages/value_pane.h"
@@ -13,10 +14,14 @@ class QStackedWidget;
 class QTreeWidget;
 class QTreeWidgetItem;
 
+namespace ui::shell {
+class PageContext;
+}
 namespace ui::widgets {
 class Button;
 class SegmentedChoice;
 class StateStack;
+class StateView;
 } // namespace ui::widgets
 
 namespace ui::messages {
@@ -45,10 +50,27 @@ public:
     [[nodiscard]] FieldTree* fields() const { return m_items; }
     [[nodiscard]] QStringList currentField() const; ///< See FieldTree::pathOf.
 
+    // inspector_requests.cpp. Each `context` must outlive the inspector.
+    using MakeText = std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>;
+    /// Gives `use` what `make` returns for the shown message, unless another is shown by then. `make` runs on a worker.
+    void withRecord(const MakeText& make, const std::function<void(const QString&)>& use);
+    void dropRequests() { m_onRecord.drop(); }
+    /// Answers the requests to copy a field and to count by it.
+    void serveFields(shell::PageContext& context, const QString& cluster);
+    /// Gives `use` the condition that finds the field's value, or tells the user why there is none.
+    void withConditionFor(const QStringList& place, shell::PageContext& context,
+                          const std::function<void(const QString&)>& use);
+    /// Opens a trace of the field's value.
+    void trace(const QStringList& place, shell::PageContext& context, const QString& cluster);
+
 signals:
     void decoded(const models::serdes::Reading& key, const models::serdes::Reading& value);
 
 protected:
+    [[nodiscard]] const models::client::Record* record() const { return m_record ? &*m_record : nullptr; }
+    /// Removes the message, and returns the view to say why there is none.
+    widgets::StateView* showState();
+    void setNamesTopic(bool on) { m_namesTopic = on; }
     void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
@@ -99,7 +121,8 @@ private:
     bool m_keyShown = false;  ///< The bytes are those of the key.
     qsizetype m_foundAt = -1; ///< A byte of the value.
     bool m_fitPending = false;
-    Latest m_latest, m_finding;
+    bool m_namesTopic = false;
+    Latest m_latest, m_finding, m_onRecord;
 };
 
 } // namespace ui::messages

@@ -24,6 +24,10 @@ struct MaskedFields {
                    return models::masking::covers(field, path);
                });
     }
+    /// Whether the field's value on screen is not the original, so that nothing can be searched by it.
+    [[nodiscard]] static bool hides(const models::client::Record& record, const QStringList& path) {
+        return isMasked(record, path) || (path == QStringList{QStringLiteral("key")} && touchesKey(record));
+    }
     /// What is shown for a masked field. A pseudonym and the last four characters are useful, but a constant such as 0
     /// would be taken for the value.
     [[nodiscard]] QString shown(const QStringList& path, const QString& substitute) const {

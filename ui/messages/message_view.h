@@ -16,6 +16,7 @@
 #include "models/messages/record_cells.h"
 #include "models/messages/topic_decoding.h"
 #include "models/messages/transaction_marks.h"
+#include "ui/messages/cell_text.h"
 #include "ui/messages/masked_fields.h"
 
 #include <QAbstractScrollArea>
@@ -195,6 +196,7 @@ private:
     std::array<bool, ColumnCount> m_shown = kShownAtFirst;
     struct Measure {
         int characters = 0;
+        NumberColumn numbers;
         bool hasNumbers = false, hasText = false;
         bool operator==(const Measure&) const = default;
     };

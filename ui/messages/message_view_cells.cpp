@@ -21,14 +21,6 @@ namespace {
 constexpr int kCellPad = 8, kEdgePad = 4, kHeadIcon = 12, kHeadIconRoom = 16;
 constexpr int kTextColumnMax = 36, kTextColumnSqueezed = 14, kValueLeast = 16;
 
-/// "14:03:41.208", with its day unless that is today, and with its year unless that is this year.
-QString timeText(qint64 ms, const QDate& today) {
-    const QDate day = models::zone::at(ms).date();
-    if (day == today)
-        return format::clock(ms);
-    return day.year() == today.year() ? format::day(day) + u' ' + format::clock(ms) : format::dateTime(ms).left(19);
-}
-
 /// Paints the focus ring as four bars and four arcs, because antialiasing one outline of this size is slow.
 void paintListRing(QPainter& painter, const QRect& box, const QRegion& dirty, const QColor& color) {
     constexpr int kThick = theme::kFocusRing, kRound = theme::kControlRadius;
@@ -64,7 +56,7 @@ MessageView::Texts& MessageView::textsOf(int row) {
     const auto decoding = m_sources.value(id.source).decoding;
     auto* texts = new Texts;
     texts->offset = format::count(record.offset);
-    texts->time = record.timestampMs < 0 ? QStringLiteral("\u2013") : timeText(record.timestampMs, m_today);
+    texts->time = record.timestampMs < 0 ? QStringLiteral("\u2013") : timeText(record.timestampMs);
     texts->size = format::bytes(record.sizeBytes());
     if (record.key)
         texts->key = decoding != nullptr ? decoding->line(record, true, 80)
@@ -178,8 +170,8 @@ bool MessageView::measureColumns(const QList<int>& rows) {
             measure.characters = std::clamp(static_cast<int>(text.size()), measure.characters, kTextColumnMax);
             if (column < kFirstFieldColumn || measure.hasText) // Its alignment is settled.
                 continue;
-            bool isNumber = false;
-            text.toDouble(&isNumber);
+            const bool isNumber = measure.numbers.measure(text);
+            measure.characters = std::clamp(measure.numbers.characters(), measure.characters, kTextColumnMax);
             measure.hasNumbers = measure.hasNumbers || isNumber;
             measure.hasText = measure.hasText || (!isNumber && !text.isEmpty() && text != u"null" && text != u"?");
         }
@@ -326,7 +318,10 @@ void MessageView::paintRow(QPainter& painter, int row, int y, const QList<QRect>
                            (!path.isEmpty() && MaskedFields::isMasked(record, path));
         const bool second =
             column == TimeColumn || column == DateColumn || column == OffsetColumn || column == HeadersColumn;
-        put(cell, cellText(row, column),
+        QString text = cellText(row, column);
+        if (!path.isEmpty() && isRightAligned(column)) // Separators must not hide a match.
+            text = m_measures.value(column).numbers.text(text, m_highlight.isEmpty() || !text.contains(m_highlight));
+        put(cell, text,
             faint    ? theme.ink3
             : second ? theme.ink2
                      : theme.ink,

@@ -147,7 +147,6 @@ private:
     void makeDecoding();
     void keepChoicesOf(models::messages::TopicDecoding* decoding);
     void openDecoding();
-    void openDecoding(models::messages::TopicDecoding* decoding, const QString& topic);
     void openOtherDecodings();
     [[nodiscard]] models::messages::TopicDecoding* decodingOf(const QString& topic) const;
     void showCurrent();
@@ -170,10 +169,6 @@ private:
     void followSelection(MessageView* view);
     [[nodiscard]] QString shownTopic() const;
     [[nodiscard]] shell::Location linkTo(const models::client::Record& record) const;
-    /// Gives `use` what `make` returns for the current message. `make` runs on a worker.
-    void withCurrent(
-        const std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>& make,
-        const std::function<void(const QString&)>& use);
     void addCellEntries(QMenu* menu, MessageView* view);
     void sumSelection();
     enum class Filter { Replace, Keep, LeaveOut }; ///< The last two narrow the condition that is shown.
@@ -239,7 +234,7 @@ private:
     std::optional<QString> m_topicId;
     QHash<QString, QString> m_maskings; ///< By topic, a text that changes whenever its messages are masked differently.
     QList<models::masking::Rule> m_revealed; ///< The rules whose originals the user asked to see.
-    Latest m_onCurrent, m_summing;
+    Latest m_summing;
     QStringList m_sums; ///< The number of selected messages, and the sums of their columns.
     bool m_topicGone = false;
     bool m_hasDeadLetters = false;

@@ -163,9 +163,11 @@ void MessagesPage::makeListActions() {
 void MessagesPage::makeMessageActions() {
     addCommand("copy"_L1, tr("Copy message"), tr("Ctrl+Shift+C"),
                tr("Copy the selected message as JSON, with its fields decoded"), [this] {
-                   withCurrent([](const auto& record,
-                                  const auto& topic) { return models::messages::RecordCells(record, topic).toJson(); },
-                               [this](const QString& text) { context().copy(text, tr("the message")); });
+                   m_inspector->withRecord(
+                       [](const auto& record, const auto& topic) {
+                           return models::messages::RecordCells(record, topic).toJson();
+                       },
+                       [this](const QString& text) { context().copy(text, tr("the message")); });
                });
     addCommand("link"_L1, tr("Copy link to message"), {},
                tr("A link that opens the topic at this message; it can be pasted into the palette"), [this] {

@@ -1,19 +1,16 @@
 // How the page reads each topic's messages, and which of their fields are columns. Both are remembered per topic.
-#include "models/search/condition_for.h"
-#include "models/serdes/wrapped_fields.h"
 #include "models/session/cluster_session.h"
 #include "ui/messages/field_tree.h"
 #include "ui/messages/inspector.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
-#include "ui/query/chosen_decoding.h"
+#include "ui/messages/stored_decoding.h"
 #include "ui/query/query_bar.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
 
 #include <QFileInfo>
 #include <QFormLayout>
-#include <QJsonDocument>
 
 namespace ui::messages {
 
@@ -21,8 +18,6 @@ using namespace Qt::StringLiterals;
 using models::messages::TopicDecoding;
 
 namespace {
-using ui::query::kDecodingKey;
-using ui::query::kRegistryKey;
 constexpr QLatin1String kFieldsKey("fields/"); ///< and the topic
 constexpr int kSuggestedColumns = 3, kSuggestedLengthMax = 24;
 } // namespace
@@ -34,29 +29,8 @@ void MessagesPage::makeDecoding() {
     connect(fields, &FieldTree::columnToggled, this, &MessagesPage::toggleFieldColumn);
     connect(fields, &FieldTree::findRequested, this, [this](const QStringList& place) { findValue(place); });
     connect(fields, &FieldTree::followRequested, this, &MessagesPage::followValue);
-    connect(fields, &FieldTree::countRequested, this, [this](const QStringList& place) {
-        QString field = place.first();
-        QStringList steps = place.sliced(1);
-        if (steps.size() > 1 && models::serdes::isEventData(steps.first().toStdString()))
-            steps.first() = u"data"_s;
-        for (const auto& name : std::as_const(steps))
-            field += place.first() != u"headers" && name == QString::number(name.toUInt())
-                         ? u"[*]"_s
-                         : models::search::memberStep(name);
-        context().go({m_place.cluster, u"profile"_s, shownTopic(), {{u"field"_s, field}}});
-    });
     connect(fields, &FieldTree::maskRequested, this, &MessagesPage::editMasks);
-    connect(fields, &FieldTree::copied, this, [this] { context().notify({tr("Copied the value")}); });
-    connect(fields, &FieldTree::decodedCopyRequested, this, [this](const QStringList& place) {
-        using models::messages::Column;
-        const Column column{
-            place == QStringList{u"headers"_s} ? Column::Kind::Headers : Column::Kind::Field, {}, place};
-        withCurrent(
-            [column](const auto& record, const auto& topic) {
-                return models::serdes::safeText(models::messages::RecordCells(record, topic).at(column).text, true);
-            },
-            [this](const QString& text) { context().copy(text, tr("the value")); });
-    });
+    m_inspector->serveFields(context(), m_session->key());
     for (auto* view : {m_view, m_found})
         connect(view, &MessageView::fieldColumnToggled, this, &MessagesPage::toggleFieldColumn);
     // A local cluster's registry is switched on and off elsewhere.
@@ -70,32 +44,16 @@ void MessagesPage::makeDecoding() {
 }
 
 void MessagesPage::keepChoicesOf(TopicDecoding* decoding) {
-    decoding->setRegistryEditable(m_session->config().local);
+    storeChoicesOf(decoding, context(), *m_session);
     connect(decoding, &TopicDecoding::changed, this, &MessagesPage::applyMasks);
-    connect(decoding, &TopicDecoding::registryNamed, this, [this](const QString& url) {
-        context().setState(m_place, kRegistryKey, url);
-        openDecoding();
-    });
-    connect(decoding, &TopicDecoding::chosen, this, [this, decoding] {
-        context().setState(m_place, kDecodingKey + decoding->topic(),
-                           QJsonDocument(decoding->kept()).toJson(QJsonDocument::Compact));
-    });
+    connect(decoding, &TopicDecoding::registryNamed, this, &MessagesPage::openDecoding);
 }
 
 void MessagesPage::openDecoding() {
-    openDecoding(m_decoding, m_place.name);
+    openAsStored(*m_decoding, m_place.name, context(), *m_session);
     for (auto it = m_otherDecodings.cbegin(); it != m_otherDecodings.cend(); ++it)
-        openDecoding(it.value(), it.key());
+        openAsStored(*it.value(), it.key(), context(), *m_session);
     applyMasks();
-}
-
-void MessagesPage::openDecoding(TopicDecoding* decoding, const QString& topic) {
-    auto config = m_session->config().client;
-    if (const QString registry = context().state(m_place, kRegistryKey).toString();
-        m_session->config().local && !registry.isEmpty())
-        config.set(QStringLiteral("schema.registry.url"), registry);
-    decoding->open(config, topic,
-                   QJsonDocument::fromJson(context().state(m_place, kDecodingKey + topic).toByteArray()).object());
 }
 
 void MessagesPage::openOtherDecodings() {
@@ -108,7 +66,7 @@ void MessagesPage::openOtherDecodings() {
             continue;
         auto* decoding = new TopicDecoding(this);
         (new models::messages::TransactionMarks(decoding))->setTopic(m_session->config().client, topic);
-        openDecoding(decoding, topic);
+        openAsStored(*decoding, topic, context(), *m_session);
         keepChoicesOf(decoding);
         m_otherDecodings.insert(topic, decoding);
     }
@@ -120,7 +78,6 @@ TopicDecoding* MessagesPage::decodingOf(const QString& topic) const {
 }
 
 void MessagesPage::showCurrent() {
-    m_onCurrent.drop();
     m_inspector->setSource(decodingOf(shownTopic()), maskedFieldsOf(shownTopic()));
     m_inspector->show(shownView()->current());
     sumSelection();
@@ -217,9 +174,9 @@ void MessagesPage::offerSchemaFile(const QString& path) {
         dialog->dismiss();
         // The choice is stored first, because the topic may open in another tab.
         TopicDecoding decoding;
-        openDecoding(&decoding, name);
+        openAsStored(decoding, name, context(), *m_session);
+        storeChoicesOf(&decoding, context(), *m_session);
         decoding.choose(ofKey, {.schemaFile = path, .program = decoding.choice(ofKey).program});
-        context().setState(m_place, kDecodingKey + name, QJsonDocument(decoding.kept()).toJson(QJsonDocument::Compact));
         openDecoding();
         if (name != m_place.name)
             context().go({m_place.cluster, m_place.kind, name, {}});

@@ -92,7 +92,7 @@ void MessagesPage::searchFor(PatternKind kind, const QString& text) {
 void MessagesPage::dropResults() {
     if (const auto sorting = std::exchange(m_sorting, nullptr))
         sorting->store(true);
-    m_onCurrent.drop();
+    m_inspector->dropRequests();
     if (m_exportDialog != nullptr)
         m_exportDialog->dismiss();
     if (m_mode == Mode::Searching || m_mode == Mode::Sorted)

@@ -6,6 +6,7 @@
 #include "models/session/cluster_session.h"
 #include "ui/messages/compare_dialog.h"
 #include "ui/messages/export_dialog.h"
+#include "ui/messages/inspector.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
 #include "ui/widgets/column_sum.h"
@@ -144,74 +145,36 @@ shell::Location MessagesPage::linkTo(const models::client::Record& record) const
     return {m_place.cluster, m_place.kind, shownTopic(), query.toView()};
 }
 
-void MessagesPage::withCurrent(
-    const std::function<QString(const models::client::Record&, const models::messages::ExportedTopic&)>& make,
-    const std::function<void(const QString&)>& use) {
-    const auto* view = shownView();
-    const auto* record = view->current();
-    if (record == nullptr)
-        return;
-    const auto* decoding = decodingOf(shownTopic());
-    const bool isPlain = decoding->isPlain(*record, true) && decoding->isPlain(*record, false);
-    m_onCurrent.run<QString>(
-        this, isPlain ? record->sizeBytes() : Latest::kAtOnceMax + 1,
-        [make, record = *record, topic = view->topicAt(view->window()->idAt(view->currentRow()).source)] {
-            return make(record, topic);
-        },
-        use);
-}
-
 void MessagesPage::findValue(const QStringList& place, Filter filter) {
     const auto* record = shownView()->current();
     if (record == nullptr || place.isEmpty())
         return context().notify({tr("Select a field or a header of a message first.")});
     // A search compares originals, so the substitute on screen would find nothing, or other messages.
-    if (MaskedFields::isMasked(*record, place) || (place == QStringList{u"key"_s} && MaskedFields::touchesKey(*record)))
+    if (MaskedFields::hides(*record, place))
         return refuseMasked(
             tr("This field is masked. Show the originals to find its value, or type the value into the query."));
-    withCurrent(
-        [place](const auto& message, const auto& topic) {
-            return models::search::conditionForField(message, topic, place);
-        },
-        [this, filter](const QString& condition) {
-            const bool narrows = filter != Filter::Replace && m_query.kind == models::search::PatternKind::Condition &&
-                                 !m_query.text.isEmpty();
-            const QString before = !narrows ? QString()
-                                   : m_query.text.contains(u"||") || m_query.text.contains(u"or", Qt::CaseInsensitive)
-                                       ? u"(%1) && "_s.arg(m_query.text)
-                                       : QString(m_query.text + u" && "_s);
-            if (condition.isEmpty())
-                context().notify({tr("A condition cannot compare this value, because it is binary or too long."),
-                                  theme::Tone::Warn});
-            else
-                searchFor(models::search::PatternKind::Condition,
-                          before + (filter == Filter::LeaveOut ? u"!(%1)"_s.arg(condition) : condition));
-        });
+    m_inspector->withConditionFor(place, context(), [this, filter](const QString& condition) {
+        const bool narrows = filter != Filter::Replace && m_query.kind == models::search::PatternKind::Condition &&
+                             !m_query.text.isEmpty();
+        const QString before = !narrows ? QString()
+                               : m_query.text.contains(u"||") || m_query.text.contains(u"or", Qt::CaseInsensitive)
+                                   ? u"(%1) && "_s.arg(m_query.text)
+                                   : QString(m_query.text + u" && "_s);
+        searchFor(models::search::PatternKind::Condition,
+                  before + (filter == Filter::LeaveOut ? u"!(%1)"_s.arg(condition) : condition));
+    });
 }
 
 void MessagesPage::followValue(const QStringList& place) {
-    using models::messages::Cell;
-    const auto* record = shownView()->current();
-    if (record != nullptr && (MaskedFields::isMasked(*record, place) ||
-                              (place == QStringList{u"key"_s} && MaskedFields::touchesKey(*record))))
+    if (const auto* record = shownView()->current(); record != nullptr && MaskedFields::hides(*record, place))
         return refuseMasked(tr("This field is masked. Show the originals to follow its value."));
-    withCurrent(
-        [place](const auto& message, const auto& topic) {
-            const Cell cell =
-                models::messages::RecordCells(message, topic).at({models::messages::Column::Kind::Field, {}, place});
-            return cell.kind == Cell::Kind::Text || cell.kind == Cell::Kind::Number ? cell.text : QString();
-        },
-        [this](const QString& id) {
-            if (id.isEmpty())
-                return context().notify({tr("Only a text or a number can be traced."), theme::Tone::Warn});
-            context().goInNewTab({m_place.cluster, u"trace"_s, {}, {{u"text"_s, id}, {u"do"_s, u"run"_s}}});
-        });
+    m_inspector->trace(place, context(), m_place.cluster);
 }
 
 void MessagesPage::showKeyHistory() {
     if (const auto* record = shownView()->current(); record != nullptr && MaskedFields::touchesKey(*record))
         return refuseMasked(tr("This key is masked. Show the originals to see its history."));
-    withCurrent(models::search::conditionForKey, [this, topic = shownTopic()](const QString& condition) {
+    m_inspector->withRecord(models::search::conditionForKey, [this, topic = shownTopic()](const QString& condition) {
         if (condition.isEmpty())
             return context().notify({tr("This key is too long to search for."), theme::Tone::Warn});
         // Time and partitions are not limited: a key moves when partitions are added or producers differ.

@@ -6,6 +6,7 @@
 #include "models/changes/change_service.h"
 #include "models/masking/cluster_masks.h"
 #include "ui/messages/search_histogram.h"
+#include "ui/messages/value_grid.h"
 #include "ui/query/chosen_decoding.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
@@ -86,8 +87,9 @@ QWidget* ProfilePage::makeContent() {
                  {{u"field"_s, 150}, {u"types"_s, 70}, {u"nullShare"_s, 110}, {u"distinct"_s, 80}}, u"mostFrequent"_s);
     m_valueCard = new widgets::Card(tr("Most frequent values"), {}, content);
     m_valueCard->keepNoteInHead();
-    m_values =
-        addTable(m_valueCard, tr("Most frequent values"), m_profile.valueTable({}), {{u"count"_s, 120}}, u"value"_s);
+    m_values = new ValueGrid(tr("Most frequent values"), m_valueCard);
+    m_values->setTable(m_profile.valueTable({}), {});
+    m_valueCard->fill(m_values);
     m_values->setEmptyText(tr("Select a field that holds texts or numbers."));
     auto* shapeCard = new widgets::Card(tr("Formats, sizes and partitions"), {}, content);
     m_shape = addTable(shapeCard, tr("Formats, sizes and partitions"), m_profile.shapeTable(),
@@ -189,7 +191,15 @@ void ProfilePage::showValues(const QString& field) {
     if (field.isEmpty())
         return;
     m_valueCard->setNote(field);
-    m_values->setRows(m_profile.valueTable(field));
+    const auto values = m_profile.valueTable(field);
+    // A row's key is the value as JSON. A field's texts are shown as times only if they name their offset.
+    static const QRegularExpression time(uR"(\A"\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)\W\z)"_s);
+    const auto all = [&values](auto test) { return std::ranges::all_of(values.rows, test, &models::PlainRow::key); };
+    using Holds = ValueGrid::Holds;
+    m_values->setTable(values, {all([](const QString& json) { return json.contains(time); })     ? Holds::Times
+                                : all([](const QString& json) { return json.startsWith(u'"'); }) ? Holds::Anything
+                                                                                                 : Holds::Numbers,
+                                Holds::Worded});
     m_place.view.insert(u"field"_s, field);
     emit locationChanged();
 }

@@ -19,6 +19,7 @@ class StateStack;
 namespace ui::messages {
 
 class SearchHistogram;
+class ValueGrid;
 
 class ProfilePage : public shell::Page {
     Q_OBJECT
@@ -49,7 +50,7 @@ private:
     widgets::Card* m_valueCard = nullptr;
     SearchHistogram* m_times = nullptr;
     widgets::PlainTableView* m_fields = nullptr;
-    widgets::PlainTableView* m_values = nullptr;
+    ValueGrid* m_values = nullptr;
     widgets::PlainTableView* m_shape = nullptr;
     shell::Action* m_refresh = nullptr;
     shell::Action* m_readAll = nullptr;

@@ -75,8 +75,10 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     for (auto& c : line)
         if (c < u' ')
             c = u' ';
-    // Names of one cluster begin alike: they are cut in the middle.
-    const bool name = !numeric && (face == theme::Face::Medium || face == theme::Face::Mono);
+    // Names of one cluster begin alike: they are cut in the middle. JSON is not, nor a text whose end was left out
+    // above.
+    const bool isDocument = text.size() > 512 || text.startsWith(u'{') || text.startsWith(u'[');
+    const bool name = !numeric && !isDocument && (face == theme::Face::Medium || face == theme::Face::Mono);
     QString shown = theme::elided(font, line, name ? Qt::ElideMiddle : Qt::ElideRight, box.width());
     const QVariant number = index.data(models::NumberRole);
     // "at least 1 min" is one as well as "9,876"; a text in a column of numbers is none.

@@ -1,5 +1,6 @@
 // Failed messages of Spring and Kafka Connect on a real cluster: grouped by what went wrong, with the stack trace of
 // one, handed over to be sent back, and marked when they were.
+#include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
 #include "tests/support/failed_messages.h"
@@ -16,6 +17,7 @@
 #include <QPlainTextEdit>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTreeWidget>
 
 using namespace models;
 using namespace Qt::StringLiterals;
@@ -71,7 +73,15 @@ private slots:
         JobRunner jobs;
         replay::SelectionStore shelf;
         tests::FakePageContext context;
-        DeadLettersPage page(context, &session, {&jobs, &shelf, database});
+        const auto hidesAmount = std::make_shared<std::atomic<bool>>(false);
+        const auto loadMasks = [hidesAmount] {
+            masking::Masks loaded;
+            if (*hidesAmount)
+                loaded.rules.append({u"old"_s, u"value.amount"_s});
+            return loaded;
+        };
+        masking::ClusterMasks masks(settings.key, settings.name, loadMasks, nullptr);
+        DeadLettersPage page(context, &session, {&jobs, &shelf, database, &masks});
         page.resize(1200, 800);
         page.show();
         session.connectToCluster();
@@ -102,7 +112,11 @@ private slots:
             return *std::ranges::find(all, name, &QWidget::accessibleName);
         };
         auto* trace = text(u"Stack trace"_s);
-        auto* payload = text(u"Payload"_s);
+        const auto* payload = page.findChild<QTreeWidget*>();
+        const auto amount = [payload] {
+            const auto found = payload->findItems(u"amount"_s, Qt::MatchRecursive);
+            return found.isEmpty() ? QString() : found.first()->text(1);
+        };
         // No letter is selected, so none is shown or edited.
         QVERIFY(!payload->isVisible() && trace->toPlainText().isEmpty());
         for (const auto& id : {u"deadletters.edit"_s, u"deadletters.open"_s, u"deadletters.copy"_s})
@@ -118,7 +132,7 @@ private slots:
         filter->clear();
         QTRY_COMPARE(letters->model()->rowCount(), 3);
         letters->selectKey(u"0:1"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(payload->toPlainText().contains(u"\"amount\": -1"), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(payload->isVisible() && amount() == u"-1", kWaitMs);
         QCOMPARE(page.location().view.value(u"selected"_s), u"0:1"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(trace->toPlainText().contains(QStringLiteral("Billing.java:41")),
                                   qPrintable(trace->toPlainText()), kWaitMs);
@@ -179,7 +193,7 @@ private slots:
             });
         };
         QTRY_VERIFY_WITH_TIMEOUT(says(u"None of its newest 20 messages"_s) && says(u"orders-dlq"_s), kWaitMs);
-        QVERIFY(!send->isEnabled() && payload->toPlainText().isEmpty());
+        QVERIFY(!send->isEnabled() && payload->topLevelItemCount() == 0);
         context.registry.find(u"deadletters.related"_s)->trigger();
         auto* menu = page.findChild<QMenu*>();
         menu->actions().first()->trigger();
@@ -192,6 +206,18 @@ private slots:
         page.open({u"here"_s, u"deadletters"_s, u"orders.DLT"_s, {{u"selected"_s, u"0:3"_s}}});
         QTRY_VERIFY_WITH_TIMEOUT(trace->toPlainText().contains(u"no schema"), kWaitMs);
         QCOMPARE(letters->selectedKeys(), QStringList{u"0:3"_s});
+
+        // The inspector follows the masks of the letter's original topic, whatever the two are called.
+        QVERIFY(failed.send("orders-dlq", "o-1", "{\"amount\":4711}", Failed::connect("old", 0, 2)));
+        const ui::shell::Location letter{u"here"_s, u"deadletters"_s, u"orders-dlq"_s, {{u"selected"_s, u"0:0"_s}}};
+        page.open(letter);
+        QTRY_COMPARE_WITH_TIMEOUT(amount(), u"4711"_s, kWaitMs);
+        *hidesAmount = true;
+        masks.reload();
+        QTRY_COMPARE_WITH_TIMEOUT(payload->topLevelItemCount(), 0, kWaitMs);
+        page.open(letter);
+        QTRY_VERIFY_WITH_TIMEOUT(!amount().isEmpty(), kWaitMs);
+        QVERIFY(amount() != u"4711");
     }
 };
 
