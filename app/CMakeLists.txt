@@ -8,7 +8,7 @@ samsa_library(app_cli
           cli/lifecycle.cpp cli/log_command.cpp cli/options.cpp cli/output.cpp cli/run_command.cpp cli/serve_command.cpp
           cli/temporary_cluster.cpp cli/state_option.cpp cli/backup_option.cpp cli/run_remains.cpp cli/shrink.cpp cli/test_record.cpp
           cli/commands_program.cpp cli/services.cpp cli/expectation.cpp cli/expectation_check.cpp cli/expectation_findings.cpp
-          cli/lab_verbs.cpp cli/lab_text.cpp
+          cli/lab_verbs.cpp cli/lab_text.cpp cli/foreground.cpp cli/topic_option.cpp
   LINKS broker_cluster
   PRIVATE_LINKS broker_control broker_faults broker_inspect fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 

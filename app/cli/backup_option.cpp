@@ -6,6 +6,7 @@
 #include "embedded-broker/platform/files.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 namespace app::cli {
@@ -17,6 +18,8 @@ int openBackup(const Options& options) {
     words.insert(words.end(), {"--brokers", std::to_string(options.brokers.value_or(1))});
     if (options.port)
         words.insert(words.end(), {"--port", std::to_string(*options.port)});
+    if (!options.topics.empty())
+        words.insert(words.end(), {"--topic", fmt::to_string(fmt::join(options.topics, ","))});
     words.insert(words.end(), options.backupOptions.begin(), options.backupOptions.end());
     std::string passphrase; // The file may be a pipe that only this process has.
     if (!options.passphraseFile.empty()) {

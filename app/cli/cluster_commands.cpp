@@ -38,6 +38,12 @@ void addShape(CLI::App* command, Options& options) {
     command->add_option("--set", options.settings, "a broker setting for every node, KEY=VALUE; may be repeated")
         ->allow_extra_args(false);
     command
+        ->add_option("--topic", options.topics,
+                     "create these topics unless they exist, as in orders:3,payments (default: 6 partitions, or "
+                     "num.partitions); may be repeated")
+        ->allow_extra_args(false)
+        ->type_name("NAME[:PARTITIONS]");
+    command
         ->add_option("--listen", options.listen,
                      "also listen on this address, for containers, virtual machines and other machines: ADDRESS or "
                      "NAME://ADDRESS:PORT; may be repeated; 'localhost' alone goes back to this machine only")
@@ -83,12 +89,10 @@ void addFromBackup(CLI::App* command, Options& options) {
     auto* backup = command
                        ->add_option("--from-backup", options.backup,
                                     "create it from a backup, with the saved offsets, groups and schemas; it has one "
-                                    "broker unless --brokers says otherwise")
+                                    "broker unless --brokers says otherwise, and --topic takes only those topics")
                        ->type_name("PLACE");
-    for (const auto& [name, help] :
-         {std::pair("--topic", "take only these topics of the backup, with commas between them"),
-          std::pair("--point", "take this point of the backup (default: the newest)"),
-          std::pair("--until", "leave out the backup's messages after this time")})
+    for (const auto& [name, help] : {std::pair("--point", "take this point of the backup (default: the newest)"),
+                                     std::pair("--until", "leave out the backup's messages after this time")})
         command
             ->add_option_function<std::string>(
                 name,
@@ -173,6 +177,8 @@ int runCluster(int argc, char** argv) {
     addName(command, options);
     addShape(command, options);
     addFromBackup(command, options);
+    command->add_flag("--foreground", options.foreground,
+                      "keep running until Ctrl+C or SIGTERM, then stop the cluster; its data is kept");
     command = add("down", "stop a cluster cleanly; its data, name and ports are kept", down);
     addName(command, options);
     command->add_flag("--delete", options.remove, "also delete the cluster and all its data");

@@ -2,9 +2,11 @@
 
 #include "app/cli/audit_note.h"
 #include "app/cli/backup_option.h"
+#include "app/cli/foreground.h"
 #include "app/cli/log_command.h"
 #include "app/cli/output.h"
 #include "app/cli/state_option.h"
+#include "app/cli/topic_option.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/cluster/changed_settings.h"
 
@@ -44,8 +46,9 @@ int show(const Options& options, const Result<ClusterStatus>& status) {
     return kOk;
 }
 
-/// Starts what is not running; the answer comes when every broker serves.
-Result<ClusterStatus> startAll(const ClusterSpec& spec) {
+/// Starts what is not running; the answer comes when every broker serves. A leased cluster runs for as long as the
+/// caller keeps the connection in `lease`.
+Result<ClusterStatus> startAll(const ClusterSpec& spec, std::optional<ClusterClient>* lease = nullptr) {
     auto client = TRY(ClusterClient::start(spec));
     auto status = client.call({.action = Action::Start}, kStartTimeout);
     // If the cluster was already running, only its supervisor can add or remove the registry.
@@ -59,6 +62,8 @@ Result<ClusterStatus> startAll(const ClusterSpec& spec) {
             if (auto ended = client.waitForEnd(kStopTimeout); !ended)
                 fmt::print(stderr, "samsa: {}\n", ended.error().message);
     }
+    if (lease != nullptr && spec.lease)
+        lease->emplace(std::move(client));
     return status;
 }
 
@@ -143,6 +148,11 @@ int up(const Options& options) {
         report(spec.error());
         return kUsage;
     }
+    spec->lease = options.foreground;
+    if (options.foreground && ClusterClient::connect(options.name))
+        return report({ErrorCode::Busy, fmt::format("the cluster '{0}' is already running; stop it with 'samsa cluster "
+                                                    "down {0}' to run it in the foreground",
+                                                    options.name)});
     StateOption state;
     if (const int code = state.load(options.stateFile, *spec); code != kOk)
         return code;
@@ -151,24 +161,37 @@ int up(const Options& options) {
     if (options.backup) {
         if (const int code = openBackup(options); code != kOk)
             return code;
-        if (!options.settings.empty() || !options.listen.empty()) // These are taken at a start.
+        if (!options.settings.empty() || !options.listen.empty() || options.foreground) // These are taken at a start.
             (void)stopAll(options.name);
     }
+    std::optional<Foreground> foreground;
+    if (options.foreground)
+        foreground.emplace();
+    std::optional<ClusterClient> lease;
     const auto start = [&] {
         const bool wasRunning = !spec->settings.empty() && ClusterClient::connect(spec->name).has_value();
-        const auto status = startAll(*spec);
+        const auto status = startAll(*spec, &lease);
         if (status && wasRunning)
             if (const auto enforced = enforceSettings(*spec); !enforced)
                 return report(enforced.error());
+        if (status)
+            if (const auto created = createTopics(options, *status); !created)
+                return report(created.error());
         const int started = show(options, status);
         if (started == kOk && !options.json && !status->secure)
             print(describeExposure(*status));
         return started;
     };
-    const bool configures = !options.settings.empty() || !options.listen.empty();
-    const int code =
-        configures ? changeCluster(options, "ConfigureCluster", {}, commandLine(options.words), start) : start();
-    return code == kOk ? state.apply(options.name, options.json) : code;
+    const bool configures = !options.settings.empty() || !options.listen.empty() || !options.topics.empty();
+    int code = configures ? changeCluster(options, "ConfigureCluster", {}, commandLine(options.words), start) : start();
+    if (code == kOk)
+        code = state.apply(options.name, options.json);
+    if (!lease)
+        return code;
+    if (code == kOk)
+        return foreground->stay(*lease);
+    (void)stopAll(options.name); // The end of the lease would stop it too, but only after this command has returned.
+    return code;
 }
 
 int list(const Options& options) {

@@ -1,6 +1,7 @@
 #include "app/cli/options.h"
 
 #include "app/cli/output.h"
+#include "app/cli/topic_option.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/platform/terminal.h"
 
@@ -17,6 +18,7 @@ using broker::fail;
 using broker::Result;
 
 Result<ClusterSpec> specOf(const Options& options) {
+    TRY(checkTopics(options));
     ClusterSpec spec;
     spec.name = options.name;
     spec.brokers = options.brokers;

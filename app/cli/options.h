@@ -18,6 +18,7 @@ struct Options {
     std::optional<std::uint16_t> port;
     std::vector<std::string> settings; ///< "KEY=VALUE"
     std::vector<std::string> features; ///< "FEATURE=LEVEL"
+    std::vector<std::string> topics;   ///< "NAME[:PARTITIONS],..."
     std::vector<std::string> listen;
     std::vector<std::string> advertise; ///< in the order of `listen`
     bool withoutPassword = false;
@@ -29,6 +30,7 @@ struct Options {
     bool secure = false;
     std::optional<bool> registry;
     std::uint16_t registryPort = 0;
+    bool foreground = false;
     bool remove = false;
     bool all = false;
     bool follow = false;
@@ -36,7 +38,7 @@ struct Options {
     std::optional<std::string> stateFile;
     std::string from; ///< "NAME@TAG"
     std::optional<std::string> backup;
-    std::vector<std::string> backupOptions; ///< They choose its topics and its point.
+    std::vector<std::string> backupOptions; ///< They choose its point.
     std::string passphraseFile;
     bool chaos = false;
     std::string chaosFile; ///< Empty for the default chaos.

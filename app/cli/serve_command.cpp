@@ -55,16 +55,28 @@ Result<Json> parseCall(const std::string& line) {
     return call;
 }
 
-Result<Json> answerLine(AuditedLab& lab, Services& services, TestRecord& record, const std::string& line) {
+/// Forgets the earlier tests of a cluster that several tests share, and watches the clients from now on.
+Result<Json> beginTest(AuditedLab& lab, Services& services, std::optional<TestRecord>& record, bool isTemporary) {
+    record.emplace(lab, services, isTemporary);
+    auto observed = lab.call("observe", {{"on", true}, {"reset", true}});
+    if (!observed && observed.error().code == ErrorCode::Unsupported) // Apache Kafka has no check-up.
+        return Json::object();
+    return observed;
+}
+
+Result<Json> answerLine(AuditedLab& lab, Services& services, std::optional<TestRecord>& record, bool isTemporary,
+                        const std::string& line) {
     Json arguments = TRY(parseCall(line));
     const std::string name = fieldText(arguments, "call");
     arguments.erase("call");
     if (name == "status")
         return statusAnswer(TRY(clusterStatus(lab.cluster())));
+    if (name == "begin")
+        return beginTest(lab, services, record, isTemporary);
     if (name == "finish")
-        return record.finish(arguments);
+        return record->finish(arguments);
     if (name == "expect")
-        return record.expect(arguments);
+        return record->expect(arguments);
     if (name == "service") {
         if (!arguments["command"].is_string())
             return fail(ErrorCode::InvalidArgument, "a service needs its 'name' and a shell 'command' as text");
@@ -82,7 +94,7 @@ Result<Json> answerLine(AuditedLab& lab, Services& services, TestRecord& record,
     if (name == "fault" || name == "script")
         arguments.emplace("lease", true);
     Json answer = TRY(lab.call(name, arguments));
-    record.note(name, answer);
+    record->note(name, answer);
     return answer;
 }
 
@@ -95,10 +107,10 @@ int answerCalls(const Options& options, const ClusterStatus& cluster, bool isTem
     if (!isTemporary)
         lab.obeyLock(options.unlock);
     Services services(cluster.name, clientEnvironment(cluster).value_or(environmentOf(cluster)));
-    TestRecord record(lab, services, isTemporary);
+    std::optional<TestRecord> record(std::in_place, lab, services, isTemporary);
     for (std::string line; std::getline(std::cin, line);)
         if (line.find_first_not_of(" \t\r") != std::string::npos)
-            printAnswer(answerLine(lab, services, record, line));
+            printAnswer(answerLine(lab, services, record, isTemporary, line));
     return kOk;
 }
 

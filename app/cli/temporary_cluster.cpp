@@ -3,6 +3,7 @@
 #include "app/cli/audit_note.h"
 #include "app/cli/output.h"
 #include "app/cli/state_option.h"
+#include "app/cli/topic_option.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/platform/process.h"
 
@@ -72,7 +73,9 @@ int withTemporaryCluster(const Options& options, const std::string& prefix,
                 "ForkCluster", spec->name, -1, {}, "a fork of " + spec->from, commandLine(options.words)};
             endNote(beginNote(fork), true, {});
         }
-        int code = state.apply(spec->name, true); // Standard output belongs to the command or the test suite.
+        const auto created = createTopics(options, *started);
+        // Standard output belongs to the command or the test suite.
+        int code = created ? state.apply(spec->name, true) : report(created.error());
         if (code == kOk)
             code = use(*started);
         if (stopAndRemove(*client, spec->name))

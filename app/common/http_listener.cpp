@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fmt/format.h>
+#include <set>
 
 namespace app::common {
 
@@ -15,19 +16,26 @@ using broker::fail;
 
 namespace {
 
-broker::Result<std::vector<platform::Descriptor>> listenOn(const std::string& host, std::uint16_t port) {
+/// Leaves out the addresses in `bound`, because several hosts can name the same one, and adds its own.
+broker::Result<std::vector<platform::Descriptor>> listenOn(const std::string& host, std::uint16_t port,
+                                                           std::set<std::string>& bound) {
     const auto found = host.empty() ? platform::Lookup{.problem = "it is empty"} : platform::lookUp(host, port);
     if (found.addresses.empty())
         return fail(ErrorCode::NotFound, fmt::format("{} is not an address of this machine: {}", host, found.problem));
     std::vector<platform::Descriptor> sockets;
     int why = 0;
     for (const auto& address : found.addresses) {
-        if (auto socket = platform::listenOn(address, 128, true))
+        if (bound.contains(address.ip.text()))
+            continue;
+        if (auto socket = platform::listenOn(address, 128, true)) {
             sockets.push_back(std::move(socket));
-        else if (why = errno; why == EADDRINUSE)
+            bound.insert(address.ip.text());
+        } else if (why = errno; why == EADDRINUSE) {
             break;
+        }
     }
-    if (sockets.empty() || why == EADDRINUSE) {
+    const auto isBound = [&bound](const auto& address) { return bound.contains(address.ip.text()); };
+    if (std::ranges::none_of(found.addresses, isBound) || why == EADDRINUSE) {
         return fail(why == EADDRINUSE ? ErrorCode::Busy : ErrorCode::IoError,
                     fmt::format("cannot listen on {}:{}: {}", host, port, platform::errorText(why)));
     }
@@ -62,10 +70,11 @@ broker::Result<std::unique_ptr<HttpListener>> HttpListener::start(ListenerOption
     if (!chosen.certificate.empty())
         flags |= MHD_USE_TLS;
     const bool everywhere = std::ranges::find(chosen.addresses, "0.0.0.0") != chosen.addresses.end();
+    std::set<std::string> bound;
     for (const auto& address : chosen.addresses) {
         if (everywhere && address != "0.0.0.0")
             continue;
-        auto sockets = TRY(listenOn(address, chosen.port));
+        auto sockets = TRY(listenOn(address, chosen.port, bound));
         for (auto& socket : sockets) {
             auto* daemon = MHD_start_daemon(flags, 0, nullptr, nullptr, handler, self, MHD_OPTION_LISTEN_SOCKET,
                                             static_cast<MHD_socket>(socket.get()), MHD_OPTION_CONNECTION_LIMIT,

@@ -1,5 +1,5 @@
 # The process of one node.
-add_executable(samsa-broker samsa_broker.cpp enforce_settings.cpp real_broker_disk.cpp upgrade_features.cpp)
+add_executable(samsa-broker samsa_broker.cpp create_topics.cpp enforce_settings.cpp real_broker_disk.cpp upgrade_features.cpp)
 target_link_libraries(samsa-broker PRIVATE project_warnings broker_lab broker_node broker_net fmt::fmt)
 # With thousands of busy partitions, the C library's malloc is slow (ARCHITECTURE.md). Sanitizers bring their own.
 if(SAMSA_PLATFORM STREQUAL "linux" AND NOT SAMSA_SANITIZE)

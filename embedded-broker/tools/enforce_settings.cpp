@@ -1,13 +1,9 @@
 #include "embedded-broker/tools/enforce_settings.h"
 
-#include "embedded-broker/net/event_loop.h"
-#include "embedded-broker/net/tcp_network.h"
-#include "embedded-broker/net/tls_network.h"
-#include "embedded-broker/node/peer_channel.h"
-#include "embedded-broker/node/security_setup.h"
 #include "embedded-broker/protocol/kafka_error.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_request.h"
 #include "embedded-broker/protocol/messages/incremental_alter_configs_response.h"
+#include "embedded-broker/tools/ask_nodes.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -41,52 +37,15 @@ IncrementalAlterConfigsRequest removalOf(const std::set<std::string>& names, con
     return request;
 }
 
-/// Asks the controllers in turn. One that is not the active controller closes the connection.
 Result<void> alterAtController(const IncrementalAlterConfigsRequest& request, const node::BrokerConfig& config,
                                Disk& disk) {
-    constexpr Duration kGiveUpAfter = seconds(20);
-    constexpr Duration kAttemptTimeout = seconds(5);
-    constexpr Duration kPause = milliseconds(20);
-    net::EventLoop loop;
-    net::TcpNetwork plain(loop);
-    node::SecuritySetup security;
-    TRY(security.load(config, disk, [&loop](const TlsOptions& tls) { return net::TlsNetwork::make(loop, tls); }));
-    Network& network = security.networkFor(config.controllerListenerNames.front(), plain);
-    std::vector<std::unique_ptr<node::PeerChannel>> controllers;
-    for (const auto* known : {&config.voters, &config.bootstrapServers})
-        for (const node::Voter& voter : *known) {
-            node::PeerChannel::Options options;
-            options.clientId = "samsa-settings";
-            options.linkSecret = security.linkSecret();
-            options.target = voter.id;
-            options.probeAfterClose = false;
-            controllers.push_back(std::make_unique<node::PeerChannel>(network, loop, voter.endpoint, options));
-        }
-
-    Result<void> outcome = fail(ErrorCode::TimedOut, "no controller answered");
-    if (controllers.empty())
-        return outcome;
-    std::size_t attempt = 0;
-    std::function<void()> ask = [&] {
-        controllers[attempt++ % controllers.size()]->call<IncrementalAlterConfigsResponse>(
-            request, 1, kAttemptTimeout, [&](const Result<IncrementalAlterConfigsResponse>& response) {
-                if (!response) {
-                    loop.after(kPause, [&ask] { ask(); });
-                    return;
-                }
-                outcome = {};
-                for (const auto& result : response->responses)
-                    if (const auto error = static_cast<protocol::KafkaError>(result.errorCode);
-                        error != protocol::KafkaError::None)
-                        outcome = fail(ErrorCode::InvalidArgument,
-                                       result.errorMessage.value_or(std::string(protocol::name(error))));
-                loop.stop();
-            });
-    };
-    loop.after(kGiveUpAfter, [&loop] { loop.stop(); });
-    ask();
-    loop.run();
-    return outcome;
+    const auto isAnswer = [](const Result<IncrementalAlterConfigsResponse>& result) { return result.has_value(); };
+    const auto response =
+        TRY(askNodes<IncrementalAlterConfigsResponse>(config, disk, controllersOf(config), request, 1, isAnswer));
+    for (const auto& result : response.responses)
+        if (const auto error = static_cast<protocol::KafkaError>(result.errorCode); error != protocol::KafkaError::None)
+            return fail(ErrorCode::InvalidArgument, result.errorMessage.value_or(std::string(protocol::name(error))));
+    return {};
 }
 
 } // namespace

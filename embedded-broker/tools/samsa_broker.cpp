@@ -4,6 +4,7 @@
 //                [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties
 //   samsa-broker --upgrade-features [--feature NAME=LEVEL]... FILE.properties
 //   samsa-broker --enforce-settings NAMES FILE.properties
+//   samsa-broker --create-topics NAME[:PARTITIONS],... FILE.properties
 //   samsa-broker [--die-with-parent] --snapshot-job FILE.json
 //
 // Formats unformatted log.dirs when --cluster-id is given; a new cluster begins with the SCRAM users of that file. With
@@ -16,7 +17,7 @@
 //
 // NAMES is a file that lists settings whose dynamic values shall give way to the properties file. With
 // --changed-settings the node sees to that before it reports "ready", and removes the file. --enforce-settings does it
-// for a node that is already running.
+// for a node that is already running. --create-topics also needs a running node (create_topics.h).
 //
 // --control-fd is an inherited socket through which the supervisor controls the lab (control/README.md).
 // --snapshot-job starts no node: it works on log directories (lab/snapshot_job.h) and prints the result as JSON.
@@ -37,6 +38,7 @@
 #include "embedded-broker/settings/reference_page.h"
 #include "embedded-broker/settings/values.h"
 #include "embedded-broker/tools/broker_disk.h"
+#include "embedded-broker/tools/create_topics.h"
 #include "embedded-broker/tools/enforce_settings.h"
 #include "embedded-broker/tools/upgrade_features.h"
 
@@ -63,6 +65,7 @@ struct Options {
     std::string scramUsersFile;
     std::string changedSettingsFile;
     std::string enforcedSettingsFile;
+    std::optional<std::string> topics;
     int readyDescriptor = -1;
     int controlDescriptor = -1;
     bool dieWithParent = false;
@@ -79,6 +82,7 @@ constexpr const char* kUsage =
     "usage: samsa-broker [--cluster-id ID [--scram-users FILE] [--formatted | "
     "--replace-disk]] [--ready-fd N] [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties\n"
     "       samsa-broker --enforce-settings NAMES FILE.properties\n"
+    "       samsa-broker --create-topics NAME[:PARTITIONS],... FILE.properties\n"
     "       samsa-broker --upgrade-features [--feature NAME=LEVEL]... FILE.properties\n"
     "       samsa-broker --snapshot-job FILE.json\n"
     "       samsa-broker --check FILE.properties\n"
@@ -97,6 +101,8 @@ Result<Options> parseArguments(int argc, char** argv) {
             options.changedSettingsFile = argv[++i];
         } else if (argument == "--enforce-settings" && hasValue) {
             options.enforcedSettingsFile = argv[++i];
+        } else if (argument == "--create-topics" && hasValue) {
+            options.topics = argv[++i];
         } else if ((argument == "--ready-fd" || argument == "--control-fd") && hasValue) {
             const std::string_view value = argv[++i];
             int& descriptor = argument == "--ready-fd" ? options.readyDescriptor : options.controlDescriptor;
@@ -224,6 +230,8 @@ Result<void> run(const Options& options, const platform::SignalWatch& stops) {
         return tools::upgradeFeatures(*config, *disk, options.features);
     if (!options.enforcedSettingsFile.empty())
         return tools::enforceSettings(*config, *disk, options.enforcedSettingsFile);
+    if (options.topics)
+        return tools::createTopics(*config, *disk, *options.topics);
     log::setLevel(levelOf(config->text("samsa.log.level")));
     for (const auto& slip : config->mistakes())
         log::warning("node", "{}: {}", options.file, slip);

@@ -116,6 +116,57 @@ private slots:
         QCOMPARE(typed(u"cluster checkup dev --reset --stop"_s).code, 0);
     }
 
+    void topicsExistFromTheStart() {
+        const auto listed = tests::run(m_folder.filePath(u"samsa"_s),
+                                       {u"cluster"_s, u"run"_s, u"--topic"_s, u"orders:3,payments"_s, u"--topic"_s,
+                                        u"refunds:1"_s, u"--"_s, u"sh"_s, u"-c"_s, u"kcat -L -b $BOOTSTRAP_SERVERS"_s});
+        for (const char* topic : {"\"orders\" with 3 ", "\"payments\" with 6 ", "\"refunds\" with 1 "})
+            QVERIFY2(listed.out.contains(topic), (listed.out + listed.err).constData());
+        QCOMPARE(typed(u"cluster up dev --brokers 1 --secure --topic orders:3"_s).code, 0);
+        const auto again = typed(u"cluster up dev --topic orders:3"_s);
+        QVERIFY2(again.code == 0 && again.err.isEmpty(), again.err.constData());
+        const auto other = typed(u"cluster up dev --topic orders:2"_s);
+        QVERIFY2(other.code == 0 && other.err.contains("keeps its 3 partitions"), other.err.constData());
+        const auto colliding = typed(u"cluster up dev --topic a.b,a_b"_s);
+        QVERIFY2(colliding.code == 1 && colliding.err.contains("collides"), colliding.err.constData());
+        for (const auto& list : {u"a/b"_s, u"orders:0"_s, u"orders:"_s, u"a,,b"_s, u"a:1,a:2"_s})
+            QCOMPARE(typed(u"cluster up bad --topic "_s + list).code, 2);
+        QCOMPARE(typed(u"cluster status bad"_s).code, 3);
+    }
+
+    void theForegroundStopsCleanlyAndKeepsItsData() {
+        QProcess front;
+        front.setReadChannel(QProcess::StandardError);
+        const auto start = [&](const QString& topic) {
+            front.start(m_folder.filePath(u"samsa"_s),
+                        QProcess::splitCommand(u"cluster up dev --brokers 1 --foreground --topic "_s + topic));
+            QByteArray said;
+            while (!said.contains("is ready") && front.waitForReadyRead(60'000))
+                said += front.readAll();
+            return said;
+        };
+        const auto endsWith = [&](int code) {
+            return front.waitForFinished(60'000) && front.exitStatus() == QProcess::NormalExit &&
+                   front.exitCode() == code;
+        };
+        QVERIFY(start(u"orders:3"_s).contains("is ready"));
+        QVERIFY(typed(u"cluster up dev --foreground"_s).err.contains("already running"));
+        front.terminate();
+        QVERIFY(endsWith(0));
+        QCOMPARE(typed(u"cluster status dev --json"_s).json()[u"nodes"][0][u"state"].toString(), u"stopped"_s);
+        QVERIFY(start(u"orders:1"_s).contains("keeps its 3 partitions"));
+        QCOMPARE(typed(u"cluster down dev"_s).code, 0);
+        QVERIFY(endsWith(0));
+    }
+
+    void twoListenersOnOneAddressShareARegistry() {
+        const int port = tests::ClusterHome::freePorts();
+        const auto up = typed(u"cluster up dev --brokers 1 --registry --secure --listen A://0.0.0.0:%1 "
+                              "--advertise localhost --listen B://0.0.0.0:%2 --advertise localhost"_s.arg(port)
+                                  .arg(port + 1));
+        QVERIFY2(up.code == 0, up.err.constData());
+    }
+
     void aLockThatCannotBeReadIsNotPassed() {
         QCOMPARE(typed(u"cluster up dev --brokers 1"_s).code, 0);
         QFile database(QString::fromStdString(broker::cluster::stateDirectory()) + u"/samsa.db"_s);

@@ -50,7 +50,7 @@ endif()
 # The real broker on a disk that forgets what was not synced: killing it is a power cut.
 if(TARGET samsa-broker)
   add_executable(samsa-broker-power-cut ${PROJECT_SOURCE_DIR}/embedded-broker/tools/samsa_broker.cpp
-    ${PROJECT_SOURCE_DIR}/embedded-broker/tools/enforce_settings.cpp
+    ${PROJECT_SOURCE_DIR}/embedded-broker/tools/create_topics.cpp ${PROJECT_SOURCE_DIR}/embedded-broker/tools/enforce_settings.cpp
     ${PROJECT_SOURCE_DIR}/embedded-broker/tools/upgrade_features.cpp power_cut_broker_disk.cpp
     ${PROJECT_SOURCE_DIR}/tests/support/power_cut_disk.cpp)
   target_link_libraries(samsa-broker-power-cut PRIVATE project_warnings broker_lab broker_node broker_net fmt::fmt)
@@ -66,7 +66,7 @@ add_executable(disk_rounds disk_rounds.cpp disk_faults.cpp disk_setbacks.cpp mes
 target_link_libraries(disk_rounds PRIVATE test_kill_rounds broker_protocol broker_storage)
 if(TARGET samsa-broker)
   add_executable(samsa-broker-faulty-disk ${PROJECT_SOURCE_DIR}/embedded-broker/tools/samsa_broker.cpp
-    ${PROJECT_SOURCE_DIR}/embedded-broker/tools/enforce_settings.cpp
+    ${PROJECT_SOURCE_DIR}/embedded-broker/tools/create_topics.cpp ${PROJECT_SOURCE_DIR}/embedded-broker/tools/enforce_settings.cpp
     ${PROJECT_SOURCE_DIR}/embedded-broker/tools/upgrade_features.cpp faulty_broker_disk.cpp ../../support/faulty_disk.cpp ../../support/page_cache.cpp)
   target_link_libraries(samsa-broker-faulty-disk PRIVATE project_warnings broker_lab broker_node broker_net fmt::fmt)
   add_dependencies(disk_rounds samsa-broker-faulty-disk)
