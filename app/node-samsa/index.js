@@ -133,11 +133,13 @@ class Cluster {
 
   /**
    * Takes the arguments of `samsa cluster serve`. The name of a running cluster attaches to that cluster.
-   * @param {string[]} args
+   * `{ topics: ['orders:3', 'payments'] }` creates topics, where a number sets the partitions.
+   * @param {(string | {topics: string[]})[]} args
    * @returns {Promise<Cluster>}
    */
   static async start(...args) {
-    const server = new Server(args);
+    const server = new Server(
+      args.flatMap((each) => (typeof each === 'object' ? each.topics.flatMap((topic) => ['--topic', topic]) : each)));
     try {
       return new Cluster(server, await server.answer());
     } catch (error) {

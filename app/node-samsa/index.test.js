@@ -36,6 +36,16 @@ test('a fork has the clock of its snapshot, and a rewind takes the clock back', 
   for (const each of [cluster, fork]) assert.equal((await each.call('clock')).aheadMs, 86_400_000);
 });
 
+test('topics exist from the start, and a check-up that saw no client fails', async (t) => {
+  const cluster = await Cluster.start('--brokers', '1', { topics: ['orders:3', 'payments'] });
+  t.after(() => cluster.close());
+  await cluster.observe();
+  assert.deepEqual((await cluster.call('groups', { topics: ['orders', 'payments', 'refunds'] })).topics.sort(),
+    ['orders', 'payments']);
+  await assert.rejects(cluster.assertCheckupPasses(), /no-client/);
+  await cluster.assertCheckupPasses({ waive: ['no-client'] });
+});
+
 test('a closed cluster is gone, and refuses calls', async () => {
   const cluster = await Cluster.start('--brokers', '1');
   const { dataDirectory } = await cluster.call('status');

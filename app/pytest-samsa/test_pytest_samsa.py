@@ -42,6 +42,12 @@ def test_the_marker_gives_a_fresh_cluster(samsa: Cluster) -> None:
     assert len(samsa.bootstrap_servers.split(",")) == 2
 
 
+@pytest.mark.samsa(topics=["refunds:2", "orders"])
+def test_topics_are_added_to_the_fork(samsa: Cluster) -> None:
+    listed = subprocess.check_output(["kcat", "-L", "-b", samsa.bootstrap_servers], text=True, timeout=60)
+    assert '"refunds" with 2 partitions' in listed
+
+
 def test_faults_are_set_and_healed(samsa: Cluster) -> None:
     fault = samsa.fault("delay 1ms --client 'rd*'")
     send(samsa, "late")
@@ -92,8 +98,37 @@ def test_the_checkup_fails_the_test_that_stores_a_duplicate(pytester: pytest.Pyt
     """)
     result = pytester.run(sys.executable, "-m", "pytest")
     result.assert_outcomes(passed=1, failed=1)
-    result.stdout.fnmatch_lines(["*no-idempotence*", "*fired: lose-response Produce --nth 1", "*samsa cluster up failed-*",
-                                 "FAILED*test_orders?false?*"])
+    result.stdout.fnmatch_lines(["*no-idempotence*", "*fault 1 fired: lose-response Produce --nth 1",
+                                 "*samsa cluster up failed-*", "FAILED*test_orders?false?*"])
+
+
+def test_the_checkup_judges_a_shared_cluster_and_needs_a_client(pytester: pytest.Pytester) -> None:
+    pytester.makepyfile("""
+        import subprocess, pytest, pytest_samsa
+
+        pytestmark = pytest.mark.samsa("--brokers", "1", strict=True)
+
+        @pytest.fixture(scope="session")
+        def shared():
+            with pytest_samsa.Cluster("--brokers", "1", topics=["orders:1"]) as cluster:
+                yield cluster
+
+        @pytest.mark.parametrize("setting", ["acks=1", "enable.idempotence=true"])
+        def test_shared(shared, setting):
+            subprocess.run(["kcat", "-P", "-b", shared.bootstrap_servers, "-t", "orders", "-X", setting],
+                           input=b"one", check=True)
+
+        def test_idle(samsa): pass
+
+        def test_without_a_cluster(): pass
+
+        @pytest.mark.samsa(waive="no-client")
+        def test_waived(shared): pass
+    """)
+    result = pytester.run(sys.executable, "-m", "pytest")
+    result.assert_outcomes(passed=2, failed=3)
+    result.stdout.fnmatch_lines(["*_ test_shared?acks=1? _*", "E *weak-acks*", "*_ test_idle _*", "E *no-client*",
+                                 "*_ test_without_a_cluster _*", "E *no-client*"])
 
 
 def test_a_failure_names_its_seed_and_an_unmet_fault_warns(pytester: pytest.Pytester) -> None:

@@ -34,11 +34,14 @@ class Cluster:
     """A cluster that is removed when it is closed or when this process ends.
 
     The arguments are those of `samsa cluster serve`, such as `"--brokers", "1"`. The name of a running cluster attaches
-    to that cluster and leaves it running. Calls from several threads take turns.
+    to that cluster and leaves it running. `topics` are created at the start, as in `["orders:3", "payments"]`, where
+    a number sets the partitions. Calls from several threads take turns.
     """
 
-    def __init__(self, *arguments: str) -> None:
+    def __init__(self, *arguments: str, topics: Sequence[str] = ()) -> None:
         program = _program()
+        if topics:
+            arguments += ("--topic", topics if isinstance(topics, str) else ",".join(topics))
         try:
             self._process = subprocess.Popen([program, "cluster", "serve", *arguments], stdin=subprocess.PIPE,
                                              stdout=subprocess.PIPE, encoding="utf-8")

@@ -72,6 +72,7 @@ EXPERIMENTS = [
     (reports.manual_has_the_recipes, ONE, ONE),
     (libraries.pytest_plugin, ONE, ONE),
     (libraries.junit_extension, ("java",), ()),
+    (libraries.spring_boot, ("java",), ()),
     (libraries.go_example, ("franz-go",), ()),
     (libraries.node_example, ("kafkajs",), ()),
 ]

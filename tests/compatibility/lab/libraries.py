@@ -1,4 +1,4 @@
-"""The libraries for pytest, JUnit and Node, and the examples of docs/test-suites.md as they are printed."""
+"""The libraries for pytest, JUnit, Spring and Node, and the examples of docs/test-suites.md as they are printed."""
 import os
 import pathlib
 import re
@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from xml.etree import ElementTree
 
 from rig import ROOT, WORK
 
@@ -42,9 +43,57 @@ def pytest_plugin(rig):
 
 
 def junit_extension(rig):
-    folder = examples(rig, "java", "src/test/java/OrdersTest.java")
+    folder = examples(rig, "java", "src/test/java/OrdersTest.java", "ShopTest.java")
     shutil.copytree(ROOT / "app/junit-samsa", folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("target"))
     assert "in OrdersTest" in succeeds(["mvn", "-B", "package"], folder), "Maven did not run the manual's example"
+
+
+# What the failure of each test of spring/ must say. The others must pass.
+SPRING_FAILURES = {
+    "aFailureHasItsReport": r"(?s)on purpose.*fault 1 fired: lose-response Produce --nth 1.*cluster up failed-",
+    "aMethodCannotChangeTheCluster": "topics on the class",
+    "theFirstTestFails": r"\[weak-acks\]",
+    "theSecondTestFails": r"\[weak-acks\]",
+    "aTestWithoutMessagesFails": r"\[no-client\]",
+}
+SPRING_IMPORTS = """package shop;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import samsa.junit.Samsa;
+"""
+BOOT_3 = {"4.2.0": "3.5.16",
+          "spring-boot-starter-kafka</artifactId>": "spring-boot-starter</artifactId></dependency><dependency>"
+          "<groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId>"}
+
+
+def spring_boot(rig):
+    """Builds the library and both projects together, so that nothing is installed."""
+    folder = examples(rig, "java", "OrdersTest.java", "ShopTest.java")
+    shutil.copytree(ROOT / "app/junit-samsa", folder / "library", ignore=shutil.ignore_patterns("target", "test"))
+    projects = {"boot4": {}, "boot3": BOOT_3}
+    for name, changes in projects.items():
+        shutil.copytree(ROOT / "tests/compatibility/lab/spring", folder / name, ignore=shutil.ignore_patterns("target"))
+        (folder / name / "src/test/java/shop/ShopTest.java").write_text(SPRING_IMPORTS + (folder / "ShopTest.java").read_text())
+        pom = (folder / name / "pom.xml").read_text().replace("<artifactId>shop<", f"<artifactId>{name}<")
+        for old, new in changes.items():
+            assert old in pom, old
+            pom = pom.replace(old, new)
+        (folder / name / "pom.xml").write_text(pom)
+    modules = "".join(f"<module>{name}</module>" for name in ["library", *projects])
+    (folder / "pom.xml").write_text("<project><modelVersion>4.0.0</modelVersion><groupId>shop</groupId><artifactId>all"
+                                    f"</artifactId><version>1</version><packaging>pom</packaging><modules>{modules}"
+                                    "</modules></project>")
+    output = succeeds(["mvn", "-B", "test", "-Dmaven.test.failure.ignore"], folder)
+    for name in projects:
+        cases = [case for report in (folder / name).glob("target/surefire-reports/TEST-*.xml")
+                 for case in ElementTree.parse(report).iter("testcase")]
+        assert len(cases) == 11, f"{name} ran {len(cases)} tests:\n{output[-6000:]}"
+        for case in cases:
+            test = case.get("name").partition("(")[0]
+            failure = "".join(each.text for each in case if each.tag in ("failure", "error"))
+            assert re.search(SPRING_FAILURES.get(test, r"\A\Z"), failure), f"{name}, {test}: {failure or 'it passed'}"
 
 
 def go_example(rig):

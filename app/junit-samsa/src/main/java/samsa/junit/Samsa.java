@@ -13,6 +13,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>A {@code @BeforeAll} method that takes a cluster prepares a template. Each test of that class then gets a fork of
  * the template, unless it has arguments of its own.
+ *
+ * <p>On a Spring test class, the cluster is instead a bean of the application context, and lives as long as Spring
+ * caches that. Its address is in {@code spring.kafka.bootstrap-servers} and {@code spring.embedded.kafka.brokers}. The
+ * tests share its data, but each has its own faults and its own check-up.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -22,7 +26,10 @@ public @interface Samsa {
     /** The arguments of {@code samsa cluster serve}, such as {@code {"--brokers", "1"}}. */
     String[] value() default {};
 
-    /** Whether an error in the check-up fails the test. */
+    /** The topics to create, such as {@code {"orders:3", "payments"}}. A number after the colon sets the partitions. */
+    String[] topics() default {};
+
+    /** Whether an error in the check-up fails the test. Seeing no client is one, unless "no-client" is waived. */
     boolean checkup() default false;
 
     /** Rules that do not fail the test, such as {@code "skipped"} or {@code "skipped:billing"}. Implies checkup. */

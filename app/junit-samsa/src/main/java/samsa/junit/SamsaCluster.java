@@ -49,6 +49,20 @@ public final class SamsaCluster implements AutoCloseable {
         }
     }
 
+    /** A cluster for the annotation, which watches its clients from the start. */
+    static SamsaCluster observed(List<String> arguments, List<String> topics) {
+        List<String> words = new ArrayList<>(arguments);
+        topics.forEach(topic -> words.addAll(List.of("--topic", topic)));
+        SamsaCluster cluster = new SamsaCluster(words.toArray(String[]::new));
+        try {
+            cluster.call("begin", Map.of());
+        } catch (SamsaException error) {
+            cluster.close();
+            throw error;
+        }
+        return cluster;
+    }
+
     public String name() {
         return greeting.get("name").asText();
     }
@@ -213,6 +227,10 @@ public final class SamsaCluster implements AutoCloseable {
         if (finding.hasNonNull("fix")) lines.add("Fix: " + finding.get("fix").asText());
         lines.replaceAll(line -> line.replaceAll("\\p{Cc}", "\uFFFD"));
         return String.join("\n  ", lines);
+    }
+
+    boolean isOpen() {
+        return process.isAlive();
     }
 
     /** Returns when the cluster is gone. */

@@ -59,6 +59,16 @@ class SamsaTest {
     }
 
     @Test
+    @Samsa(topics = "refunds:2")
+    void topicsAreAddedToTheFork(SamsaCluster kafka) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", kafka.bootstrapServers());
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            assertEquals(2, consumer.listTopics().get("refunds").size());
+        }
+        assertEquals(1, stored(kafka));
+    }
+
+    @Test
     void faultsAreSetAndHealed(SamsaCluster kafka) throws Exception {
         int fault = kafka.fault("delay 1ms --client 'producer-*'");
         send(kafka, true);
@@ -131,6 +141,41 @@ class SamsaTest {
         var result = tests.failed().list().get(0).getRequiredPayload(TestExecutionResult.class);
         assertTrue(result.getThrowable().orElseThrow().getMessage().contains("no-idempotence"));
         String report = result.getThrowable().orElseThrow().getSuppressed()[0].getMessage();
-        assertTrue(report.contains("fired: lose-response Produce") && report.contains("cluster up failed-"), report);
+        assertTrue(report.contains("fault 1 fired: lose-response Produce") && report.contains("cluster up failed-"), report);
+    }
+
+    /** Its application stays on the template, which no test judges. */
+    @Samsa(value = {"--brokers", "1"}, strict = true)
+    static class OnTheTemplate {
+        static SamsaCluster template;
+
+        @BeforeAll
+        static void prepare(SamsaCluster kafka) {
+            template = kafka;
+        }
+
+        @Test
+        void withAFork(SamsaCluster kafka) throws Exception {
+            send(template, false);
+        }
+
+        @Test
+        void withoutAFork() throws Exception {
+            send(template, false);
+        }
+
+        @Test
+        @Samsa(waive = "no-client")
+        void waived() {}
+    }
+
+    @Test
+    void aCheckupThatSawNoClientFails() {
+        var tests = EngineTestKit.engine("junit-jupiter").selectors(selectClass(OnTheTemplate.class)).execute().testEvents();
+        tests.assertStatistics(counts -> counts.succeeded(1).failed(2));
+        for (var event : tests.failed().list()) {
+            String message = event.getRequiredPayload(TestExecutionResult.class).getThrowable().orElseThrow().getMessage();
+            assertTrue(message.contains("[no-client]"), message);
+        }
     }
 }
