@@ -1,7 +1,9 @@
 #include "models/sql/formula.h"
 
+#include "models/sql/dialect.h"
 #include "models/sql/functions.h"
 #include "models/sql/text.h"
+#include "models/sql/typing.h"
 
 #include <QLocale>
 #include <QRegularExpression>
@@ -49,15 +51,6 @@ struct Fractions {
     }
 };
 
-/// Whether the name is used in arithmetic or cast to a number. SQLite would silently read "12,50" as 12.
-bool isCalculatedWith(QString expression, const QString& name) {
-    static const QRegularExpression text(u"'[^']*'"_s);
-    static const auto uses = uR"([-+*/%]\s*%1(?!\s*(->|\())|%1\s*([+*/%]|-(?!>)|AS\s+(INT|REAL|NUM|DEC|FLO|DOU)))"_s;
-    const QString word = uR"((?<![\w.])(value\.)?"?)"_s + QRegularExpression::escape(name) + uR"("?(?![\w.]))"_s;
-    return expression.replace(text, u"''"_s)
-        .contains(QRegularExpression(QString(uses).replace(u"%1"_s, word), QRegularExpression::CaseInsensitiveOption));
-}
-
 void bindJson(const Statement& statement, int parameter, const JsonValue& json, bool& hasLongNumbers) {
     std::string text;
     Value value;
@@ -77,10 +70,8 @@ void bindJson(const Statement& statement, int parameter, const JsonValue& json, 
 
 struct Formula::Private {
     std::atomic<bool> isStopped = false;
-    bool hasLongNumbers = false;
-    QString closedField = {};
+    Findings findings;
     Fractions fractions;
-    QList<bool> mustBeNumber; ///< For each input.
     bool isCopy = false;      ///< The expression is only a name, whose value keeps its JSON type.
     Result<JsonValue> result = {};
     QList<Input> inputs;
@@ -94,7 +85,7 @@ struct Formula::Private {
             return JsonValue();
         if (value.kind == Value::Kind::Blob || !serdes::isUtf8(value.bytes))
             return refuse(Text::tr("the result is bytes. Turn it into text with hex()"));
-        if (value.kind == Value::Kind::Real && (hasLongNumbers || std::abs(value.real) > kExactWholeMax))
+        if (value.kind == Value::Kind::Real && (findings.hasLongNumbers || std::abs(value.real) > kExactWholeMax))
             return refuse(Text::tr("a number has too many digits to be calculated exactly"));
         if (value.kind == Value::Kind::Real)
             return JsonValue::number(fractions.digitsOf(value.real));
@@ -103,7 +94,7 @@ struct Formula::Private {
         if (JsonValue json;
             sqlite3_value_subtype(made) == 'J' && serdes::readJson(QByteArray::fromStdString(text), &json))
             return json;
-        const bool isNumber = value.kind != Value::Kind::Text || (hasLongNumbers && exactNumber(text).isLongNumber);
+        const bool isNumber = value.kind != Value::Kind::Text || (findings.hasLongNumbers && exactDecimal(text).isLongNumber);
         return isNumber ? JsonValue::number(text) : JsonValue::string(text);
     }
 
@@ -118,14 +109,25 @@ struct Formula::Private {
     }
 
     /// SQLite names the columns that it lacks one by one.
-    Result<void> prepare(const QString& expression) {
+    Result<void> prepare(const QString& written) {
+        qsizetype position = -1;
+        const QLatin1String select("SELECT (");
+        const Translation translation = TRY(translate(select + written + u"\n) AS result"_s, position));
+        addDialectFunctions(connection, translation);
+        const QString plain = translation.sql.sliced(select.size() - 1).section(u"AS result"_s, 0, -2).trimmed();
+        const TypedQuery typed = typedExpression(plain);
+        if (typed.error && !typed.isMalformed)
+            return std::unexpected(*typed.error);
+        const QString expression = typed.error ? plain : typed.sql;
         static const QRegularExpression lacks(u"\\Ano such column: (?|\"(.*)\" - should.*|(.*))\\z"_s);
         static const QStringList parts = u"partition offset timestamp key value headers"_s.split(u' ');
         auto prepared = connection.prepare(queryOf(expression));
         for (; !prepared; prepared = connection.prepare(queryOf(expression))) {
             const QString lacking = lacks.match(prepared.error().why).captured(1);
-            if (lacking.isEmpty())
-                return std::unexpected(prepared.error());
+            if (const QString why = prepared.error().why; lacking.isEmpty()) {
+                const QString hint = dialectHint(why, plain);
+                return fail(ErrorCode::Invalid, {}, hint.isEmpty() ? why : why + u". "_s + hint);
+            }
             const QString name = lacking.startsWith(u"value.") ? lacking.sliced(u"value."_s.size()) : lacking;
             const Input input{name, name != lacking || !parts.contains(name, Qt::CaseInsensitive)};
             if (std::ranges::any_of(inputs, [&input](const Input& known) {
@@ -135,11 +137,10 @@ struct Formula::Private {
                             Text::tr("write %1 with a path, such as value->>'$.customer.id' or headers->>'source'")
                                 .arg(lacking));
             inputs.append(input);
-            mustBeNumber.append(isCalculatedWith(expression, name));
-            isCopy = inputs.size() == 1 && (expression == lacking || expression == quotedName(lacking));
+            isCopy = inputs.size() == 1 && (written == lacking || written == quotedName(lacking));
         }
         statement = std::move(*prepared);
-        if (sqlite3_bind_parameter_count(statement.get()) != inputs.size() ||
+        if (typed.error || sqlite3_bind_parameter_count(statement.get()) != inputs.size() ||
             !QString::fromUtf8(sqlite3_sql(statement.get())).endsWith(u") AS value"))
             return fail(ErrorCode::Invalid, {}, Text::tr("give one expression without parameters"));
         return {};
@@ -160,7 +161,7 @@ Result<std::shared_ptr<Formula>> Formula::compile(const QString& expression) {
     auto state = std::make_unique<Private>();
     state->connection = TRY(Connection::open(state->isStopped));
     sqlite3* handle = state->connection.handle();
-    addFunctions(state->connection, state->hasLongNumbers, state->closedField);
+    addFunctions(state->connection, state->findings);
     const auto keep = [](sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
         auto* owner = static_cast<Private*>(sqlite3_user_data(context));
         owner->result = owner->toJson(*arguments);
@@ -180,21 +181,15 @@ Result<JsonValue> Formula::evaluate(const std::vector<JsonValue>& values) {
     auto& state = *m_private;
     if (state.isCopy)
         return values.front();
-    state.hasLongNumbers = false;
+    state.findings = {};
     state.fractions = {};
-    for (qsizetype i = 0; i < state.inputs.size(); ++i) {
-        const auto& value = values[static_cast<std::size_t>(i)];
+    for (const auto& value : values)
         state.fractions.add(value);
-        if (state.mustBeNumber[i] &&
-            (value.isGroup() || (value.kind == Of::Text && exactNumber(value.text).kind == Value::Kind::Null)))
-            return fail(ErrorCode::Invalid, {},
-                        Text::tr("%1 is not a number. For a time, use moment(%1)").arg(state.inputs[i].name));
-    }
     state.result = JsonValue();
     for (std::size_t i = 0; i < values.size(); ++i)
         bindJson(state.statement,
                  sqlite3_bind_parameter_index(state.statement.get(), (":samsa_" + std::to_string(i)).c_str()),
-                 values[i], state.hasLongNumbers);
+                 values[i], state.findings.hasLongNumbers);
     // SQLite counts the steps of all runs of a statement together, unless the counter is reset.
     sqlite3_stmt_status(state.statement.get(), SQLITE_STMTSTATUS_VM_STEP, 1);
     sqlite3_progress_handler(state.connection.handle(), kStepsMax, [](void* /*unused*/) { return 1; }, nullptr);
@@ -202,8 +197,10 @@ Result<JsonValue> Formula::evaluate(const std::vector<JsonValue>& values) {
     sqlite3_reset(state.statement.get());
     if (!stepped && stepped.error().code == ErrorCode::Cancelled)
         return fail(ErrorCode::Invalid, {}, Text::tr("the expression takes too long"));
-    if (const QString why = std::exchange(state.closedField, {}); !why.isEmpty())
-        return fail(ErrorCode::Invalid, {}, Text::tr("a wrapped field could not be opened (%1)").arg(why));
+    if (!state.findings.closedField.isEmpty())
+        return fail(ErrorCode::Invalid, {}, Text::tr("a wrapped field could not be opened (%1)").arg(state.findings.closedField));
+    if (stepped && !state.findings.doubts.empty())
+        return fail(ErrorCode::Invalid, {}, state.findings.doubts.begin()->refusal());
     return stepped ? std::move(state.result) : std::unexpected(stepped.error());
 }
 

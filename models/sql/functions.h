@@ -1,15 +1,15 @@
 #pragma once
 // The functions that queries get besides SQLite's, or in their place:
 // - `->` and `->>` give NULL for a value that is not JSON, so that one odd message does not end a query.
-// - `sum` adds decimals exactly.
 // - `moment` reads a time as people type it.
+// - `sum` adds decimals exactly. It is in typed_functions.h, with the others that know about types.
 
 #include "models/sql/connection.h"
+#include "models/sql/findings.h"
 
 namespace models::sql {
 
-/// `hasLongNumbers` is set when a function returns a number as text, and `closedField` to the reason
-/// why a wrapped field could not be opened. Both must outlive the connection.
-void addFunctions(const Connection& connection, bool& hasLongNumbers, QString& closedField);
+/// `findings` must outlive the connection.
+void addFunctions(const Connection& connection, Findings& findings);
 
 } // namespace models::sql

@@ -2,6 +2,7 @@
 
 #include "models/search/json_document.h"
 #include "models/serdes/decode.h"
+#include "models/serdes/value_order.h"
 #include "models/serdes/wrapped_fields.h"
 
 #include <charconv>
@@ -10,6 +11,54 @@ namespace models::sql {
 
 namespace ondemand = simdjson::ondemand;
 using simdjson::SUCCESS;
+
+namespace {
+
+// A sample describes no more than this of a value.
+constexpr qsizetype kTopFieldsMax = 1000, kMembersMax = 200;
+constexpr int kDescribedDepthMax = 8, kDescribedElementsMax = 20;
+
+void widen(Field& field, ColumnType type) {
+    if (type != ColumnType::Unknown)
+        field.type = field.type == ColumnType::Unknown ? type : commonType(field.type, type);
+}
+
+void describeScalar(Field& field, const Value& value) {
+    using enum ColumnType;
+    if (value.isNumber() || value.isLongNumber) {
+        field.hasNumbers = true;
+        widen(field, value.isNumber() ? (value.kind == Value::Kind::Real ? Real : Integer)
+                     : value.bytes.find_first_of(".eE") == std::string_view::npos ? Unsigned
+                                                                                  : Decimal);
+    } else if (value.kind == Value::Kind::Text && serdes::timeOf(value.bytes)) {
+        widen(field, value.bytes.contains(':') ? Time : Date);
+    } else if (value.kind == Value::Kind::Text) {
+        (serdes::isNumberText(value.bytes) ? field.hasQuotedNumbers : field.hasWords) = true;
+        widen(field, Text);
+    }
+}
+
+/// The search begins at `next`, because members nearly always come in the same order. It is null if there is no room.
+Field* childNamed(Field& field, const QString& name, qsizetype& next, qsizetype countMax) {
+    auto& children = field.children;
+    for (qsizetype tried = 0; tried < children.size(); ++tried)
+        if (Field& child = children[next++ % children.size()]; child.name == name)
+            return &child;
+    next = 0;
+    return children.size() < countMax ? &children.emplace_back(Field{name}) : nullptr;
+}
+
+} // namespace
+
+void mergeFields(Field& field, const Field& other) {
+    widen(field, other.type);
+    field.hasNumbers = field.hasNumbers || other.hasNumbers;
+    field.hasQuotedNumbers = field.hasQuotedNumbers || other.hasQuotedNumbers;
+    field.hasWords = field.hasWords || other.hasWords;
+    for (qsizetype next = 0; const auto& each : other.children)
+        if (Field* child = childNamed(field, each.name, next, kTopFieldsMax))
+            mergeFields(*child, each);
+}
 
 std::optional<std::vector<JsonStep>> parseJsonPath(std::string_view path) {
     if (!path.starts_with('$'))
@@ -60,7 +109,7 @@ struct JsonFields::Private {
     }
 
     /// It is empty if the text is not valid.
-    std::optional<Reached> read(ondemand::value value) {
+    std::optional<Reached> read(ondemand::value value, bool isDecimal = false) {
         ondemand::json_type type{};
         if (value.type().get(type) != SUCCESS)
             return std::nullopt;
@@ -71,11 +120,45 @@ struct JsonFields::Private {
             return value.get_string().get(text) == SUCCESS ? std::optional(Reached{Value::ofText(text)}) : std::nullopt;
         text = value.raw_json_token();
         text = text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-        if (const Value number = exactNumber(text); number.kind != Value::Kind::Null || text == "null")
+        if (const Value number = isDecimal ? exactDecimal(text) : exactNumber(text); number.kind != Value::Kind::Null || text == "null")
             return Reached{number};
         if (text == "true" || text == "false")
             return Reached{Value::of(text == "true" ? 1 : 0)};
         return std::nullopt;
+    }
+
+    /// False if the text is not valid.
+    bool describe(ondemand::value value, Field& field, int depth) {
+        const std::string_view token = value.raw_json_token();
+        const bool isObject = token.starts_with('{');
+        if (!isObject && !token.starts_with('[')) {
+            const auto scalar = read(value);
+            if (token.starts_with('t') || token.starts_with('f'))
+                widen(field, ColumnType::Boolean);
+            else if (scalar)
+                describeScalar(field, scalar->value);
+            return scalar.has_value();
+        }
+        widen(field, isObject ? ColumnType::Object : ColumnType::List);
+        qsizetype next = 0;
+        const auto add = [&](std::string_view name, ondemand::value inner) {
+            Field* child = childNamed(field, QString::fromUtf8(name), next, depth == 0 ? kTopFieldsMax : kMembersMax);
+            return child == nullptr || describe(inner, *child, depth + 1);
+        };
+        if (ondemand::object object; isObject && depth < kDescribedDepthMax && value.get_object().get(object) == SUCCESS)
+            for (auto member : object) {
+                std::string_view name;
+                ondemand::value inner;
+                if (member.unescaped_key().get(name) != SUCCESS || member.value().get(inner) != SUCCESS || !add(name, inner))
+                    return false;
+            }
+        if (ondemand::array array; !isObject && depth < kDescribedDepthMax && value.get_array().get(array) == SUCCESS)
+            for (int count = 0; auto element : array) {
+                ondemand::value inner;
+                if (element.get(inner) != SUCCESS || (++count <= kDescribedElementsMax && !add({}, inner)))
+                    return false;
+            }
+        return true;
     }
 
     static bool descend(ondemand::value& value, const JsonStep& step, bool isLast) {
@@ -111,7 +194,7 @@ JsonFields::JsonFields()
 JsonFields::~JsonFields() = default;
 
 JsonFields::Found JsonFields::pick(std::string_view json, bool isInBatch, const std::vector<std::string>& names,
-                                   Rows& rows, std::size_t firstColumn) {
+                                   Rows& rows, std::size_t firstColumn, const std::vector<std::string>& decimals) {
     ondemand::value root;
     ondemand::object object;
     if (!m_private->open(json, isInBatch, root))
@@ -136,7 +219,7 @@ JsonFields::Found JsonFields::pick(std::string_view json, bool isInBatch, const 
         const auto index = static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
         if (index == names.size() || std::exchange(isTaken[index], 1) != 0)
             continue;
-        const auto reached = m_private->read(field.value());
+        const auto reached = m_private->read(field.value(), std::ranges::find(decimals, name) != decimals.end());
         if (!reached)
             return Found::Invalid;
         rows.set(firstColumn + index, reached->value);
@@ -158,6 +241,14 @@ std::vector<std::string> JsonFields::names(std::string_view json) {
             all.emplace_back(name);
         }
     return all;
+}
+
+void JsonFields::describe(const Value& value, Field& field) {
+    if (ondemand::value root; value.kind == Value::Kind::Text && search::mayHaveFields(value.bytes) &&
+                              m_private->open(value.bytes, false, root))
+        m_private->describe(root, field, 0);
+    else
+        describeScalar(field, value);
 }
 
 std::optional<JsonFields::Reached> JsonFields::at(std::string_view json, const std::vector<JsonStep>& path,

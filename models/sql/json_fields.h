@@ -2,6 +2,7 @@
 // Takes values out of a JSON object or array. An object belongs to one thread, and what it returns is valid until its
 // next call.
 
+#include "models/sql/column_type.h"
 #include "models/sql/value.h"
 
 #include <functional>
@@ -17,6 +18,9 @@ struct JsonStep {
 /// Reads a path of SQLite, such as $.lines[0]."unit price" or $[#-1].
 std::optional<std::vector<JsonStep>> parseJsonPath(std::string_view path);
 
+/// Widens `field` so that it also describes the values of `other`.
+void mergeFields(Field& field, const Field& other);
+
 class JsonFields {
 public:
     JsonFields();
@@ -26,11 +30,14 @@ public:
 
     enum class Found { Object, Array, Invalid };
     /// Sets the columns from `firstColumn` on in the last row. `isInBatch` says that the bytes behind `json` may be
-    /// read.
+    /// read. The numbers of the members that are among `decimals` were never doubles.
     Found pick(std::string_view json, bool isInBatch, const std::vector<std::string>& names, Rows& rows,
-               std::size_t firstColumn);
+               std::size_t firstColumn, const std::vector<std::string>& decimals = {});
     /// The names of an object's members.
     std::vector<std::string> names(std::string_view json);
+
+    /// Widens the field's type and adds to its children, so that it also describes this value, which may be JSON.
+    void describe(const Value& value, Field& field);
 
     struct Reached {
         Value value;

@@ -3,6 +3,8 @@
 #include "models/search/decoded_fields.h"
 #include "models/search/text_finder.h"
 #include "models/serdes/connect_json.h"
+#include "models/serdes/field_lookup.h"
+#include "models/sql/comparison.h"
 #include "models/sql/text.h"
 #include "models/wire/record_copy.h"
 
@@ -27,6 +29,8 @@ public:
         : JsonWriter(to)
         , m_names(names)
         , m_rows(rows) {}
+
+    bool showsTypes = false; ///< See RowShape.
 
     bool field(std::string_view name) override {
         if (m_names == nullptr || m_depth > 1)
@@ -59,7 +63,12 @@ public:
                                   static_cast<std::size_t>(std::exchange(m_waiting, nullptr) - m_names->data()),
                               isText ? Value::ofText(leaf.text) : Value::of(leaf.integer));
         writeName();
-        JsonWriter::leaf(leaf, spot);
+        const std::string_view example = !showsTypes                   ? ""
+                                         : leaf.kind == Kind::Unsigned ? "18446744073709551615"
+                                         : leaf.kind == Kind::Decimal  ? "0.12345678901234567890123"
+                                         : leaf.kind == Kind::Real || leaf.kind == Kind::Single ? "0.5"
+                                                                                                : "";
+        JsonWriter::leaf(example.empty() ? leaf : serdes::Leaf{.kind = Kind::Decimal, .text = example}, spot);
     }
     void restart() override {
         m_depth = 0;
@@ -83,9 +92,9 @@ private:
 };
 
 /// Whether the test demands a text that only a JSON string with the same bytes, or one with escapes, can equal. A
-/// text that looks like a number is left out, because the result has to say if it was compared with one.
+/// text that looks like a number is left out, because long numbers are texts in a row.
 bool isPlainWord(const RowTest& test) {
-    return test.kind == Value::Kind::Text && !test.acceptsLess && !test.acceptsGreater && !test.text.empty() &&
+    return test.constant.kind == Value::Kind::Text && !test.isTyped && !test.acceptsLess && !test.acceptsGreater && !test.text.empty() &&
            QChar::isLetter(static_cast<unsigned char>(test.text[0])) &&
            std::ranges::all_of(test.text, [](unsigned char c) { return c < 0x80; });
 }
@@ -96,20 +105,17 @@ bool isPlainWord(const RowTest& test) {
 /// count.
 bool RowTest::rejects(const Value& value) const {
     using Kind = Value::Kind;
-    const auto isNumber = [](Kind of) { return of == Kind::Integer || of == Kind::Real; };
+    Value other = constant;
+    other.bytes = text;
     std::partial_ordering order = std::partial_ordering::unordered;
-    if (value.kind == Kind::Text && kind == Kind::Text)
-        order = value.bytes <=> text;
-    else if (column != kKey && isNumber(value.kind) && isNumber(kind))
-        order = (value.kind == Kind::Real ? value.real : static_cast<long double>(value.integer)) <=> number;
+    if (isTyped)
+        order = compareValues(value, other);
+    else if (value.kind == Kind::Text && other.kind == Kind::Text)
+        order = value.bytes <=> other.bytes;
+    else if (column != kKey && value.isNumber() && value.kind == other.kind)
+        order = compareValues(value, other);
     return value.kind == Kind::Null || (std::is_lt(order) && !acceptsLess) || (std::is_eq(order) && !acceptsEqual) ||
            (std::is_gt(order) && !acceptsGreater);
-}
-
-bool RowTest::mixesKinds(const Value& value) const {
-    const bool isEquality = !acceptsLess && !acceptsGreater;
-    return value.kind != Value::Kind::Null && kind != Value::Kind::Null && !(column == kKey && isEquality) &&
-           (value.kind >= Value::Kind::Text) != (kind >= Value::Kind::Text);
 }
 
 MessageRows::MessageRows(const TopicFormat& format, RowShape shape)
@@ -120,7 +126,7 @@ MessageRows::MessageRows(const TopicFormat& format, RowShape shape)
         m_masker.emplace(format.masks, format.topic, format.key, format.value);
     if (m_masker || m_tests.empty()) // Masking a message twice would cost more than the tests save.
         return;
-    RowShape needed;
+    RowShape needed{.decimals = m_shape.decimals};
     for (auto& test : m_tests) {
         needed.hasKey = needed.hasKey || test.column == kKey;
         if (test.column == kKey)
@@ -141,7 +147,7 @@ MessageRows::MessageRows(const TopicFormat& format, RowShape shape)
 bool MessageRows::lacksNeededText(std::string_view value) const {
     return !m_neededText.empty() && value.starts_with('{') &&
            search::findText(value, 0, m_neededText) == std::string_view::npos && !value.contains('\\') &&
-           search::isPlainJson(value) && !serdes::isConnectEnvelope(value);
+           search::isPlainJson(value) && !serdes::mayBeEnvelope(value);
 }
 
 void MessageRows::add(const wire::ScanBatch& batch, const wire::RawRecord& record, Rows& rows) {
@@ -198,9 +204,6 @@ void MessageRows::addContent(std::string_view key, std::string_view value, bool 
             problem = std::move(ofValue);
     if (!problem.isEmpty())
         rows.remark(RemarkKind::Undecoded, problem);
-    for (const auto& test : m_shape.tests)
-        if (test.mixesKinds(rows.at(rows.size() - 1, test.column)))
-            rows.remark(RemarkKind::MixedKinds, test.name);
     if (m_shape.hasHeaders)
         setHeaders(rows);
 }
@@ -208,9 +211,21 @@ void MessageRows::addContent(std::string_view key, std::string_view value, bool 
 QString MessageRows::setPart(const serdes::Part& part, bool isInBatch, Rows& rows) {
     const auto& decoder = part.isKey ? *m_format.key : *m_format.value;
     if (decoder.choice().isAutomatic() && search::isPlainJson(part.bytes) && !serdes::isConnectEnvelope(part.bytes) &&
-        setJson(part.bytes, part.isKey, isInBatch, rows))
+        (setPayload(part, rows) || setJson(part.bytes, part.isKey, isInBatch, rows)))
         return {};
     return setAvroFields(part, rows) ? QString() : setDecoded(part, rows);
+}
+
+/// For the envelopes of Connect that have no types to apply, such as those with a null for their schema.
+bool MessageRows::setPayload(const serdes::Part& part, Rows& rows) {
+    if (!serdes::mayBeEnvelope(part.bytes))
+        return false;
+    auto names = m_json.names(part.bytes);
+    std::ranges::sort(names);
+    const auto payload = names == std::vector<std::string>{"payload", "schema"}
+                             ? m_json.at(part.bytes, {JsonStep{"payload"}}, true)
+                             : std::nullopt;
+    return payload && setJson(m_text.assign(payload->value.bytes), part.isKey, false, rows);
 }
 
 /// A short cut for the usual query over Avro, which wants a few fields of records that share their schema.
@@ -228,7 +243,7 @@ bool MessageRows::setAvroFields(const serdes::Part& part, Rows& rows) {
 bool MessageRows::setJson(std::string_view json, bool isKey, bool isInBatch, Rows& rows) {
     static const std::vector<std::string> kNoFields;
     const auto& fields = isKey ? kNoFields : m_shape.fields;
-    const auto found = m_json.pick(json, isInBatch, fields, rows, kFirstField);
+    const auto found = m_json.pick(json, isInBatch, fields, rows, kFirstField, m_shape.decimals);
     if (found == JsonFields::Found::Invalid) {
         for (std::size_t i = 0; i < fields.size(); ++i)
             rows.set(kFirstField + i, {});
@@ -247,6 +262,7 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
     const bool wantsAll = part.isKey || m_shape.hasValue;
     m_text.assign(1, '['); // Inside an array, a single number or text can be read back like any other value.
     PickingWriter writer(m_text, wantsAll || serdes::isConnectEnvelope(part.bytes) ? nullptr : &m_shape.fields, rows);
+    writer.showsTypes = m_shape.showsTypes;
     const auto out =
         (part.isKey ? m_format.key : m_format.value)
             ->tell(part, writer, serdes::SchemaSource::Wait::Yes, part.isKey ? &m_keyMemory : &m_valueMemory);
@@ -301,7 +317,11 @@ void MessageRows::setHeaders(Rows& rows) {
         m_text += m_text.size() > 1 ? "," : "";
         appendJson(m_text, Value::ofText((*header)->name));
         m_text += ':';
-        appendJson(m_text, (*header)->value.data() == nullptr ? Value() : Value::ofText((*header)->value));
+        const auto value = serdes::headerValue((*header)->value);
+        if (value.kind == serdes::JsonValue::Kind::Number)
+            m_text += value.text;
+        else
+            appendJson(m_text, value.kind == serdes::JsonValue::Kind::Null ? Value() : Value::ofText(value.text));
     }
     rows.set(kHeaders, Value::ofText(m_text += '}'));
 }

@@ -14,14 +14,11 @@ inline constexpr std::size_t kPartition = 0, kOffset = 1, kTimestamp = 2, kKey =
 /// A comparison of the key or a field with a constant. It spares the query the rows that certainly fail it.
 struct RowTest {
     std::size_t column = 0;
-    QString name = {};
     bool acceptsLess = false, acceptsEqual = false, acceptsGreater = false;
-    Value::Kind kind = Value::Kind::Null;
-    long double number = 0;
+    bool isTyped = false; ///< It compares as compareValues() does, and not as SQLite's own operator.
+    Value constant = {};  ///< Its bytes are in `text`.
     std::string text = {};
     [[nodiscard]] bool rejects(const Value& value) const;
-    /// Whether it compares a text with a number, which is rarely what the user means.
-    [[nodiscard]] bool mixesKinds(const Value& value) const;
 };
 
 struct RowShape {
@@ -32,6 +29,10 @@ struct RowShape {
     /// The key's column gets bytes that are equal for equal keys, and the value's column is 1 for a tombstone.
     bool identifiesKeys = false;
     std::vector<RowTest> tests = {};
+    std::vector<std::string> decimals = {}; ///< Those of the fields whose numbers were never doubles.
+    /// JSON does not tell a whole double or decimal from an integer. With this, the numbers that a schema types are
+    /// replaced by ones that show their type.
+    bool showsTypes = false;
     [[nodiscard]] std::size_t width() const { return kFirstField + fields.size(); }
 };
 
@@ -54,6 +55,7 @@ private:
     void addContent(std::string_view key, std::string_view value, bool isInBatch, Rows& rows);
     /// Both return why the part cannot be decoded, or nothing.
     QString setPart(const serdes::Part& part, bool isInBatch, Rows& rows);
+    bool setPayload(const serdes::Part& part, Rows& rows);
     bool setAvroFields(const serdes::Part& part, Rows& rows);
     QString setDecoded(const serdes::Part& part, Rows& rows);
     bool setJson(std::string_view json, bool isKey, bool isInBatch, Rows& rows);

@@ -2,7 +2,9 @@
 
 #include "models/changes/cluster_reads.h"
 #include "models/sql/cluster_tables.h"
+#include "models/sql/dialect.h"
 #include "models/sql/functions.h"
+#include "models/sql/sql_tokens.h"
 #include "models/sql/text.h"
 #include "models/sql/topic_tables.h"
 
@@ -24,6 +26,21 @@ bool mentions(const QString& sql, const QString& name) {
     return sql.contains(QRegularExpression(u"(?<![\\w.'-])%1(?![\\w'-])"_s.arg(QRegularExpression::escape(name))));
 }
 
+bool spellsJson(const std::string& text) {
+    // Digits such as 007 are an ID, and no number in JSON.
+    return text.starts_with('"') ||
+           (exactNumber(text).kind != Value::Kind::Null && (!text.starts_with('0') || text == "0" || text[1] == '.'));
+}
+
+void spellMembers(Field& field, const QString& column, const QString& path) {
+    for (auto& child : field.children)
+        if (!child.name.isEmpty()) {
+            const QString inner = path + u'.' + (isPlainName(child.name) ? child.name : u'"' + child.name + u'"');
+            child.sql = inner.contains(u'"') ? column + u"->>"_s + quotedText(u'$' + inner) : column + inner;
+            spellMembers(child, column, inner);
+        }
+}
+
 } // namespace
 
 struct Query::Private {
@@ -34,11 +51,93 @@ struct Query::Private {
     QStringList added = {}; ///< The tables that the query has asked for.
     qsizetype errorPosition = -1;
     JsonFields json = {};
+    TypedQuery typed = {};
 
     Private(operations::Context& context, Options options)
         : reads(context, std::move(options)) {}
 
-    /// SQLite says which table it lacks, so nothing here has to understand the query.
+    Result<void> open() {
+        connection = TRY(Connection::open(reads.isStopped));
+        // Otherwise a misspelled "column" would silently be a text.
+        sqlite3_db_config(connection.handle(), SQLITE_DBCONFIG_DQS_DML, 0, nullptr);
+        sqlite3_db_config(connection.handle(), SQLITE_DBCONFIG_DEFENSIVE, 1, nullptr);
+        sqlite3_limit(connection.handle(), SQLITE_LIMIT_LENGTH, kTextBytesMax);
+        sqlite3_limit(connection.handle(), SQLITE_LIMIT_ATTACHED, 0);
+        addFunctions(connection, reads.findings);
+        return {};
+    }
+
+    /// Adds the table if it is new. It has no columns if the name is neither a topic nor a table of the cluster.
+    Result<TypedTable> tableNamed(const QString& sql, const QString& name, const QString& argument) {
+        if (!added.contains(name, Qt::CaseInsensitive))
+            if (const auto done = addTable(sql, name); !done && done.error() != noSuchTopic(name)) {
+                return std::unexpected(done.error());
+            } else if (!done) { // SQLite may have a table of this name.
+                added.removeLast();
+                errorPosition = -1;
+                return TypedTable{name};
+            }
+        TypedTable table = TRY(tables.describe(name, argument));
+        if (table.isTopic)
+            return table;
+        const auto rows = TRY(connection.prepare(u"SELECT * FROM "_s + quotedName(name)));
+        for (int i = 0; i < sqlite3_column_count(rows.get()); ++i) {
+            const QString column = QString::fromUtf8(sqlite3_column_name(rows.get(), i));
+            table.columns.append({{column}, column});
+        }
+        while (TRY(connection.step(rows)))
+            for (std::size_t i = 0; auto& column : table.columns)
+                json.describe(columnOf(rows, i++), column.field);
+        return table;
+    }
+
+    Result<Catalog> catalogFor(const QString& sql) {
+        Catalog catalog{[this, sql](const QString& name, const QString& argument) { return tableNamed(sql, name, argument); }};
+        for (const auto& [name, given] : reads.options.parameters.asKeyValueRange()) {
+            const std::string text = given.toStdString();
+            const Value value = parameterValue(text);
+            if (value.isNumber() || value.isLongNumber)
+                catalog.numbers.insert(name, given);
+            else
+                catalog.texts.insert(name, QString::fromUtf8(value.bytes));
+        }
+        if (reads.options.findsSources)
+            for (const auto list = TRY(connection.prepare(u"PRAGMA function_list"_s)); TRY(connection.step(list));)
+                if (columnOf(list, 2).bytes != "s")
+                    catalog.aggregates.insert(QString::fromUtf8(columnOf(list, 0).bytes));
+        return catalog;
+    }
+
+    /// Compiles the query with its types. `errorPosition` then refers to `sql`.
+    Result<void> compileTyped(const QString& sql) {
+        const Catalog catalog = TRY(catalogFor(sql));
+        typed = typedQuery(sql, catalog);
+        if (typed.error && !typed.isMalformed) {
+            errorPosition = typed.errorPosition;
+            return std::unexpected(*typed.error);
+        }
+        if (typed.isMalformed) {
+            TRY(compile(sql, sql));
+            errorPosition = typed.errorPosition;
+            return std::unexpected(*typed.error);
+        }
+        const auto compiled = compile(typed.sql, sql);
+        if (!compiled && compiled.error().why.startsWith(u"no such column") && typed.unknownNamePosition >= 0)
+            errorPosition = typed.unknownNamePosition;
+        else if (const auto next = typed.positions.upper_bound(errorPosition); next != typed.positions.begin())
+            errorPosition = std::prev(next)->second;
+        if (compiled)
+            reads.account.notes += typed.notes;
+        return compiled;
+    }
+
+    static Error noSuchTopic(const QString& name) {
+        return {ErrorCode::NotFound,
+                {},
+                Text::tr("there is no topic %1, or this login may not see it. Besides topics, there are the tables %2")
+                    .arg(name, clusterTableNames().join(u", "))};
+    }
+
     Result<void> addTable(const QString& sql, const QString& name) {
         if (added.contains(name))
             return fail(ErrorCode::Invalid, {},
@@ -70,18 +169,22 @@ struct Query::Private {
         if (TRY(addClusterTable(connection, reads, name)))
             return {};
         errorPosition = sql.indexOf(name);
-        return fail(
-            ErrorCode::NotFound, {},
-            Text::tr("there is no topic %1, or this login may not see it. Besides topics, there are the tables %2")
-                .arg(name, clusterTableNames().join(u", ")));
+        return std::unexpected(noSuchTopic(name));
     }
 
-    [[nodiscard]] Error explained(Error error) const {
+    [[nodiscard]] Error explained(Error error, const QString& sql = {}) const {
         if (tables.failure())
             return *tables.failure();
         if (sqlite3_errcode(connection.handle()) == SQLITE_AUTH || error.why.startsWith(u"not authorized"))
             return notAQuery().error();
-        if (error.why.startsWith(u"no such column")) {
+        const bool lacksColumn = error.why.startsWith(u"no such column");
+        if (const QString hint = sql.isEmpty() ? QString() : dialectHint(error.why, sql); !hint.isEmpty()) {
+            error.why += u". "_s + hint;
+        } else if (const QString problem = lacksColumn ? tables.sampleProblem() : QString(); !problem.isEmpty()) {
+            error.code = ErrorCode::Corrupt; // The query may be right.
+            error.why = Text::tr("cannot tell whether there is a field %1, because %2")
+                            .arg(error.why.section(u": "_s, 1).section(u" - should"_s, 0, 0), problem);
+        } else if (lacksColumn) {
             const QStringList fields = tables.fieldColumns();
             error.why += u". "_s + Text::tr("A text needs single quotes. A field that was not in the sample is written "
                                             "value->>'$.name'");
@@ -98,7 +201,8 @@ struct Query::Private {
         return error;
     }
 
-    Result<void> compile(const QString& sql) {
+    /// `plain` is the query before it got its types.
+    Result<void> compile(const QString& sql, const QString& plain) {
         const QByteArray text = sql.toUtf8();
         for (const char* rest = text.constData(); *rest != '\0';) {
             sqlite3_stmt* made = nullptr;
@@ -121,11 +225,17 @@ struct Query::Private {
             }
             if (const int offset = sqlite3_error_offset(connection.handle()); offset >= 0)
                 errorPosition = QString::fromUtf8(text.first(rest - text.constData() + offset)).size();
-            return std::unexpected(error.why.contains(u"may not be modified") ? notAQuery().error() : explained(error));
+            return std::unexpected(error.why.contains(u"may not be modified") ? notAQuery().error() : explained(error, plain));
         }
         if (!statement || sqlite3_stmt_readonly(statement.get()) == 0 || sqlite3_column_count(statement.get()) == 0)
             return notAQuery();
         return {};
+    }
+
+    /// It may refer to `text`, and is valid until the next call.
+    Value parameterValue(const std::string& text) {
+        const auto read = spellsJson(text) ? json.at('[' + text + ']', {JsonStep{}}, false) : std::nullopt;
+        return read ? read->value : Value::ofText(text);
     }
 
     Result<void> bindParameters() {
@@ -137,17 +247,15 @@ struct Query::Private {
             if (!reads.options.parameters.contains(name))
                 return fail(ErrorCode::Invalid, {}, Text::tr("the parameter :%1 needs a value").arg(name));
             unused.removeOne(name);
-            const std::string text = reads.options.parameters.value(name).toStdString();
-            // Digits such as 007 are an ID, and no number in JSON.
-            const bool isJson = text.starts_with('"') || (exactNumber(text).kind != Value::Kind::Null &&
-                                                          (!text.starts_with('0') || text == "0" || text[1] == '.'));
-            const auto read = isJson ? json.at('[' + text + ']', {JsonStep{}}, false) : std::nullopt;
-            bindValue(statement, i, read ? read->value : Value::ofText(text));
+            bindValue(statement, i, parameterValue(reads.options.parameters.value(name).toStdString()));
         }
         if (!unused.isEmpty())
             return fail(ErrorCode::Invalid, {}, Text::tr("the query has no parameter :%1").arg(unused.first()));
         return {};
     }
+
+    /// Without the three columns that say where a row comes from.
+    [[nodiscard]] int columnCount() const { return sqlite3_column_count(statement.get()) - (typed.hasSources ? 3 : 0); }
 };
 
 Result<QMap<QString, QString>> parametersOf(const QStringList& assignments) {
@@ -175,17 +283,20 @@ Query::~Query() = default;
 
 Result<QStringList> Query::prepare(const QString& sql) {
     auto& d = *m_private;
-    d.connection = TRY(Connection::open(d.reads.isStopped));
-    // Otherwise a misspelled "column" would silently be a text.
-    sqlite3_db_config(d.connection.handle(), SQLITE_DBCONFIG_DQS_DML, 0, nullptr);
-    sqlite3_db_config(d.connection.handle(), SQLITE_DBCONFIG_DEFENSIVE, 1, nullptr);
-    sqlite3_limit(d.connection.handle(), SQLITE_LIMIT_LENGTH, kTextBytesMax);
-    sqlite3_limit(d.connection.handle(), SQLITE_LIMIT_ATTACHED, 0);
-    addFunctions(d.connection, d.reads.hasLongNumbers, d.reads.closedField);
-    TRY(d.compile(sql));
+    const Translation translation = TRY(translate(sql, d.errorPosition));
+    const bool describes = !translation.described.isEmpty();
+    const QString plain = describes ? describingQuery(TRY(fieldsOf(translation.described))) : translation.sql;
+    if (!describes)
+        TRY(d.open());
+    addDialectFunctions(d.connection, translation);
+    if (const auto compiled = d.compileTyped(plain); !compiled) {
+        const bool isPlaced = d.errorPosition >= 0 && compiled.error().code != ErrorCode::Corrupt;
+        d.errorPosition = isPlaced ? translation.originalPosition(d.errorPosition) : -1;
+        return std::unexpected(compiled.error());
+    }
     TRY(d.bindParameters());
     QStringList columns;
-    for (int i = 0; i < sqlite3_column_count(d.statement.get()); ++i) {
+    for (int i = 0; i < d.columnCount(); ++i) {
         const QString name = QString::fromUtf8(sqlite3_column_name(d.statement.get(), i));
         QString unique = name; // A join repeats names, and a JSON object must not.
         for (int number = 2; columns.contains(unique); ++number)
@@ -195,12 +306,37 @@ Result<QStringList> Query::prepare(const QString& sql) {
     return columns;
 }
 
+Result<QList<Field>> Query::fieldsOf(const QString& table) {
+    auto& d = *m_private;
+    TRY(d.open());
+    const TypedTable typed = TRY(d.tableNamed(table, table, {}));
+    if (typed.columns.isEmpty())
+        return std::unexpected(Private::noSuchTopic(table));
+    if (const QString problem = d.tables.sampleProblem(); !problem.isEmpty())
+        d.reads.account.gaps.append(problem);
+    QList<Field> fields;
+    for (const auto& column : typed.columns) {
+        Field& field = fields.emplace_back(column.field);
+        field.sql = isPlainName(field.name) ? field.name : quotedName(field.name);
+        if (typed.isTopic && column.id == u"value" && field.type != ColumnType::List)
+            field.children.clear(); // They are columns themselves.
+        spellMembers(field, field.sql, {});
+    }
+    return fields;
+}
+
 qsizetype Query::errorPosition() const {
     return m_private->errorPosition;
 }
 
 QString Query::tableOf(qsizetype column) const {
-    return QString::fromUtf8(sqlite3_column_table_name(m_private->statement.get(), static_cast<int>(column)));
+    const auto table = QString::fromUtf8(sqlite3_column_table_name(m_private->statement.get(), static_cast<int>(column)));
+    return table.sliced(table.startsWith(kTopicTablePrefix) ? kTopicTablePrefix.size() : 0);
+}
+
+ColumnType Query::typeOf(qsizetype column) const {
+    const auto& types = m_private->typed.types; // They do not cover a * of one of SQLite's own tables.
+    return types.size() == m_private->columnCount() ? types.value(column) : ColumnType::Unknown;
 }
 
 Result<bool> Query::step() {
@@ -209,11 +345,21 @@ Result<bool> Query::step() {
 }
 
 Value Query::value(qsizetype column) const {
-    return columnOf(m_private->statement, static_cast<std::size_t>(column));
+    Value value = columnOf(m_private->statement, static_cast<std::size_t>(column));
+    value.isLongNumber = value.kind == Value::Kind::Text && isNumberType(typeOf(column)) && exactDecimal(value.bytes).isLongNumber;
+    return value;
+}
+
+std::optional<MessagePlace> Query::source() const {
+    if (!m_private->typed.hasSources)
+        return std::nullopt;
+    const int first = m_private->columnCount();
+    return MessagePlace{QString::fromUtf8(value(first).bytes), static_cast<int>(value(first + 1).integer),
+                        value(first + 2).integer};
 }
 
 QString Query::maskedFields() const {
-    for (int column = 0; column < sqlite3_column_count(m_private->statement.get()); ++column)
+    for (int column = 0; column < m_private->columnCount(); ++column)
         if (const auto kind = value(column).kind;
             (kind != Value::Kind::Integer && kind != Value::Kind::Real) || !tableOf(column).isEmpty())
             return m_private->tables.maskedFields().join(u", "_s);

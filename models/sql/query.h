@@ -9,6 +9,7 @@
 
 #include "models/operations/context.h"
 #include "models/serdes/decoder.h"
+#include "models/sql/column_type.h"
 #include "models/sql/value.h"
 
 namespace models::sql {
@@ -21,6 +22,7 @@ struct Options {
     bool readsRemote = false; ///< Whether it reads what only tiered storage has.
     bool showsOriginals = false;
     QMap<QString, serdes::Choice> keyChoices = {}, valueChoices = {}; ///< By topic.
+    bool findsSources = false; ///< Whether Query::source() answers.
 };
 /// Reads NAME=VALUE.
 Result<QMap<QString, QString>> parametersOf(const QStringList& assignments);
@@ -46,6 +48,12 @@ struct Report {
     [[nodiscard]] QString readText() const;
 };
 
+struct MessagePlace {
+    QString topic;
+    int partition = 0;
+    qint64 offset = 0;
+};
+
 class Query {
 public:
     /// The context must outlive the query.
@@ -60,14 +68,20 @@ public:
     [[nodiscard]] qsizetype errorPosition() const;
     /// The table from which a column of the result comes unchanged, or nothing.
     [[nodiscard]] QString tableOf(qsizetype column) const;
+    [[nodiscard]] ColumnType typeOf(qsizetype column) const;
     /// False after the last row.
     Result<bool> step();
     /// It is valid until the next step.
     [[nodiscard]] Value value(qsizetype column) const;
+    /// The message that the current row was made from. It is empty if the query joins, groups or combines rows.
+    [[nodiscard]] std::optional<MessagePlace> source() const;
     /// The masked fields that the query reads, for the column masking::kMaskColumn. Ask at the first row. It is empty
     /// if that row has only computed numbers, such as counts, which nobody sends as messages.
     [[nodiscard]] QString maskedFields() const;
     [[nodiscard]] Report report() const;
+
+    /// The columns that SELECT * gives for a topic or a table of the cluster. Call it instead of prepare().
+    Result<QList<Field>> fieldsOf(const QString& table);
 
     void stop();
     [[nodiscard]] Progress progress() const;

@@ -39,11 +39,7 @@ void Reads::stop() {
 void Reads::count(const QString& topic, const Rows::Remark& remark) {
     using Kind = Rows::Remark::Kind;
     auto& oddities = m_oddities[topic];
-    if (remark.kind == Kind::LongNumber)
-        hasLongNumbers = true;
-    else if (remark.kind == Kind::MixedKinds)
-        oddities.mixedColumn = remark.why;
-    else if (remark.kind == Kind::WithoutFields)
+    if (remark.kind == Kind::WithoutFields)
         ++oddities.withoutFields;
     else
         (remark.kind == Kind::Withheld ? oddities.withheld : oddities.undecoded).add(remark.why);
@@ -61,21 +57,15 @@ Report Reads::report() const {
             report.gaps.append(
                 Text::tr("the masks of %1 withhold %Ln message(s) (%2)", nullptr, number(odd.withheld.count()))
                     .arg(topic, commonestReason(odd.withheld)));
-        if (!odd.mixedColumn.isEmpty())
-            report.notes.append(
-                Text::tr("The condition on %1 compares a text with a number in some messages of %2. They are never "
-                         "equal, and a text is always greater. Write CAST(… AS REAL), or moment(…) for a time.")
-                    .arg(odd.mixedColumn, topic));
         if (odd.withoutFields > 0)
             report.notes.append(Text::tr("The fields are NULL for %Ln message(s) of %1 without an object as the value.",
                                          nullptr, number(odd.withoutFields))
                                     .arg(topic));
     }
-    if (!closedField.isEmpty())
-        report.gaps.append(Text::tr("a wrapped field could not be opened (%1)").arg(closedField));
-    if (hasLongNumbers)
-        report.notes.append(Text::tr("Numbers with more digits than SQLite keeps are exact texts. To compare or sort "
-                                     "them, write CAST(… AS REAL)."));
+    if (!findings.closedField.isEmpty())
+        report.gaps.append(Text::tr("a wrapped field could not be opened (%1)").arg(findings.closedField));
+    for (const auto& doubt : findings.doubts) // The window shows only the first note.
+        report.notes.prepend(doubt.note());
     report.gaps.removeDuplicates();
     report.notes.removeDuplicates();
     return report;

@@ -2,6 +2,7 @@
 // What all reads of one query share: its limits, its progress, and the account of what they saw. The query's thread
 // uses it, unless a member says otherwise.
 
+#include "models/sql/findings.h"
 #include "models/sql/query.h"
 #include "models/wire/topic_scan.h"
 
@@ -25,8 +26,7 @@ public:
     operations::Context& context;
     const Options options;
     Report account;
-    bool hasLongNumbers = false;
-    QString closedField; ///< Why a wrapped field could not be opened.
+    Findings findings;
     std::atomic<bool> isStopped{false};
     std::atomic<qint64> messages{0}, bytes{0}, offsetsDone{0}, offsets{0}; ///< Any thread.
 
@@ -34,7 +34,6 @@ private:
     struct Oddities {
         serdes::Unread undecoded, withheld;
         qint64 withoutFields = 0;
-        QString mixedColumn;
     };
     std::map<QString, Oddities> m_oddities;
     std::mutex m_mutex; ///< Guards m_scans.

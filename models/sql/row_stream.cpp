@@ -112,9 +112,13 @@ Result<bool> RowStream::next() {
     if (++m_row >= m_rows.size() && !TRY(nextRows()))
         return false;
     ++m_counted;
+    if (m_order.isSample)
+        m_problem.clear();
     for (const auto& all = m_rows.remarks(); m_remark < all.size() && all[m_remark].row == m_row; ++m_remark)
         if (!m_order.isSample)
             m_reads.count(m_format.topic, all[m_remark]);
+        else
+            m_problem = all[m_remark].why.section(u'\n', 0, 0); // A decoder's own words may quote a masked value.
     return true;
 }
 

@@ -33,6 +33,8 @@ public:
 
     /// Moves to the next row, which is the first one at the beginning. False at the end.
     Result<bool> next();
+    /// In a sample: why the current row's message could not be decoded or is withheld, or nothing.
+    [[nodiscard]] const QString& rowProblem() const { return m_problem; }
     [[nodiscard]] Value at(std::size_t column) const { return m_rows.at(m_row, column); }
 
 private:
@@ -52,6 +54,7 @@ private:
     std::deque<Rows> m_taken;
     Rows m_rows;
     std::size_t m_row = 0, m_remark = 0;
+    QString m_problem;
     qint64 m_given = 0;
     qint64& m_counted;
 

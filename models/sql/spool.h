@@ -10,6 +10,7 @@ namespace models::sql {
 struct Probe {
     std::size_t column = 0;
     Value value;
+    bool isTyped = false; ///< It finds what compareValues() calls equal.
 };
 
 class Spool {
@@ -30,7 +31,7 @@ private:
     Connection m_connection;
     qint64 m_rows = 0;
     qint64 m_rowsRepeated = 0;
-    /// By the column of their index, or -1.
+    /// By the number of their index, or -1.
     std::map<int, std::vector<std::shared_ptr<Statement>>> m_statements;
 };
 

@@ -13,7 +13,6 @@ using namespace Qt::StringLiterals;
 
 constexpr qint64 kSampledOffsets = 200; ///< At each end of a partition.
 constexpr qsizetype kSampledPartitionsMax = 16;
-constexpr qsizetype kFieldsMax = 1000;
 
 /// Sorts the keys on disk, because a topic may have more of them than memory holds.
 Result<OffsetLists> latestOf(RowStream& stream, const Connection& keys, qint64& withoutKey) {
@@ -80,9 +79,9 @@ Result<std::unique_ptr<TopicSource>> TopicSource::open(Reads& reads, const QStri
     return source;
 }
 
-Result<QStringList> TopicSource::fields() {
-    if (m_fields)
-        return *m_fields;
+Result<const TopicSample*> TopicSource::sample() {
+    if (m_sample)
+        return &*m_sample;
     QList<wire::ScanRange> newest, oldest;
     for (const auto& [partition, span] : m_committed.asKeyValueRange()) {
         const qint64 begin = std::max(span.begin, span.localBegin);
@@ -92,28 +91,34 @@ Result<QStringList> TopicSource::fields() {
         if (begin < newest.last().from)
             oldest.append({partition, begin, std::min(begin + kSampledOffsets, newest.last().from)});
     }
-    QStringList names;
-    TRY(addNames(newest, names));
-    TRY(addNames(oldest, names));
-    return *(m_fields = names);
+    TopicSample sample;
+    TRY(addToSample(newest, sample));
+    TRY(addToSample(oldest, sample));
+    return &*(m_sample = std::move(sample));
 }
 
-Result<void> TopicSource::addNames(const QList<wire::ScanRange>& ranges, QStringList& names) {
-    RowStream stream(m_reads, m_format, TRY(m_reads.openScan()),
-                     {.shape = {.hasValue = true}, .ranges = ranges, .isSample = true});
+Result<void> TopicSource::addToSample(const QList<wire::ScanRange>& ranges, TopicSample& sample) {
+    const RowShape shape{.hasKey = true, .hasValue = true, .hasHeaders = true, .showsTypes = true};
+    RowStream stream(m_reads, m_format, TRY(m_reads.openScan()), {.shape = shape, .ranges = ranges, .isSample = true});
     JsonFields json;
-    std::map<qint64, QStringList>
-        byPartition; // The order of the columns must not depend on which broker answers first.
-    while (TRY(stream.next()))
-        if (const Value value = stream.at(kValue); value.kind == Value::Kind::Text)
-            for (auto& found = byPartition[stream.at(kPartition).integer]; const auto& each : json.names(value.bytes))
-                if (const QString name = QString::fromStdString(each);
-                    found.size() < kFieldsMax && !found.contains(name))
-                    found.append(name);
-    for (const auto& [partition, found] : byPartition)
-        names += found;
-    names.removeDuplicates();
-    names.resize(std::min(names.size(), kFieldsMax));
+    // The order of the columns must not depend on which broker answers first.
+    std::map<qint64, TopicSample> byPartition;
+    for (; TRY(stream.next()); ++sample.messages) {
+        auto& found = byPartition[stream.at(kPartition).integer];
+        const Value value = stream.at(kValue);
+        json.describe(stream.at(kKey), found.key);
+        json.describe(stream.at(kHeaders), found.headers);
+        if (stream.rowProblem().isEmpty() || value.bytes.starts_with('{'))
+            json.describe(value, found.value);
+        const bool isOfKey = stream.at(kKey).kind == Value::Kind::Blob && value.kind == Value::Kind::Text;
+        if (!stream.rowProblem().isEmpty() && !isOfKey && ++sample.unread == 1)
+            sample.problem = stream.rowProblem();
+    }
+    for (const auto& [partition, found] : byPartition) {
+        mergeFields(sample.key, found.key);
+        mergeFields(sample.value, found.value);
+        mergeFields(sample.headers, found.headers);
+    }
     return {};
 }
 

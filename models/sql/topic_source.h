@@ -23,6 +23,14 @@ struct Narrowing {
     bool operator==(const Narrowing&) const = default;
 };
 
+/// What the newest and the oldest messages of a topic hold, after masking.
+struct TopicSample {
+    Field key{QStringLiteral("key")}, value{QStringLiteral("value")}, headers{QStringLiteral("headers")};
+    qint64 messages = 0;
+    qint64 unread = 0;    ///< Those whose value could not be decoded or is withheld.
+    QString problem = {}; ///< The reason for the first of them.
+};
+
 class TopicSource {
 public:
     static Result<std::unique_ptr<TopicSource>> open(Reads& reads, const QString& topic);
@@ -32,8 +40,8 @@ public:
 
     [[nodiscard]] const QString& topic() const { return m_format.topic; }
     [[nodiscard]] QList<masking::Rule> maskRules() const { return m_format.masks.rulesFor(topic()); }
-    /// The top-level fields of a sample of the newest and the oldest values.
-    Result<QStringList> fields();
+    /// The first call reads it.
+    Result<const TopicSample*> sample();
     /// With `onlyLatest`, it delivers only the messages that latest() names.
     Result<std::unique_ptr<RowStream>> read(const RowShape& shape, const Narrowing& narrowing, bool onlyLatest);
     /// The newest message of each key, unless that is a tombstone. The first call reads all keys. Within a partition
@@ -42,12 +50,12 @@ public:
 
 private:
     using Spans = QMap<int, wire::TopicScan::Span>;
-    Result<void> addNames(const QList<wire::ScanRange>& ranges, QStringList& names);
+    Result<void> addToSample(const QList<wire::ScanRange>& ranges, TopicSample& sample);
 
     Reads& m_reads;
     const TopicFormat m_format;
     Spans m_committed, m_written;
-    std::optional<QStringList> m_fields;
+    std::optional<TopicSample> m_sample;
     std::optional<OffsetLists> m_latest;
 };
 

@@ -2,7 +2,9 @@
 
 #include "models/sql/grouped_rows.h"
 #include "models/sql/spool.h"
+#include "models/sql/sql_tokens.h"
 #include "models/sql/text.h"
+#include "models/sql/typed_functions.h"
 
 #include <cmath>
 
@@ -17,6 +19,7 @@ struct TablePlan {
         Use use;
         int column;
         int comparison;
+        bool isTyped; ///< The condition is a function such as samsa_lt().
     };
     std::vector<Argument> arguments;
     std::vector<GroupedRows::Term> groups; ///< By SQLite's columns. If there are any, the rows must come in this order.
@@ -29,6 +32,17 @@ namespace {
 constexpr int kTopicColumn = kFirstField;
 constexpr int kLastColumnBit = 63; ///< In SQLite's mask of used columns, this bit covers all that follow.
 constexpr qint64 kRowsRepeatedMax = 50'000'000;
+
+/// A table replaces any of SQLite's that has its name, but queries need json_each(), and the schema cannot be replaced.
+QString tableIdOf(const QString& name) {
+    const bool isTaken = name.startsWith(u"sqlite_", Qt::CaseInsensitive) ||
+                         isOneOf(name, u"json_each json_tree jsonb_each jsonb_tree");
+    return isTaken ? kTopicTablePrefix + name : name;
+}
+
+QString columnNameOf(const QString& field) {
+    return isOneOf(field, u"partition offset timestamp key value headers topic") ? u"value."_s + field : field;
+}
 
 bool isComparison(int op) {
     return op == SQLITE_INDEX_CONSTRAINT_EQ || op == SQLITE_INDEX_CONSTRAINT_GT || op == SQLITE_INDEX_CONSTRAINT_GE ||
@@ -52,27 +66,23 @@ std::vector<GroupedRows::Term> groupsOf(sqlite3_index_info& info) {
     return columns == info.colUsed && sqlite3_vtab_distinct(&info) == 1 ? terms : std::vector<GroupedRows::Term>();
 }
 
-RowTest testOf(std::size_t place, const QString& name, int op, const Value& with) {
+RowTest testOf(std::size_t place, const TablePlan::Argument& argument, const Value& with) {
+    const int op = argument.comparison;
     return {.column = place,
-            .name = name,
             .acceptsLess = op == SQLITE_INDEX_CONSTRAINT_LT || op == SQLITE_INDEX_CONSTRAINT_LE,
             .acceptsEqual = op != SQLITE_INDEX_CONSTRAINT_LT && op != SQLITE_INDEX_CONSTRAINT_GT,
             .acceptsGreater = op == SQLITE_INDEX_CONSTRAINT_GT || op == SQLITE_INDEX_CONSTRAINT_GE,
-            .kind = with.kind,
-            .number = with.kind == Value::Kind::Real ? with.real : static_cast<long double>(with.integer),
+            .isTyped = argument.isTyped,
+            .constant = {with.kind, with.integer, with.real},
             .text = std::string(with.bytes)};
 }
 
-Result<void> narrowBy(Narrowing& narrowing, const TablePlan::Argument& argument, sqlite3_value* given) {
+void narrowBy(Narrowing& narrowing, const TablePlan::Argument& argument, sqlite3_value* given) {
     const std::unique_ptr<sqlite3_value, decltype(&sqlite3_value_free)> value(sqlite3_value_dup(given),
                                                                               sqlite3_value_free);
     const int type = value ? sqlite3_value_numeric_type(value.get()) : SQLITE_NULL;
-    if (type == SQLITE_TEXT && argument.column == kTimestamp)
-        return fail(ErrorCode::Invalid, {},
-                    Text::tr("timestamp counts milliseconds, so it cannot be compared with a text. Write "
-                             "moment('2026-11-26 14:00') or moment('2 h ago')"));
     if (type != SQLITE_INTEGER) // SQLite compares the others itself.
-        return {};
+        return;
     const qint64 number = sqlite3_value_int64(value.get());
     Bounds& bounds = narrowing.bounds.at(static_cast<std::size_t>(argument.column));
     const int op = argument.comparison;
@@ -82,7 +92,6 @@ Result<void> narrowBy(Narrowing& narrowing, const TablePlan::Argument& argument,
     if (op != SQLITE_INDEX_CONSTRAINT_GT && op != SQLITE_INDEX_CONSTRAINT_GE)
         bounds.most =
             std::min(bounds.most, number - (op == SQLITE_INDEX_CONSTRAINT_LT && number > Bounds().least ? 1 : 0));
-    return {};
 }
 
 void narrowByList(Narrowing& narrowing, int column, sqlite3_value* list) {
@@ -132,8 +141,9 @@ struct TopicTables::Table : sqlite3_vtab {
 
     TopicTables& owner;
     TopicSource* source; ///< It is null for latest(), whose argument names the topic.
+    QString name;
     QStringList fields = {}, fieldColumns = {};
-    QStringList twins = {}; ///< Fields without a column, because another one differs from them only in case.
+    QStringList decimals = {}; ///< Those of the fields that the sample types so.
     sqlite3_uint64 usedColumns = 0;
     std::optional<RowShape> shape = {};
     std::vector<std::size_t> places = {}; ///< Of each column in a row.
@@ -151,8 +161,7 @@ struct TopicTables::Table : sqlite3_vtab {
     }
 
     [[nodiscard]] QString declaration() const {
-        // With TEXT, a comparison of the key with 4711 also finds '4711'.
-        QString sql = u"CREATE TABLE x(partition INTEGER, offset INTEGER, timestamp INTEGER, key TEXT, value, headers, "
+        QString sql = u"CREATE TABLE x(partition INTEGER, offset INTEGER, timestamp INTEGER, key, value, headers, "
                       "topic HIDDEN"_s;
         for (const auto& column : fieldColumns)
             sql += u", "_s + quotedName(column);
@@ -166,7 +175,9 @@ struct TopicTables::Table : sqlite3_vtab {
         bool hasTopic = source != nullptr;
         double rows = 1e6;
         for (int i = 0; i < info.nConstraint; ++i) {
-            const auto& [column, op, usable, offset] = info.aConstraint[i];
+            const auto& [column, code, usable, offset] = info.aConstraint[i];
+            const bool isTyped = code >= SQLITE_INDEX_CONSTRAINT_FUNCTION;
+            const int op = code - (isTyped ? SQLITE_INDEX_CONSTRAINT_FUNCTION : 0);
             const bool isEqual = op == SQLITE_INDEX_CONSTRAINT_EQ;
             const bool namesTopic = column == kTopicColumn && isEqual && !hasTopic;
             if (usable == 0 || column < 0 || !isComparison(op))
@@ -186,7 +197,7 @@ struct TopicTables::Table : sqlite3_vtab {
                                       : isList   ? Use::List
                                       : isProbe  ? Use::Probe
                                                  : Use::Bound,
-                                      column, op});
+                                      column, op, isTyped});
             info.aConstraintUsage[i].argvIndex = static_cast<int>(made.arguments.size());
         }
         if (!hasTopic)
@@ -227,11 +238,13 @@ struct TopicTables::Table : sqlite3_vtab {
             if (!isUsed(places.size() - 1))
                 continue;
             shape->fields.push_back(field.toStdString());
-            for (const auto& twin : std::as_const(twins))
+            if (decimals.contains(field))
+                shape->decimals.push_back(field.toStdString());
+            for (const auto& twin : std::as_const(fields))
                 if (twin != field && twin.compare(field, Qt::CaseInsensitive) == 0)
                     owner.m_reads.account.notes.append(
-                        Text::tr("SQL ignores case, so the column %1 has only the field %1. Read %2 with value->>'%2'.")
-                            .arg(field, twin));
+                        Text::tr("Some messages spell the field %1, and others %2. coalesce(%1, %2) reads both.")
+                            .arg(std::min(field, twin), std::max(field, twin)));
         }
     }
 
@@ -283,13 +296,12 @@ struct TopicTables::Table : sqlite3_vtab {
             else if (argument.use == Use::List)
                 narrowByList(narrowing, argument.column, value);
             else if (argument.column <= int{kTimestamp})
-                TRY(narrowBy(narrowing, argument, value));
+                narrowBy(narrowing, argument, value);
             else if (!chosen.streamed && spools.empty() && isTestable(argument.column))
                 tests.push_back(testOf(places[static_cast<std::size_t>(argument.column)],
-                                       fieldColumns.value(argument.column - kTopicColumn - 1, u"key"_s),
-                                       argument.comparison, valueOf(value)));
+                                       argument, valueOf(value)));
             if (argument.use == Use::Probe && !probe)
-                probe = {places[static_cast<std::size_t>(argument.column)], valueOf(value)};
+                probe = {places[static_cast<std::size_t>(argument.column)], valueOf(value), argument.isTyped};
         }
         if (source == nullptr || cursor.topic.empty())
             cursor.topic = from->topic().toStdString();
@@ -345,6 +357,11 @@ const sqlite3_module& TopicTables::Table::module() {
                                    : of(cursor).at(of(cursor->pVtab).places[static_cast<std::size_t>(column)]));
             return SQLITE_OK;
         };
+        made.xFindFunction = [](sqlite3_vtab* table, int count, const char* name, SqlFunction* function, void** data) {
+            const int comparison = count == 2 ? findComparison(name, *function) : 0;
+            *data = &of(table).owner.m_reads.findings;
+            return comparison == 0 ? 0 : SQLITE_INDEX_CONSTRAINT_FUNCTION + comparison;
+        };
         // OR and RIGHT JOIN recognize a row by this number. It leaves room for 2^46 offsets.
         made.xRowid = [](sqlite3_vtab_cursor* cursor, sqlite3_int64* id) {
             *id = (of(cursor).at(kPartition).integer << 46) ^ of(cursor).at(kOffset).integer;
@@ -366,6 +383,36 @@ Result<void> TopicTables::addTopic(const Connection& connection, const QString& 
 
 Result<void> TopicTables::addLatest(const Connection& connection, const QStringList& topics) {
     return add(connection, u"latest"_s, topics, true);
+}
+
+Result<TypedTable> TopicTables::describe(const QString& name, const QString& topic) {
+    const auto found = std::ranges::find_if(
+        m_tables, [&name](const auto& each) { return each->name.compare(name, Qt::CaseInsensitive) == 0; });
+    if (found == m_tables.end())
+        return TypedTable{name};
+    const Table& table = **found;
+    const auto named = m_sources.find(topic);
+    TopicSource* source = table.source != nullptr || named == m_sources.end() ? table.source : named->second.get();
+    const TopicSample sample = source != nullptr ? *TRY(source->sample()) : TopicSample();
+    TypedTable typed{tableIdOf(table.name), {}, true};
+    for (const auto& field : {Field{u"partition"_s, ColumnType::Integer}, Field{u"offset"_s, ColumnType::Integer},
+                              Field{u"timestamp"_s, ColumnType::Timestamp}, sample.key, sample.value, sample.headers})
+        typed.columns.append({field, field.name});
+    for (qsizetype i = 0; i < table.fields.size(); ++i) {
+        const auto sampled = std::ranges::find(sample.value.children, table.fields[i], &Field::name);
+        Field field = sampled != sample.value.children.end() ? *sampled : Field();
+        field.name = columnNameOf(table.fields[i]);
+        typed.columns.append({field, table.fieldColumns[i]});
+    }
+    return typed;
+}
+
+QString TopicTables::sampleProblem() const {
+    for (const auto& [topic, source] : m_sources)
+        if (const auto sample = source ? source->sample() : nullptr; sample && *sample != nullptr && (*sample)->unread > 0)
+            return Text::tr("%1 of the %2 sampled messages of %3 could not be read: %4")
+                .arg(QString::number((*sample)->unread), QString::number((*sample)->messages), topic, (*sample)->problem);
+    return {};
 }
 
 QStringList TopicTables::fieldColumns() const {
@@ -391,21 +438,20 @@ QStringList TopicTables::maskedFields() const {
 /// A module without xCreate is a table of its own name.
 Result<void> TopicTables::add(const Connection& connection, const QString& name, const QStringList& topics,
                               bool isLatest) {
-    auto table = std::make_unique<Table>(Table{{}, *this, isLatest ? nullptr : TRY(sourceOf(name))});
-    const QStringList reserved{u"partition"_s, u"offset"_s,  u"timestamp"_s, u"key"_s,
-                               u"value"_s,     u"headers"_s, u"topic"_s};
+    auto table = std::make_unique<Table>(Table{{}, *this, isLatest ? nullptr : TRY(sourceOf(name)), name});
     for (const auto& topic : topics)
-        for (const auto& field : TRY(TRY(sourceOf(topic))->fields())) {
-            const QString column = reserved.contains(field, Qt::CaseInsensitive) ? u"value."_s + field : field;
-            const bool isTaken = table->fieldColumns.contains(column, Qt::CaseInsensitive);
-            if (isTaken)
-                table->twins.append(field);
-            if (isTaken || column.isEmpty() || column.contains(QChar(0)))
+        for (const auto& field : TRY(TRY(sourceOf(topic))->sample())->value.children) {
+            if (field.type == ColumnType::Decimal)
+                table->decimals.append(field.name);
+            if (table->fields.contains(field.name) || field.name.isEmpty() || field.name.contains(QChar(0)))
                 continue;
-            table->fields.append(field);
+            QString column = columnNameOf(field.name); // SQLite ignores case, so Total beside total needs another name.
+            for (int number = 2; table->fieldColumns.contains(column, Qt::CaseInsensitive); ++number)
+                column = u"%1:%2"_s.arg(columnNameOf(field.name), QString::number(number));
+            table->fields.append(field.name);
             table->fieldColumns.append(column);
         }
-    if (sqlite3_create_module(connection.handle(), name.toUtf8().constData(), &Table::module(), table.get()) !=
+    if (sqlite3_create_module(connection.handle(), tableIdOf(name).toUtf8().constData(), &Table::module(), table.get()) !=
         SQLITE_OK)
         return std::unexpected(connection.lastError());
     m_tables.push_back(std::move(table));

@@ -5,8 +5,12 @@
 
 #include "models/sql/connection.h"
 #include "models/sql/topic_source.h"
+#include "models/sql/typing.h"
 
 namespace models::sql {
+
+/// It is in front of SQLite's name for a topic that is named like one of SQLite's own tables.
+inline constexpr QLatin1String kTopicTablePrefix("topic:");
 
 class TopicTables {
 public:
@@ -21,6 +25,10 @@ public:
     Result<void> addTopic(const Connection& connection, const QString& topic);
     /// Adds latest('topic'). SQLite gives a function the same columns for any argument, so it gets those of all topics.
     Result<void> addLatest(const Connection& connection, const QStringList& topics);
+    /// For a name that one of the two has added. Of latest(), the types are those of `topic`, if that is given.
+    Result<TypedTable> describe(const QString& name, const QString& topic);
+    /// A sentence if the samples may lack fields because messages could not be decoded, or nothing.
+    [[nodiscard]] QString sampleProblem() const;
     /// The columns that fields have become, in all tables.
     [[nodiscard]] QStringList fieldColumns() const;
     /// The fields of the masking rules that reach a column which the prepared query uses.

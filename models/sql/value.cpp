@@ -1,5 +1,6 @@
 #include "models/sql/value.h"
 
+#include "embedded-broker/platform/real_number.h"
 #include "models/serdes/json_text.h"
 #include "models/serdes/number_text.h"
 
@@ -48,10 +49,41 @@ Value exactNumber(std::string_view digits) {
     if (const auto read = std::from_chars(digits.begin(), end, whole); read.ptr == end)
         return read.ec == std::errc() ? Value::of(whole) : asText;
     double real = 0;
-    const auto read = std::from_chars(digits.begin(), end, real);
+    const auto read = platform::realFromChars(digits.data(), end, real);
     if (read.ptr != end)
         return {};
     return read.ec == std::errc() && isPrintedAs(real, digits) ? Value::ofReal(real) : asText;
+}
+
+Value exactDecimal(std::string_view digits) {
+    const Value number = exactNumber(digits);
+    const bool isKept = number.kind != Value::Kind::Real || digits.size() <= std::numeric_limits<double>::digits10 ||
+                        significantDigits(digitsOf(number)) == significantDigits(digits);
+    return isKept ? number : Value{Value::Kind::Text, 0, 0, digits, true};
+}
+
+std::string digitsOf(const Value& number) {
+    if (number.kind != Value::Kind::Real)
+        return number.kind == Value::Kind::Integer ? std::to_string(number.integer) : std::string(number.bytes);
+    if (std::isinf(number.real))
+        return number.real < 0 ? "-1e999" : "1e999";
+    // Without an exponent, a large double would be printed with all digits of its binary value.
+    const auto format = std::abs(number.real) < 1e15 ? std::chars_format::general : std::chars_format::scientific;
+    std::array<char, 32> digits{};
+    return {digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), number.real, format).ptr};
+}
+
+double nearestDouble(const Value& number) {
+    if (number.isNumber())
+        return number.kind == Value::Kind::Real ? number.real : static_cast<double>(number.integer);
+    double nearest = 0;
+    const std::string_view digits = number.bytes;
+    if (platform::realFromChars(digits.data(), digits.data() + digits.size(), nearest).ec ==
+        std::errc::result_out_of_range) {
+        const bool isTiny = digits.contains("e-") || digits.contains("E-") || digits.substr(0, 3).contains("0.");
+        return (digits.starts_with('-') ? -1 : 1) * (isTiny ? 0 : HUGE_VAL);
+    }
+    return nearest;
 }
 
 void appendText(std::string& to, const Value& value) {

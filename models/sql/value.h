@@ -17,6 +17,7 @@ struct Value {
     std::string_view bytes = {}; ///< It refers to the memory of whatever made the value.
     bool isLongNumber = false;   ///< The text holds a number with more digits than SQLite's numbers have.
 
+    [[nodiscard]] bool isNumber() const { return kind == Kind::Integer || kind == Kind::Real; }
     static Value of(std::int64_t number) { return {Kind::Integer, number}; }
     static Value ofReal(double number) { return {Kind::Real, 0, number}; }
     static Value ofText(std::string_view text) { return {Kind::Text, 0, 0, text}; }
@@ -25,6 +26,11 @@ struct Value {
 
 /// Reads a number in JSON's syntax without losing a digit. Anything else is Null.
 Value exactNumber(std::string_view digits);
+/// The same for digits that were never a double, so that 0.10000000000000001 is not taken for a way to print 0.1.
+Value exactDecimal(std::string_view digits);
+/// These two take a number, or a text with its digits. A double has its shortest digits.
+std::string digitsOf(const Value& number);
+double nearestDouble(const Value& number);
 /// Appends the value as people read it: nothing for Null, and base64 for bytes that are not UTF-8.
 void appendText(std::string& to, const Value& value);
 void appendJson(std::string& to, const Value& value);
@@ -34,7 +40,7 @@ class Rows {
 public:
     /// Why a row is not simply its message.
     struct Remark {
-        enum class Kind : std::uint8_t { Undecoded, Withheld, WithoutFields, LongNumber, MixedKinds };
+        enum class Kind : std::uint8_t { Undecoded, Withheld, WithoutFields };
         std::size_t row = 0;
         Kind kind = Kind::Undecoded;
         QString why = {};
@@ -59,8 +65,6 @@ public:
             cell.content = std::ssize(m_bytes);
             m_bytes.append(value.bytes);
         }
-        if (value.isLongNumber)
-            remark(Remark::Kind::LongNumber);
     }
     void clear() {
         m_size = 0;

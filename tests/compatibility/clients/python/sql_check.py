@@ -176,9 +176,21 @@ class QueryWriter:
         path = arrow(f"{alias}.value", self.pick(PATHS), self.plain)
         return self.pick([f"{alias}.{column}"] * 4 + [path, f"({alias}.headers->>'source')", f"({alias}.value IS NULL)"])
 
+    def number(self, term):
+        """Samsa reads a number in quotes as a number, and plain SQLite has to be told."""
+        return f"CAST({term} AS NUMERIC)" if self.plain else term
+
+    def comparison(self, alias, compare):
+        """tests/compatibility/sql compares fields whose type varies."""
+        nested = [arrow(f"{alias}.value", path, self.plain) for path in ("$.customer.id", "$.total", "$.none", "$.customer.city")]
+        return self.pick([
+            f"{self.number(self.pick([f'{alias}.id', f'{alias}.total', *nested[:3]]))} {compare} {self.pick([3, 7, 30.25])}",
+            f"{self.pick([f'{alias}.status', nested[3]])} {compare} 'B'",
+        ])  # fmt: skip
+
     def condition(self, alias, depth=0):
         compare = self.pick(["=", "<", "<=", ">", ">=", "!="])
-        number, term = self.draw.randrange(220), self.term(alias)
+        number = self.draw.randrange(220)
         if depth < 2 and self.draw.random() < 0.45:
             both = self.pick([" AND ", " AND ", " OR "]).join(self.condition(alias, depth + 1) for _ in range(2))
             return self.pick(["", "", "", "NOT "]) + f"({both})"
@@ -189,18 +201,19 @@ class QueryWriter:
             f"{alias}.offset IN ({number}, {number // 2}, 3)",
             f"{alias}.offset BETWEEN {number} AND {number + 40}",
             f"{alias}.timestamp {compare} {BEGIN_MS + self.draw.randrange(-16_000, 22_000)}",
-            f"{alias}.key {compare} {self.pick([number // 2, repr(str(number // 2))])}",
+            f"{self.number(f'{alias}.key')} {compare} {number // 2}",
+            f"{alias}.key {compare} '{number // 2}'",
             f"{alias}.status = {self.pick([repr('paid'), 'lower(' + repr('FAILED') + ')'])}",
-            f"{term} {compare} {self.pick([number % 9, repr('B'), 30.25])}",
+            self.comparison(alias, compare),
             f"{self.term(alias)} IS NULL",
         ])  # fmt: skip
 
     def link(self):
         return self.pick([
-            "a.id = b.id", "a.key = b.key", "a.key = b.id", "a.offset = b.key", "a.id = CAST(b.key AS INTEGER)",
+            "a.id = b.id", "a.key = b.key", f"{self.number('a.key')} = b.id", "a.offset = b.key", "a.id = CAST(b.key AS INTEGER)",
             "b.partition = a.partition AND b.offset = a.offset + 1", "b.timestamp BETWEEN a.timestamp AND a.timestamp + 9",
             "(a.id = b.id OR a.key = b.key)", "a.status = b.status COLLATE NOCASE AND a.id = b.id", "a.total IS b.total",
-            f"{arrow('a.value', '$.customer.id', self.plain)} = b.id",
+            f"{self.number(arrow('a.value', '$.customer.id', self.plain))} = b.id",
         ])  # fmt: skip
 
     def query(self):
@@ -225,9 +238,7 @@ class QueryWriter:
 
 
 def is_documented_refusal(query, error):
-    """Plain SQLite answers these two kinds of query, and Samsa may refuse them."""
-    if "cannot be compared with a text" in error:
-        return "timestamp" in query and "'B'" in query
+    """Plain SQLite answers this kind of query, and Samsa may refuse it."""
     return "cannot be in a RIGHT or FULL JOIN" in error and ("RIGHT JOIN" in query or "FULL JOIN" in query)
 
 
@@ -299,7 +310,7 @@ class UntidyTopics(unittest.TestCase):
         for query, advice in (
             ("SELECT * FROM sql.orders", "double quotes"),
             ('SELECT 1 FROM "sql.orders" WHERE status = "paid"', "single quotes"),
-            ("SELECT 1 FROM \"sql.orders\" WHERE timestamp > '2026-01-01'", "moment("),
+            ("SELECT 1 FROM \"sql.orders\" WHERE timestamp > 'soon'", "is a time"),
             ("SELECT * FROM missing", "no topic missing"),
             ("SELECT * FROM latest", "needs a topic"),
             ("SELECT :id", "needs a value"),
@@ -319,7 +330,6 @@ class OwnTopics(unittest.TestCase):
         fill("sql.numbers", [f'{{"n": {number}, "cents": 0.1}}' for number in numbers])
         done = sql('SELECT n, value->>\'n\' FROM "sql.numbers"', form="csv")
         self.assertEqual(done.stdout.splitlines()[1:], [f"{number},{number}" for number in numbers])
-        self.assertIn("exact texts", done.stderr)
         self.assertEqual(rows_of(sql('SELECT sum(cents), sum(n) FROM "sql.numbers" WHERE offset < 3')),
                          [[0.3, "18455751272964292608.1"]])  # fmt: skip
 
@@ -355,8 +365,18 @@ class OwnTopics(unittest.TestCase):
         schema = {"type": "struct", "fields": [{**price, "parameters": {"scale": "2"}}]}
         fill("sql.connect", [json.dumps({"schema": schema, "payload": {"price": "B88="}}), '{"id": "7", "ID": 8}'])
         self.assertEqual(rows_of(sql("SELECT sum(price), sum(value->>'price') FROM \"sql.connect\"")), [[19.99, 19.99]])
-        said = sql('SELECT 1 FROM "sql.connect" WHERE id > 100').stderr
-        self.assertTrue("compares a text with a number" in said and "value->>'ID'" in said, said)
+        done = sql('SELECT id, ID FROM "sql.connect" WHERE id < 100')
+        self.assertEqual((rows_of(done), "coalesce(ID, id)" in done.stderr), ([["7", 8]], True))
+
+    def test_a_topic_may_be_named_like_a_table_of_sqlite(self):
+        for topic in ("json_each", "dbstat", "sqlite_master"):
+            fill(topic, ['{"all": [1, 2]}'])
+            self.assertEqual(rows_of(sql(f"SELECT sum(e.value) FROM {topic}, json_each({topic}.value.\"all\") e")), [[3]])
+
+    def test_a_failure_to_decode_is_not_blamed_on_the_query(self):
+        fill("sql.closed", [b"\0\0\0\x03\xe7\x02a"])
+        done = sql('SELECT status FROM "sql.closed"')
+        self.assertTrue(done.returncode == 1 and "999" in done.stderr and "quotes" not in done.stderr, done.stderr)
 
     def test_an_index_beyond_64_bits_is_not_the_first_element(self):
         self.assertIn("is not a path", sql("SELECT '[7]'->>'$[99999999999999999999]'").stderr)

@@ -1,0 +1,26 @@
+#pragma once
+// What the functions of a query or a repair have met in its values.
+
+#include <QString>
+#include <set>
+#include <string>
+
+namespace models::sql {
+
+/// A value that did not fit an operation. A query over mixed data goes on and adds a note, and a repair is refused.
+struct Doubt {
+    enum class Kind { NoNumber, NoTime, Unordered, Rounded } kind = Kind::NoNumber;
+    std::string expression = {};
+
+    [[nodiscard]] QString note() const;
+    [[nodiscard]] QString refusal() const;
+    auto operator<=>(const Doubt&) const = default;
+};
+
+struct Findings {
+    bool hasLongNumbers = false; ///< A function has returned a number as a text.
+    QString closedField = {};    ///< Why a wrapped field could not be opened.
+    std::set<Doubt> doubts = {};
+};
+
+} // namespace models::sql

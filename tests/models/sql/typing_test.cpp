@@ -1,0 +1,227 @@
+// Queries and repairs whose values keep their types. tests/compatibility/sql compares many more with DuckDB.
+#include "models/sql/comparison.h"
+#include "models/sql/dialect.h"
+#include "models/sql/formula.h"
+#include "models/sql/functions.h"
+#include "models/sql/json_fields.h"
+#include "models/sql/typing.h"
+#include "tests/support/test_registry.h"
+
+#include <QRandomGenerator>
+#include <QTest>
+
+namespace {
+
+using namespace Qt::StringLiterals;
+using namespace models::sql;
+
+/// Each row is a key and a value. The timestamps are 2026-12-31 10:00 UTC and the next two hours.
+const std::vector<std::pair<std::string, std::string>> kTypedOrders{
+    {"2", R"({"id":1,"kg":5,"amount":0.123456789012345678,"serial":18446744073709551615,"vip":true,"price":"9.50",)"
+          R"("created":"2026-12-31T10:00:00Z","shipped":"2026-12-31T12:30:00+01:00","due":"2027-01-02","status":"new",)"
+          R"("mixed":7,"value":20,"customer":{"age":30,"kg":3},"lines":[{"n":9},{"n":10}]})"},
+    {"3", R"({"id":2,"kg":2.5,"amount":5000,"serial":18446744073709551614,"vip":false,"price":"100.00",)"
+          R"("created":"2026-12-31T11:00:00.000+01:00","due":"2026-12-31","status":"paid",)"
+          R"("mixed":"12","value":25,"customer":{"age":9,"kg":0.5}})"},
+    {"10", R"({"id":3,"kg":1,"amount":3.333333333333333333,"serial":7,"vip":true,"price":"12,50",)"
+           R"("created":"2026-12-31T09:00:00-05:00","status":"paid","mixed":"n/a"})"}};
+
+/// Fills a plain table as a topic would, and describes it as a sample would.
+TypedTable typedOrders(const Connection& connection) {
+    JsonFields json;
+    Field key{u"key"_s}, value{u"value"_s};
+    for (const auto& [itsKey, itsValue] : kTypedOrders) {
+        json.describe(Value::ofText(itsKey), key);
+        json.describe(Value::ofText(itsValue), value);
+    }
+    TypedTable table{u"orders"_s, {}, true};
+    QStringList columns{u"column1 AS key, column2 AS value, 1798711200000 + 3600000 * column3 AS timestamp"_s}, rows;
+    for (const auto& field : {key, value, Field{u"timestamp"_s, ColumnType::Timestamp}})
+        table.columns.append({field, field.name});
+    for (Field field : std::as_const(value.children)) {
+        const QString name = std::exchange(field.name, field.name == u"value" ? u"value.value"_s : field.name);
+        columns.append(u"column2->>'%1' AS %2"_s.arg(name, quotedName(field.name)));
+        table.columns.append({field, field.name});
+    }
+    for (const auto& [itsKey, itsValue] : kTypedOrders)
+        rows.append(u"('%1', '%2', %3)"_s.arg(itsKey.c_str(), itsValue.c_str(), QString::number(rows.size())));
+    connection.execute(u"CREATE TABLE orders AS SELECT %1 FROM (VALUES %2)"_s.arg(columns.join(u','), rows.join(u','))).value();
+    return table;
+}
+
+/// Rows are separated by semicolons, and cells by bars. Notes about the data follow.
+QString typedAnswer(const QString& sql) {
+    const std::atomic<bool> isStopped = false;
+    Findings findings;
+    const auto connection = Connection::open(isStopped).value();
+    addFunctions(connection, findings);
+    qsizetype position = -1;
+    const auto translation = translate(sql, position).value();
+    addDialectFunctions(connection, translation);
+    const TypedTable orders = typedOrders(connection);
+    const TypedQuery typed = typedQuery(translation.sql, {[&orders](const QString&, const QString&) { return orders; }});
+    const auto statement = typed.error ? std::unexpected(*typed.error) : connection.prepare(typed.sql);
+    if (!statement)
+        return u"error: "_s + statement.error().why;
+    QStringList rows;
+    auto hasRow = connection.step(*statement);
+    for (; hasRow == true; hasRow = connection.step(*statement)) {
+        std::string row;
+        for (int i = 0; i < sqlite3_column_count(statement->get()); ++i)
+            appendText(row += i > 0 ? "|" : "", columnOf(*statement, static_cast<std::size_t>(i)));
+        rows.append(QString::fromStdString(row));
+    }
+    if (!findings.doubts.empty())
+        rows.append(u"note"_s);
+    return hasRow ? rows.join(u';') : u"error: "_s + hasRow.error().why;
+}
+
+QString repaired(const QString& expression) {
+    models::serdes::JsonValue message;
+    models::serdes::readJson(R"({"kg":5.0,"total":"12,50","count":"7","at":"2026-12-31T10:00:00Z","line":{"total":"n/a","paid":true},)"
+                             R"("until":"2026-12-31T11:00:01+01:00","id":18446744073709551614})",
+                             &message);
+    const auto formula = Formula::compile(expression);
+    if (!formula)
+        return u"error: "_s + formula.error().why;
+    std::vector<models::serdes::JsonValue> values;
+    for (const auto& input : (*formula)->inputs())
+        values.push_back(input.isField ? *message.find(input.name.toStdString()) : message);
+    const auto result = (*formula)->evaluate(values);
+    std::string json;
+    if (result)
+        models::serdes::appendJson(json, *result);
+    return result ? QString::fromStdString(json) : u"error: "_s + result.error().why;
+}
+
+} // namespace
+
+class TypingTest : public QObject {
+    Q_OBJECT
+
+    static void addCases(std::initializer_list<std::pair<const char*, const char*>> cases) {
+        QTest::addColumn<QString>("sql");
+        QTest::addColumn<QString>("expected");
+        for (const auto& [sql, expected] : cases)
+            QTest::newRow(sql) << QString::fromUtf8(sql) << QString::fromUtf8(expected);
+    }
+
+    /// An expected text that begins with "error: " names a part of the error.
+    static void check(const QString& answer) {
+        QFETCH(const QString, expected);
+        if (expected.startsWith(u"error: "))
+            QVERIFY2(answer.startsWith(u"error: ") && answer.contains(expected.section(u": "_s, 1)), qPrintable(answer));
+        else
+            QCOMPARE(answer, expected);
+    }
+
+private slots:
+    void queries_data() {
+        addCases({
+            // Times
+            {"SELECT id FROM orders WHERE created BETWEEN '2026-12-31 10:00' AND '2026-12-31 13:00'", "1;2"},
+            {"SELECT id FROM orders WHERE created IN ('2026-12-31 14:00') AND created >= '2026-12'", "3"},
+            {"SELECT id FROM orders ORDER BY created DESC, id", "3;1;2"},
+            {"SELECT count(DISTINCT created), max(created), id FROM orders", "2|2026-12-31T09:00:00-05:00|3"},
+            {"SELECT count(*) FROM orders GROUP BY created ORDER BY 1", "1;2"},
+            {"SELECT shipped - created, due - date(created), due + 30 FROM orders LIMIT 1", "5400000|2|2027-02-01"},
+            {"SELECT date(timestamp), CAST(created AS DATE), time(timestamp, 'unixepoch') FROM orders LIMIT 1",
+             "2026-12-31|2026-12-31|10:00:00"},
+            {"SELECT id FROM orders WHERE timestamp > unixepoch('2026-12-31 11:30') OR timestamp = created", "1;3"},
+            {"SELECT id FROM orders WHERE timestamp >= '2026-12-31T12:00+01:00' AND created < 1798711201", "2"},
+            {"SELECT sum(id) OVER (ORDER BY created RANGE 3600000 PRECEDING) FROM orders", "3;3;3"},
+            {"SELECT created + 1 FROM orders", "error: INTERVAL"},
+            {"SELECT id FROM orders WHERE created > 2026", "error: is a time"},
+            {"SELECT id FROM orders WHERE timestamp > 'soon'", "error: is a time"},
+            // Numbers
+            {"SELECT kg / 2, customer.kg / 2, id / 2, kg % 2 FROM orders LIMIT 2", "2.5|1.5|0|1;1.25|0.25|1|0.5"},
+            {"SELECT min(amount), max(amount), sum(amount) FROM orders", "0.123456789012345678|5000|5003.456790122345679011"},
+            {"SELECT id FROM orders WHERE amount > 100 OR amount = 0.1234567890123456780", "1;2"},
+            {"SELECT id FROM orders WHERE serial = 18446744073709551614 OR serial IN ('7')", "2;3"},
+            {"SELECT serial - 1, -amount, round(amount, 2), amount * 2 FROM orders LIMIT 1",
+             "18446744073709551614|-0.123456789012345678|0.12|0.246913578024691356"},
+            {"SELECT * FROM (SELECT amount a FROM orders) ORDER BY 1", "0.123456789012345678;3.333333333333333333;5000"},
+            {"SELECT amount FROM orders UNION SELECT 4 ORDER BY 1 DESC LIMIT 3", "5000;4;3.333333333333333333"},
+            {"SELECT CAST(count(*) AS NUMERIC) / 2 FROM orders", "1.5"},
+            {"SELECT CAST(serial AS INTEGER) FROM orders", "error: too large"},
+            {"SELECT sum(price) FROM orders", "error: price has a value that is not a number"},
+            {"SELECT sum(try_number(price)) FROM orders", "109.5"},
+            {"SELECT id FROM orders WHERE status > 5", "error: is a text"},
+            // Keys, booleans and what ->> gives
+            {"SELECT id FROM orders o WHERE NOT EXISTS (SELECT 1 FROM orders s WHERE s.key = o.id)", "1"},
+            {"SELECT id FROM orders WHERE id IN (SELECT key FROM orders) AND key > 9", "3"},
+            {"SELECT id FROM orders EXCEPT SELECT key FROM orders", "1"},
+            {"SELECT 1 FROM orders JOIN (SELECT key AS id FROM orders) USING (id)", "error: ON a.id = b.id"},
+            {"SELECT id FROM orders WHERE value->>'vip' = 'true' AND value->>'id' = '3'", "3"},
+            {"SELECT CASE key WHEN 2 THEN 'two' END, key IS 2, nullif(key, 2), CAST(vip AS TEXT) FROM orders LIMIT 1",
+             "two|1||true"},
+            {"SELECT id FROM orders WHERE value->'status' = 'paid'", "error: ->>"},
+            {"SELECT 'is ' || value->>'status' FROM orders LIMIT 1", "is new"},
+            // Mixed data
+            {"SELECT sum(mixed), max(mixed) FROM orders", "19|12;note"},
+            {"SELECT id FROM orders WHERE mixed > 8", "2;note"},
+            {"SELECT id FROM orders WHERE mixed IN ('7', 'n/a')", "1;3"},
+            // Names
+            {"SELECT value.id, o.value.customer.age, avg(value.value) FROM orders o WHERE o.id = 1", "1|30|20"},
+            {"SELECT age FROM (SELECT customer.age FROM orders) WHERE age > 10", "30"},
+            {"SELECT max(l.value.n) FROM orders, json_each(lines) l", "10"},
+            {"SELECT avg(value) FROM orders", "error: such as value.value"},
+            {"SELECT customer.aeg FROM orders", "error: customer.aeg"},
+            {"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 3) SELECT sum(i) FROM n", "6"},
+        });
+    }
+    void queries() {
+        QFETCH(const QString, sql);
+        check(typedAnswer(sql));
+    }
+
+    void repairs_data() {
+        addCases({
+            {"kg / 2", "2.5"},
+            {"count * 2", "14"},
+            {"id + 1", "18446744073709551615"},
+            {"until - at", "1000"},
+            {"CAST(at AS DATE)", R"("2026-12-31")"},
+            {"value.line.paid", "true"},
+            {"replace(total, ',', '.') * 100", "1250"},
+            {"round(value->>'$.line.total' * 100)", "error: not a number"},
+            {"coalesce(total, 0) * 100", "error: not a number"},
+            {"round(total, 2)", "error: not a number"},
+            {"printf('%.2f', total)", "error: not a number"},
+            {"CAST(line.total AS REAL)", "error: not a number"},
+            {"CAST(id AS INTEGER)", "error: too large"},
+            {"iif(total > 10, 1, 0)", "error: not a number"},
+            {"date(total)", "error: not a time"},
+        });
+    }
+    void repairs() {
+        QFETCH(const QString, sql);
+        check(repaired(sql));
+    }
+
+    void keysAndBucketsAgreeWithComparisons() {
+        QRandomGenerator draw(81);
+        const auto number = [&draw] {
+            const std::array<const char*, 8> parts{"0", "1", "10", "9", "000", "9007199254740993", "50", "99999999999"};
+            const auto part = [&] { return std::string(parts[draw.bounded(8)]); };
+            return (draw.bounded(2) == 0 ? "-" : "") + part() + (draw.bounded(2) == 0 ? "." + part() : "") +
+                   (draw.bounded(5) == 0 ? "e-1" : "");
+        };
+        for (int round = 0; round < 5000; ++round) {
+            const std::string left = number(), right = number();
+            const Value a = exactDecimal(left), b = exactDecimal(right);
+            const auto expected = models::serdes::compareNumberTexts(left, right);
+            std::string leftKey, rightKey, leftBucket, rightBucket;
+            appendSortKey(leftKey, a, true);
+            appendSortKey(rightKey, b, true);
+            appendText(leftBucket, bucketOf(a));
+            appendText(rightBucket, bucketOf(b));
+            QVERIFY2(compareValues(a, b) == expected && (leftKey <=> rightKey) == expected &&
+                         (std::is_neq(expected) || leftBucket == rightBucket),
+                     (left + " and " + right).c_str());
+        }
+    }
+};
+
+SAMSA_TEST(TypingTest);
+#include "typing_test.moc"
