@@ -1,6 +1,7 @@
 #include "models/sql/comparison.h"
 
 #include "models/serdes/field_lookup.h"
+#include "models/serdes/number_parse.h"
 #include "models/serdes/number_text.h"
 
 #include <algorithm>
@@ -81,6 +82,8 @@ std::partial_ordering compareValues(const Value& a, const Value& b) {
         return std::partial_ordering::unordered;
     const auto isTime = [](const Value& value) { return serdes::timeOf(value.bytes).has_value(); };
     if (const auto left = serdes::timeOf(a.bytes), right = serdes::timeOf(b.bytes); left && right)
+        return *left <=> *right;
+    if (const auto left = serdes::timeOfDayOf(a.bytes, 9), right = left ? serdes::timeOfDayOf(b.bytes, 9) : std::nullopt; right)
         return *left <=> *right;
     if (isTime(a) || isTime(b)) {
         constexpr std::size_t kEpochDigitsMin = 9; // Fewer digits in quotes are a year or a code.

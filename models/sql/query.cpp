@@ -69,14 +69,14 @@ struct Query::Private {
 
     /// Adds the table if it is new. It has no columns if the name is neither a topic nor a table of the cluster.
     Result<TypedTable> tableNamed(const QString& sql, const QString& name, const QString& argument) {
-        if (!added.contains(name, Qt::CaseInsensitive))
-            if (const auto done = addTable(sql, name); !done && done.error() != noSuchTopic(name)) {
-                return std::unexpected(done.error());
-            } else if (!done) { // SQLite may have a table of this name.
-                added.removeLast();
-                errorPosition = -1;
-                return TypedTable{name};
-            }
+        const auto done = added.contains(name, Qt::CaseInsensitive) ? Result<void>() : addTable(sql, name);
+        if (!done && done.error() == noSuchTopic(name)) { // SQLite may have a table of this name.
+            added.removeLast();
+            errorPosition = -1;
+            return TypedTable{name};
+        }
+        if (!done)
+            return std::unexpected(done.error());
         TypedTable table = TRY(tables.describe(name, argument));
         if (table.isTopic)
             return table;

@@ -35,7 +35,7 @@ Typer::Typer(const QString& sql, const Catalog& catalog)
     : m_sql(sql)
     , m_catalog(catalog)
     , m_tokens(tokensOf(sql)) {
-    m_tokens.append({.position = sql.size()});
+    m_tokens.append(Token{.position = sql.size()});
     for (qsizetype i = 0; i < m_tokens.size(); ++i) {
         m_texts.emplace_back(m_tokens[i].text);
         const qsizetype bound = i + (peek(i + 1).is(u"BETWEEN") ? 2 : 1);

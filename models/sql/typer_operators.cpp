@@ -1,5 +1,6 @@
 // What comparisons and arithmetic mean for each pair of types.
 #include "models/base/moment.h"
+#include "models/serdes/number_parse.h"
 #include "models/sql/comparison.h"
 #include "models/sql/text.h"
 #include "models/sql/typed_functions.h"
@@ -34,7 +35,8 @@ bool comparesNatively(const Term& a, const Term& b, bool isOrdering) {
     if (either([](const Term& term) { return term.isNull || term.isCollated; }) || both(holdsDates) ||
         both([](const Term& term) { return term.isTimestamp() || (term.isPlain && term.isNumber()); }))
         return true;
-    if (either(spellsTime) || (either(spellsNumber) && !both([](const Term& term) { return term.isPlain; })))
+    const auto spellsClock = [](const Term& term) { return term.text && serdes::timeOfDayOf(term.text->toStdString(), 9); };
+    if (either(spellsTime) || either(spellsClock) || (either(spellsNumber) && !both([](const Term& term) { return term.isPlain; })))
         return false;
     if (both([](const Term& term) { return term.type == ColumnType::Text || term.isGroup(); }))
         return true;
@@ -102,6 +104,8 @@ void Typer::fitConstant(Term& term, const Term& other, bool isOrdering) {
                      .arg(shown(term), momentText(*ms)));
         return setConstant(term, QString::number(*ms), Meaning::plain(Timestamp));
     }
+    if (other.isTime() && spellsTime(term))
+        return;
     if (other.isNumber() && isNumber) {
         setConstant(term, text, Meaning::plain(bytes.find_first_of(".eE") == std::string::npos ? Integer : Real));
         if (other.type != Real || term.type == Integer)

@@ -223,5 +223,5 @@ private slots:
     }
 };
 
-SAMSA_TEST(TypingTest);
+SAMSA_TEST(TypingTest)
 #include "typing_test.moc"
