@@ -11,12 +11,12 @@ enum class ColumnType {
     Unknown, ///< Only the values can tell.
     Text,
     Integer,
-    Real,      ///< A double, or an integer where JSON has left out the fraction.
-    Decimal,   ///< An integer, a double that stands for its shortest digits, or a text with more digits than those keep.
-    Unsigned,  ///< An integer, or a text with the digits of a larger one.
-    Boolean,   ///< 1 or 0.
-    Time,      ///< A text in ISO 8601. Without an offset it is in UTC.
-    Date,      ///< A text such as 2026-11-26.
+    Real,     ///< A double, or an integer where JSON has left out the fraction.
+    Decimal,  ///< An integer, a double that stands for its shortest digits, or a text with more digits than those keep.
+    Unsigned, ///< An integer, or a text with the digits of a larger one.
+    Boolean,  ///< 1 or 0.
+    Time,     ///< A text in ISO 8601. Without an offset it is in UTC.
+    Date,     ///< A text such as 2026-11-26.
     Timestamp, ///< Milliseconds since 1970, like the column timestamp.
     Duration,  ///< Milliseconds.
     Object,    ///< JSON, like the next one.

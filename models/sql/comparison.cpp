@@ -83,7 +83,9 @@ std::partial_ordering compareValues(const Value& a, const Value& b) {
     const auto isTime = [](const Value& value) { return serdes::timeOf(value.bytes).has_value(); };
     if (const auto left = serdes::timeOf(a.bytes), right = serdes::timeOf(b.bytes); left && right)
         return *left <=> *right;
-    if (const auto left = serdes::timeOfDayOf(a.bytes, 9), right = left ? serdes::timeOfDayOf(b.bytes, 9) : std::nullopt; right)
+    if (const auto left = serdes::timeOfDayOf(a.bytes, 9),
+        right = left ? serdes::timeOfDayOf(b.bytes, 9) : std::nullopt;
+        right)
         return *left <=> *right;
     if (isTime(a) || isTime(b)) {
         constexpr std::size_t kEpochDigitsMin = 9; // Fewer digits in quotes are a year or a code.
@@ -152,7 +154,8 @@ Value bucketOf(const Value& value) {
     const auto time = asTime(plain.kind == ValueKind::Real ? Value::of(std::llround(plain.real)) : plain);
     return time ? Value::of(static_cast<std::int64_t>(static_cast<std::uint64_t>(time->seconds) * kNanosInSecond +
                                                       static_cast<std::uint64_t>(time->nanos)))
-                : value.kind == ValueKind::Null ? value : Value::ofText(value.bytes);
+           : value.kind == ValueKind::Null ? value
+                                           : Value::ofText(value.bytes);
 }
 
 void appendSortKey(std::string& to, const Value& value, bool isNumeric) {

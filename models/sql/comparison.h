@@ -1,6 +1,6 @@
 #pragma once
-// How values compare when SQLite's own order would be wrong: times by their instant, and numbers by their value, whether
-// they are quoted or not. The rules are those of a search's conditions. Pure; any thread.
+// How values compare when SQLite's own order would be wrong: times by their instant, and numbers by their value,
+// whether they are quoted or not. The rules are those of a search's conditions. Pure; any thread.
 
 #include "models/serdes/value_order.h"
 #include "models/sql/value.h"

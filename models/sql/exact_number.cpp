@@ -82,8 +82,8 @@ std::optional<ExactNumber> ExactNumber::rounded(int places, Rounding rounding) c
         isInexact = isInexact || kept % 10 != 0;
         isHalf = std::abs(static_cast<int>(kept % 10)) >= 5;
     }
-    const bool grows = rounding == Rounding::Nearest ? isHalf
-                                                     : isInexact && rounding == (units < 0 ? Rounding::Down : Rounding::Up);
+    const bool grows =
+        rounding == Rounding::Nearest ? isHalf : isInexact && rounding == (units < 0 ? Rounding::Down : Rounding::Up);
     return exactOf(kept + (!grows ? 0 : units < 0 ? -1 : 1), places);
 }
 

@@ -72,7 +72,7 @@ struct Formula::Private {
     std::atomic<bool> isStopped = false;
     Findings findings;
     Fractions fractions;
-    bool isCopy = false;      ///< The expression is only a name, whose value keeps its JSON type.
+    bool isCopy = false; ///< The expression is only a name, whose value keeps its JSON type.
     Result<JsonValue> result = {};
     QList<Input> inputs;
     Connection connection;
@@ -94,7 +94,8 @@ struct Formula::Private {
         if (JsonValue json;
             sqlite3_value_subtype(made) == 'J' && serdes::readJson(QByteArray::fromStdString(text), &json))
             return json;
-        const bool isNumber = value.kind != Value::Kind::Text || (findings.hasLongNumbers && exactDecimal(text).isLongNumber);
+        const bool isNumber =
+            value.kind != Value::Kind::Text || (findings.hasLongNumbers && exactDecimal(text).isLongNumber);
         return isNumber ? JsonValue::number(text) : JsonValue::string(text);
     }
 
@@ -198,7 +199,8 @@ Result<JsonValue> Formula::evaluate(const std::vector<JsonValue>& values) {
     if (!stepped && stepped.error().code == ErrorCode::Cancelled)
         return fail(ErrorCode::Invalid, {}, Text::tr("the expression takes too long"));
     if (!state.findings.closedField.isEmpty())
-        return fail(ErrorCode::Invalid, {}, Text::tr("a wrapped field could not be opened (%1)").arg(state.findings.closedField));
+        return fail(ErrorCode::Invalid, {},
+                    Text::tr("a wrapped field could not be opened (%1)").arg(state.findings.closedField));
     if (stepped && !state.findings.doubts.empty())
         return fail(ErrorCode::Invalid, {}, state.findings.doubts.begin()->refusal());
     return stepped ? std::move(state.result) : std::unexpected(stepped.error());

@@ -120,7 +120,8 @@ struct JsonFields::Private {
             return value.get_string().get(text) == SUCCESS ? std::optional(Reached{Value::ofText(text)}) : std::nullopt;
         text = value.raw_json_token();
         text = text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-        if (const Value number = isDecimal ? exactDecimal(text) : exactNumber(text); number.kind != Value::Kind::Null || text == "null")
+        if (const Value number = isDecimal ? exactDecimal(text) : exactNumber(text);
+            number.kind != Value::Kind::Null || text == "null")
             return Reached{number};
         if (text == "true" || text == "false")
             return Reached{Value::of(text == "true" ? 1 : 0)};
@@ -145,11 +146,13 @@ struct JsonFields::Private {
             Field* child = childNamed(field, QString::fromUtf8(name), next, depth == 0 ? kTopFieldsMax : kMembersMax);
             return child == nullptr || describe(inner, *child, depth + 1);
         };
-        if (ondemand::object object; isObject && depth < kDescribedDepthMax && value.get_object().get(object) == SUCCESS)
+        if (ondemand::object object;
+            isObject && depth < kDescribedDepthMax && value.get_object().get(object) == SUCCESS)
             for (auto member : object) {
                 std::string_view name;
                 ondemand::value inner;
-                if (member.unescaped_key().get(name) != SUCCESS || member.value().get(inner) != SUCCESS || !add(name, inner))
+                if (member.unescaped_key().get(name) != SUCCESS || member.value().get(inner) != SUCCESS ||
+                    !add(name, inner))
                     return false;
             }
         if (ondemand::array array; !isObject && depth < kDescribedDepthMax && value.get_array().get(array) == SUCCESS)

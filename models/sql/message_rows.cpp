@@ -94,8 +94,8 @@ private:
 /// Whether the test demands a text that only a JSON string with the same bytes, or one with escapes, can equal. A
 /// text that looks like a number is left out, because long numbers are texts in a row.
 bool isPlainWord(const RowTest& test) {
-    return test.constant.kind == Value::Kind::Text && !test.isTyped && !test.acceptsLess && !test.acceptsGreater && !test.text.empty() &&
-           QChar::isLetter(static_cast<unsigned char>(test.text[0])) &&
+    return test.constant.kind == Value::Kind::Text && !test.isTyped && !test.acceptsLess && !test.acceptsGreater &&
+           !test.text.empty() && QChar::isLetter(static_cast<unsigned char>(test.text[0])) &&
            std::ranges::all_of(test.text, [](unsigned char c) { return c < 0x80; });
 }
 

@@ -92,7 +92,8 @@ struct Query::Private {
     }
 
     Result<Catalog> catalogFor(const QString& sql) {
-        Catalog catalog{[this, sql](const QString& name, const QString& argument) { return tableNamed(sql, name, argument); }};
+        Catalog catalog{
+            [this, sql](const QString& name, const QString& argument) { return tableNamed(sql, name, argument); }};
         for (const auto& [name, given] : reads.options.parameters.asKeyValueRange()) {
             const std::string text = given.toStdString();
             const Value value = parameterValue(text);
@@ -225,7 +226,8 @@ struct Query::Private {
             }
             if (const int offset = sqlite3_error_offset(connection.handle()); offset >= 0)
                 errorPosition = QString::fromUtf8(text.first(rest - text.constData() + offset)).size();
-            return std::unexpected(error.why.contains(u"may not be modified") ? notAQuery().error() : explained(error, plain));
+            return std::unexpected(error.why.contains(u"may not be modified") ? notAQuery().error()
+                                                                              : explained(error, plain));
         }
         if (!statement || sqlite3_stmt_readonly(statement.get()) == 0 || sqlite3_column_count(statement.get()) == 0)
             return notAQuery();
@@ -330,7 +332,8 @@ qsizetype Query::errorPosition() const {
 }
 
 QString Query::tableOf(qsizetype column) const {
-    const auto table = QString::fromUtf8(sqlite3_column_table_name(m_private->statement.get(), static_cast<int>(column)));
+    const auto table =
+        QString::fromUtf8(sqlite3_column_table_name(m_private->statement.get(), static_cast<int>(column)));
     return table.sliced(table.startsWith(kTopicTablePrefix) ? kTopicTablePrefix.size() : 0);
 }
 
@@ -346,7 +349,8 @@ Result<bool> Query::step() {
 
 Value Query::value(qsizetype column) const {
     Value value = columnOf(m_private->statement, static_cast<std::size_t>(column));
-    value.isLongNumber = value.kind == Value::Kind::Text && isNumberType(typeOf(column)) && exactDecimal(value.bytes).isLongNumber;
+    value.isLongNumber =
+        value.kind == Value::Kind::Text && isNumberType(typeOf(column)) && exactDecimal(value.bytes).isLongNumber;
     return value;
 }
 

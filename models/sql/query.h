@@ -22,7 +22,7 @@ struct Options {
     bool readsRemote = false; ///< Whether it reads what only tiered storage has.
     bool showsOriginals = false;
     QMap<QString, serdes::Choice> keyChoices = {}, valueChoices = {}; ///< By topic.
-    bool findsSources = false; ///< Whether Query::source() answers.
+    bool findsSources = false;                                        ///< Whether Query::source() answers.
 };
 /// Reads NAME=VALUE.
 Result<QMap<QString, QString>> parametersOf(const QStringList& assignments);

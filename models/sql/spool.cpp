@@ -40,7 +40,8 @@ Result<std::shared_ptr<Statement>> Spool::select(const Narrowing& narrowing, con
     if (statements.empty() && column >= 0)
         TRY(m_connection.execute(
             u"CREATE TABLE by%1(found NUMERIC, source); INSERT INTO by%1 SELECT %2(c%3), rowid FROM copy;"
-            "CREATE INDEX index%1 ON by%1(found, source)"_s.arg(QString::number(index), isTyped ? u"bucket"_s : QString(), QString::number(column))));
+            "CREATE INDEX index%1 ON by%1(found, source)"_s.arg(
+                QString::number(index), isTyped ? u"bucket"_s : QString(), QString::number(column))));
     auto idle = std::ranges::find(statements, 1, &std::shared_ptr<Statement>::use_count);
     if (idle == statements.end()) {
         const QString sql = column < 0 ? u"SELECT * FROM copy"_s

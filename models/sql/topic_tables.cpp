@@ -35,8 +35,8 @@ constexpr qint64 kRowsRepeatedMax = 50'000'000;
 
 /// A table replaces any of SQLite's that has its name, but queries need json_each(), and the schema cannot be replaced.
 QString tableIdOf(const QString& name) {
-    const bool isTaken = name.startsWith(u"sqlite_", Qt::CaseInsensitive) ||
-                         isOneOf(name, u"json_each json_tree jsonb_each jsonb_tree");
+    const bool isTaken =
+        name.startsWith(u"sqlite_", Qt::CaseInsensitive) || isOneOf(name, u"json_each json_tree jsonb_each jsonb_tree");
     return isTaken ? kTopicTablePrefix + name : name;
 }
 
@@ -298,8 +298,7 @@ struct TopicTables::Table : sqlite3_vtab {
             else if (argument.column <= int{kTimestamp})
                 narrowBy(narrowing, argument, value);
             else if (!chosen.streamed && spools.empty() && isTestable(argument.column))
-                tests.push_back(testOf(places[static_cast<std::size_t>(argument.column)],
-                                       argument, valueOf(value)));
+                tests.push_back(testOf(places[static_cast<std::size_t>(argument.column)], argument, valueOf(value)));
             if (argument.use == Use::Probe && !probe)
                 probe = {places[static_cast<std::size_t>(argument.column)], valueOf(value), argument.isTyped};
         }
@@ -409,9 +408,11 @@ Result<TypedTable> TopicTables::describe(const QString& name, const QString& top
 
 QString TopicTables::sampleProblem() const {
     for (const auto& [topic, source] : m_sources)
-        if (const auto sample = source ? source->sample() : nullptr; sample && *sample != nullptr && (*sample)->unread > 0)
+        if (const auto sample = source ? source->sample() : nullptr;
+            sample && *sample != nullptr && (*sample)->unread > 0)
             return Text::tr("%1 of the %2 sampled messages of %3 could not be read: %4")
-                .arg(QString::number((*sample)->unread), QString::number((*sample)->messages), topic, (*sample)->problem);
+                .arg(QString::number((*sample)->unread), QString::number((*sample)->messages), topic,
+                     (*sample)->problem);
     return {};
 }
 
@@ -451,8 +452,8 @@ Result<void> TopicTables::add(const Connection& connection, const QString& name,
             table->fields.append(field.name);
             table->fieldColumns.append(column);
         }
-    if (sqlite3_create_module(connection.handle(), tableIdOf(name).toUtf8().constData(), &Table::module(), table.get()) !=
-        SQLITE_OK)
+    if (sqlite3_create_module(connection.handle(), tableIdOf(name).toUtf8().constData(), &Table::module(),
+                              table.get()) != SQLITE_OK)
         return std::unexpected(connection.lastError());
     m_tables.push_back(std::move(table));
     return {};

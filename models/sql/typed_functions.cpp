@@ -123,10 +123,10 @@ Value stepOfTimes(const Value& a, int step, const Value& b, std::string& room) {
 Value stepOfNumbers(const Value& a, int step, const Value& b, std::string& room, Findings& findings) {
     const char sign = static_cast<char>(step);
     const bool areWhole = a.kind == Value::Kind::Integer && b.kind == Value::Kind::Integer;
-    if (std::int64_t result = 0; areWhole && (sign == '+'   ? !__builtin_add_overflow(a.integer, b.integer, &result)
-                                              : sign == '-' ? !__builtin_sub_overflow(a.integer, b.integer, &result)
-                                                            : sign == '*' &&
-                                                                  !__builtin_mul_overflow(a.integer, b.integer, &result)))
+    if (std::int64_t result = 0;
+        areWhole && (sign == '+'   ? !__builtin_add_overflow(a.integer, b.integer, &result)
+                     : sign == '-' ? !__builtin_sub_overflow(a.integer, b.integer, &result)
+                                   : sign == '*' && !__builtin_mul_overflow(a.integer, b.integer, &result)))
         return Value::of(result);
     const double left = nearestDouble(a), right = nearestDouble(b);
     if (right == 0 && (sign == '/' || sign == '%'))
@@ -134,8 +134,9 @@ Value stepOfNumbers(const Value& a, int step, const Value& b, std::string& room,
     const auto isWhole = [](const Value& number) {
         return number.kind != Value::Kind::Real && number.bytes.find_first_of(".eE") == std::string_view::npos;
     };
-    const bool isExact = sign == '/' ? (step & kStepFraction) == 0 && isWhole(a) && isWhole(b)
-                                     : (step & kStepExact) != 0 || (a.kind != Value::Kind::Real && b.kind != Value::Kind::Real);
+    const bool isExact = sign == '/'
+                             ? (step & kStepFraction) == 0 && isWhole(a) && isWhole(b)
+                             : (step & kStepExact) != 0 || (a.kind != Value::Kind::Real && b.kind != Value::Kind::Real);
     if (isExact) {
         const auto x = ExactNumber::of(a), y = ExactNumber::of(b);
         const auto result = !x || !y      ? std::nullopt

@@ -41,9 +41,10 @@ Typer::Typer(const QString& sql, const Catalog& catalog)
         const qsizetype bound = i + (peek(i + 1).is(u"BETWEEN") ? 2 : 1);
         const auto isOpenEnd = [this](qsizetype at) { return isOneOf(peek(at).text, u"UNBOUNDED CURRENT"); };
         if (peek(i).is(u"RANGE") && (!isOpenEnd(bound) || (peek(bound + 2).is(u"AND") && !isOpenEnd(bound + 3))))
-            m_hasRangeOffset = m_hasRangeOffset || std::any_of(m_tokens.begin() + i, m_tokens.end(), [](const Token& token) {
-                return token.is(u"PRECEDING") || token.is(u"FOLLOWING");
-            });
+            m_hasRangeOffset =
+                m_hasRangeOffset || std::any_of(m_tokens.begin() + i, m_tokens.end(), [](const Token& token) {
+                    return token.is(u"PRECEDING") || token.is(u"FOLLOWING");
+                });
     }
 }
 
@@ -61,9 +62,9 @@ TypedQuery Typer::formula() {
     m_isFormula = true;
     Source message{{}, {}, true};
     for (const auto& name : u"partition offset timestamp key value headers"_s.split(u' ')) {
-        const Meaning meaning = name == u"timestamp"                  ? Meaning::plain(ColumnType::Timestamp)
+        const Meaning meaning = name == u"timestamp"                 ? Meaning::plain(ColumnType::Timestamp)
                                 : isOneOf(name, u"partition offset") ? Meaning::plain(ColumnType::Integer)
-                                                                      : Meaning();
+                                                                     : Meaning();
         message.columns.push_back({name, name, {meaning}});
     }
     m_result.types = {expression({.sources = {message}}).type};
@@ -176,7 +177,8 @@ void Typer::rewrite(Term& term, const QString& sql) {
 }
 
 void Typer::wrap(Term& term, const QString& pattern, const Meaning& meaning) {
-    rewrite(term, pattern.contains(u"%2") ? pattern.arg(sqlOf(term), quotedText(shown(term))) : pattern.arg(sqlOf(term)));
+    rewrite(term,
+            pattern.contains(u"%2") ? pattern.arg(sqlOf(term), quotedText(shown(term))) : pattern.arg(sqlOf(term)));
     static_cast<Meaning&>(term) = meaning;
     term.text = term.number = std::nullopt;
 }

@@ -1,6 +1,6 @@
 #pragma once
-// Inside models/sql: the parser behind typing.h. It builds no tree. Each rule returns the type of the tokens that it has
-// read, and may have replaced their text. After the first error it sees only the end of the query.
+// Inside models/sql: the parser behind typing.h. It builds no tree. Each rule returns the type of the tokens that it
+// has read, and may have replaced their text. After the first error it sees only the end of the query.
 
 #include "models/sql/sql_tokens.h"
 #include "models/sql/typing.h"
@@ -39,7 +39,7 @@ struct Meaning {
 struct Term : Meaning {
     qsizetype first = -1, last = -1; ///< Its tokens. A term that has none, such as a column of *, has `own` instead.
     QString own = {};
-    QString name = {};                            ///< Of the column or member that it is.
+    QString name = {};                             ///< Of the column or member that it is.
     std::optional<QString> text = {}, number = {}; ///< Of a constant.
     bool isColumn = false;
     bool isCollated = false;
@@ -166,7 +166,7 @@ private:
 
     const QString& m_sql;
     const Catalog& m_catalog;
-    QList<Token> m_tokens;                        ///< An empty one marks the end.
+    QList<Token> m_tokens;                       ///< An empty one marks the end.
     std::vector<std::optional<QString>> m_texts; ///< Of each token. It is empty if an earlier one has its text.
     qsizetype m_at = 0;
     int m_depth = 0;

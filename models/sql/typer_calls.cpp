@@ -26,8 +26,9 @@ Meaning meaningOfFunction(const QString& name) {
         return Meaning::plain(Real);
     if (isOneOf(name, u"json_valid like glob"))
         return Meaning::plain(Boolean);
-    if (isOneOf(name, u"lower upper trim ltrim rtrim substr substring replace printf format hex quote typeof char "
-                      "group_concat json_type json_quote json json_array json_object json_group_array json_group_object"))
+    if (isOneOf(name,
+                u"lower upper trim ltrim rtrim substr substring replace printf format hex quote typeof char "
+                "group_concat json_type json_quote json json_array json_object json_group_array json_group_object"))
         return Meaning::plain(Text);
     if (name == u"moment")
         return Meaning::plain(Timestamp);
@@ -115,7 +116,9 @@ Term Typer::typedCall(Term whole, const QString& name, std::vector<Term>& argume
     } else if (name == u"quantile_disc") {
         meaning = {arguments[0].type};
     } else if (name == u"epoch_ms") {
-        meaning = {arguments[0].isNumber() ? ColumnType::Time : arguments[0].isOpen() ? ColumnType::Unknown : ColumnType::Integer};
+        meaning = {arguments[0].isNumber() ? ColumnType::Time
+                   : arguments[0].isOpen() ? ColumnType::Unknown
+                                           : ColumnType::Integer};
     } else if (name == u"as_rounded" && arguments[0].isDecimal()) {
         return numericCall(std::move(whole), u"round"_s, arguments);
     } else if (name == u"nullif" && arguments.size() == 2) {
@@ -123,7 +126,8 @@ Term Typer::typedCall(Term whole, const QString& name, std::vector<Term>& argume
         const QString kept = sqlOf(arguments[0]), equal = comparison(arguments[0], u"="_s, arguments[1]);
         if (!equal.isEmpty() || kept != sqlOf(arguments[0]))
             rewrite(whole, u"iif(%1, NULL, %2)"_s.arg(
-                               equal.isEmpty() ? u"(%1) = (%2)"_s.arg(sqlOf(arguments[0]), sqlOf(arguments[1])) : equal, kept));
+                               equal.isEmpty() ? u"(%1) = (%2)"_s.arg(sqlOf(arguments[0]), sqlOf(arguments[1])) : equal,
+                               kept));
     } else if (name == u"json_extract" && arguments.size() == 2) {
         meaning = Meaning::of(arrow({arguments[0], whole.first, whole.last}, arguments[1], true).shape);
         if (meaning.isDecimal()) // SQLite's own function would round it.
@@ -154,7 +158,8 @@ Term Typer::extreme(Term whole, std::vector<Term>& arguments) {
     static_cast<Meaning&>(whole) = all;
     if (!sortKey(all, {}) || any([](const Term& term) { return term.isCollated; }))
         return whole;
-    const bool isNumeric = any([](const Term& term) { return term.isNumber() || (term.shape != nullptr && term.shape->hasNumbers); });
+    const bool isNumeric =
+        any([](const Term& term) { return term.isNumber() || (term.shape != nullptr && term.shape->hasNumbers); });
     for (auto& argument : arguments)
         wrap(argument, isNumeric ? u"samsa_pack(%1, %2, 1)"_s : u"samsa_pack(%1, %2, 0)"_s, {});
     wrap(whole, u"samsa_unpack(%1)"_s, all);
@@ -169,8 +174,8 @@ Term Typer::numericCall(Term whole, const QString& name, std::vector<Term>& argu
     const Term& number = arguments[0];
     const ColumnType type = number.type == Boolean || number.isTimestamp() ? Integer : number.type;
     const bool keepsType = isOneOf(name, u"sum abs ceil ceiling floor trunc");
-    static_cast<Meaning&>(whole) = keepsType ? Meaning{.type = type, .isPlain = number.isPlain}
-                                             : Meaning::plain(name == u"sign" ? Integer : Real);
+    static_cast<Meaning&>(whole) =
+        keepsType ? Meaning{.type = type, .isPlain = number.isPlain} : Meaning::plain(name == u"sign" ? Integer : Real);
     if (name == u"avg" && type == Duration)
         whole.type = Duration;
     if (!number.isDecimal() || (!keepsType && name != u"round"))
@@ -200,7 +205,9 @@ Term Typer::calendarCall(Term whole, const QString& name, std::vector<Term>& arg
     if (const std::size_t at = hasFormat ? 1 : 0; at < arguments.size() && !refusesGroup(arguments[at])) {
         const QString unit = at + 1 < arguments.size() ? arguments[at + 1].text.value_or(QString()) : QString();
         if (!isOneOf(unit, u"julianday"))
-            wrap(arguments[at], isOneOf(unit, u"unixepoch auto") ? u"samsa_calendar(%1, %2, 1)"_s : u"samsa_calendar(%1, %2, 0)"_s, {});
+            wrap(arguments[at],
+                 isOneOf(unit, u"unixepoch auto") ? u"samsa_calendar(%1, %2, 1)"_s : u"samsa_calendar(%1, %2, 0)"_s,
+                 {});
     }
     static_cast<Meaning&>(whole) = Meaning::plain(name == u"date"        ? Date
                                                   : name == u"datetime"  ? Time
@@ -226,14 +233,16 @@ Term Typer::cast(Term whole, Term value, const QString& type, const QList<int>& 
     if (type == u"BLOB")
         return whole;
     const bool isSeconds = value.isSeconds;
-    const bool isDecimal = isOneOf(type, u"DECIMAL DEC NUMERIC NUMBER"), isWide = isOneOf(type, u"UBIGINT HUGEINT UINT64");
+    const bool isDecimal = isOneOf(type, u"DECIMAL DEC NUMERIC NUMBER"),
+               isWide = isOneOf(type, u"UBIGINT HUGEINT UINT64");
     if (isDecimal || isWide) {
         makeExact(value);
         makeNumber(value);
         const bool rounds = isWide || !sizes.isEmpty();
-        rewrite(whole, !rounds ? u'(' + sqlOf(value) + u')'
-                               : roundedSql(sqlOf(value), QString::number(isWide ? 0 : sizes.value(1)),
-                                            isWide ? ExactNumber::Rounding::TowardZero : ExactNumber::Rounding::Nearest));
+        rewrite(whole, !rounds
+                           ? u'(' + sqlOf(value) + u')'
+                           : roundedSql(sqlOf(value), QString::number(isWide ? 0 : sizes.value(1)),
+                                        isWide ? ExactNumber::Rounding::TowardZero : ExactNumber::Rounding::Nearest));
         whole.type = isWide ? Unsigned : Decimal;
     } else if (has(u"INT"_s) && !has(u"INTERVAL POINT"_s)) {
         makeNumber(value);
@@ -244,7 +253,9 @@ Term Typer::cast(Term whole, Term value, const QString& type, const QList<int>& 
         makeNumber(value);
         static_cast<Meaning&>(whole) = Meaning::plain(Real);
     } else {
-        refuse(whole, Text::tr("there is no type %1. Cast to INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE or TIMESTAMP").arg(type));
+        refuse(whole,
+               Text::tr("there is no type %1. Cast to INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE or TIMESTAMP")
+                   .arg(type));
     }
     whole.isSeconds = isSeconds;
     return whole;

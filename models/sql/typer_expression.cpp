@@ -87,7 +87,8 @@ Term Typer::expression(const Scope& scope, int weakest) {
         } else if (binding != Chain) {
             left = calculate(std::move(left), sign[0], std::move(right));
         } else {
-            left = sign == u"||" ? termFrom(first, Meaning::plain(ColumnType::Text)) : arrow(left, right, sign == u"->");
+            left =
+                sign == u"||" ? termFrom(first, Meaning::plain(ColumnType::Text)) : arrow(left, right, sign == u"->");
         }
     }
     return left;
@@ -142,7 +143,8 @@ Term Typer::test(const Scope& scope, Term left) {
         if (accept(u"ESCAPE"))
             expression(scope, Equality);
         if (left.isTimestamp() && pattern.text && pattern.text->contains(u'-'))
-            refuse(left, Text::tr("%1 counts milliseconds. To match it as a text, write datetime(%1)").arg(shown(left)));
+            refuse(left,
+                   Text::tr("%1 counts milliseconds. To match it as a text, write datetime(%1)").arg(shown(left)));
     }
     Term whole = termFrom(first, truth);
     if (!sql.isEmpty())
@@ -344,7 +346,8 @@ Term Typer::reference(const Scope& scope) {
             m_result.unknownNamePosition < 0 ? m_tokens[first].position : m_result.unknownNamePosition;
         return term;
     }
-    const QString table = used == 2 || (isInValue && !source->name.isEmpty()) ? quotedName(source->name) + u'.' : QString();
+    const QString table =
+        used == 2 || (isInValue && !source->name.isEmpty()) ? quotedName(source->name) + u'.' : QString();
     const QString spelled = names[used - 1];
     if (isInValue) { // A field's own column is quicker than the JSON of the whole value.
         const Column* field = columnOf(*source, u"value."_s + names[used]);
@@ -357,8 +360,8 @@ Term Typer::reference(const Scope& scope) {
     term.name = isInValue ? names[used - 1] : column->name;
     const bool isHeader = source->isTopic && column->id == u"headers" && used < names.size();
     if (used < names.size())
-        followPath(term, table + quotedName(column->id), isHeader ? QStringList(names.mid(used).join(u'.')) : names.mid(used),
-                   isHeader);
+        followPath(term, table + quotedName(column->id),
+                   isHeader ? QStringList(names.mid(used).join(u'.')) : names.mid(used), isHeader);
     else if (column->id.compare(spelled, Qt::CaseInsensitive) != 0 || isInValue)
         rewrite(term, table + quotedName(column->id));
     term.isColumn = used == names.size();
@@ -397,8 +400,11 @@ void Typer::followPath(Term& term, const QString& base, QStringList names, bool 
 Term Typer::arrow(const Term& json, const Term& path, bool keepsJson) {
     const Field* shape = json.shape;
     const QString text = path.text.value_or(u"[%1]"_s.arg(path.number.value_or(QString())));
-    const auto steps =
-        parseJsonPath(((text.startsWith(u'$') ? u""_s : text.startsWith(u'[') ? u"$"_s : u"$."_s) + text).toStdString());
+    const auto steps = parseJsonPath(((text.startsWith(u'$')   ? u""_s
+                                       : text.startsWith(u'[') ? u"$"_s
+                                                               : u"$."_s) +
+                                      text)
+                                         .toStdString());
     if (const Field* member = memberNamed(shape, text, Qt::CaseSensitive); member != nullptr || !steps)
         shape = member;
     else

@@ -21,7 +21,8 @@ bool spellsTime(const Term& term) {
 }
 
 bool spellsNumber(const Term& term) {
-    return term.text && (serdes::isNumberText(term.text->toStdString()) || term.text == u"true" || term.text == u"false");
+    return term.text &&
+           (serdes::isNumberText(term.text->toStdString()) || term.text == u"true" || term.text == u"false");
 }
 
 bool holdsDates(const Term& term) {
@@ -35,8 +36,11 @@ bool comparesNatively(const Term& a, const Term& b, bool isOrdering) {
     if (either([](const Term& term) { return term.isNull || term.isCollated; }) || both(holdsDates) ||
         both([](const Term& term) { return term.isTimestamp() || (term.isPlain && term.isNumber()); }))
         return true;
-    const auto spellsClock = [](const Term& term) { return term.text && serdes::timeOfDayOf(term.text->toStdString(), 9); };
-    if (either(spellsTime) || either(spellsClock) || (either(spellsNumber) && !both([](const Term& term) { return term.isPlain; })))
+    const auto spellsClock = [](const Term& term) {
+        return term.text && serdes::timeOfDayOf(term.text->toStdString(), 9);
+    };
+    if (either(spellsTime) || either(spellsClock) ||
+        (either(spellsNumber) && !both([](const Term& term) { return term.isPlain; })))
         return false;
     if (both([](const Term& term) { return term.type == ColumnType::Text || term.isGroup(); }))
         return true;
@@ -49,7 +53,9 @@ bool comparesNatively(const Term& a, const Term& b, bool isOrdering) {
 
 ColumnType typeOfCalculation(const Term& a, QChar sign, const Term& b) {
     using enum ColumnType;
-    const auto counted = [](const Term& term) { return term.isTimestamp() || term.type == Boolean ? Integer : term.type; };
+    const auto counted = [](const Term& term) {
+        return term.isTimestamp() || term.type == Boolean ? Integer : term.type;
+    };
     const bool isSum = sign == u'+' || sign == u'-';
     if (isSum && ((a.isTimestamp() && b.type == Duration) || (a.type == Duration && b.isTimestamp())))
         return Timestamp;
@@ -79,7 +85,8 @@ void Typer::setConstant(Term& term, const QString& sql, const Meaning& meaning) 
 /// Quotes a number that has more digits than SQLite would keep.
 void Typer::makeExact(Term& term) {
     if (term.number && term.isPlain && exactDecimal(term.number->toStdString()).isLongNumber)
-        setConstant(term, quotedText(*term.number), {term.type == ColumnType::Real ? ColumnType::Decimal : ColumnType::Unsigned});
+        setConstant(term, quotedText(*term.number),
+                    {term.type == ColumnType::Real ? ColumnType::Decimal : ColumnType::Unsigned});
 }
 
 /// Reads a text in quotes as the type of the other side.
@@ -98,7 +105,8 @@ void Typer::fitConstant(Term& term, const Term& other, bool isOrdering) {
             return;
         const auto ms = parseMoment(text);
         if (!ms)
-            return refuse(term, Text::tr("%1 is a time, and %2 is not: %3").arg(shown(other), shown(term), ms.error().why));
+            return refuse(term,
+                          Text::tr("%1 is a time, and %2 is not: %3").arg(shown(other), shown(term), ms.error().why));
         if (iso && iso->epochMs() != *ms)
             note(Text::tr("Beside timestamp, %1 is in your time zone: %2. Fields and date functions use UTC.")
                      .arg(shown(term), momentText(*ms)));
@@ -117,14 +125,16 @@ void Typer::fitConstant(Term& term, const Term& other, bool isOrdering) {
     } else if (other.isNumber() || other.isTime() || (other.isOpen() && text.endsWith(u" ago"))) {
         static const QRegularExpression beginning(uR"(\A\d{4}(-\d\d(-\d\d[T ]\d\d)?)?\z)"_s);
         const QString whole = text + u"0000-01-01T00:00"_s.mid(text.size());
-        if (const auto time = serdes::typedTimeOf(other.isTime() && text.contains(beginning) ? whole.toStdString() : bytes))
+        if (const auto time =
+                serdes::typedTimeOf(other.isTime() && text.contains(beginning) ? whole.toStdString() : bytes))
             setConstant(term, quotedText(QString::fromStdString(isoText(*time))), Meaning::plain(Time));
         else if (isOrdering || other.isPlain)
             refuse(term, (other.isTime() ? Text::tr("%1 is a time, and %2 is not. Write it like '2026-11-26 14:00'")
                                          : Text::tr("%1 is a number, and %2 is not"))
                              .arg(shown(other), shown(term)));
     } else if (other.isJson && !spellsNumber(term) && text != u"null" && !u"\"{["_s.contains(text.left(1))) {
-        refuse(other, Text::tr("-> gives JSON, in which a text has quotes. Write ->> to compare it with %1").arg(shown(term)));
+        refuse(other,
+               Text::tr("-> gives JSON, in which a text has quotes. Write ->> to compare it with %1").arg(shown(term)));
     }
 }
 
@@ -133,9 +143,10 @@ bool Typer::refusesGroup(const Term& term) {
         return false;
     const bool hasMembers = term.type == ColumnType::Object && term.shape != nullptr && !term.shape->children.isEmpty();
     const bool hasNamesake = hasMembers && std::ranges::count(term.shape->children, term.name, &Field::name) > 0;
-    refuse(term, hasMembers ? Text::tr("%1 is an object. Name one of its fields, such as %1.%2")
-                                  .arg(shown(term), hasNamesake ? term.name : term.shape->children.first().name)
-                            : Text::tr("%1 is a list or an object. Take it apart with unnest() or ->>").arg(shown(term)));
+    refuse(term, hasMembers
+                     ? Text::tr("%1 is an object. Name one of its fields, such as %1.%2")
+                           .arg(shown(term), hasNamesake ? term.name : term.shape->children.first().name)
+                     : Text::tr("%1 is a list or an object. Take it apart with unnest() or ->>").arg(shown(term)));
     return true;
 }
 
@@ -146,8 +157,9 @@ void Typer::fit(Term& a, Term& b, bool isOrdering) {
         fitConstant(*one, *other, isOrdering);
         if (other->isNumber() || other->isTime() || other->isTimestamp())
             refusesGroup(*one);
-        if (one->isTime() && (other->type == ColumnType::Duration || other->type == ColumnType::Boolean ||
-                              (other->number && std::abs(other->number->toDouble()) < kEpochFrom && !other->isTimestamp())))
+        if (one->isTime() &&
+            (other->type == ColumnType::Duration || other->type == ColumnType::Boolean ||
+             (other->number && std::abs(other->number->toDouble()) < kEpochFrom && !other->isTimestamp())))
             refuse(*other, Text::tr("%1 is a time, and %2 is not. Write it like '2026-11-26 14:00'")
                                .arg(shown(*one), shown(*other)));
         if (isOrdering && other->isNumber() && one->type == ColumnType::Text && one->shape != nullptr &&
@@ -253,9 +265,10 @@ Term Typer::calculate(Term a, QChar sign, Term b) {
         const bool addsDays = beside.type == Integer && (a.type == Date || b.type == Date);
         const bool isShift = (beside.type == Duration || addsDays) && (sign == u'+' || a.isTime());
         if (!isSum || (!isShift && !beside.isOpen()))
-            refuse(whole, Text::tr("%1 calculates with a time. Add an interval, as in + INTERVAL '2 hours', or turn the "
-                                   "time into milliseconds with moment()")
-                              .arg(shown(whole)));
+            refuse(whole,
+                   Text::tr("%1 calculates with a time. Add an interval, as in + INTERVAL '2 hours', or turn the "
+                            "time into milliseconds with moment()")
+                       .arg(shown(whole)));
         step |= beside.type == Duration ? kStepShift : 0;
         whole.type = !isShift ? Unknown : addsDays ? Date : Time;
     } else {
@@ -272,7 +285,9 @@ Term Typer::calculate(Term a, QChar sign, Term b) {
             makeExact(b);
         }
         step |= whole.isDecimal() ? kStepExact : 0;
-        step |= whole.type == Real || a.type == Real || b.type == Real || a.type == Mixed || b.type == Mixed ? kStepFraction : 0;
+        step |= whole.type == Real || a.type == Real || b.type == Real || a.type == Mixed || b.type == Mixed
+                    ? kStepFraction
+                    : 0;
     }
     // One call for a whole chain keeps SQLite's parser from running out of stack.
     const QStringList steps = (a.steps.isEmpty() || a.steps.size() > kStepsMax ? QStringList{sqlOf(a)} : a.steps)

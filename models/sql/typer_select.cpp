@@ -54,8 +54,8 @@ Typer::Columns Typer::select(const Scope* outer, std::optional<std::size_t> ownT
     Columns columns;
     QSet<QString> ids;
     for (auto& result : front.results) {
-        if (Term& term = result.term; !result.hasAlias && term.first >= 0 &&
-                                      sqlOf(term).simplified() != written(term).simplified())
+        if (Term& term = result.term;
+            !result.hasAlias && term.first >= 0 && sqlOf(term).simplified() != written(term).simplified())
             rewrite(term, sqlOf(term) + u" AS "_s + quotedName(result.id));
         // This is how SQLite renames the second column of a name in a subquery.
         const QString id = ids.contains(result.id.toLower()) ? result.id + u":1"_s : result.id;

@@ -1,7 +1,7 @@
 #pragma once
-// Gives a query the types that SQLite lacks. SQLite converts any value to any other without complaint, so this works out
-// the type of each expression from the samples of the tables. Where SQLite's operator would be wrong for those types, it
-// writes a function of typed_functions.h in its place, and it refuses what has no meaning:
+// Gives a query the types that SQLite lacks. SQLite converts any value to any other without complaint, so this works
+// out the type of each expression from the samples of the tables. Where SQLite's operator would be wrong for those
+// types, it writes a function of typed_functions.h in its place, and it refuses what has no meaning:
 //
 //     WHERE created > '2026-12-31 10:00'    becomes    WHERE samsa_gt(created, '2026-12-31 10:00')
 //     SELECT customer.id                    becomes    SELECT (customer->>'$."id"') AS "id"
@@ -50,8 +50,8 @@ struct TypedQuery {
 };
 
 TypedQuery typedQuery(const QString& sql, const Catalog& catalog);
-/// For an expression over one message, in parentheses. Every name is a field whose type only its value tells, except the columns that
-/// all topics have. The fields are also in a table named `value`.
+/// For an expression over one message, in parentheses. Every name is a field whose type only its value tells, except
+/// the columns that all topics have. The fields are also in a table named `value`.
 TypedQuery typedExpression(const QString& sql);
 
 } // namespace models::sql

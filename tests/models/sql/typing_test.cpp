@@ -45,7 +45,8 @@ TypedTable typedOrders(const Connection& connection) {
     }
     for (const auto& [itsKey, itsValue] : kTypedOrders)
         rows.append(u"('%1', '%2', %3)"_s.arg(itsKey.c_str(), itsValue.c_str(), QString::number(rows.size())));
-    connection.execute(u"CREATE TABLE orders AS SELECT %1 FROM (VALUES %2)"_s.arg(columns.join(u','), rows.join(u','))).value();
+    connection.execute(u"CREATE TABLE orders AS SELECT %1 FROM (VALUES %2)"_s.arg(columns.join(u','), rows.join(u',')))
+        .value();
     return table;
 }
 
@@ -59,7 +60,8 @@ QString typedAnswer(const QString& sql) {
     const auto translation = translate(sql, position).value();
     addDialectFunctions(connection, translation);
     const TypedTable orders = typedOrders(connection);
-    const TypedQuery typed = typedQuery(translation.sql, {[&orders](const QString&, const QString&) { return orders; }});
+    const TypedQuery typed =
+        typedQuery(translation.sql, {[&orders](const QString&, const QString&) { return orders; }});
     const auto statement = typed.error ? std::unexpected(*typed.error) : connection.prepare(typed.sql);
     if (!statement)
         return u"error: "_s + statement.error().why;
@@ -78,9 +80,10 @@ QString typedAnswer(const QString& sql) {
 
 QString repaired(const QString& expression) {
     models::serdes::JsonValue message;
-    models::serdes::readJson(R"({"kg":5.0,"total":"12,50","count":"7","at":"2026-12-31T10:00:00Z","line":{"total":"n/a","paid":true},)"
-                             R"("until":"2026-12-31T11:00:01+01:00","id":18446744073709551614})",
-                             &message);
+    models::serdes::readJson(
+        R"({"kg":5.0,"total":"12,50","count":"7","at":"2026-12-31T10:00:00Z","line":{"total":"n/a","paid":true},)"
+        R"("until":"2026-12-31T11:00:01+01:00","id":18446744073709551614})",
+        &message);
     const auto formula = Formula::compile(expression);
     if (!formula)
         return u"error: "_s + formula.error().why;
@@ -110,7 +113,8 @@ class TypingTest : public QObject {
     static void check(const QString& answer) {
         QFETCH(const QString, expected);
         if (expected.startsWith(u"error: "))
-            QVERIFY2(answer.startsWith(u"error: ") && answer.contains(expected.section(u": "_s, 1)), qPrintable(answer));
+            QVERIFY2(answer.startsWith(u"error: ") && answer.contains(expected.section(u": "_s, 1)),
+                     qPrintable(answer));
         else
             QCOMPARE(answer, expected);
     }
@@ -135,12 +139,14 @@ private slots:
             {"SELECT id FROM orders WHERE timestamp > 'soon'", "error: is a time"},
             // Numbers
             {"SELECT kg / 2, customer.kg / 2, id / 2, kg % 2 FROM orders LIMIT 2", "2.5|1.5|0|1;1.25|0.25|1|0.5"},
-            {"SELECT min(amount), max(amount), sum(amount) FROM orders", "0.123456789012345678|5000|5003.456790122345679011"},
+            {"SELECT min(amount), max(amount), sum(amount) FROM orders",
+             "0.123456789012345678|5000|5003.456790122345679011"},
             {"SELECT id FROM orders WHERE amount > 100 OR amount = 0.1234567890123456780", "1;2"},
             {"SELECT id FROM orders WHERE serial = 18446744073709551614 OR serial IN ('7')", "2;3"},
             {"SELECT serial - 1, -amount, round(amount, 2), amount * 2 FROM orders LIMIT 1",
              "18446744073709551614|-0.123456789012345678|0.12|0.246913578024691356"},
-            {"SELECT * FROM (SELECT amount a FROM orders) ORDER BY 1", "0.123456789012345678;3.333333333333333333;5000"},
+            {"SELECT * FROM (SELECT amount a FROM orders) ORDER BY 1",
+             "0.123456789012345678;3.333333333333333333;5000"},
             {"SELECT amount FROM orders UNION SELECT 4 ORDER BY 1 DESC LIMIT 3", "5000;4;3.333333333333333333"},
             {"SELECT CAST(count(*) AS NUMERIC) / 2 FROM orders", "1.5"},
             {"SELECT CAST(serial AS INTEGER) FROM orders", "error: too large"},
