@@ -70,6 +70,9 @@ private slots:
 
         const auto count = [&](const QStringList& what) { return samsa(here + what + QStringList{u"--count"_s, u"-q"_s}); };
         QCOMPARE(count({u"--where"_s, u"value.type == \"paid\" && value.n >= 1500"_s}).out, QByteArray("500\n"));
+        QCOMPARE(count({u"--where"_s, u"type == \"paid\" && n >= 1500"_s}).out, QByteArray("500\n"));
+        const auto mistyped = count({u"--where"_s, u"tpye == \"paid\""_s});
+        QVERIFY2(mistyped.code == 2 && mistyped.out.isEmpty() && mistyped.err.contains("tpye"), mistyped.err);
         QCOMPARE(count({u"--where"_s, u"headers.source == \"web\" and partition in [0, 1, 2, 3, 4, 5]"_s}).out, QByteArray("3000\n"));
         QCOMPARE(count({u"--regex"_s, u"^k-29\\d\\d$"_s}).out, QByteArray("100\n"));
         QCOMPARE(count({u"--text"_s, u"nowhere"_s}).out, QByteArray("0\n"));
