@@ -55,6 +55,7 @@ QString typedAnswer(const QString& sql) {
     const std::atomic<bool> isStopped = false;
     Findings findings;
     const auto connection = Connection::open(isStopped).value();
+    sqlite3_db_config(connection.handle(), SQLITE_DBCONFIG_DQS_DML, 0, nullptr);
     addFunctions(connection, findings);
     qsizetype position = -1;
     const auto translation = translate(sql, position).value();
