@@ -19,10 +19,11 @@ Result<operations::Answer> answerQuery(const operations::Arguments& arguments, o
     TableQuery query(context, {.parameters = TRY(parametersOf(arguments.texts(u"param"_s))),
                                .readsRemote = arguments.flag(u"remote"_s)});
     const auto timer = stopAfter(std::chrono::seconds(seconds), [&query] { query.stop(); });
-    const auto [table, report, error, position, namesMessages, maskedFields] =
-        query.run(arguments.text(u"sql"_s), {limit, kAnswerCharactersMax});
-    if (error)
-        return std::unexpected(*error);
+    const TableResult result = query.run(arguments.text(u"sql"_s), {limit, kAnswerCharactersMax});
+    if (result.error)
+        return std::unexpected(*result.error);
+    const PlainTable& table = result.table;
+    const Report& report = result.report;
     const QStringList gaps = QStringList(report.gaps)
                                  .replaceInStrings(Text::tr("the query was stopped"),
                                                    Text::tr("the query ran out of its %1 seconds").arg(seconds));

@@ -25,17 +25,34 @@ TableResult TableQuery::run(const QString& sql, const TableLimits& limits) {
         gaps.append(Text::tr("the query was stopped"));
     else if (!collected)
         result.error = collected.error();
-    QStringList origins;
     for (qsizetype i = 0; i < result.table.columns.size(); ++i)
-        if (const QString& id = result.table.columns[i].id; id == u"partition" || id == u"offset" || id == u"topic")
-            origins.append(m_query.tableOf(i));
-    result.namesMessages = std::ranges::count(result.table.columns, QStringLiteral("offset"), &Column::id) > 0 &&
-                           origins.size() > 1 && !origins.first().isEmpty() &&
-                           origins.count(origins.first()) == origins.size();
+        result.types.append(m_query.typeOf(i));
     result.errorPosition = m_query.errorPosition();
     result.report = m_query.report();
     result.report.gaps = gaps + result.report.gaps;
+    addNamedSources(result);
     return result;
+}
+
+/// The columns partition, offset and topic name a message if they come unchanged from one table.
+void TableQuery::addNamedSources(TableResult& result) const {
+    const auto indexOf = [&columns = result.table.columns](const char* id) {
+        const auto found = std::ranges::find(columns, QLatin1String(id), &Column::id);
+        return found == columns.end() ? -1 : found - columns.begin();
+    };
+    const qsizetype partition = indexOf("partition"), offset = indexOf("offset"), topic = indexOf("topic");
+    const QString table = offset < 0 ? QString() : m_query.tableOf(offset);
+    if (table.isEmpty() || partition < 0 || m_query.tableOf(partition) != table ||
+        (topic >= 0 && m_query.tableOf(topic) != table))
+        return;
+    const QString onlyTopic = result.report.messages.size() == 1 ? result.report.messages.firstKey() : QString();
+    for (qsizetype row = 0; row < result.sources.size(); ++row) {
+        const auto& cells = result.table.rows[row].cells;
+        const MessagePlace place{topic < 0 ? onlyTopic : cells[topic].text, cells[partition].json.toInt(-1),
+                                 cells[offset].json.toInteger(-1)};
+        if (!result.sources[row] && !place.topic.isEmpty() && place.partition >= 0 && place.offset >= 0)
+            result.sources[row] = place;
+    }
 }
 
 Result<void> TableQuery::collect(const QString& sql, const TableLimits& limits, TableResult& result,
@@ -51,6 +68,7 @@ Result<void> TableQuery::collect(const QString& sql, const TableLimits& limits, 
         }
         if (table.rows.isEmpty())
             result.maskedFields = m_query.maskedFields();
+        result.sources.append(m_query.source());
         table.rows.append({QString::number(table.rows.size()), {}});
         for (qsizetype i = 0; i < table.columns.size(); ++i) {
             auto cell = cellOf(m_query.value(i));

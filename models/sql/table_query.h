@@ -18,8 +18,11 @@ struct TableResult {
     Report report = {}; ///< Its gaps include the limits and a stop.
     std::optional<Error> error = {};
     qsizetype errorPosition = -1;
-    bool namesMessages = false; ///< Its columns partition, offset and topic, if it has that, come from one table.
-    QString maskedFields = {};  ///< See Query::maskedFields().
+    QString maskedFields = {};    ///< See Query::maskedFields().
+    QList<ColumnType> types = {}; ///< One for each column.
+    /// One for each row: the message that it was made from (see Options::findsSources), or else the one that its
+    /// columns partition and offset name.
+    QList<std::optional<MessagePlace>> sources = {};
 };
 
 class TableQuery {
@@ -29,11 +32,14 @@ public:
         , m_query(m_context, std::move(options)) {}
 
     TableResult run(const QString& sql, const TableLimits& limits);
+    /// Call it instead of run().
+    Result<QList<Field>> fieldsOf(const QString& table) { return m_query.fieldsOf(table); }
     void stop() { m_query.stop(); }
     [[nodiscard]] Progress progress() const { return m_query.progress(); }
 
 private:
     Result<void> collect(const QString& sql, const TableLimits& limits, TableResult& result, QStringList& gaps);
+    void addNamedSources(TableResult& result) const;
     operations::Context m_context;
     Query m_query;
 };

@@ -9,7 +9,7 @@
 namespace ui::sql {
 
 QueryCard::QueryCard(QWidget* parent)
-    : Card(tr("Query"), {}, parent)
+    : Card(parent)
     , m_editor(new widgets::CodeEditor(widgets::Syntax::Sql, this)) {
     m_editor->setAccessibleName(tr("Query"));
     m_editor->setPlaceholderText(QStringLiteral("SELECT key, count(*) FROM orders GROUP BY key"));
@@ -33,6 +33,21 @@ void QueryCard::setQuery(const QString& sql, const QMap<QString, QString>& param
     m_values = parameters;
     m_editor->replaceText(sql);
     showParameters();
+}
+
+void QueryCard::insertName(const QString& name, bool isTable) {
+    const QString text = m_editor->text();
+    const QTextCursor cursor = m_editor->textCursor();
+    const int from = cursor.selectionStart(), end = cursor.selectionEnd();
+    const auto gapAt = [&text](int at, QStringView close) {
+        return at < 0 || at >= text.size() || text[at].isSpace() || close.contains(text[at]) ? QString()
+                                                                                             : QStringLiteral(" ");
+    };
+    m_editor->apply({from, end - from,
+                     isTable && text.trimmed().isEmpty()
+                         ? QStringLiteral("SELECT * FROM %1 LIMIT 100").arg(name)
+                         : QString(gapAt(from - 1, u"(.") + name + gapAt(end, u"),;"))});
+    m_editor->setFocus();
 }
 
 void QueryCard::showParameters() {

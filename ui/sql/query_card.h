@@ -20,6 +20,8 @@ public:
     /// The values of the parameters that `sql` has.
     [[nodiscard]] QMap<QString, QString> parameters(const QString& sql) const;
     void setQuery(const QString& sql, const QMap<QString, QString>& parameters);
+    /// Replaces the selection. In an empty editor, a table becomes a whole query.
+    void insertName(const QString& name, bool isTable);
 
 signals:
     void edited();

@@ -16,11 +16,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype kChartRowsMax = 200, kSeriesMax = 6, kNameCharactersMax = 40;
+constexpr qsizetype kSeriesMax = 6, kNameCharactersMax = 40;
 constexpr int kChartHeight = 190, kBarWidthMax = 56, kAxisDigits = 6;
 
 double amountOf(const models::PlainCell& cell) {
-    return std::isfinite(cell.json.toDouble()) ? cell.json.toDouble() : 0;
+    const double amount = cell.json.toDouble(cell.text.toDouble()); // A long decimal is only a text.
+    return std::isfinite(amount) ? amount : 0;
 }
 
 QString axisText(double value) {
@@ -51,7 +52,7 @@ QList<qsizetype> ResultChart::seriesOf(const QList<models::Column>& columns) {
 
 void ResultChart::setRows(const models::PlainTable& table) {
     m_table = table;
-    m_table.rows = table.rows.mid(0, kChartRowsMax);
+    m_table.rows = table.rows.mid(0, kRowsMax);
     m_allRows = table.rows.size();
     m_series = seriesOf(table.columns);
     if (table.rows.size() == 1 && isAmount(table.columns.first()) && !m_series.contains(0)) // One row needs no name.

@@ -13,6 +13,7 @@ bool isAmount(const models::Column& column);
 class ResultChart : public QWidget {
     Q_OBJECT
 public:
+    static constexpr qsizetype kRowsMax = 200;
     explicit ResultChart(QWidget* parent);
 
     /// The columns that get bars. The first column names the rows, unless it is the only amount.

@@ -3,14 +3,20 @@
 #include "models/base/flag_hints.h"
 #include "models/masking/mask_column.h"
 #include "models/serdes/decode.h"
+#include "ui/messages/cell_text.h"
+#include "ui/messages/value_grid.h"
 #include "ui/sql/result_chart.h"
+#include "ui/theme/icons.h"
+#include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/column_sum.h"
+#include "ui/widgets/dialog.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
-#include "ui/widgets/table_view.h"
 
+#include <QHeaderView>
 #include <QMenu>
+#include <QPainter>
 
 namespace ui::sql {
 namespace {
@@ -19,56 +25,97 @@ using namespace Qt::StringLiterals;
 
 constexpr qsizetype kFilterCharactersMax = 60;
 
-class ResultModel : public models::SnapshotTableModel<models::PlainRow> {
-public:
-    ResultModel(const models::PlainTable& table, QObject* parent)
-        : SnapshotTableModel(table.columns, parent) {
-        setCellFunction([](const models::PlainRow& row, int column, int role) -> QVariant {
-            const auto& cell = row.cells.at(column);
-            if (role == models::NumberRole || (role == models::SortRole && !cell.json.isUndefined()))
-                return cell.json.isDouble() || role == models::NumberRole ? cell.json.toVariant() : QVariant();
-            return role == Qt::DisplayRole || role == models::SortRole ? cell.text : QVariant();
-        });
-        setRows(table.rows);
-    }
+using Holds = ui::messages::ValueGrid::Holds;
 
-protected:
-    [[nodiscard]] QString keyOf(const models::PlainRow& row) const override { return row.key; }
-};
-
-QHash<QString, int> widthsOf(const models::PlainTable& table, const QFontMetrics& metrics) {
-    constexpr qsizetype kMeasuredRows = 100;
-    constexpr qsizetype kMeasuredCharacters = 60;
-    constexpr int kPadding = 44;
-    QHash<QString, int> widths;
-    for (qsizetype i = 0; i < table.columns.size(); ++i) {
-        int width = metrics.horizontalAdvance(table.columns[i].title.left(kMeasuredCharacters));
-        for (const auto& row : table.rows.mid(0, kMeasuredRows))
-            width = std::max(width, metrics.horizontalAdvance(row.cells[i].text.left(kMeasuredCharacters)));
-        widths.insert(table.columns[i].id, width + kPadding);
+Holds holdsOf(const QString& name, models::sql::ColumnType type) {
+    using enum models::sql::ColumnType;
+    switch (type) {
+    case Integer:
+        return name == u"offset" ? Holds::Offsets : Holds::Numbers;
+    case Real:
+    case Decimal:
+    case Unsigned:
+        return Holds::Numbers;
+    case Boolean:
+        return Holds::Booleans;
+    case Time:
+        return Holds::Times;
+    case Timestamp:
+        return Holds::Milliseconds;
+    case Duration:
+        return Holds::Durations;
+    case Object:
+    case List:
+        return Holds::Documents;
+    default:
+        return Holds::Anything;
     }
-    return widths;
+}
+
+bool hasOnlyNumbers(const models::PlainTable& table, qsizetype column) {
+    return std::ranges::all_of(table.rows, [column](const models::PlainRow& row) {
+        return row.cells[column].json.isNull() || ui::messages::NumberColumn().measure(row.cells[column].text);
+    });
 }
 
 } // namespace
 
+/// The most important thing to know about a result. A button shows the rest.
+class NoteBand : public QWidget {
+public:
+    explicit NoteBand(QWidget* parent)
+        : QWidget(parent)
+        , m_text(new widgets::PlainLabel({}, this))
+        , m_more(widgets::localAction(
+              this, RowsCard::tr("All notes"),
+              [this] {
+                  auto* dialog = new widgets::Dialog(RowsCard::tr("About this result"), m_notes.join(u"\n\n"), this);
+                  dialog->addChoice(RowsCard::tr("Close"), theme::ButtonKind::Normal, [dialog] { dialog->dismiss(); });
+                  dialog->open();
+              }))
+        , m_button((new widgets::Button(m_more, theme::ButtonKind::Normal, this))->small()) {
+        m_text->setWordWrap(true);
+        auto* line = new QHBoxLayout(this);
+        line->setContentsMargins(3 * theme::kGap + kIcon, kAir, theme::kGap + kAir, kAir);
+        line->addWidget(m_text, 1);
+        line->addWidget(m_button);
+    }
+    void setNotes(const QStringList& notes) {
+        m_notes = notes;
+        m_text->setText(notes.value(0));
+        m_more->setText(RowsCard::tr("%1 more").arg(notes.size() - 1));
+        m_button->setVisible(notes.size() > 1);
+        setVisible(!notes.isEmpty());
+    }
+
+protected:
+    void paintEvent(QPaintEvent* /*event*/) override {
+        const theme::Theme& theme = theme::of(this);
+        QPainter painter(this);
+        theme::drawBox(&painter, rect().adjusted(theme::kGap, 0, -theme::kGap, 0), theme.warnBg, {});
+        const QRect icon(2 * theme::kGap, (height() - kIcon) / 2, kIcon, kIcon);
+        theme::drawIcon(&painter, QStyle::visualRect(layoutDirection(), rect(), icon), u"warning"_s, theme.warn);
+    }
+
+private:
+    static constexpr int kIcon = 16, kAir = 6;
+    widgets::PlainLabel* m_text;
+    QAction* m_more;
+    QWidget* m_button;
+    QStringList m_notes;
+};
+
 RowsCard::RowsCard(QWidget* parent)
     : Card(tr("Result"), {}, parent)
-    , m_gaps(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Warn))
-    , m_notes(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))
+    , m_note(new NoteBand(this))
     , m_filterLine(new QWidget(this))
     , m_filterText(new widgets::PlainLabel({}, m_filterLine))
     , m_chart(new ResultChart(this))
     , m_area(new QWidget(this))
     , m_stack(new widgets::StateStack(m_area, this)) {
     constexpr int kGap = 6;
-    for (auto* label : {m_gaps, m_notes}) {
-        label->setWordWrap(true);
-        auto* line = new QHBoxLayout;
-        line->setContentsMargins(theme::kPad, 0, theme::kPad, kGap);
-        line->addWidget(label);
-        body()->addLayout(line);
-    }
+    keepNoteInHead();
+    body()->addWidget(m_note);
     auto* showAll = widgets::localAction(this, tr("Show all rows"), [this] {
         m_filters.clear();
         applyFilters();
@@ -90,11 +137,13 @@ widgets::StateView* RowsCard::clear() {
     delete std::exchange(m_table, nullptr);
     m_rows = {};
     m_selectionText.clear();
-    m_gaps->hide();
-    m_notes->hide();
+    m_sources.clear();
+    m_namesMessages = false;
+    m_note->setNotes({});
     m_filters.clear();
     m_filterLine->hide();
     showChart();
+    setTitle(tr("Result"));
     setNote({});
     m_stack->showState();
     m_stack->state()->showEmpty({}, {}); // This resets the elapsed time.
@@ -110,35 +159,45 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
         for (auto& row : m_rows.rows)
             row.cells.append({result.maskedFields});
     }
-    m_namesMessages = result.namesMessages;
+    m_sources = result.sources;
+    m_namesMessages = std::ranges::any_of(m_sources, [](const auto& source) { return source.has_value(); });
     m_isComplete = report.gaps.isEmpty();
-    m_onlyTopic = report.messages.size() == 1 ? report.messages.firstKey() : QString();
-    m_gaps->setText(tr("The result is incomplete: %1.").arg(models::withoutFlagHints(report.gaps.join(u"; "))));
-    m_gaps->setVisible(!report.gaps.isEmpty());
-    m_notes->setText(report.notes.join(u' '));
-    m_notes->setVisible(!report.notes.isEmpty());
-    setNote(tr("%Ln row(s).", nullptr, static_cast<int>(m_rows.rows.size())) + u' ' + report.readText());
+    QStringList notes = report.notes;
+    if (!m_isComplete)
+        notes.prepend(tr("The result is incomplete: %1.").arg(models::withoutFlagHints(report.gaps.join(u"; "))));
+    m_note->setNotes(notes);
+    setTitle(tr("%Ln row(s)", nullptr, static_cast<int>(m_rows.rows.size())));
+    setNote(report.readText());
+    makeTable(result);
+    m_stack->showContent();
+    showChart();
+}
 
-    m_table = new widgets::TableView(m_area);
-    m_table->setAccessibleName(tr("Result"));
-    auto* model = new ResultModel(m_rows, m_table);
-    m_table->setSource(model);
-    const auto widths = widthsOf(m_rows, m_table->fontMetrics());
-    m_table->setInitialWidths(
-        widths, m_rows.columns.isEmpty() || m_rows.columns.last().numeric ? QString() : m_rows.columns.last().id);
-    m_table->setNarrow(widths, {}); // Every column was asked for, so the table scrolls rather than drop one.
-    m_table->sortByColumn(-1, Qt::AscendingOrder);
-    m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_table->setEmptyText(report.gaps.isEmpty() ? tr("The query has no rows.")
-                                                : tr("No row was found in what was read."));
-    m_table->setCellStyle([model](const QModelIndex& index) {
-        const bool isNull = model->rowAt(index.row()).cells.at(index.column()).json.isNull();
-        return widgets::CellStyle{.ink = isNull ? std::optional(theme::Ink::Tertiary) : std::nullopt};
-    });
+void RowsCard::makeTable(const models::sql::TableResult& result) {
+    QList<Holds> holds;
+    QStringList names;
+    for (qsizetype i = 0; i < result.types.size(); ++i) {
+        auto& column = m_rows.columns[i];
+        names.append(column.id);
+        holds.append(holdsOf(column.id, result.types[i]));
+        // Times and flags are no amounts, but decimals are even when they are too long for a number.
+        column.numeric = holds[i] != Holds::Milliseconds && holds[i] != Holds::Booleans &&
+                         (column.numeric || (holds[i] == Holds::Numbers && hasOnlyNumbers(m_rows, i)));
+    }
+    m_table = new ui::messages::ValueGrid(tr("Result"), m_area);
+    m_table->setTable(m_rows, holds);
+    m_table->setEmptyText(m_isComplete ? tr("The query has no rows.") : tr("No row was found in what was read."));
+    // SELECT * has the whole value and the headers before the fields, which they would push out of view.
+    if (const QStringList star{u"partition"_s, u"offset"_s, u"timestamp"_s, u"key"_s, u"value"_s, u"headers"_s};
+        names.size() > star.size() && names.first(star.size()) == star)
+        for (int moved = 0; moved < 2; ++moved)
+            m_table->horizontalHeader()->moveSection(static_cast<int>(star.indexOf(u"value")),
+                                                     static_cast<int>(names.size()) - 1);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         m_selectionText = describeSelection();
         emit selectionChanged();
     });
+    connect(m_table, &widgets::TableView::currentKeyChanged, this, &RowsCard::selectionChanged);
     connect(m_table, &widgets::TableView::rowActivated, this, &RowsCard::activated);
     m_table->setRowMenu([this](QMenu* menu, const QString&) { fillRowMenu(menu); });
     // The chart follows the order and the filters of the table.
@@ -146,8 +205,6 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
     connect(m_table->model(), &QAbstractItemModel::modelReset, this, &RowsCard::showChart, Qt::QueuedConnection);
     connect(m_table, &widgets::TableView::shownCountChanged, this, &RowsCard::showChart, Qt::QueuedConnection);
     m_area->layout()->addWidget(m_table);
-    m_stack->showContent();
-    showChart();
 }
 
 QStringList RowsCard::shownKeys() const {
@@ -169,19 +226,23 @@ void RowsCard::setChartWanted(bool wanted) {
 void RowsCard::showChart() {
     const bool isShown = m_isChartWanted && canChart();
     models::PlainTable shown{m_rows.columns, {}};
-    for (const auto& key : isShown ? shownKeys() : QStringList())
-        shown.rows.append(m_rows.rows.at(key.toInt()));
+    for (const auto& key : isShown ? shownKeys() : QStringList()) {
+        auto& row = shown.rows.emplaceBack(m_rows.rows.at(key.toInt()));
+        for (int i = 0; shown.rows.size() <= ResultChart::kRowsMax && i < row.cells.size(); ++i)
+            if (!isAmount(shown.columns[i]))
+                row.cells[i].text = m_table->shownText(key.toInt(), i);
+    }
     m_chart->setRows(shown);
     m_chart->setVisible(isShown);
 }
 
 void RowsCard::fillRowMenu(QMenu* menu) {
     const int column = m_table->currentIndex().column();
-    const QString cell =
-        u"%1 = %2"_s
-            .arg(m_rows.columns.value(column).title.left(kFilterCharactersMax),
-                 models::serdes::safeText(m_table->currentIndex().data().toString().left(kFilterCharactersMax)))
-            .replace(u'&', u"&&"_s);
+    const QString cell = u"%1 = %2"_s
+                             .arg(m_rows.columns.value(column).title.left(kFilterCharactersMax),
+                                  models::serdes::safeText(
+                                      m_table->currentIndex().data().toString().trimmed().left(kFilterCharactersMax)))
+                             .replace(u'&', u"&&"_s);
     menu->addAction(tr("Show only %1").arg(cell), this, [this] { filterByCurrentCell(true); });
     menu->addAction(tr("Leave out %1").arg(cell), this, [this] { filterByCurrentCell(false); });
     menu->addSeparator();
@@ -192,7 +253,9 @@ void RowsCard::filterByCurrentCell(bool keepsEqual) {
     if (m_table == nullptr || m_table->currentKey().isEmpty())
         return;
     const int column = m_table->currentIndex().column();
-    m_filters.append({column, m_rows.rows.at(m_table->currentKey().toInt()).cells.at(column), keepsEqual});
+    const int row = m_table->currentKey().toInt();
+    m_filters.append(
+        {column, m_rows.rows.at(row).cells.at(column), m_table->shownText(row, column).trimmed(), keepsEqual});
     applyFilters();
 }
 
@@ -205,9 +268,9 @@ void RowsCard::applyFilters() {
     };
     m_table->setRowFilter(accepts);
     QStringList conditions;
-    for (const auto& [column, cell, keepsEqual] : std::as_const(m_filters))
+    for (const auto& [column, cell, shown, keepsEqual] : std::as_const(m_filters))
         conditions << m_rows.columns[column].title + (keepsEqual ? u" = "_s : u" ≠ "_s) +
-                          models::serdes::safeText(cell.text.left(kFilterCharactersMax));
+                          models::serdes::safeText(shown.left(kFilterCharactersMax));
     int count = 0;
     for (int row = 0; row < m_rows.rows.size(); ++row)
         count += accepts(row) ? 1 : 0;
@@ -219,12 +282,11 @@ std::optional<models::replay::Selection> RowsCard::messages(bool selectedOnly) c
     const QStringList selected = m_table != nullptr ? m_table->selectedKeys() : QStringList();
     models::replay::Selection selection;
     for (const auto& key : selectedOnly ? selected : shownKeys()) {
-        const auto place = messageOf(key);
-        if (place.isEmpty() || (!selection.topic.isEmpty() && selection.topic != place.name))
+        const auto& place = m_sources.at(key.toInt());
+        if (!place || (!selection.topic.isEmpty() && selection.topic != place->topic))
             return std::nullopt;
-        selection.topic = place.name;
-        const qint64 offset = place.view.value(u"offset"_s).toLongLong();
-        selection.ranges.append({place.view.value(u"partition"_s).toInt(), offset, offset + 1});
+        selection.topic = place->topic;
+        selection.ranges.append({place->partition, place->offset, place->offset + 1});
     }
     selection.ranges = models::replay::joined(selection.ranges); // A join may have repeated a message.
     for (const auto& range : std::as_const(selection.ranges))
@@ -236,22 +298,10 @@ std::optional<models::replay::Selection> RowsCard::messages(bool selectedOnly) c
     return count > 0 ? std::optional(selection) : std::nullopt;
 }
 
-shell::Location RowsCard::currentMessage() const {
-    return messageOf(m_table != nullptr ? m_table->currentKey() : QString());
-}
-
-shell::Location RowsCard::messageOf(const QString& key) const {
-    if (key.isEmpty() || !m_namesMessages)
-        return {};
-    const auto cell = [this, &key](const QString& id) {
-        const auto column = std::ranges::find(m_rows.columns, id, &models::Column::id) - m_rows.columns.begin();
-        return m_rows.rows.at(key.toInt()).cells.value(column);
-    };
-    const QString topic = cell(u"topic"_s).text.isEmpty() ? m_onlyTopic : cell(u"topic"_s).text;
-    if (topic.isEmpty() || cell(u"partition"_s).json.toInteger(-1) < 0 || cell(u"offset"_s).json.toInteger(-1) < 0)
-        return {};
-    return {
-        {}, u"messages"_s, topic, {{u"partition"_s, cell(u"partition"_s).text}, {u"offset"_s, cell(u"offset"_s).text}}};
+std::optional<models::sql::MessagePlace> RowsCard::currentMessage() const {
+    if (m_table == nullptr || !m_table->selectionModel()->hasSelection() || m_table->currentKey().isEmpty())
+        return std::nullopt;
+    return m_sources.at(m_table->currentKey().toInt());
 }
 
 QStringList RowsCard::describeSelection() const {

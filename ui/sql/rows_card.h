@@ -3,20 +3,22 @@
 
 #include "models/replay/selection.h"
 #include "models/sql/table_query.h"
-#include "ui/shell/location.h"
 #include "ui/widgets/card.h"
 
 class QMenu;
 
+namespace ui::messages {
+class ValueGrid;
+}
 namespace ui::widgets {
 class PlainLabel;
 class StateStack;
 class StateView;
-class TableView;
 } // namespace ui::widgets
 
 namespace ui::sql {
 
+class NoteBand;
 class ResultChart;
 
 class RowsCard : public widgets::Card {
@@ -28,13 +30,13 @@ public:
     widgets::StateView* clear();
     void showRows(const models::sql::TableResult& result);
 
-    [[nodiscard]] widgets::TableView* table() const { return m_table; } ///< It is null without a result.
-    /// The message that the current row stands for, without a cluster. It is empty if the row names none.
-    [[nodiscard]] shell::Location currentMessage() const;
+    [[nodiscard]] ui::messages::ValueGrid* table() const { return m_table; } ///< It is null without a result.
+    /// It is empty unless rows are selected, and the current one is one message.
+    [[nodiscard]] std::optional<models::sql::MessagePlace> currentMessage() const;
     /// The messages of the selected rows, or of all that are shown. It is empty unless each of them names a message of
     /// the same topic.
     [[nodiscard]] std::optional<models::replay::Selection> messages(bool selectedOnly) const;
-    [[nodiscard]] bool namesMessages() const { return m_table != nullptr && m_namesMessages && !m_rows.rows.isEmpty(); }
+    [[nodiscard]] bool namesMessages() const { return m_namesMessages; }
     [[nodiscard]] bool canChart() const;
     /// It stays chosen for later results.
     void setChartWanted(bool wanted);
@@ -53,25 +55,25 @@ private:
     struct CellFilter {
         qsizetype column = 0;
         models::PlainCell cell;
+        QString shown;
         bool keepsEqual = true;
     };
     [[nodiscard]] QStringList describeSelection() const;
     [[nodiscard]] QStringList shownKeys() const;
-    [[nodiscard]] shell::Location messageOf(const QString& key) const;
+    void makeTable(const models::sql::TableResult& result);
     void fillRowMenu(QMenu* menu);
     void applyFilters();
     void showChart();
 
-    widgets::PlainLabel* m_gaps;
-    widgets::PlainLabel* m_notes;
+    NoteBand* m_note;
     QWidget* m_filterLine;
     widgets::PlainLabel* m_filterText;
     ResultChart* m_chart;
     QWidget* m_area;
     widgets::StateStack* m_stack;
-    widgets::TableView* m_table = nullptr;
+    ui::messages::ValueGrid* m_table = nullptr;
     models::PlainTable m_rows;
-    QString m_onlyTopic;
+    QList<std::optional<models::sql::MessagePlace>> m_sources; ///< By row.
     QStringList m_selectionText;
     QList<CellFilter> m_filters;
     QList<QAction*> m_rowActions;

@@ -5,15 +5,17 @@
 #include "models/changes/change_service.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
+#include "ui/messages/fetching_inspector.h"
+#include "ui/messages/value_grid.h"
 #include "ui/query/chosen_decoding.h"
 #include "ui/query/saved_searches.h"
 #include "ui/shell/error_text.h"
 #include "ui/sql/query_card.h"
 #include "ui/sql/rows_card.h"
 #include "ui/sql/sql_words.h"
+#include "ui/sql/table_tree.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/state_view.h"
-#include "ui/widgets/table_view.h"
 
 #include <QDateTime>
 #include <QMenu>
@@ -33,16 +35,8 @@ constexpr int kTypingPauseMs = 400;
 constexpr qsizetype kHistoryMax = 30;
 constexpr qsizetype kMenuCharactersMax = 90;
 constexpr QLatin1String kHistoryKey("history");
-
-QMenu* menuBelow(widgets::Card* card) {
-    auto* menu = new QMenu(card);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    QTimer::singleShot(0, menu, [menu, card] { // The caller fills it first.
-        menu->popup(
-            card->mapToGlobal(QPoint(card->width() - menu->sizeHint().width(), card->head()->geometry().bottom())));
-    });
-    return menu;
-}
+constexpr int kTreeWidth = 208, kSideWidth = 368, kSideNarrow = 312;
+constexpr int kRoomForAllPanels = 1100; ///< In a narrower page, the inspector takes the place of the tree.
 
 } // namespace
 
@@ -57,40 +51,28 @@ SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSess
     , m_pause(new QTimer(this))
     , m_place{session->key(), u"sql"_s, {}, {}}
     , m_history(context.state(m_place, kHistoryKey).toStringList()) {
-    auto* splitter = new QSplitter(Qt::Vertical, this);
-    m_query = new QueryCard(splitter);
-    m_rows = new RowsCard(splitter);
-    splitter->setChildrenCollapsible(false);
-    splitter->setSizes({600, 1400});
-    widgets::pageLayout(this)->addWidget(splitter);
     addCommands();
-    for (const auto& id : {u"examples"_s, u"history"_s, u"saved"_s})
-        m_query->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_query))->small());
-    for (const auto& id : {u"chart"_s, u"replay"_s})
-        m_rows->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_rows))->small());
-    m_rows->setRowActions({m_actions[u"open"_s], m_actions[u"replaySelected"_s]});
-
+    makePanels();
     m_query->editor()->setCompleter([this](const QString& text, int position) {
-        QStringList columns;
-        for (const auto& topic : topicsIn(text, m_columns.keys()))
-            columns += m_columns.value(topic);
-        columns.removeDuplicates();
-        return completions(text, position, topics(), columns);
+        return completions(text, position, topics(), m_tree->namedColumns());
     });
     m_pause->setSingleShot(true);
     m_pause->callOnTimeout(this, &SqlPage::locationChanged);
     connect(m_query, &QueryCard::edited, this, [this] {
         m_query->editor()->setProblems({});
         m_pause->start(kTypingPauseMs);
-        sampleColumns();
+        showNamedTopics();
         updateActions();
     });
     connect(m_query, &QueryCard::runWanted, m_actions[u"run"_s], &QAction::trigger);
     connect(m_rows, &RowsCard::activated, m_actions[u"open"_s], &QAction::trigger);
-    connect(m_rows, &RowsCard::selectionChanged, this, &SqlPage::updateActions);
+    connect(m_rows, &RowsCard::selectionChanged, this, &SqlPage::inspect);
+    connect(m_tree, &TableTree::chosen, m_query, &QueryCard::insertName);
+    connect(session, &models::session::ClusterSession::topicsChanged, this, &SqlPage::showTopics);
+    connect(session, &models::session::ClusterSession::stateChanged, this, &SqlPage::showTopics);
     if (masks != nullptr) // Rows must not stay on screen once they may hold something that is masked.
         connect(masks, &models::masking::ClusterMasks::changed, this, [this] {
-            m_columns.clear();
+            m_tree->forget();
             if (!m_running && m_rows->table() == nullptr)
                 return;
             dropResult();
@@ -109,7 +91,91 @@ SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSess
            "top-level fields. latest('topic') has the newest value of each key. Press %1 to run.")
             .arg(QKeySequence(Qt::CTRL | Qt::Key_Enter).toString(QKeySequence::NativeText)),
         m_actions[u"examples"_s], u"columns"_s);
+    showTopics();
+    inspect();
+}
+
+void SqlPage::makePanels() {
+    m_split = new QSplitter(Qt::Horizontal, this);
+    m_tree = new TableTree(
+        [this](const QString& table) -> models::Result<std::shared_ptr<TableQuery>> {
+            if (const auto refusal = m_changes->refusal())
+                return std::unexpected(*refusal);
+            return makeQuery(table);
+        },
+        m_split);
+    auto* middle = new QSplitter(Qt::Vertical, m_split);
+    m_query = new QueryCard(middle);
+    m_rows = new RowsCard(middle);
+    m_inspector = new messages::FetchingInspector(context(), m_session, m_masks, m_split);
+    for (auto* splitter : {m_split, middle}) {
+        splitter->setChildrenCollapsible(false);
+        splitter->setHandleWidth(theme::kCardGap);
+    }
+    middle->setSizes({400, 1600});
+    m_split->setStretchFactor(1, 1);
+    connect(m_split, &QSplitter::splitterMoved, this, [this] { m_splitMoved = true; });
+    widgets::pageLayout(this)->addWidget(m_split);
+    for (const auto& id : {u"chart"_s, u"replay"_s, u"export"_s})
+        m_rows->head()->addWidget((new widgets::Button(m_actions[id], theme::ButtonKind::Quiet, m_rows))->small());
+    m_rows->setRowActions({m_actions[u"open"_s], m_actions[u"replaySelected"_s]});
+}
+
+void SqlPage::arrangePanels() {
+    const bool isWide = width() >= theme::scaled(this, kRoomForAllPanels);
+    const bool inspects = m_rows->currentMessage().has_value(), showsTree = m_wantsTree && (isWide || !inspects);
+    m_tree->setVisible(showsTree);
+    m_inspector->setVisible(inspects);
+    m_actions[u"tree"_s]->setChecked(showsTree);
+    if (m_splitMoved)
+        return;
+    const int left = showsTree ? theme::scaled(this, kTreeWidth) : 0;
+    const int right = inspects ? theme::scaled(this, isWide ? kSideWidth : kSideNarrow) : 0;
+    const int handles = (int{showsTree} + int{inspects}) * m_split->handleWidth();
+    m_split->setSizes({left, m_split->width() - left - right - handles, right});
+}
+
+void SqlPage::resizeEvent(QResizeEvent* event) {
+    Page::resizeEvent(event);
+    arrangePanels();
+}
+
+void SqlPage::inspect() {
+    if (const auto place = m_rows->currentMessage())
+        m_inspector->showMessage(place->topic, place->partition, place->offset);
+    else
+        m_inspector->clear();
+    arrangePanels();
     updateActions();
+}
+
+void SqlPage::showTopics() {
+    using models::session::SessionState;
+    m_tree->setTopics(topics(),
+                      m_session->topics() ? tr("No topics are listed")
+                      : m_session->state() == SessionState::Connecting || m_session->state() == SessionState::Connected
+                          ? tr("Reading the topics…")
+                          : tr("The topics are not known"));
+    showNamedTopics();
+}
+
+void SqlPage::showNamedTopics() {
+    constexpr qsizetype kTopicsMax = 8;
+    m_tree->setNamed(topicsIn(m_query->editor()->text(), topics()).mid(0, kTopicsMax));
+}
+
+/// The caller fills the menu before it opens.
+QMenu* SqlPage::menuBelow(const QString& id) {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QTimer::singleShot(0, menu, [this, menu, action = m_actions[id]] {
+        QPoint at = mapToGlobal(QPoint(width() - menu->sizeHint().width(), 0));
+        for (const auto* button : window()->findChildren<widgets::Button*>())
+            if (button->action() == action && button->isVisible() && !isAncestorOf(button))
+                at.setX(std::min(at.x(), button->mapToGlobal(QPoint()).x()));
+        menu->popup(at);
+    });
+    return menu;
 }
 
 SqlPage::~SqlPage() {
@@ -137,10 +203,20 @@ void SqlPage::addCommands() {
         query::SavedSearches(context(), m_place).save(location(), m_query->editor()->text().simplified(), this);
     });
     add(u"open"_s, tr("Open the message"), tr("Show the message of the selected row"), [this] {
-        auto place = m_rows->currentMessage();
-        place.cluster = m_place.cluster;
-        context().goInNewTab(place);
+        if (const auto place = m_rows->currentMessage())
+            context().goInNewTab(
+                {m_place.cluster,
+                 u"messages"_s,
+                 place->topic,
+                 {{u"partition"_s, QString::number(place->partition)}, {u"offset"_s, QString::number(place->offset)}}});
     });
+    add(u"tree"_s, tr("Topics and fields"), tr("Show or hide the names that a query can use"), [this] {
+        m_wantsTree = m_tree->isHidden();
+        arrangePanels();
+        if (m_wantsTree && m_tree->isHidden()) // The inspector has its place.
+            m_rows->table()->clearSelection();
+    });
+    m_actions[u"tree"_s]->setCheckable(true);
     add(u"trace"_s, tr("Trace an ID"), tr("Search all topics for one ID"),
         [this] { context().go({m_place.cluster, u"trace"_s, {}, {}}); });
     add(u"chart"_s, tr("Chart"), tr("Draw the numbers of the rows as bars"),
@@ -162,17 +238,16 @@ void SqlPage::updateActions() {
     allow("stop", m_running != nullptr, tr("No query is running"));
     allow("export", m_rows->table() != nullptr, tr("Run a query first"));
     allow("history", !m_history.isEmpty(), tr("Run a query first"));
-    allow("open", !m_rows->currentMessage().isEmpty(),
-          tr("Select a row that has the columns partition and offset, and topic if the query reads several"));
+    allow("open", m_rows->currentMessage().has_value(), tr("Select a row that is one message"));
     allow("chart", m_rows->canChart(), tr("Run a query that has a column of numbers"));
-    allow("replay", m_rows->namesMessages(), tr("Run a query that has the columns partition and offset"));
-    allow("replaySelected", m_rows->namesMessages() && !m_rows->table()->selectedKeys().isEmpty(),
-          tr("Select rows that have the columns partition and offset"));
+    allow("replay", m_rows->namesMessages(), tr("Run a query whose rows are messages"));
+    allow("replaySelected", m_rows->namesMessages() && m_rows->table()->selectionModel()->hasSelection(),
+          tr("Select rows that are messages"));
     emit headerChanged();
 }
 
 void SqlPage::showExamples() {
-    auto* menu = menuBelow(m_query);
+    auto* menu = menuBelow(u"examples"_s);
     for (const auto& [question, sql] : exampleQueries(topics()))
         menu->addAction(QString(question).replace(u'&', u"&&"_s), this, [this, sql = sql] {
             m_query->editor()->replaceText(sql);
@@ -218,11 +293,11 @@ shell::Location SqlPage::location() const {
 }
 
 shell::PageHeader SqlPage::header() const {
-    return {.title = tr("SQL"),
-            .actions = {m_actions[u"trace"_s], m_actions[u"open"_s], m_actions[u"export"_s], m_actions[u"stop"_s],
-                        m_actions[u"run"_s]},
-            .primary = m_actions[u"run"_s],
-            .quiet = {m_actions[u"trace"_s], m_actions[u"open"_s], m_actions[u"export"_s]}};
+    shell::PageHeader header{.title = tr("SQL"), .primary = m_actions[u"run"_s]};
+    for (const auto& id : {u"tree"_s, u"trace"_s, u"examples"_s, u"history"_s, u"saved"_s})
+        header.quiet.append(m_actions[id]);
+    header.actions = header.quiet + QList{m_actions[u"stop"_s], m_actions[u"run"_s]};
+    return header;
 }
 
 QStringList SqlPage::status() const {
@@ -236,27 +311,11 @@ QWidget* SqlPage::firstFocus() {
 
 std::shared_ptr<TableQuery> SqlPage::makeQuery(const QString& sql) const {
     models::sql::Options options{.parameters = m_query->parameters(sql)};
+    options.findsSources = true;
     for (const auto& topic : topicsIn(sql + u' ' + options.parameters.values().join(u' '), topics()))
         std::tie(options.keyChoices[topic], options.valueChoices[topic]) =
             query::chosenDecoders(context(), m_place.cluster, topic);
     return std::make_shared<TableQuery>(query::readingContext(context(), *m_changes), options);
-}
-
-void SqlPage::sampleColumns() {
-    constexpr qsizetype kTopicsMax = 8;
-    for (const auto& topic : topicsIn(m_query->editor()->text(), topics()).mid(0, kTopicsMax)) {
-        if (m_columns.contains(topic))
-            continue;
-        m_columns.insert(topic, {});
-        const QString sql = u"SELECT * FROM %1 LIMIT 0"_s.arg(nameInQuery(topic));
-        models::task::run(
-            this, [sql, query = makeQuery(sql)] { return query->run(sql, kShownLimits); },
-            [this, topic](const TableResult& result) {
-                for (const auto& column : result.table.columns)
-                    m_columns[topic].append(column.id);
-            },
-            models::task::Lane::Blocking);
-    }
 }
 
 void SqlPage::dropResult() {
@@ -265,7 +324,7 @@ void SqlPage::dropResult() {
     m_certainty = {};
     m_took.clear();
     m_rows->clear();
-    updateActions();
+    inspect();
 }
 
 void SqlPage::run() {
@@ -277,7 +336,6 @@ void SqlPage::run() {
     const int first = cursor.hasSelection() ? cursor.selectionStart() : 0;
     const QString sql = written.mid(first, cursor.hasSelection() ? cursor.selectionEnd() - first : -1);
     remember(sql);
-    m_columns.removeIf([](const auto& each) { return each.value().isEmpty(); }); // Their samples have failed.
     m_running = makeQuery(sql);
     m_rows->clear()->showLoading(tr("Running the query"), m_actions[u"stop"_s]);
     models::task::run(
@@ -327,14 +385,14 @@ void SqlPage::remember(const QString& sql) {
 }
 
 void SqlPage::showHistory() {
-    auto* menu = menuBelow(m_query);
+    auto* menu = menuBelow(u"history"_s);
     for (const auto& sql : std::as_const(m_history))
         menu->addAction(sql.simplified().left(kMenuCharactersMax).replace(u'&', u"&&"_s), this,
                         [this, sql] { m_query->editor()->replaceText(sql); });
 }
 
 void SqlPage::showSaved() {
-    auto* menu = menuBelow(m_query);
+    auto* menu = menuBelow(u"saved"_s);
     query::SavedSearches(context(), m_place).fill(menu, [this](const shell::Location& place) {
         open(place);
         run();

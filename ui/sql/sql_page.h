@@ -1,9 +1,11 @@
 #pragma once
-// SQL over the cluster's topics: an editor above its result.
+// SQL over the cluster's topics: an editor above its result, between the tree of tables and the inspector.
 
 #include "models/sql/table_query.h"
 #include "ui/shell/page.h"
 
+class QMenu;
+class QSplitter;
 class QTimer;
 
 namespace models::changes {
@@ -18,11 +20,15 @@ class SelectionStore;
 namespace models::session {
 class ClusterSession;
 }
+namespace ui::messages {
+class FetchingInspector;
+}
 
 namespace ui::sql {
 
 class QueryCard;
 class RowsCard;
+class TableTree;
 
 class SqlPage : public shell::Page {
     Q_OBJECT
@@ -42,12 +48,20 @@ public:
     [[nodiscard]] QWidget* firstFocus() override;
     [[nodiscard]] QString workInProgress() const override { return m_running ? tr("running") : QString(); }
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void makePanels();
+    void arrangePanels();
+    void showTopics();
+    void inspect();
+    [[nodiscard]] QMenu* menuBelow(const QString& id);
     void addCommands();
     void updateActions();
     [[nodiscard]] QStringList topics() const;
     [[nodiscard]] std::shared_ptr<models::sql::TableQuery> makeQuery(const QString& sql) const;
-    void sampleColumns();
+    void showNamedTopics();
     void run();
     void showResult(const models::sql::TableResult& result, int firstCharacter, bool isAsWritten);
     void dropResult();
@@ -61,16 +75,20 @@ private:
     models::changes::ChangeService* m_changes;
     models::masking::ClusterMasks* m_masks;
     models::replay::SelectionStore* m_selections;
+    QSplitter* m_split = nullptr;
+    TableTree* m_tree = nullptr;
+    messages::FetchingInspector* m_inspector = nullptr;
     QueryCard* m_query = nullptr;
     RowsCard* m_rows = nullptr;
     QTimer* m_pause;
     QHash<QString, shell::Action*> m_actions; ///< By their IDs without "sql.".
     shell::Location m_place;
     QStringList m_history;
-    QHash<QString, QStringList> m_columns; ///< By topic. They are empty until their sample has been read.
     std::shared_ptr<models::sql::TableQuery> m_running;
     models::Certainty m_certainty;
     QString m_took;
+    bool m_wantsTree = true;
+    bool m_splitMoved = false; ///< The user has chosen the widths of the panels.
 };
 
 } // namespace ui::sql
