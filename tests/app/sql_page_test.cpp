@@ -1,6 +1,7 @@
 // The SQL page in the real window. tests/compatibility/clients/python/sql_check.py checks the answers themselves.
 #include "tests/app/workspace_rig.h"
 #include "tests/support/test_registry.h"
+#include "ui/messages/cell_text.h"
 #include "ui/shell/palette.h"
 #include "ui/sql/result_chart.h"
 #include "ui/sql/sql_words.h"
@@ -8,6 +9,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QTimer>
+#include <QTreeWidget>
 
 using namespace Qt::StringLiterals;
 
@@ -44,6 +46,19 @@ class SqlPageTest : public QObject {
         QApplication::sendEvent(grid->viewport(), &event);
         REQUIRE(found);
     }
+    static QStringList shownRow(Rig& rig, int row) {
+        const auto* rows = table(rig)->model();
+        QStringList cells;
+        for (int column = 0; column < rows->columnCount(); ++column)
+            cells.append(rows->index(row, column).data().toString());
+        return cells;
+    }
+    /// The value of a field in the inspector, or nothing.
+    static QString inspected(Rig& rig, const QString& field) {
+        const auto* tree = rig.all<QTreeWidget>(u"Fields"_s).value(0);
+        const auto* item = tree != nullptr ? tree->findItems(field, Qt::MatchRecursive).value(0) : nullptr;
+        return item != nullptr ? item->text(1) : QString();
+    }
     static QString offered(const QString& sql) {
         const auto offers = ui::sql::completions(sql, static_cast<int>(sql.size()), {u"order"_s, u"shop.orders"_s},
                                                  {u"total"_s, u"unit price"_s});
@@ -59,6 +74,59 @@ private slots:
         QCOMPARE(offered(u"SELECT o.un"_s), u"SELECT o.\"unit price\""_s);
         QCOMPARE(offered(u"WHERE a = 'to"_s), QString());
         QCOMPARE(ui::sql::parametersIn(u"SELECT :a, '14:00', \":b\" -- :c\n, :a, :d"_s), (QStringList{u"a"_s, u"d"_s}));
+    }
+
+    void decimalsLineUpAndKeepEveryDigit() {
+        const auto written = [](const QStringList& all) {
+            ui::messages::NumberColumn column;
+            for (const auto& each : all)
+                column.measure(each);
+            QStringList texts;
+            for (const auto& each : all)
+                texts.append(column.text(each));
+            return texts.join(u'|');
+        };
+        QCOMPARE(written({u"1960004"_s, u"-1029595.1"_s, u"0.25"_s}), u"1,960,004.00|-1,029,595.10|0.25"_s);
+        QCOMPARE(written({u"2027"_s, u"18446744073709551615"_s}), u"2027|18446744073709551615"_s);
+        QCOMPARE(written({u"1"_s, u"0.123456"_s, u"1e+30"_s, u"01067"_s}), u"1       |0.123456|1e+30|01067"_s);
+    }
+
+    void cellsAreWordedButExportedAsTheyAre() {
+        Rig::attempt([](Rig& rig) {
+            openPage(rig);
+            run(rig, u"SELECT timestamp, total, email FROM orders ORDER BY offset"_s);
+            const QStringList exported = table(rig)->textOf(ui::widgets::TableView::Format::Csv, false).split(u'\n');
+            const qint64 sent = exported[3].section(u',', 0, 0).toLongLong();
+            QCOMPARE(exported[3].trimmed(), u"%1,9,"_s.arg(sent));
+            REQUIRE(shownRow(rig, 2)[0].contains(models::format::clock(sent, false)));
+            QCOMPARE(shownRow(rig, 2).sliced(1), (QStringList{u"9.0"_s, u"NULL"_s}));
+
+            table(rig)->selectRow(1);
+            UNTIL(inspected(rig, u"total"_s) == u"-2.5" && rig.text().contains(u"orders, partition 0, offset 1,"));
+            run(rig, u"SELECT sum(total) FROM orders"_s);
+            table(rig)->selectRow(0);
+            REQUIRE(rig.all<QWidget>(u"Selected message"_s).isEmpty() && !rig.action(u"sql.open"_s)->isEnabled());
+        });
+    }
+
+    void theTreeHasTypedFieldsAndInsertsTheirNames() {
+        Rig::attempt([](Rig& rig) {
+            rig.createTopic(openPage(rig), u"shop.prices"_s, 1, "a\t{\"unit price\":3}\n");
+            auto* tree = rig.find<QTreeWidget>(u"Topics and their fields"_s);
+            const auto choose = [tree](const QString& name) {
+                UNTIL(!tree->findItems(name, Qt::MatchRecursive).isEmpty());
+                tree->setCurrentItem(tree->findItems(name, Qt::MatchRecursive).first());
+                QTest::keyClick(tree, Qt::Key_Return);
+            };
+            choose(u"shop.prices"_s);
+            QCOMPARE(editor(rig)->text(), u"SELECT * FROM \"shop.prices\" LIMIT 100"_s);
+            REQUIRE(editor(rig)->find(u"*"_s, QTextDocument::FindBackward));
+            choose(u"unit price"_s);
+            QCOMPARE(tree->currentItem()->data(0, Qt::AccessibleDescriptionRole).toString(), u"integer"_s);
+            REQUIRE(tree->findItems(u"total"_s, Qt::MatchRecursive).isEmpty()); // Nobody has asked for orders.
+            rig.trigger(u"sql.run"_s);
+            QCOMPARE(shownRow(rig, 0), QStringList{u"3"_s});
+        });
     }
 
     void aResultIsSortedSummedAndLeadsToItsMessage() {
@@ -88,8 +156,8 @@ private slots:
             rig.trigger(u"sql.chart"_s);
             auto* chart = rig.find<ui::sql::ResultChart>(u"Chart of the result"_s);
             const QImage before = chart->grab().toImage();
-            chooseForCell(table(rig), u"Leave out total = 9"_s);
-            UNTIL(table(rig)->shownCount() == 3 && rig.text().contains(u"3 rows with total ≠ 9"));
+            chooseForCell(table(rig), u"Leave out total = 9.0"_s);
+            UNTIL(table(rig)->shownCount() == 3 && rig.text().contains(u"3 rows with total ≠ 9.0"));
             UNTIL(chart->grab().toImage() != before);
 
             rig.trigger(u"sql.replay"_s);
@@ -213,8 +281,15 @@ private slots:
             const QString sql = u"SELECT email FROM orders WHERE email = 'one@example.org'"_s;
             run(rig, sql);
             UNTIL(table(rig)->shownCount() == 1);
+            table(rig)->selectRow(0);
+            UNTIL(inspected(rig, u"email"_s).contains(u"one@example.org"));
             REQUIRE(tests::samsa(u"mask add orders value.email -c shop --yes"_s.split(u' ')).code == 0);
             UNTIL(rig.text().contains(u"The rows were removed"));
+            REQUIRE(inspected(rig, u"email"_s).isEmpty());
+            run(rig, u"SELECT total FROM orders"_s);
+            table(rig)->selectRow(0);
+            UNTIL(!inspected(rig, u"email"_s).isEmpty());
+            REQUIRE(!inspected(rig, u"email"_s).contains(u"one@"));
             run(rig, sql);
             UNTIL(table(rig)->shownCount() == 0);
             rig.restart();
