@@ -76,6 +76,14 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" A
 endif()
 samsa_cold(app_cli app_rdkafka samsa-cli samsa-demo samsa-self-test)
 
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux") # Only app/image packs this program.
+  samsa_library(app_container SOURCES container/logins.cpp container/node_run.cpp container/node_settings.cpp
+    LINKS broker_cluster PRIVATE_LINKS fmt::fmt)
+  add_executable(samsa-container container/main.cpp)
+  target_link_libraries(samsa-container PRIVATE project_warnings app_container fmt::fmt)
+  samsa_cold(app_container samsa-container)
+endif()
+
 if(SAMSA_BUILD_DESKTOP)
   samsa_qt_library(app_common
     SOURCES common/apply_plan.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp

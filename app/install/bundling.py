@@ -1,11 +1,14 @@
-"""Puts libraries and their licenses beside programs, for the archive and for the engine's packages."""
+"""Puts libraries and their licenses beside programs, for the archive, the engine's packages and the image."""
 import os
+import platform
 import re
 import shutil
 import subprocess
 import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[2]
 
 
 def output(*command: str | Path) -> str:
@@ -28,6 +31,7 @@ class Bundle:
     def __init__(self, folder: Path, root: Path, processor: str) -> None:
         self.folder = folder
         self.root = root
+        self.processor = processor
         self.binaries = sorted(path for path in folder.iterdir() if not path.is_symlink())
         self.origins: dict[Path, Path] = {}  # Files that belong to packages.
         self._library_folders = [root / each / f"{processor}-linux-gnu" for each in ("usr/lib", "lib")]
@@ -97,3 +101,24 @@ class Bundle:
         """The newest version of GLIBC or GLIBCXX that a binary asks for."""
         versions = re.findall(rf"\b{prefix}_([\d.]+)\b", output("readelf", "--version-info", *self.binaries))
         return max(tuple(map(int, version.split("."))) for version in versions)
+
+
+def cmake_settings(build: Path) -> dict[str, str]:
+    return dict(re.findall(r"^(\w+):\w+=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE))
+
+
+def bundle_programs(build: Path, programs: Sequence[str], folder: Path) -> tuple[Bundle, dict[str, Path]]:
+    """Copies and strips programs of a build for Linux. Also returns the licenses of what is not from a package."""
+    settings = cmake_settings(build)
+    is_cross = (build / "root").is_dir()
+    for program in programs:
+        copy(build / "bin" / program, folder / program)
+        output(settings["CMAKE_STRIP"], folder / program)
+    # app/setup builds a librdkafka where the system's is too old.
+    prefix = build / "root/usr/local" if is_cross else SOURCE / "build/prefix"
+    others = {}
+    if Path(settings["RDKAFKA_LIBDIR"]).resolve() == (prefix / "lib").resolve():
+        copy(prefix / "lib/librdkafka.so.1", folder / "librdkafka.so.1")
+        others["librdkafka"] = prefix / "share/licenses/librdkafka/LICENSES.txt"
+    root, processor = (build / "root", "aarch64") if is_cross else (Path("/"), platform.machine())
+    return Bundle(folder, root, processor), others

@@ -9,7 +9,6 @@ import base64
 import hashlib
 import io
 import json
-import platform
 import re
 import shutil
 import sys
@@ -20,9 +19,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from bundling import Bundle, copy, output
+from bundling import SOURCE, bundle_programs, cmake_settings, copy, output
 
-SOURCE = Path(__file__).resolve().parents[2]
 PROGRAMS = ["samsa", "samsa-cli", "samsa-supervisor", "samsa-broker", "samsa-registry", "samsa-self-test"]
 HOST_LIBRARIES = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s))\.so.*")
 NODE_PROCESSORS = {"x86_64": "x64", "aarch64": "arm64"}
@@ -45,43 +43,31 @@ class Engine:
     files: Files  # They are in bin/ and licenses/.
 
 
-def collect_other(build: Path, folder: Path, settings: Mapping[str, str]) -> tuple[str, str, str]:
+def collect_other(build: Path, folder: Path) -> tuple[str, str, str]:
     """All libraries but OpenSSL are built into these programs. macOS has no registry."""
     for file in (build / "bin").iterdir():
         if file.suffix in (".dll", ".dylib") or file.name.removesuffix(".exe") in PROGRAMS:
             copy(file, folder / "bin" / file.name)
             if file.suffix in (".dll", ".exe"):
-                output(settings["CMAKE_STRIP"], folder / "bin" / file.name)
+                output(cmake_settings(build)["CMAKE_STRIP"], folder / "bin" / file.name)
     shutil.copytree(build / "root/licenses", folder / "licenses")
     return OTHER_SYSTEMS[build.name]
 
 
-def collect_linux(build: Path, folder: Path, settings: Mapping[str, str]) -> tuple[str, str, str]:
-    is_cross = (build / "root").is_dir()
-    processor = "aarch64" if is_cross else platform.machine()
-    for program in PROGRAMS:
-        copy(build / "bin" / program, folder / "bin" / program)
-        output(settings["CMAKE_STRIP"], folder / "bin" / program)
-    # app/setup builds a librdkafka where the system's is too old.
-    prefix = build / "root/usr/local" if is_cross else SOURCE / "build/prefix"
-    others = {}
-    if Path(settings["RDKAFKA_LIBDIR"]).resolve() == (prefix / "lib").resolve():
-        copy(prefix / "lib/librdkafka.so.1", folder / "bin/librdkafka.so.1")
-        others["librdkafka"] = prefix / "share/licenses/librdkafka/LICENSES.txt"
-    bundle = Bundle(folder / "bin", build / "root" if is_cross else Path("/"), processor)
+def collect_linux(build: Path, folder: Path) -> tuple[str, str, str]:
+    bundle, others = bundle_programs(build, PROGRAMS, folder / "bin")
     bundle.add_libraries(HOST_LIBRARIES)
     bundle.add_licenses(folder / "licenses", ["libcli11-dev", "nlohmann-json3-dev"], others)
     # A wheel's tag names only glibc. The distributions with glibc 2.34 have GLIBCXX 3.4.29.
     glibc = max(bundle.newest_version("GLIBC"), (2, 35) if bundle.newest_version("GLIBCXX") > (3, 4, 29) else ())
-    return "linux", processor, f"manylinux_{glibc[0]}_{glibc[1]}_{processor}"
+    return "linux", bundle.processor, f"manylinux_{glibc[0]}_{glibc[1]}_{bundle.processor}"
 
 
 def collect(build: Path, folder: Path) -> Engine:
-    settings = dict(re.findall(r"^(\w+):\w+=(.*)$", (build / "CMakeCache.txt").read_text(), re.MULTILINE))
-    names = (collect_other if build.name in OTHER_SYSTEMS else collect_linux)(build, folder, settings)
+    names = (collect_other if build.name in OTHER_SYSTEMS else collect_linux)(build, folder)
     copy(SOURCE / "LICENSE", folder / "licenses/LICENSE")
     files = {str(path.relative_to(folder)): path.read_bytes() for path in sorted(folder.rglob("*")) if path.is_file()}
-    return Engine(settings["CMAKE_PROJECT_VERSION"], *names, files)
+    return Engine(cmake_settings(build)["CMAKE_PROJECT_VERSION"], *names, files)
 
 
 def mode_of(name: str) -> int:

@@ -106,6 +106,7 @@ Result<ClusterFile> loadCluster(const ClusterPaths& paths, const std::string& na
         file.clusterId = root.at("clusterId").get<std::string>();
         file.ephemeral = root.value("ephemeral", false);
         file.secure = root.value("secure", false);
+        file.verbatim = root.value("verbatim", false);
         file.replicationFactor = root.at("replicationFactor").get<int>();
         file.minInsyncReplicas = root.at("minInsyncReplicas").get<int>();
         for (const auto& pair : root.at("settings"))
@@ -180,6 +181,8 @@ Result<void> saveCluster(const ClusterPaths& paths, const ClusterFile& file) {
               {"logDirectories", file.logDirectories},
               {"racks", file.racks},
               {"nodes", nodes}};
+    if (file.verbatim)
+        root["verbatim"] = true;
     for (const auto& jump : file.clock.jumps)
         root["clock"].push_back({{"atMs", jump.atMs}, {"byMs", jump.byMs}});
     return replaceFile(paths.file(), root.dump(2, ' ', false, json::error_handler_t::replace) + '\n');
@@ -300,6 +303,8 @@ std::string nodeProperties(const ClusterFile& file, const NodePlan& node, const 
         else
             all.emplace_back(key, value);
     }
+    if (file.verbatim)
+        all = file.settings;
     std::string text = fmt::format("# Node {} of the cluster '{}'. Written at each start: change it with 'samsa cluster up {} --set KEY=VALUE'.\n",
                                    node.id, file.name, file.name);
     for (const auto& [key, value] : all)

@@ -109,8 +109,8 @@ Result<Command> nodeCommand(const ClusterFile& file, const NodePlan& node, const
         command.argv = {programPath("SAMSA_BROKER", "samsa-broker"), "--cluster-id", file.clusterId, "--ready-fd", "3"};
         command.argv.insert(command.argv.end(), {"--control-fd", "4"});
         command.controlFd = 4;
-        if (file.secure)
-            command.argv.insert(command.argv.end(), {"--scram-users", SecretPaths{paths.directory}.scramUsers()});
+        if (const auto users = SecretPaths{paths.directory}.scramUsers(); file.secure || platform::exists(users))
+            command.argv.insert(command.argv.end(), {"--scram-users", users});
         if (node.replaceDisk)
             command.argv.emplace_back("--replace-disk");
         else if (node.formatted)
@@ -144,8 +144,11 @@ bool reportsReady(Engine engine, std::string_view text) {
 }
 
 std::string programPath(const char* variable, const char* name) {
-    if (const char* other = std::getenv(variable); other && *other)
-        return other;
+    // In a container, SAMSA_REGISTRY is also the switch for the registry.
+    const char* const given = std::getenv(variable);
+    if (const std::string_view other = given != nullptr ? given : "";
+        !other.empty() && other != "true" && other != "false")
+        return given;
     return platform::besideThisProgram(name).data();
 }
 

@@ -122,7 +122,8 @@ Result<void> Supervisor::addNode(const IncomingRequest&) {
 
 void Supervisor::stopNode(Node& one) {
     const bool paused = one.state == NodeState::Paused;
-    const bool stopsAll = (m_stopping || m_heldStopped) && m_file.engine == Engine::Samsa;
+    // A container's node may have peers in other containers, to which it has to hand over its partitions.
+    const bool stopsAll = (m_stopping || m_heldStopped) && m_file.engine == Engine::Samsa && !m_file.verbatim;
     platform::signalProcess(one.pid,
                             one.formatting ? Signal::Kill : (stopsAll ? Signal::TerminateAll : Signal::Terminate));
     if (paused)

@@ -1,4 +1,7 @@
 samsa_test(app_demo_test LABEL unit SOURCES settings_file_test.cpp shop_test.cpp LIBS app_demo)
+if(TARGET app_container)
+  samsa_test(app_container_test LABEL unit SOURCES container_settings_test.cpp LIBS app_container)
+endif()
 
 if(TARGET app_desktop)
   samsa_test(app_desktop_test LABEL widgets SOURCES turn_probe_test.cpp LIBS app_desktop OWN_MAIN WIDGETS)

@@ -1,0 +1,27 @@
+x-cluster: &cluster
+  KAFKA_CONTROLLER_QUORUM_VOTERS: 1@controller:9093
+  KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT
+  KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+  KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
+  KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: 1
+  KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+  KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: "true"
+  SAMSA_LINK_SECRET: this-secret-is-only-for-this-check
+services:
+  controller:
+    image: samsa
+    environment:
+      <<: *cluster
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: controller
+      KAFKA_LISTENERS: CONTROLLER://:9093
+  broker:
+    image: samsa
+    ports: ["9092:9092"]
+    environment:
+      <<: *cluster
+      KAFKA_NODE_ID: 2
+      KAFKA_PROCESS_ROLES: broker
+      KAFKA_LISTENERS: PLAINTEXT://:19092,OUTSIDE://:9092
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker:19092,OUTSIDE://localhost:9092
