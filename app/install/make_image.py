@@ -78,10 +78,10 @@ def add_system(bundle: Bundle, root: Path) -> None:
         bundle.origins[root / folder] = bundle.root / folder
     # This machine's own bundle may hold private authorities, so the image gets only Mozilla's.
     authorities = sorted((bundle.root / "usr/share/ca-certificates/mozilla").glob("*.crt"))
-    certificates = root / "etc/ssl/certs/ca-certificates.crt"
+    certificates = root / "usr/lib/ssl/cert.pem"
     bundle.add(authorities[0], certificates)
     certificates.write_bytes(b"\n".join(each.read_bytes() for each in authorities))
-    link(root, "usr/lib/ssl/cert.pem", "/etc/ssl/certs/ca-certificates.crt")
+    link(root, "etc/ssl/certs/ca-certificates.crt", "/usr/lib/ssl/cert.pem")
 
 
 def add_kafka_layout(root: Path) -> None:
