@@ -97,7 +97,7 @@ Result<void> writeCluster(const Container& container, const NodeSettings& node, 
         file.clock = before->clock;
     for (const auto& [name, value] : node.settings)
         file.settings.emplace_back(name, escapedProperty(value));
-    if (node.needsLinkSecret)
+    if (!node.settings.contains("samsa.link.secret.file"))
         file.settings.emplace_back("samsa.link.secret.file", escapedProperty(secrets.linkSecret()));
     file.nodes = {{.id = node.id, .controller = node.isController}};
     auto& plan = file.nodes.front();
@@ -109,6 +109,7 @@ Result<void> writeCluster(const Container& container, const NodeSettings& node, 
 
     TRY(checkSettings(file, paths));
     TRY(linkLogDirectories(node, file, paths));
+    platform::removeFile(secrets.linkSecret()); // The last start may have had the public one.
     if (!node.linkSecret.empty())
         TRY(replaceFile(secrets.linkSecret(), node.linkSecret));
     if (const std::string users = formatOption("scram-users"); !users.empty())

@@ -251,24 +251,29 @@ void addDefaults(const Container& container, NodeSettings& node) {
     node.logDirectories = splitList(settings[settings.contains("log.dirs") ? "log.dirs" : "log.dir"]);
 }
 
-/// Nodes prove to each other who they are with a shared secret, where Kafka's log in as a user.
+/// Nodes prove to each other who they are with a shared secret, which also tells the lab who is a client. Whoever has
+/// it needs no login, so a public one will do only where nobody needs a login.
 Result<void> chooseLinkSecret(const Container& container, NodeSettings& node) {
     const auto& settings = node.settings;
-    if (settings.contains("samsa.link.secret.file"))
-        return {};
+    const auto hasLogin = [&](const std::string& listener) {
+        const std::string protocol = protocolOf(settings, listener);
+        return protocol.starts_with("sasl") || protocol == "ssl";
+    };
+    const auto listeners = TRY(listenersIn(settings, "listeners"));
+    const bool isGuarded = !valueOf(settings, "authorizer.class.name").empty() ||
+                           hasLogin(controllerListener(settings)) ||
+                           std::ranges::any_of(listeners, hasLogin, &Listener::name);
     node.linkSecret = container.variable("SAMSA_LINK_SECRET");
-    node.needsLinkSecret = !node.linkSecret.empty() || !valueOf(settings, "authorizer.class.name").empty() ||
-                           protocolOf(settings, interBrokerListener(settings)).starts_with("sasl") ||
-                           protocolOf(settings, controllerListener(settings)).starts_with("sasl");
-    constexpr auto kCharactersMin = broker::security::kLinkSecretBytesMin;
-    if (node.needsLinkSecret && node.linkSecret.size() < kCharactersMin &&
-        !(node.linkSecret.empty() && isOnlyController(node)))
-        return fail(
-            ErrorCode::InvalidArgument,
-            fmt::format("With an authorizer, or with SASL between nodes, Samsa's nodes log in to each other with "
-                        "a shared secret. Set SAMSA_LINK_SECRET to the same {} or more random characters in "
-                        "every container.",
-                        kCharactersMin));
+    if (settings.contains("samsa.link.secret.file") || (node.linkSecret.empty() && isGuarded && isOnlyController(node)))
+        return {};
+    if (node.linkSecret.empty() && !isGuarded)
+        node.linkSecret = "this cluster is open to everyone who can reach it";
+    if (node.linkSecret.size() < broker::security::kLinkSecretBytesMin)
+        return fail(ErrorCode::InvalidArgument,
+                    fmt::format("With SASL, TLS or an authorizer, Samsa's nodes log in to each other with a shared "
+                                "secret. Set SAMSA_LINK_SECRET to the same {} or more random characters in every "
+                                "container.",
+                                broker::security::kLinkSecretBytesMin));
     return {};
 }
 

@@ -26,8 +26,7 @@ struct NodeSettings {
     Settings settings;
     broker::NodeId id = 1;
     bool isController = true;
-    bool needsLinkSecret = false;
-    std::string linkSecret; ///< If it is needed but empty, the node is alone and any secret will do.
+    std::string linkSecret; ///< If it is empty, the node gets a random one.
     bool hasRegistry = false;
     std::vector<std::string> logDirectories;
     std::vector<std::string> skipped; ///< The names of variables and settings that this engine does not have.

@@ -39,12 +39,12 @@ TEXT_FILES = {
     "etc/kafka/kafka.properties": "# The settings come from the KAFKA_* variables.\n",
 }
 SECOND = 10**9
+# It exposes no port, because Testcontainers for Node would wait under Podman for that port to be published.
 CONFIG = {
     "User": f"{USER_ID}:{USER_ID}",
     "WorkingDir": "/home/appuser",
     "Env": ["PATH=/usr/local/bin:/usr/bin:/opt/kafka/bin", "LANG=C.UTF-8", "SAMSA_HOME=/var/lib/samsa/state"],
     "Cmd": ["/etc/kafka/docker/run"],
-    "ExposedPorts": {"9092/tcp": {}},
     "Volumes": {"/var/lib/kafka/data": {}},
     "Healthcheck": {"Test": ["CMD", "samsa-container", "health"], "Interval": 2 * SECOND, "Timeout": 10 * SECOND,
                     "StartPeriod": 120 * SECOND, "StartInterval": SECOND // 5, "Retries": 3},

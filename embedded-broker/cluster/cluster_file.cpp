@@ -226,6 +226,8 @@ Result<ClusterFile> planCluster(const ClusterSpec& spec, std::uint16_t firstPort
 }
 
 Result<NodePlan> planNextNode(const ClusterFile& file) {
+    if (file.verbatim)
+        return fail(ErrorCode::Unsupported, "a container runs one node; start another container to add one");
     if (file.nodes.size() >= static_cast<std::size_t>(kBrokersMax))
         return fail(ErrorCode::OutOfRange,
                     fmt::format("the cluster already has the maximum of {} brokers", kBrokersMax));

@@ -98,6 +98,8 @@ private slots:
         row("KAFKA_OPTS=-Djava.security.auth.login.config=/no/such/jaas.conf", "mount it there");
         row("KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=a:9093,b:9093", "KAFKA_CONTROLLER_QUORUM_VOTERS");
         row("KAFKA_AUTHORIZER_CLASS_NAME=any", "SAMSA_LINK_SECRET", oneOfThree());
+        row("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=PLAINTEXT:SSL,CONTROLLER:PLAINTEXT", "SAMSA_LINK_SECRET",
+            oneOfThree());
         row("SAMSA_LINK_SECRET=hunter2", "32 or more");
         row("KAFKA_NODE_ID=one", "whole number");
         row("KAFKA_LISTENERS=9092", "NAME://host:port");
@@ -119,6 +121,12 @@ private slots:
         QVERIFY(node->skipped == (std::vector<std::string>{"KAFKA_CONFLUENT_METRICS_REPORTER_SASL_JAAS_CONFIG",
                                                            "KAFKA_HEAP_OPTS", "KAFKA_JMX_PORT"}));
         QVERIFY(!node->settings.contains("jmx.port"));
+    }
+
+    void onlyAnOpenClusterHasThePublicLinkSecret() {
+        QVERIFY(!translated(oneOfThree())->linkSecret.empty());
+        QVERIFY(translated({})->linkSecret == translated(oneOfThree())->linkSecret);
+        QVERIFY(translated({u"KAFKA_LISTENERS=PLAINTEXT://:9092,SASL_SSL://:9094"_s})->linkSecret.empty());
     }
 
     void variablesOverrideTheMountedFile() {

@@ -154,9 +154,12 @@ class Alone(unittest.TestCase):
     def test_commands_without_a_window(self):
         script = """set -e
             samsa self-test
-            samsa cluster run --topic in,out --expect 'in -> out' -- sh -c \
-              'for topic in in out; do samsa send v -t $topic --key k -c $SAMSA_CLUSTER --yes; done'
-            samsa cluster up dev --brokers 1 --topic orders
+            samsa cluster run --expect 'in -> out' -- sh -ec 'for topic in in out; do
+              samsa topic create $topic -c $SAMSA_CLUSTER --yes
+              samsa send v -t $topic --key k -c $SAMSA_CLUSTER --yes
+            done'
+            samsa cluster up dev --brokers 1
+            samsa topic create orders -c dev --yes
             samsa send v -t orders -c dev --yes
             samsa backup create /tmp/backup -c dev -t orders --yes
             samsa watch -c dev --once"""
@@ -256,8 +259,9 @@ class Testcontainers(unittest.TestCase):
     def test_python_is_told_to_use_kraft(self):
         kafka = KafkaContainer("samsa:8.0.0")
         self.addCleanup(kafka.stop)
-        with self.assertRaisesRegex(RuntimeError, "with_kraft"):
+        with self.assertRaisesRegex(RuntimeError, "exited"):
             kafka.start()
+        self.assertIn(b"with_kraft()", b"".join(kafka.get_logs()))
 
     def test_java(self):
         output = run("java", "-XX:TieredStopAtLevel=1", "-cp", f"{WORK}/java/*", HERE / "java/Check.java")

@@ -21,4 +21,4 @@ services:
       SAMSA_REGISTRY: "true"
   inside:
     image: samsa
-    command: sh -ec "wget -Y off -qO- http://kafka:8081/subjects; samsa search orders -b kafka:29092"
+    command: sh -ec "wget -Y off -qO- http://kafka:8081/subjects; samsa search -t orders --text committed -b kafka:29092"
