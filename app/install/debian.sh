@@ -20,23 +20,34 @@ install_missing() {
     || { tail -20 "$build/setup-apt.log" >&2; die "apt-get failed; see $build/setup-apt.log"; }
 }
 
+# mirrors_of debian|ubuntu: prints the distribution's own package sources on this machine, those for security updates last.
+# A vendor's repository may have the distribution in its address, so the origin in its signed release file decides.
+mirrors_of() {
+  # shellcheck disable=SC2016 # apt expands these.
+  apt-get indextargets --format '$(ORIGIN) $(REPO_URI)' 'Created-By: Packages' 2>/dev/null |
+    awk -v origin="$1" 'NF == 2 && tolower($1) == origin && !seen[$2]++ { print ($2 ~ /security/), $2 }' | sort -s -k1,1 | cut -d' ' -f2
+}
+
 # fetch_newer FOLDER source|download PACKAGES [SUITE]: fetches source or binary packages into FOLDER, by default from the next
 # release. It uses package lists of its own, so the machine's package sources stay as they are.
 fetch_newer() {
-  local folder=$1 verb=$2 package=$3 apt=$1/apt distribution=debian suite="${4:-trixie} main" kind=deb mirror options
+  local folder=$1 verb=$2 package=$3 apt=$1/apt distribution=debian suite="${4:-trixie} main" kind=deb mirror options fetched=''
   rm -rf "$folder"; mkdir -p "$apt/lists/partial" "$apt/cache/archives/partial"
   if grep -q '^ID=ubuntu$' /etc/os-release; then distribution=ubuntu suite='resolute universe'; fi
   if [ "$verb" = source ]; then kind=deb-src; fi
   [ -n "$(apt-get indextargets 'Created-By: Packages' 2>/dev/null)" ] || update_once
-  # The mirror is the one that this machine already uses.
-  mirror=$(apt-get indextargets --format '$(SITE)' 'Created-By: Packages' 2>/dev/null | grep -v -i security | grep -i "$distribution" | sort -u | head -n1 || true)
-  [ -n "$mirror" ] || die "no mirror of $distribution among this machine's package sources"
-  echo "$kind [signed-by=/usr/share/keyrings/$distribution-archive-keyring.gpg] $mirror $suite" >"$apt/sources.list"
   options=(-o "Dir::Etc::sourcelist=$apt/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$apt/lists" -o "Dir::Cache=$apt/cache" -o APT::Sandbox::User=root)
   say "fetching $package from ${suite%% *}"
-  # shellcheck disable=SC2086 # Each word is a package.
-  (cd "$folder" && apt-get -qq "${options[@]}" update && apt-get -qq "${options[@]}" "$verb" $package) >"$folder/apt.log" 2>&1 \
-    || { tail -20 "$folder/apt.log" >&2; die "the package $package could not be fetched"; }
+  echo "no mirror of $distribution is among this machine's package sources" >"$folder/apt.log"
+  for mirror in $(mirrors_of "$distribution"); do
+    echo "$kind [signed-by=/usr/share/keyrings/$distribution-archive-keyring.gpg] $mirror $suite" >"$apt/sources.list"
+    # shellcheck disable=SC2086 # Each word is a package.
+    if (cd "$folder" && apt-get -qq "${options[@]}" update && apt-get -qq "${options[@]}" "$verb" $package) >"$folder/apt.log" 2>&1; then
+      fetched=yes
+      break
+    fi
+  done
+  [ -n "$fetched" ] || { tail -20 "$folder/apt.log" >&2; die "the package $package could not be fetched"; }
   rm -rf "$apt"
 }
 
