@@ -42,6 +42,10 @@ if(WIN32) # Windows 10, and programs that need no library of the compiler's. Thr
   target_compile_options(project_options INTERFACE -Wa,-mbig-obj)
   target_link_options(project_options INTERFACE -static LINKER:--stack,8388608)
 endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "AppleClang") # Before Xcode 26, std::jthread and std::stop_token need this.
+  target_compile_options(project_options INTERFACE -fexperimental-library)
+  target_link_options(project_options INTERFACE -fexperimental-library)
+endif()
 option(SAMSA_FUZZ "Link the programs of tests/fuzz with libFuzzer (Clang only)" OFF)
 if(SAMSA_FUZZ)
   target_compile_options(project_options INTERFACE -fsanitize=fuzzer-no-link)

@@ -1,6 +1,7 @@
 // The window's program: reads its options, puts the window together, runs it.
 #include "app/common/quit_signals.h"
 #include "app/desktop/check.h"
+#include "app/desktop/opened_links.h"
 #include "app/desktop/picture.h"
 #include "app/desktop/state_socket.h"
 #include "app/desktop/turn_probe.h"
@@ -50,6 +51,7 @@ int runDesktop(int argc, char** argv) {
     platform::ignoreBrokenPipes(); // OpenSSL writes to sockets that a broker may have closed
     // Passwords are in this memory: a crash leaves no copy of it behind.
     platform::allowEmptyDumpsOnly();
+    platform::raiseDescriptorLimit();
     Q_INIT_RESOURCE(samsa_translations);
     QCoreApplication::setApplicationName(QStringLiteral("samsa"));
     QCoreApplication::setApplicationVersion(QStringLiteral(SAMSA_VERSION));
@@ -140,14 +142,16 @@ int runDesktop(int argc, char** argv) {
     // A keychain's entries belong to this profile: one that was moved has its own.
     models::workbench::Services services(models::secrets::userKeychain());
     app::desktop::Window window(services, state, appearance);
-    QObject::connect(&instance, &ui::shell::SingleInstance::received, &window, [&window](const QString& text) {
+    const auto showLink = [&window](const QString& text) {
         auto& main = window.main();
         if (const auto location = ui::shell::Location::fromText(text))
             main.openLink(*location);
         main.setWindowState(main.windowState() & ~Qt::WindowMinimized);
         main.raise();
         main.activateWindow();
-    });
+    };
+    QObject::connect(&instance, &ui::shell::SingleInstance::received, &window, showLink);
+    const app::desktop::OpenedLinks openedLinks(showLink);
     if (parser.isSet(size)) {
         const QStringList parts = parser.value(size).split(u'x');
         const QSize wanted(parts.value(0).toInt(), parts.value(1).toInt());

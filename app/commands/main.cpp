@@ -11,6 +11,7 @@
 
 int main(int argc, char** argv) {
     platform::allowNoDump();
+    platform::raiseDescriptorLimit();
     platform::ignoreBrokenPipes(); // OpenSSL writes to sockets that a broker may have closed.
     app::common::exitOnInterrupt();
     int qtArguments = 1; // Qt would remove the arguments that it recognizes.

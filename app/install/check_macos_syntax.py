@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the syntax of the window and the commands for macOS, with Apple's C library and Clang's C++ library.
+"""Checks the syntax of all programs for macOS, with Apple's C library and Clang's C++ library.
 
     check_macos_syntax.py NATIVE CROSS [PATTERN]
 
@@ -29,7 +29,10 @@ def target_options(native: Path, cross: Path) -> list[str]:
     libraries = cross / "headers"  # Debian keeps these beside headers of glibc, which the C++ library would pick up.
     for name in ("openssl", "curl"):
         shutil.copytree(f"/usr/include/x86_64-linux-gnu/{name}", libraries / name, dirs_exist_ok=True)
-    return ["clang++-22", "--target=arm64-apple-macos13", "-nostdinc", *(name + value for name, value in options),
+    # Zig brings its own C++ library. With the annotations, its headers refuse what Apple's lacks on this release.
+    annotations = "_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS"
+    return ["clang++-22", "--target=arm64-apple-macos14", "-nostdinc", *(name + value for name, value in options),
+            f"-U{annotations}", f"-D{annotations}=1",
             "-idirafter/usr/include", f"-idirafter{libraries}", "-Wno-unused-result",
             "-DQT_NO_OPENGL"]  # Its headers belong to a framework.
 
@@ -50,7 +53,7 @@ def main() -> int:
         return subprocess.run(command, cwd=native, check=False).returncode == 0
 
     entries = [entry for entry in json.loads((native / "compile_commands.json").read_text())
-               if re.search(r" -o (app|models|ui)/", entry["command"])
+               if re.search(r" -o (app|models|ui|embedded-broker)/", entry["command"])
                and not re.search("cmake_pch|/linux/", entry["file"])
                and re.search("".join(sys.argv[3:]), entry["file"])]
     with ThreadPoolExecutor(os.cpu_count()) as pool:

@@ -122,13 +122,15 @@ nanosvg() {
 }
 
 openssl_of_conda() {
-  local from=$build/openssl
+  local from=$build/openssl unpacked
   ! is_built openssl || return 0
   command -v micromamba >/dev/null || die "OpenSSL comes from conda-forge; install micromamba"
   micromamba create -q -y -p "$from" -c conda-forge --platform osx-arm64 --no-deps openssl=3 >"$build/conda.log" 2>&1 \
     || die "OpenSSL could not be fetched; see $build/conda.log"
-  cp -r "$from/include/openssl" "$root/include"
-  cp -P "$from"/lib/lib{ssl,crypto}*.dylib "$root/lib"
+  # Installing writes the prefix into the libraries, which breaks their signatures. The unpacked package is untouched.
+  unpacked=$(python3 -c 'import json, sys; print(json.load(sys.stdin)["extracted_package_dir"])' <"$(echo "$from"/conda-meta/openssl-*.json)")
+  cp -r "$unpacked/include/openssl" "$root/include"
+  cp -P "$unpacked"/lib/lib{ssl,crypto}*.dylib "$root/lib"
   install -D -m 644 /usr/share/common-licenses/Apache-2.0 "$root/licenses/openssl.copyright"
   rm -rf "$from"
   touch "$root/.built-openssl"

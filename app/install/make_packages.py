@@ -21,6 +21,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from bundling import Bundle, copy, output
+from mac_signature import check_signature
 
 SOURCE = Path(__file__).resolve().parents[2]
 PROGRAMS = ["samsa", "samsa-cli", "samsa-supervisor", "samsa-broker", "samsa-registry", "samsa-self-test"]
@@ -50,6 +51,8 @@ def collect_other(build: Path, folder: Path, settings: Mapping[str, str]) -> tup
     for file in (build / "bin").iterdir():
         if file.suffix in (".dll", ".dylib") or file.name.removesuffix(".exe") in PROGRAMS:
             copy(file, folder / "bin" / file.name)
+            if build.name == "macos-arm64":
+                check_signature(file)
             if file.suffix in (".dll", ".exe"):
                 output(settings["CMAKE_STRIP"], folder / "bin" / file.name)
     shutil.copytree(build / "root/licenses", folder / "licenses")
