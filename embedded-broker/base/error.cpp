@@ -44,6 +44,10 @@ Error systemError(std::string_view operation, std::string_view subject, int errn
     case ENOSPC:
         code = ErrorCode::NoSpace;
         break;
+    case ETXTBSY:
+        advice = kHeldAdvice;
+        code = ErrorCode::NoSpace;
+        break;
     case ENOENT: code = ErrorCode::NotFound; break;
     case EEXIST: code = ErrorCode::AlreadyExists; break;
     case EADDRINUSE: code = ErrorCode::Busy; break;

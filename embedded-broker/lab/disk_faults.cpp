@@ -70,7 +70,7 @@ public:
 private:
     /// The engine waits out NoSpace, and stops after IoError. Kafka stops after both.
     [[nodiscard]] Error graded(Error error) const {
-        if (error.code == ErrorCode::NoSpace && m_stopsWhenFull && !outOfDescriptors(error))
+        if (error.code == ErrorCode::NoSpace && m_stopsWhenFull && !isOutOfReach(error))
             error.code = ErrorCode::IoError;
         return error;
     }

@@ -341,14 +341,18 @@ void Flusher::laneDone(LogCore& log, Lane::Outcome outcome, std::vector<DiskOp> 
         }
         // Nothing of it was acknowledged or is lost: the operations stay, in order, and are tried again.
         if (!std::exchange(log.full, true)) {
-            const bool descriptors = outOfDescriptors(outcome.result.error());
+            const bool descriptors = isOutOfReach(outcome.result.error());
+            const bool isHeld = isHeldByOthers(outcome.result.error());
             if (log.retired)
                 log::warning("storage", "{} was deleted, but its directory still exists; will retry: {}", log.directory,
                              outcome.result.error().message);
+            else if (isHeld)
+                log::notice("storage", "writes to {} are paused until another program closes a file: {}", log.directory,
+                            outcome.result.error().message);
             else
                 log::warning("storage", "{} cannot accept records until {} is available: {}", log.directory,
                              descriptors ? "a file descriptor" : "disk space", outcome.result.error().message);
-            if (!log.retired && !std::exchange(m_diskFullLogged, true)) // of thousands of partitions once
+            if (!log.retired && !isHeld && !std::exchange(m_diskFullLogged, true)) // of thousands of partitions once
                 log::notice(
                     "storage", "{}: {}",
                     descriptors

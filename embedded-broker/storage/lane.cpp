@@ -410,7 +410,7 @@ Result<void> Lane::syncDirectory() {
 }
 
 Result<void> Lane::noteSync(Result<void> result) {
-    m_syncFailed = m_syncFailed || (!result && !outOfDescriptors(result.error()));
+    m_syncFailed = m_syncFailed || (!result && !isOutOfReach(result.error()));
     return result;
 }
 

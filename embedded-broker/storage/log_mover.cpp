@@ -181,7 +181,7 @@ void LogMover::retireOriginal(Move& move, LogRoot& source, const std::string& re
         return retireMovedOriginal(disk, tp, source, target, remains);
     };
     runJob(source.checkpointKey(), work, [this, &move, &core, &source, remains](const Result<void>& retired) {
-        if (!retired && outOfDescriptors(retired.error()) && !m_stopped)
+        if (!retired && isOutOfReach(retired.error()) && !m_stopped)
             return retireOriginal(move, source, remains);
         if (!retired)
             return m_context.flusher.fatal(retired.error());

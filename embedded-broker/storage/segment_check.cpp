@@ -70,7 +70,7 @@ RangeReport checkSegmentRange(const SegmentRange& stretch) {
     };
     const auto unreadable = [&](const Error& error) {
         report.readFailed = error.code != ErrorCode::Corrupt;
-        report.postponed = outOfDescriptors(error);
+        report.postponed = isOutOfReach(error);
         return report.postponed ? report : wrong(error.message);
     };
     std::optional<RangeReport> beforeGap; // It is set if the previous batch followed a gap.

@@ -22,6 +22,7 @@ std::span<const MessageTemplate> libraryMessageTemplates() {
         {QT_TRANSLATE_NOOP("models::Reason", "start %1: %2"), "2"},
         {QT_TRANSLATE_NOOP("models::Reason", "sync %1: %2"), "2"},
         {QT_TRANSLATE_NOOP("models::Reason", "write %1: %2"), "2"},
+        {QT_TRANSLATE_NOOP("models::Reason", "%1 (close the program that holds it, or check its permissions)")},
         {QT_TRANSLATE_NOOP("models::Reason", "%1 (raise the limit with 'ulimit -n' before starting the cluster)")},
         {QT_TRANSLATE_NOOP(
             "models::Reason",

@@ -1,6 +1,7 @@
 #include "tests/support/fake_disk.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <cstring>
 #include <ranges>
 #include <utility>
@@ -205,6 +206,8 @@ Result<void> FakeDisk::step() {
 Result<void> FakeDisk::mayDo(std::string_view call, const std::string& path) const {
     if (path.size() - path.rfind('/') - 1 > kNameMax)
         return fail(ErrorCode::IoError, std::string(call) + " " + path + ": file name too long");
+    if (m_held && (call.starts_with("remove") || call == "rename"))
+        return std::unexpected(broker::systemError(call, path, ETXTBSY));
     if (m_refuses && m_refuses(call, path))
         return fail(ErrorCode::IoError, std::string(call) + " " + path + ": permission denied");
     return {};

@@ -53,13 +53,15 @@ public:
     [[nodiscard]] std::uint64_t steps() const { return m_steps; }
     /// Writes that grow a file fail with NoSpace while set.
     void setFull(bool full) { m_full = full; }
+    /// While set, no file can be renamed or removed, as on Windows when another program has it open.
+    void setHeld(bool held) { m_held = held; }
     /// The next write to a file whose path ends so is cut short: its first bytes are there, and it fails with NoSpace.
     void cutShort(std::string ending, std::uint64_t bytes) { m_cut = {std::move(ending), bytes}; }
     /// As Linux does: what waited for this sync counts as written from then on, reads well, and is not on the disk.
     void failNextSync() { m_failSync = true; }
     /// Ends a full disk, and cancels a failed sync or a power cut that has not happened yet.
     void heal() {
-        m_full = m_failSync = false;
+        m_full = m_held = m_failSync = false;
         m_stepsLeft.reset();
     }
     /// Whether a file system can be synced as a whole.
@@ -134,6 +136,7 @@ private:
     bool m_neverCached = false;
     bool m_off = false;
     bool m_full = false;
+    bool m_held = false;
     bool m_failSync = false;
     std::optional<std::pair<std::string, std::uint64_t>> m_cut;
     bool m_syncsAll = true;

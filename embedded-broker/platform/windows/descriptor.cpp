@@ -52,7 +52,7 @@ int errnoOf(DWORD error) {
     case WSAEACCES:
         return EACCES;
     case ERROR_SHARING_VIOLATION:
-        return EBUSY;
+        return ETXTBSY;
     case ERROR_DISK_FULL:
     case ERROR_HANDLE_DISK_FULL:
     case 1295: // ERROR_DISK_QUOTA_EXCEEDED

@@ -42,8 +42,10 @@ template <class Call>
 bool patiently(Call call) {
     for (DWORD pauseMs = 1; !call(); pauseMs *= 2) {
         const DWORD error = ::GetLastError();
-        if ((error != ERROR_ACCESS_DENIED && error != ERROR_SHARING_VIOLATION) || pauseMs > kPauseMsMax)
+        if (error != ERROR_ACCESS_DENIED && error != ERROR_SHARING_VIOLATION)
             return failed(error);
+        if (pauseMs > kPauseMsMax) // Windows denies access when the target, or a file in the folder, is open.
+            return failed(ERROR_SHARING_VIOLATION);
         ::Sleep(pauseMs);
     }
     return true;
@@ -115,7 +117,7 @@ Descriptor openFile(const std::string& path, Open mode, Links links) {
         Descriptor file =
             create(path, mode == Open::Read ? GENERIC_READ : access, kDispositions.at(std::to_underlying(mode)),
                    links == Links::Follow ? FILE_ATTRIBUTE_NORMAL : FILE_FLAG_OPEN_REPARSE_POINT);
-        if (file || errno != EBUSY || pauseMs > kPauseMsMax)
+        if (file || errno != ETXTBSY || pauseMs > kPauseMsMax)
             return file;
         ::Sleep(pauseMs);
     }
@@ -275,7 +277,7 @@ bool removeFile(const std::string& path) {
         (attributes & FILE_ATTRIBUTE_READONLY) != 0) // as Apache Kafka's snapshots are
         ::SetFileAttributesW(name.c_str(), FILE_ATTRIBUTE_NORMAL);
     // A file that is open keeps its name until it is closed, and so keeps its folder too. Then it is moved away first.
-    if (const bool isOpen = !create(path, DELETE, OPEN_EXISTING, FILE_FLAG_OPEN_REPARSE_POINT, 0) && errno == EBUSY;
+    if (const bool isOpen = !create(path, DELETE, OPEN_EXISTING, FILE_FLAG_OPEN_REPARSE_POINT, 0) && errno == ETXTBSY;
         isOpen)
         if (std::wstring away = nativePath(newTemporaryPath()); ::MoveFileExW(name.c_str(), away.c_str(), 0))
             name = std::move(away);

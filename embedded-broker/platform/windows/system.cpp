@@ -74,7 +74,7 @@ const char* errorText(int error) {
         return "No route to host";
     case ENETUNREACH:
         return "Network is unreachable";
-    case EBUSY:
+    case ETXTBSY:
         return "The file is in use by another program";
     default:
         return std::strerror(error);

@@ -8,8 +8,8 @@ class RealNumberTest : public QObject {
     Q_OBJECT
 private slots:
     void theSubstituteAgreesWithTheStandardFunction() {
-        constexpr std::array kPieces{"-", "+", ".", "e", "E", "0", "00", "1", "17", "308", "9007199254740993", "Inf",
-                                     "inity", "nan", ",", " ", "x"};
+        constexpr std::array kPieces{"-",   "+",     ".",   "e", "E", "0", "00", "1", "17", "308", "9007199254740993",
+                                     "Inf", "inity", "nan", ",", " ", "x"};
         QRandomGenerator random(1);
         for (int round = 0; round < 20'000; ++round) {
             std::string text;

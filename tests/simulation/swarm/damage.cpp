@@ -231,6 +231,7 @@ std::optional<std::string> Damage::inflict(const std::string& verb, int node, br
     auto& disk = nodes.disk(node);
     disk.killed();
     disk.setFull(false);
+    disk.setHeld(false);
     syncAll(disk);
     std::string what = verb == "flip-bit"         ? flipBit(disk, random)
                        : verb == "flip-header"    ? flipHeaderBit(disk, random)

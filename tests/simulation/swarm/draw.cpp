@@ -384,6 +384,9 @@ Plan Plan::draw(std::uint64_t seed) {
     } else {
         plan.steps = drawSteps(dice, plan, kFamilies);
     }
+    for (auto& step : plan.steps)
+        if (step.verb == "disk-full" && seed % 5 == 3)
+            step.verb = "hold-files";
     varyHistory(dice, plan);
     return plan;
 }

@@ -1,6 +1,7 @@
 #include "tests/simulation/swarm/run.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/base/out_of_descriptors.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/storage/log_manager.h"
 #include "tests/simulation/swarm/steps.h"
@@ -161,7 +162,8 @@ private:
         if (sentence.contains("are lost") || sentence.contains("may be lost"))
             m_steps.damage.lossReportedBy(node);
         const bool harmless = sentence.contains("have no leader") || sentence.contains("no partition is waiting") ||
-                              (sentence.ends_with("no space left") && m_steps.wasFilled(node));
+                              ((sentence.ends_with("no space left") || sentence.ends_with(broker::kHeldAdvice)) &&
+                               m_steps.wasFilled(node));
         if (!harmless && !m_torn && m_steps.failedSyncs().empty() && !m_steps.damage.any() && m_alarm.empty())
             m_alarm = sentence;
     }

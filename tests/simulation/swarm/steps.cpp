@@ -164,11 +164,17 @@ Steps::Taken Steps::onDisks(const Target& target) {
     if (verb == "disk-full") {
         m_filled.insert(target.node);
         disk.setFull(true);
+    } else if (verb == "hold-files") {
+        m_filled.insert(target.node);
+        disk.setHeld(true);
     } else if (verb == "fail-sync") {
         m_failedSyncs.insert(target.node);
         disk.failNextSync();
     } else if (verb == "disk-free") {
-        forAllNodes([this](int node) { m_nodes.disk(node).setFull(false); });
+        forAllNodes([this](int node) {
+            m_nodes.disk(node).setFull(false);
+            m_nodes.disk(node).setHeld(false);
+        });
     } else if (verb == "drop-cache") {
         disk.dropCache();
     } else if (verb == "copy-disk") {
