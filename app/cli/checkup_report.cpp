@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <span>
 
 namespace app::cli {
 namespace {
@@ -86,7 +85,7 @@ std::string CheckupReport::text() const {
             text += fmt::format("  {:<8} {}\n", "", line);
     }
     std::vector<std::string_view> unjudged;
-    for (const auto rule : std::span(broker::cluster::kCheckupRules).first(broker::cluster::kCheckupRules.size() - 2))
+    for (const auto rule : broker::cluster::kClientRules)
         if (rule != "redelivered" &&
             std::ranges::count(m_findings, rule, &Finding::rule) == 0) // That one never passes.
             unjudged.push_back(rule);

@@ -134,6 +134,11 @@ void addLabOptions(CLI::App* command, Options& options) {
         ->allow_extra_args(false)
         ->type_name("NAME=COMMAND");
     command
+        ->add_option("--service-wait", options.serviceWait,
+                     "COMMAND starts when the services are ready; this is how long one may take to begin reading or "
+                     "writing (default: 10s); 0s starts COMMAND at once")
+        ->type_name("DURATION");
+    command
         ->add_option("--expect", options.expectations,
                      "each message of INPUT must lead to exactly one in OUTPUT with the same key; add 'by FIELD' or "
                      "'at least once'; may be repeated; implies --checkup")

@@ -1,12 +1,13 @@
 #include "app/cli/expectation.h"
 
 #include "app/cli/audited_lab.h"
+#include "app/common/exit_code.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <limits>
 #include <ranges>
-#include <sstream>
 #include <unordered_map>
 
 namespace app::cli {
@@ -24,28 +25,42 @@ bool isTopicName(const std::string& word) {
     });
 }
 
-/// The arrow, commas and equals signs are words of their own.
-std::vector<std::string> wordsOfExpectation(std::string text) {
-    for (const std::string_view mark : {"->", ",", "="})
-        for (auto at = text.find(mark); at != std::string::npos; at = text.find(mark, at + mark.size() + 2))
-            text.replace(at, mark.size(), fmt::format(" {} ", mark));
-    std::istringstream stream(text);
-    return {std::istream_iterator<std::string>(stream), std::istream_iterator<std::string>()};
+/// The arrow, commas and equals signs are words of their own, except in double quotes.
+std::vector<std::string> wordsOfExpectation(std::string_view text) {
+    std::vector<std::string> words(1);
+    bool isQuoted = false;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const char character = text[at];
+        isQuoted = isQuoted != (character == '"');
+        const std::size_t markSize = text.substr(at, 2) == "->" ? 2 : character == ',' || character == '=' ? 1 : 0;
+        if (isQuoted || (markSize == 0 && std::isspace(static_cast<unsigned char>(character)) == 0)) {
+            words.back() += character;
+            continue;
+        }
+        words.insert(words.end(), {std::string(text.substr(at, markSize)), std::string()});
+        at += markSize / 2;
+    }
+    std::erase(words, "");
+    return words;
 }
 
-/// "key", "value.customer.id", "header.trace", or a field of the value without "value.".
+/// "key", "value.customer.id", `value["first name"]`, "headers.trace", or a field of the value without "value.".
 std::string expressionOf(std::string field) {
     if (field == "key" || field == "value")
         return field;
-    for (auto at = field.find('\''); at != std::string::npos; at = field.find('\'', at + 2))
-        field.insert(at, 1, '\'');
-    const auto dot = field.find('.');
-    const std::string part = dot == std::string::npos ? "" : field.substr(0, dot);
-    if (part == "header" || part == "headers")
-        return fmt::format(R"(headers->>'$."{}"')", field.substr(dot + 1));
+    for (const auto& [from, to] :
+         {std::pair<std::string_view, std::string_view>{"'", "''"}, {"[\"", ".\""}, {"\"]", "\""}})
+        for (auto at = field.find(from); at != std::string::npos; at = field.find(from, at + to.size()))
+            field.replace(at, from.size(), to);
+    const auto end = field.find_first_of(".[");
+    const std::string part = end == std::string::npos ? "" : field.substr(0, end);
+    if ((part == "header" || part == "headers") && field[end] == '.') { // The dots after it belong to the name.
+        const std::string name = field.substr(end + 1);
+        return fmt::format("headers->>'$.{0}{1}{0}'", name.starts_with('"') ? "" : "\"", name);
+    }
     if (part == "key" || part == "value")
-        return fmt::format("{}->>'${}'", part, field.substr(dot));
-    return fmt::format("value->>'$.{}'", field);
+        return fmt::format("{}->>'${}'", part, field.substr(end));
+    return fmt::format("value->>'${}{}'", end == 0 ? "" : ".", field);
 }
 
 /// The messages that have one ID. A result is kept as the number of its topic, its partition and its offset.
@@ -59,20 +74,21 @@ using InputPartition = std::vector<std::pair<Offset, MatchesById::value_type*>>;
 
 /// Finds the mishaps among the messages of one partition, which are in the order of their offsets.
 void walkPartition(const Expectation& expectation, PartitionIndex index, const InputPartition& messages,
-                   Comparison& found) {
+                   Offset position, Comparison& found) {
     std::optional<MessagePlace> lastResult;
     const std::vector<Mishap>* lastKind = nullptr;
     for (const auto& [offset, entry] : messages) {
         auto& [id, matches] = *entry;
-        const auto resultAt = [&](std::size_t position) {
-            const auto& [topic, partition, at] = matches.results[position];
+        const auto resultAt = [&](std::size_t number) {
+            const auto& [topic, partition, at] = matches.results[number];
             return MessagePlace{{expectation.outputs[topic], partition}, at};
         };
         const std::size_t own = matches.taken++;
-        const bool isLost = own >= matches.results.size();
+        const bool isMissing = own >= matches.results.size();
+        const bool isLost = isMissing && offset < position;
         const bool isDoubled = own + 1 == matches.inputs && matches.results.size() > matches.inputs;
-        auto* const kind = isLost ? &found.lost : isDoubled ? &found.doubled : nullptr;
-        if (!isLost) {
+        auto* const kind = isLost ? &found.lost : isMissing ? &found.waiting : isDoubled ? &found.doubled : nullptr;
+        if (!isMissing) {
             lastResult = resultAt(own);
             if (lastKind == &found.lost)
                 found.lost.back().before = lastResult;
@@ -82,7 +98,7 @@ void walkPartition(const Expectation& expectation, PartitionIndex index, const I
                              .after = lastResult,
                              .before = isDoubled ? std::optional(resultAt(own + 1)) : std::nullopt});
         if (kind != nullptr) {
-            ++(isLost ? found.lostCount : found.doubledCount);
+            ++(isLost ? found.lostCount : isMissing ? found.waitingCount : found.doubledCount);
             Mishap& mishap = kind->back();
             mishap.last = offset;
             if (++mishap.count <= std::int64_t{kIdsPerMishap})
@@ -139,7 +155,30 @@ std::string queryOf(const Expectation& expectation, const std::set<std::string>&
     return fmt::format("{}", fmt::join(parts, " UNION ALL "));
 }
 
-Comparison compare(const Expectation& expectation, std::string_view rows) {
+std::string problemOf(const Expectation& expectation, int code, std::string_view errors) {
+    if (code == kOk)
+        return {};
+    std::vector<std::string> byKey =
+        expectation.outputField == "key" ? expectation.outputs : std::vector<std::string>();
+    if (expectation.inputField == "key")
+        byKey.push_back(expectation.input);
+    bool isOnlyKeys = false;
+    for (const auto each : std::views::split(errors, '\n')) {
+        std::string_view line(each.begin(), each.end());
+        if (constexpr std::string_view prefix = "samsa: "; line.starts_with(prefix))
+            line.remove_prefix(prefix.size());
+        const auto isOfKeys = [line](const std::string& topic) {
+            return line.contains(fmt::format(" of {} could not be decoded (", topic));
+        };
+        if (std::ranges::any_of(byKey, isOfKeys))
+            isOnlyKeys = true;
+        else if (code == kIncomplete ? line.starts_with("the result is incomplete") : !line.empty())
+            return std::string(line);
+    }
+    return isOnlyKeys && code == kIncomplete ? "" : "the query was ended";
+}
+
+Comparison compare(const Expectation& expectation, std::string_view rows, const std::optional<Offsets>& positions) {
     Comparison found;
     MatchesById byId;
     std::map<PartitionIndex, InputPartition> input;
@@ -168,7 +207,10 @@ Comparison compare(const Expectation& expectation, std::string_view rows) {
     for (auto& [index, messages] : input) {
         std::ranges::sort(messages);
         found.lastOffsets[index] = messages.back().first;
-        walkPartition(expectation, index, messages, found);
+        Offset position = std::numeric_limits<Offset>::max();
+        if (positions)
+            position = positions->contains(index) ? positions->at(index) : 0;
+        walkPartition(expectation, index, messages, position, found);
     }
     return found;
 }

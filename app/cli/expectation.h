@@ -26,12 +26,18 @@ broker::Result<Expectation> parseExpectation(const std::string& text);
 /// A query for `samsa sql` that lists the messages of those topics that exist, with the IDs by which they are matched.
 std::string queryOf(const Expectation& expectation, const std::set<std::string>& topics);
 
+/// Why the query's result cannot be used, from the exit code and the errors of `samsa sql`. Keys that are matched whole
+/// need not be decoded, because they are then compared as bytes.
+std::string problemOf(const Expectation& expectation, int code, std::string_view errors);
+
+using Offsets = std::map<broker::PartitionIndex, broker::Offset>;
+
 struct MessagePlace {
     broker::TopicPartition partition = {};
     broker::Offset offset = 0;
 };
 
-/// Messages that follow each other in a partition of the input, and are all lost or all doubled.
+/// Messages that follow each other in a partition of the input, and are all lost, all waiting or all doubled.
 struct Mishap {
     MessagePlace first = {};
     broker::Offset last = 0;
@@ -48,13 +54,19 @@ struct Comparison {
     std::int64_t inputsWithoutId = 0;
     std::int64_t inputsWithSharedId = 0;
     std::int64_t lostCount = 0;
+    std::int64_t waitingCount = 0; ///< They have no result either, but can still be delivered.
     std::int64_t doubledCount = 0;
     std::vector<Mishap> lost = {};
+    std::vector<Mishap> waiting = {};
     std::vector<Mishap> doubled = {};
-    std::map<broker::PartitionIndex, broker::Offset> lastOffsets = {}; ///< Of the input.
+    Offsets lastOffsets = {}; ///< Of the input.
+
+    [[nodiscard]] std::int64_t missingCount() const { return lostCount + waitingCount; }
 };
 
 /// `rows` is the result of queryOf(), with one JSON object per line. Messages that share an ID are compared by count.
-Comparison compare(const Expectation& expectation, std::string_view rows);
+/// A message without a result is waiting if it lies at or beyond `positions`, where a missing partition counts as zero.
+/// Without `positions`, nobody will read it anymore, so it is lost.
+Comparison compare(const Expectation& expectation, std::string_view rows, const std::optional<Offsets>& positions);
 
 } // namespace app::cli

@@ -5,6 +5,8 @@
 #include "app/cli/commands_program.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/cluster/clocks.h"
+#include "embedded-broker/inspect/observation.h"
+#include "embedded-broker/platform/process.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -27,8 +29,6 @@ constexpr Duration kChaosWhileWaiting = seconds(20);
 constexpr Duration kShortPatience = seconds(10);
 /// Longer than a session's timeout, and long enough for the rule `stuck`.
 constexpr Duration kLongPatience = seconds(70);
-
-using Offsets = std::map<broker::PartitionIndex, broker::Offset>;
 
 broker::Result<CommandOutput> runQuery(const std::string& cluster, const std::string& query) {
     return runSamsa(kFeature, {"sql", "-c", "local:" + cluster, "--format", "json", "--quiet", query});
@@ -86,15 +86,15 @@ struct Workers {
 void addResults(Progress& progress, const Expectation& expectation, const Results& results, const Workers& workers) {
     const Comparison& found = results.comparison;
     const bool hasInput = found.inputs > found.inputsWithoutId;
-    const bool hasAll = hasInput && found.lostCount == 0;
+    const bool hasAll = hasInput && found.missingCount() == 0;
     const bool nobodyWorks = !workers.anyService && !results.anyMember;
     const bool isComplete = hasAll && (expectation.allowsMore || results.isCommitted || nobodyWorks);
     // A service that has not joined a group yet may still be starting, whatever other groups have committed.
     const bool isPassed = results.isCommitted && results.allGroupsAreStable && workers.allServicesHaveGroups;
     const bool isSettled =
         isComplete || nobodyWorks || (hasInput ? isPassed || (hasAll && !results.isBehind) : workers.inputIsOverdue);
-    progress.counts.emplace_back(found.inputs, found.inputs - found.lostCount);
-    progress.missing += found.lostCount;
+    progress.counts.emplace_back(found.inputs, found.inputs - found.missingCount());
+    progress.missing += found.missingCount();
     progress.isComplete = progress.isComplete && results.problem.empty() && isComplete;
     progress.isSettled = progress.isSettled && results.problem.empty() && isSettled;
 }
@@ -147,7 +147,33 @@ void ExpectationCheck::noteGroups(const Json& groups, const std::string& input, 
     results.isCommitted = results.isCommitted && !results.isBehind;
 }
 
-Results ExpectationCheck::read(const Expectation& expectation) {
+std::optional<Offsets> ExpectationCheck::positionsIn(const Json& groups, const std::string& input,
+                                                     const Json& activity) const {
+    // The groups of services count if there are any, or else those with members, or else the others.
+    std::map<int, std::vector<Offsets>> readersByRank;
+    bool anyoneWorks = m_wasServing;
+    for (const auto& [name, group] : groups.items()) {
+        const auto service = m_serviceGroups.find(name);
+        const bool isService = service != m_serviceGroups.end();
+        const bool hasMembers = !group.at("clients").empty();
+        anyoneWorks = anyoneWorks || hasMembers;
+        Offsets positions = commitsIn(group, input);
+        if (positions.empty() && !(isService && service->second.contains(input)))
+            continue;
+        positions.merge(startsOf(activity, name));
+        readersByRank[isService ? 0 : hasMembers ? 1 : 2].push_back(std::move(positions));
+    }
+    if (readersByRank.empty())
+        return anyoneWorks ? std::optional(Offsets()) : std::nullopt;
+    auto& readers = readersByRank.begin()->second;
+    Offsets slowest = readers.front();
+    for (Offsets& positions : readers)
+        for (auto& [partition, offset] : slowest)
+            offset = std::min(offset, positions[partition]);
+    return slowest;
+}
+
+Results ExpectationCheck::read(const Expectation& expectation, const Json& activity) {
     std::vector<std::string> topics = expectation.outputs;
     topics.push_back(expectation.input);
     // The commits are read first, so that all results that came before them are seen.
@@ -155,19 +181,16 @@ Results ExpectationCheck::read(const Expectation& expectation) {
     if (!cluster)
         return {.problem = cluster.error().message};
     Results results{.topics = cluster->at("topics"), .trimmed = cluster->at("trimmed")};
+    const Json& groups = cluster->at("groups");
     if (!results.topics.contains(expectation.input)) {
         if (!cluster->at("unheard").empty())
             results.problem = "not every broker answered";
     } else if (const auto rows = runQuery(m_lab.cluster(), queryOf(expectation, results.topics)); !rows) {
         results.problem = rows.error().message;
     } else {
-        results.comparison = compare(expectation, rows->out);
-        if (rows->code != kOk)
-            results.problem = rows->err.empty() ? "the query was ended" : rows->err.substr(0, rows->err.find('\n'));
-        if (constexpr std::string_view prefix = "samsa: "; results.problem.starts_with(prefix))
-            results.problem.erase(0, prefix.size());
+        results.comparison = compare(expectation, rows->out, positionsIn(groups, expectation.input, activity));
+        results.problem = problemOf(expectation, rows->code, rows->err);
     }
-    const Json& groups = cluster->at("groups");
     const auto isUnlisted = [&groups](const auto& each) { return !groups.contains(each.first); };
     results.isBehind = !cluster->at("unheard").empty() && std::ranges::any_of(m_serviceGroups, isUnlisted);
     noteGroups(groups, expectation.input, results);
@@ -186,7 +209,7 @@ void ExpectationCheck::await(const Services& services, bool waitsForOthers, cons
         const Workers workers{services.anyIsRunning(), noteServices(), asked - began >= kChaosWhileWaiting};
         const Progress before = std::exchange(progress, {});
         for (const auto& expectation : m_expectations)
-            addResults(progress, expectation, read(expectation), workers);
+            addResults(progress, expectation, read(expectation, Json::object()), workers);
         const Instant now = monotonic();
         if (progress.isComplete && progress.counts == before.counts) // Otherwise the input may still be growing.
             break;
@@ -207,8 +230,48 @@ void ExpectationCheck::await(const Services& services, bool waitsForOthers, cons
             fmt::print(stderr, "samsa: waiting for results; {} still missing\n", progress.missing);
         std::this_thread::sleep_for(std::clamp<Duration>(4 * (now - asked), broker::milliseconds(500), seconds(2)));
     }
+    noteStop(services);
     if (!isCalm)
         stopChaos();
+}
+
+void ExpectationCheck::noteStop(const Services& services) {
+    m_wasServing = services.anyIsRunning();
+    m_activityAtStop = m_lab.call("activity").value_or(Json::object());
+    Json living = Json::array();
+    for (Json& each : fieldList(m_activityAtStop, "clients"))
+        if (const auto pid = broker::inspect::clientInfoFrom(each.at("client")).pid;
+            pid == 0 || platform::isRunning(pid))
+            living.push_back(std::move(each));
+    m_activityAtStop["clients"] = std::move(living);
+}
+
+Json ExpectationCheck::judge() {
+    constexpr int kReadsMax = 6; // The marker of the last transaction may still be on its way.
+    constexpr int kEntriesMax = 10'000;
+    Json findings = Json::array();
+    if (m_expectations.empty())
+        return findings;
+    RunHistory history{.timeline =
+                           fieldList(m_lab.call("timeline", {{"limit", kEntriesMax}}).value_or(Json()), "entries"),
+                       .activityAtStop = m_activityAtStop,
+                       .storedAt = [this](const MessagePlace& place) {
+                           const Json message{place.partition.topic, place.partition.partition, place.offset};
+                           return m_lab.call("stored-at", {{"message", message}})
+                               .value_or(Json::object())
+                               .value("atMs", broker::WallMs{0});
+                       }};
+    for (const auto& expectation : m_expectations) {
+        history.activity = m_lab.call("activity", {{"topic", expectation.input}}).value_or(Json::object());
+        Results results = read(expectation, history.activity);
+        for (int reads = 1; reads < kReadsMax && !results.problem.empty() && receivedSignal() == 0; ++reads) {
+            std::this_thread::sleep_for(seconds(1));
+            results = read(expectation, history.activity);
+        }
+        for (Json& finding : findingsOf(expectation, results, history))
+            findings.push_back(std::move(finding));
+    }
+    return findings;
 }
 
 } // namespace app::cli

@@ -5,7 +5,7 @@
 #include "app/cli/services.h"
 
 #include <functional>
-#include <nlohmann/json_fwd.hpp>
+#include <nlohmann/json.hpp>
 
 namespace app::cli {
 
@@ -28,6 +28,19 @@ struct Results {
     bool allGroupsAreStable = true; ///< Groups that nobody uses are left out.
 };
 
+/// What the lab saw while the results were made. control/README.md describes the answers of its calls.
+struct RunHistory {
+    nlohmann::json timeline = nlohmann::json::array();
+    nlohmann::json activity = nlohmann::json::object();       ///< For the input.
+    nlohmann::json activityAtStop = nlohmann::json::object(); ///< When the wait ended, with only the living clients.
+    std::function<broker::WallMs(const MessagePlace&)> storedAt = {}; ///< Zero if it is unknown.
+};
+
+/// Findings in the form that the call `checkup` gives them.
+nlohmann::json findingsOf(const Expectation& expectation, const Results& results, const RunHistory& history);
+/// Where the group's consumers chose to start, in the partitions in which it had no committed offset.
+Offsets startsOf(const nlohmann::json& activity, const std::string& group);
+
 class ExpectationCheck {
 public:
     ExpectationCheck(AuditedLab& lab, std::vector<Expectation> expectations)
@@ -37,11 +50,14 @@ public:
     /// Returns when the results are there, or when no more can be expected. Chaos plays on for a while, and `stopChaos`
     /// is called once when it should end. Without `waitsForOthers`, only services are waited for.
     void await(const Services& services, bool waitsForOthers, const std::function<void()>& stopChaos);
-    /// Findings in the form that the call `checkup` gives them.
     nlohmann::json judge();
 
 private:
-    Results read(const Expectation& expectation);
+    Results read(const Expectation& expectation, const nlohmann::json& activity);
+    /// From where the application will still be given the input. Nothing if nobody reads it anymore.
+    [[nodiscard]] std::optional<Offsets> positionsIn(const nlohmann::json& groups, const std::string& input,
+                                                     const nlohmann::json& activity) const;
+    void noteStop(const Services& services);
     /// Returns whether every service that runs has used a group.
     bool noteServices();
     void noteGroups(const nlohmann::json& groups, const std::string& input, Results& results) const;
@@ -49,6 +65,8 @@ private:
     AuditedLab& m_lab;
     std::vector<Expectation> m_expectations;
     std::map<std::string, std::set<std::string>> m_serviceGroups; ///< With the topics that they read.
+    bool m_wasServing = false;                                    ///< A service still ran when the wait ended.
+    nlohmann::json m_activityAtStop = nlohmann::json::object();
 };
 
 /// Findings for a run that ended before its expectations could be judged.

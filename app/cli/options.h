@@ -45,7 +45,8 @@ struct Options {
     bool shrink = false;
     std::string shrunkFile; ///< Empty for a file in Samsa's folder.
     std::string firedFile;
-    std::vector<std::string> services; ///< "NAME=COMMAND"
+    std::vector<std::string> services;      ///< "NAME=COMMAND"
+    std::optional<std::string> serviceWait; ///< A duration.
     std::vector<std::string> expectations;
     bool likeKafka = false;
     bool checkup = false;

@@ -57,6 +57,10 @@ Result<void> checkRunOptions(const Options& options) {
         if (const auto equals = service.find('='); equals == std::string::npos || service.find(' ') < equals)
             return refuse(
                 fmt::format("--service takes NAME=COMMAND, as in 'billing=python billing.py', not '{}'", service));
+    if (options.serviceWait && options.services.empty())
+        return refuse("--service-wait requires --service");
+    if (options.serviceWait)
+        TRY(broker::faults::parseDuration(*options.serviceWait));
     TRY(parseExpectations(options.expectations));
     const bool isApache = options.engine ? options.engine == "apache" : !options.kafkaHome.empty();
     if (isApache && (options.checkup || (options.chaos && options.chaosFile.empty())))
@@ -73,6 +77,7 @@ Result<Json> scriptOf(const Options& options) {
     constexpr unsigned seedsMax = 999'999;
     Json script{{"seed", options.seed.value_or(1 + std::random_device()() % seedsMax)},
                 {"waitForClient", true},
+                {"afterServices", !options.services.empty()},
                 {"lease", true}};
     if (!options.chaosFile.empty()) {
         script["name"] = options.chaosFile;
@@ -80,6 +85,14 @@ Result<Json> scriptOf(const Options& options) {
             broker::faults::decodeScript(TRY(readFile(options.chaosFile, broker::faults::kScriptBytesMax)));
     }
     return script;
+}
+
+/// Whether the script begins only when the services are ready, so that its first faults meet the input.
+bool awaitsServices(const Json& script) {
+    if (!script.contains("text"))
+        return script.at("afterServices");
+    const auto steps = broker::faults::parseScript(script.at("text").get_ref<const std::string&>());
+    return steps && broker::faults::awaitsServices(*steps);
 }
 
 /// `options`' command line for one run with this seed, and with another file for --chaos.
@@ -158,12 +171,13 @@ public:
 
 private:
     Result<Json> askCheckup() {
-        return m_lab.checkup({{"waive", m_options.waivers}, {"strict", m_options.strict}}, m_compared);
+        return m_lab.checkup(
+            {{"waive", m_options.waivers}, {"strict", m_options.strict}, {"needsClient", m_options.checkup}},
+            m_compared);
     }
 
     /// Runs the command and the services to their end, and compares their results. Returns the code of finishChaos().
     int runApplication(Services& services, const std::vector<std::string>& environment) {
-        services.start();
         int& code = m_outcome.commandCode = runCommand(m_options.command, environment, services.stopsAtFailure());
         const int signalOfCommand = receivedSignal();
         int chaosCode = kOk;
@@ -187,6 +201,7 @@ private:
         return chaosCode;
     }
 
+    /// Starts the services and the chaos.
     Result<void> prepare(Services& services) {
         for (const auto& service : m_options.services)
             TRY(services.add(service.substr(0, service.find('=')), service.substr(service.find('=') + 1)));
@@ -196,14 +211,27 @@ private:
             TRY(m_lab.call("observe", {{"on", true}}));
         if (!m_options.waivers.empty())
             TRY(askCheckup()); // It refuses a misspelled rule.
-        if ((m_options.likeKafka || m_options.chaos) && m_cluster.engine == Engine::Samsa)
+        if (m_options.likeKafka && m_cluster.engine == Engine::Samsa)
             TRY(m_lab.call("like-kafka", {{"on", true}}));
-        if (m_options.chaos) {
-            TRY(m_lab.call("script", m_script));
-            if (!m_isTrial)
-                say(fmt::format("chaos with seed {}; it begins at the first client request",
-                                fieldText(m_script, "seed")));
-        }
+        std::optional<broker::Duration> patience;
+        if (m_options.serviceWait)
+            patience = TRY(broker::faults::parseDuration(*m_options.serviceWait));
+        const bool servicesFirst = awaitsServices(m_script);
+        if (servicesFirst)
+            services.start(patience);
+        if (m_options.chaos)
+            TRY(startChaos());
+        if (!servicesFirst)
+            services.start(patience);
+        return {};
+    }
+
+    Result<void> startChaos() {
+        if (m_cluster.engine == Engine::Samsa)
+            TRY(m_lab.call("like-kafka", {{"on", true}}));
+        TRY(m_lab.call("script", m_script));
+        if (!m_isTrial)
+            say(fmt::format("chaos with seed {}; it begins at the first client request", fieldText(m_script, "seed")));
         return {};
     }
 
@@ -275,8 +303,13 @@ RunOutcome runOnce(const Options& options, const Json& script, Purpose purpose) 
 
 /// Looks for the fewest faults with which the command fails as it did in `first`, and saves them.
 void shrinkFailure(const Options& options, Json script, const RunOutcome& first) {
-    const auto textOf = [](const Steps& steps) { return fmt::format("like-kafka\n{}\n", fmt::join(steps, "\n")); };
-    const Steps all = stepsOf(first.firedText);
+    const char* const opening = awaitsServices(script) ? "like-kafka\nawait-services" : "like-kafka";
+    const auto textOf = [opening](const Steps& steps) {
+        return fmt::format("{}\n{}\n", opening, fmt::join(steps, "\n"));
+    };
+    Steps all = stepsOf(first.firedText);
+    for (auto& step : all) // Another run gives them other numbers.
+        step = splitNumber(step).first;
     bool isCutShort = false;
     const auto fails = [&](const Steps& steps) -> std::optional<bool> {
         script["text"] = textOf(steps);

@@ -68,8 +68,12 @@ Result<Json> answerLine(AuditedLab& lab, Services& services, TestRecord& record,
     if (name == "service") {
         if (!arguments["command"].is_string())
             return fail(ErrorCode::InvalidArgument, "a service needs its 'name' and a shell 'command' as text");
+        const Json waitMs = arguments.value("waitMs", Json());
+        if (!waitMs.is_null() && (!waitMs.is_number_unsigned() || waitMs > INT32_MAX))
+            return fail(ErrorCode::InvalidArgument, "'waitMs' must be a whole number of milliseconds");
         TRY(services.add(fieldText(arguments, "name"), fieldText(arguments, "command")));
-        services.start();
+        services.start(waitMs.is_null() ? std::nullopt
+                                        : std::optional<broker::Duration>(broker::milliseconds(waitMs.get<int>())));
         return Json::object();
     }
     if ((name == "fault" || name == "check-fault") && arguments.contains("rule")) {
@@ -81,6 +85,8 @@ Result<Json> answerLine(AuditedLab& lab, Services& services, TestRecord& record,
         arguments["ms"] = broker::toMs(TRY(broker::faults::parseDuration(fieldText(arguments, "by"))));
     if (name == "fault" || name == "script")
         arguments.emplace("lease", true);
+    if (name == "checkup")
+        arguments.emplace("needsClient", true);
     Json answer = TRY(lab.call(name, arguments));
     record.note(name, answer);
     return answer;

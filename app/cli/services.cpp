@@ -1,8 +1,10 @@
 #include "app/cli/services.h"
 
+#include "app/cli/child_process.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/cluster/clocks.h"
 #include "embedded-broker/cluster/lab_client.h"
+#include "embedded-broker/inspect/observation.h"
 #include "embedded-broker/platform/process.h"
 
 #include <algorithm>
@@ -16,11 +18,47 @@ namespace app::cli {
 using namespace broker::cluster;
 using broker::Result;
 using platform::Signal;
+using Json = nlohmann::json;
 
 namespace {
 
 constexpr broker::Duration kStartWatched = broker::milliseconds(200);
 constexpr int kStopSeconds = 20;
+constexpr broker::Duration kStartPatience = broker::seconds(10);
+/// A service that has begun to join its group gets this much more.
+constexpr broker::Duration kJoinPatience = broker::seconds(20);
+/// A consumer fetches from its first partition before it has found its offsets in the others.
+constexpr broker::Duration kReadyHeld = broker::milliseconds(500);
+/// A consumer that has been quiet for this long without fetching has no partitions, as when its topic is yet to come.
+constexpr broker::WallMs kUnassignedMs = 2000;
+
+enum class Readiness { Silent, Joining, Ready };
+
+/// Takes the answers of the calls `activity` and `groups`. `sinceMs` is when the service was started.
+Readiness readinessOf(platform::Pid session, broker::WallMs sinceMs, const Json& activity, const Json& groups) {
+    static const std::set<std::string> rebalancing{"PreparingRebalance", "CompletingRebalance", "Assigning",
+                                                   "Reconciling"};
+    bool hasFetched = false;
+    bool hasWritten = false;
+    broker::WallMs setupMs = 0;
+    for (const Json& each : activity.at("clients")) {
+        // The process of a client in a container is unknown.
+        const auto client = broker::inspect::clientInfoFrom(each.at("client"));
+        if (client.pid == 0 ? client.sinceMs < sinceMs : session == 0 || !platform::isInSession(client.pid, session))
+            continue;
+        for (const auto& group : each.at("groups").get<std::set<std::string>>())
+            if (groups.contains(group) && rebalancing.contains(groups.at(group).value("state", "")))
+                return Readiness::Joining;
+        hasFetched = hasFetched || each.at("fetched") == true;
+        hasWritten = hasWritten || each.at("wrote") == true;
+        setupMs = std::max(setupMs, each.at("setupMs").get<broker::WallMs>());
+    }
+    if (hasFetched)
+        return Readiness::Ready;
+    if (setupMs != 0)
+        return activity.at("nowMs") < setupMs + kUnassignedMs ? Readiness::Joining : Readiness::Ready;
+    return hasWritten ? Readiness::Ready : Readiness::Silent;
+}
 
 /// The service's standard output goes to standard error.
 Result<platform::Pid> spawnShell(const std::string& command, std::vector<std::string> environment) {
@@ -60,6 +98,7 @@ struct Services::Service {
     LabClient lab; ///< The supervisor kills the service when this connection closes.
     std::thread keeper;
     int starts = 0;
+    broker::WallMs addedMs = wallMs();
     platform::Pid session = 0;           ///< Guarded by the mutex.
     std::atomic<Signal> stopSignal{};    ///< Set under the mutex.
     std::atomic<bool> isRunning = false; ///< Also while it is being started again.
@@ -82,15 +121,59 @@ Result<void> Services::add(const std::string& name, const std::string& command) 
     return {};
 }
 
-void Services::start() {
+void Services::start(std::optional<broker::Duration> patience) {
+    if (m_services.empty())
+        return;
+    // Only while it observes does the lab know the services' groups and transactions. Apache Kafka refuses.
+    const bool observes = LabClient(m_cluster).call("observe", {{"on", true}}).has_value();
+    std::vector<const Service*> starting;
     for (const auto& service : m_services) {
         if (service->keeper.joinable())
             continue;
         service->isRunning = true;
         service->keeper = std::thread(&Services::keep, this, std::ref(*service));
+        starting.push_back(service.get());
     }
     for (const auto deadline = monotonic() + kStartWatched; anyIsRunning() && !failure() && monotonic() < deadline;)
         std::this_thread::sleep_for(broker::milliseconds(10));
+    if (observes && patience != broker::Duration{})
+        awaitReady(std::move(starting), patience);
+}
+
+void Services::awaitReady(std::vector<const Service*> starting, std::optional<broker::Duration> patience) const {
+    LabClient lab(m_cluster);
+    const Json faults = lab.call("faults", Json::object()).value_or(Json::object());
+    if (!patience && faults.value("script", Json::object()).value("timed", false))
+        return;
+    const auto began = monotonic();
+    for (auto unready = began; !failure() && receivedSignal() == 0;) {
+        const auto activity = lab.call("activity", Json::object());
+        const auto groups = lab.call("groups", Json::object());
+        if (!activity || !groups)
+            return;
+        const auto isOver = [&](const Service* service) {
+            const auto session = [&] {
+                const std::scoped_lock lock(m_mutex);
+                return service->session;
+            }();
+            const auto readiness = readinessOf(session, service->addedMs, *activity, groups->at("groups"));
+            if (!service->isRunning || readiness == Readiness::Ready)
+                return !service->isRunning;
+            unready = monotonic();
+            if (unready - began < patience.value_or(kStartPatience) +
+                                      (readiness == Readiness::Joining ? kJoinPatience : broker::Duration{}))
+                return false;
+            fmt::print(stderr,
+                       "samsa: the service {} has neither read nor written after {} s, so the test goes on without "
+                       "waiting for it (--service-wait sets this time)\n",
+                       service->name, broker::toMs(unready - began) / 1000);
+            return true;
+        };
+        std::erase_if(starting, isOver);
+        if (starting.empty() || monotonic() - unready >= kReadyHeld)
+            return;
+        std::this_thread::sleep_for(broker::milliseconds(100));
+    }
 }
 
 void Services::keep(Service& service) {

@@ -3,6 +3,7 @@
 // is started again when the fault `crash` has killed it.
 
 #include "embedded-broker/base/error.h"
+#include "embedded-broker/base/time.h"
 
 #include <memory>
 #include <mutex>
@@ -29,8 +30,9 @@ public:
 
     /// Makes the name known to the lab, so that faults can use it.
     broker::Result<void> add(const std::string& name, const std::string& command);
-    /// Starts those that were added since the last call, and waits a moment for one that cannot start.
-    void start();
+    /// Starts those that were added since the last call, and waits until they are ready for their input. `patience` is
+    /// how long one may take to turn to the cluster. By default, a script whose times would shift prevents the wait.
+    void start(std::optional<broker::Duration> patience);
     /// Asks all of them to end, kills those that take too long, and forgets their names.
     void stop();
 
@@ -44,6 +46,7 @@ public:
 private:
     struct Service;
 
+    void awaitReady(std::vector<const Service*> starting, std::optional<broker::Duration> patience) const;
     void keep(Service& service);
     /// Returns whether to start the service again.
     broker::Result<bool> runOnce(Service& service);

@@ -10,9 +10,18 @@ Steps stepsOf(const std::string& firedText) {
     Steps steps;
     std::istringstream lines(firedText);
     for (std::string line; std::getline(lines, line);)
-        if (!line.empty() && !line.starts_with('#') && !(steps.empty() && line == "like-kafka"))
+        if (!line.empty() && !line.starts_with('#') && !(steps.empty() && line == "like-kafka") &&
+            line != "await-services")
             steps.push_back(line);
     return steps;
+}
+
+std::pair<std::string, std::string> splitNumber(const std::string& step) {
+    constexpr std::string_view mark = "  # fault ";
+    const auto at = step.rfind(mark);
+    if (at == std::string::npos)
+        return {step, ""};
+    return {step.substr(0, at), step.substr(at + mark.size())};
 }
 
 Steps shrink(Steps steps, const std::function<std::optional<bool>(const Steps&)>& fails) {

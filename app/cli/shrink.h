@@ -10,8 +10,10 @@ namespace app::cli {
 
 using Steps = std::vector<std::string>;
 
-/// The lines of what fired, without comments and without `like-kafka`, which every run with chaos implies.
+/// The lines of what fired that did something. `like-kafka` and `await-services` only set the scene.
 Steps stepsOf(const std::string& firedText);
+/// Such a line without the comment that ends it, and the number of its fault from that comment, if it has one.
+std::pair<std::string, std::string> splitNumber(const std::string& step);
 /// `fails` returns nothing to end the search, which then returns the fewest steps that have failed so far. Otherwise no
 /// single step of the result can be left out.
 Steps shrink(Steps steps, const std::function<std::optional<bool>(const Steps&)>& fails);

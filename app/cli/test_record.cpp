@@ -89,11 +89,14 @@ std::string TestRecord::explain(const std::string& firedText, const Json& argume
         if (writeOutput(path, firedText))
             text += fmt::format("samsa: the faults that fired are in {}\n", path);
     }
-    for (const auto& step : stepsOf(firedText))
-        text += fmt::format("samsa: fired: {}\n", printable(step));
+    for (const auto& line : stepsOf(firedText)) {
+        const auto [step, number] = splitNumber(printable(line));
+        text += fmt::format("samsa: {}fired: {}\n", number.empty() ? "" : fmt::format("fault {} ", number), step);
+    }
     for (const auto& [number, fault] : m_faults)
         if (const auto fired = fieldText(fault, "fired"); fired != "false")
-            text += fmt::format("samsa: {}: {}\n", fired.empty() ? "may have fired" : "fired", ruleOf(fault));
+            text += fmt::format("samsa: fault {} {}: {}\n", number, fired.empty() ? "may have fired" : "fired",
+                                ruleOf(fault));
     const auto checkup = m_lab.checkup(arguments, m_compared);
     if (!checkup && checkup.error().code == broker::ErrorCode::Unsupported) // Apache Kafka has none.
         return text;

@@ -19,13 +19,15 @@ Result<CheckupVerdict> CheckupVerdict::from(const nlohmann::json& arguments) {
                     "'waive' must be a list such as [\"skipped:billing\"], and 'strict' must be true or false");
     CheckupVerdict verdict;
     verdict.m_isStrict = strict.get<bool>();
+    verdict.m_needsClient = arguments.value("needsClient", nlohmann::json()) == true;
     for (const auto& each : waivers) {
         const auto& text = each.get_ref<const std::string&>();
         const auto colon = text.find(':');
         Waiver waiver{text.substr(0, colon), colon == std::string::npos ? "*" : text.substr(colon + 1)};
-        if (std::ranges::count(kCheckupRules, waiver.rule) == 0)
-            return fail(ErrorCode::InvalidArgument, fmt::format("there is no rule '{}' to waive; the rules are {}",
-                                                                waiver.rule, fmt::join(kCheckupRules, ", ")));
+        if (std::ranges::count(kClientRules, waiver.rule) + std::ranges::count(kRunRules, waiver.rule) == 0)
+            return fail(ErrorCode::InvalidArgument,
+                        fmt::format("there is no rule '{}' to waive; the rules are {}, {}", waiver.rule,
+                                    fmt::join(kClientRules, ", "), fmt::join(kRunRules, ", ")));
         if (waiver.name.empty())
             return fail(ErrorCode::InvalidArgument,
                         fmt::format("name a client ID or a group after '{}', or leave out the colon", text));
@@ -40,7 +42,9 @@ void CheckupVerdict::apply(nlohmann::json& findings) const {
             const auto matches = [&](const char* field) {
                 return finding.contains(field) && matchesGlob(waiver.name, finding.value(field, ""));
             };
-            return finding["rule"] == waiver.rule && (waiver.name == "*" || matches("clientName") || matches("group"));
+            // Whoever accepts a loss also accepts that one cannot be ruled out.
+            const bool isRule = finding["rule"] == waiver.rule || finding.value("doubts", "") == waiver.rule;
+            return isRule && (waiver.name == "*" || matches("clientName") || matches("group"));
         };
         if (finding["level"] != "passed" && std::ranges::any_of(m_waivers, covers)) {
             finding["level"] = "info";

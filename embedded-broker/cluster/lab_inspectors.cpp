@@ -1,4 +1,4 @@
-// The calls observe, clients, groups, transactional-ids, checkup, stored-at, traffic and exchange.
+// The calls observe, clients, groups, transactional-ids, checkup, activity, stored-at, traffic and exchange.
 // lab/client_tap.cpp describes the brokers' messages.
 #include "embedded-broker/base/log.h"
 #include "embedded-broker/cluster/checkup_verdict.h"
@@ -115,6 +115,7 @@ public:
         offer("transactional-ids", &Inspectors::transactionalIds);
         offer("stored-at", &Inspectors::storedAt);
         offer("checkup", &Inspectors::checkup);
+        offer("activity", &Inspectors::activity);
         offer("traffic", &Inspectors::traffic);
         offer("exchange", &Inspectors::exchange);
         offer("write-out", &Inspectors::writeOut);
@@ -317,6 +318,13 @@ private:
             setObserving(true);
         catchUp(kCheckupTimeout, [this, reply, verdict = *verdict](const Json& unheard) {
             Json findings = Json::array();
+            if (verdict.needsClient() && !m_checkup.sawClient())
+                findings.push_back(toJson(inspect::Finding{
+                    .rule = "no-client",
+                    .level = inspect::Level::Error,
+                    .title = "No client produced or consumed",
+                    .detail = "The check-up saw none on this cluster while it watched, so it proves nothing.",
+                    .fix = "Give the application this cluster's address, or waive the rule no-client"}));
             for (const auto& finding : m_checkup.findings(unheard.empty()))
                 findings.push_back(toJson(finding));
             if (findings.empty())
@@ -327,6 +335,16 @@ private:
                        {"dropped", m_checkup.dropped()},
                        {"unheard", unheard}});
         });
+    }
+
+    void activity(const Json& arguments, const control::Reply& reply) {
+        m_hub.askAll("flush-tap", {}, kGlanceTimeout,
+                     [this, reply, topic = arguments.value("topic", "")](const LabHub::Answers& answers) {
+                         Json result = m_checkup.activity(topic, wallMs());
+                         if (m_sinceMs == 0 || !unheardOf(answers).empty())
+                             result["complete"] = false;
+                         reply(std::move(result));
+                     });
     }
 
     void storedAt(const Json& arguments, const control::Reply& reply) {

@@ -28,6 +28,7 @@ public:
         , m_schedule(m_setup.steps, m_setup.seed)
         , m_chaos(m_setup.seed)
         , m_crashDraws(makeSeededRandom(~m_setup.seed))
+        , m_abortDraws(makeSeededRandom(~m_setup.seed / 2))
         , m_lines(m_setup.steps.size())
         , m_wasLikeKafka(faults.likeKafkaIsSet()) {}
 
@@ -47,7 +48,11 @@ public:
         });
         if (!hasMoreToDo() && !hasFaults)
             return {};
-        return {{"name", m_setup.name}, {"seed", m_setup.seed}, {"fired", m_fired}, {"waiting", waitsForClient()}};
+        return {{"name", m_setup.name},
+                {"seed", m_setup.seed},
+                {"fired", m_fired},
+                {"waiting", waitsForClient()},
+                {"timed", faults::countsFromServiceStart(m_setup.steps)}};
     }
 
     /// Puts the preparations in force, and starts the clock or waits for a client.
@@ -119,8 +124,10 @@ public:
         std::string text = fmt::format("# What fired with seed {}.\n", m_setup.seed);
         if (m_wasLikeKafka && (m_log.empty() || m_log.front().text != "like-kafka"))
             text += "like-kafka\n";
-        for (const auto& [line, fault] : m_log)
-            text += fault && !fault->hasFired() ? fmt::format("# {} (hit nothing)\n", line) : line + '\n';
+        for (const auto& [line, fault] : m_log) {
+            text += fault && !fault->hasFired() ? fmt::format("# {} (hit nothing)", line) : line;
+            text += fault ? fmt::format("  # fault {}\n", fault->rule.id) : "\n";
+        }
         if (m_unlogged > 0)
             text += fmt::format("# {} later steps are left out.\n", m_unlogged);
         return text;
@@ -226,18 +233,22 @@ private:
             m_hub.after(m_start + next - monotonic(), [self = shared_from_this(), next] { self->playCrashes(next); });
         for (const auto& service : m_faults.services().names())
             planCrashes(service, at);
+        playUnlessItWaits(faults::abortRule(*m_abortDraws), at);
     }
 
     void planCrashes(const std::string& service, Duration at) {
         m_crashable.insert(service);
-        for (const auto& rule : faults::crashRules(service, *m_crashDraws)) {
-            const auto stillWaits = [&rule](const auto& each) {
-                const faults::Rule& other = each.second->rule;
-                return !each.second->isOver() && other.name == rule.name && other.api == rule.api;
-            };
-            if (std::ranges::none_of(m_faults.listed(), stillWaits))
-                playRule(rule, at);
-        }
+        for (const auto& rule : faults::crashRules(service, *m_crashDraws))
+            playUnlessItWaits(rule, at);
+    }
+
+    void playUnlessItWaits(const faults::Rule& rule, Duration at) {
+        const auto stillWaits = [&rule](const auto& each) {
+            const faults::Rule& other = each.second->rule;
+            return !each.second->isOver() && other.name == rule.name && other.api == rule.api;
+        };
+        if (std::ranges::none_of(m_faults.listed(), stillWaits))
+            playRule(rule, at);
     }
 
     void playRule(faults::Rule rule, Duration at) {
@@ -295,6 +306,8 @@ private:
         case Kind::LikeSamsa:
             m_changedMode = true;
             return m_faults.setLikeKafka(step.action == Kind::LikeKafka, finishPlain);
+        case Kind::AwaitServices: // Whoever starts the services has waited before this script began.
+            return finishPlain({});
         case Kind::Start:
         case Kind::Resume:
             return m_hub.host().act(
@@ -349,6 +362,7 @@ private:
     faults::Schedule m_schedule;
     faults::ChaosPlan m_chaos;
     std::unique_ptr<Random> m_crashDraws;
+    std::unique_ptr<Random> m_abortDraws;
     std::set<std::string> m_crashable;
     std::vector<Line> m_lines; ///< One for each step.
     bool m_wasLikeKafka;
@@ -459,7 +473,8 @@ private:
         ScriptRun::Setup setup{.isChaos = arguments.value("text", Json()).is_null()};
         if (setup.isChaos)
             TRY(m_faults->checkEngine("the default chaos"));
-        setup.steps = TRY(setup.isChaos ? faults::parseScript("like-kafka") : read(arguments));
+        const char* opening = arguments.value("afterServices", false) ? "like-kafka\nawait-services" : "like-kafka";
+        setup.steps = TRY(setup.isChaos ? faults::parseScript(opening) : read(arguments));
         setup.name = arguments.value("name", setup.isChaos ? "chaos" : "script");
         const Json seed = arguments.value("seed", Json());
         if (!seed.is_null() && !seed.is_number_unsigned())

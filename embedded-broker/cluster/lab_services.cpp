@@ -1,6 +1,7 @@
 #include "embedded-broker/cluster/lab_services.h"
 
 #include "embedded-broker/faults/words.h"
+#include "embedded-broker/inspect/observation.h"
 #include "embedded-broker/platform/process.h"
 
 namespace broker::cluster {
@@ -9,7 +10,7 @@ namespace {
 
 constexpr Duration kMembersTimeout = seconds(3);
 constexpr Duration kEvictPause = milliseconds(500);
-/// Enough to outlast a coordinator's failover. After that, the member's session has to time out.
+/// Enough to outlast a coordinator's failover. After that, a session or a transaction has to time out.
 constexpr int kEvictAttempts = 40;
 
 } // namespace
@@ -24,6 +25,7 @@ Services::Services(LabHub& hub)
             Json services = Json::array();
             for (auto& [name, service] : m_services) {
                 membersOf(service, answers);
+                noteProcesses(service);
                 services.push_back({{"name", name}, {"running", service.session != 0}, {"groups", service.groups}});
             }
             reply(Json{{"services", std::move(services)}});
@@ -52,6 +54,8 @@ Result<Json> Services::update(const Json& arguments, LabHub::ClientId client) {
         return fail(ErrorCode::AlreadyExists, fmt::format("there is already a service named '{}'", name));
     if (service.crashed) // Its leader has ended by itself, and left others that are frozen.
         platform::signalSession(service.session, platform::Signal::Kill);
+    if (!service.processes.empty()) // The pause lets their last requests take effect.
+        m_hub.after(kEvictPause, [this, ended = std::exchange(service.processes, {})] { abortTransactionsOf(ended); });
     service.session = pid;
     return Json{{"crashed", std::exchange(service.crashed, false)}};
 }
@@ -98,6 +102,7 @@ Result<void> Services::crash(const std::string& name) {
     service.crashed = true;
     // Only while its processes exist can they be matched with the members that the brokers know.
     platform::signalSession(service.session, platform::Signal::Stop);
+    noteProcesses(service);
     m_hub.askAll("list-members", Json::object(), kMembersTimeout,
                  [this, name](const LabHub::Answers& answers) { finishCrash(name, answers); });
     return {};
@@ -136,6 +141,32 @@ void Services::evict(const std::string& group, const std::string& member, int at
                  [=, this](const LabHub::Answers& answers) {
                      if (attemptsLeft > 1 && std::ranges::none_of(answers, isSettled))
                          m_hub.after(kEvictPause, [=, this] { evict(group, member, attemptsLeft - 1); });
+                 });
+}
+
+void Services::noteProcesses(Service& service) {
+    if (service.session != 0)
+        for (const auto pid : platform::processesOfSession(service.session))
+            service.processes.insert(pid);
+}
+
+void Services::abortTransactionsOf(const std::set<std::int32_t>& processes) {
+    m_hub.call("activity", Json::object(), [this, processes](const Result<Json>& activity) {
+        Json producers = Json::array();
+        for (const Json& each : activity ? activity->at("clients") : Json::array())
+            if (processes.contains(inspect::clientInfoFrom(each.at("client")).pid))
+                producers.insert(producers.end(), each.at("producers").begin(), each.at("producers").end());
+        if (!producers.empty())
+            abortTransactions(producers, kEvictAttempts);
+    });
+}
+
+void Services::abortTransactions(const Json& producers, int attemptsLeft) {
+    const auto isDone = [](const auto& each) { return each.second && each.second->value("done", false); };
+    m_hub.askAll("abort-transactions", {{"producers", producers}}, kMembersTimeout,
+                 [=, this](const LabHub::Answers& answers) {
+                     if (attemptsLeft > 1 && !std::ranges::all_of(answers, isDone))
+                         m_hub.after(kEvictPause, [=, this] { abortTransactions(producers, attemptsLeft - 1); });
                  });
 }
 

@@ -14,7 +14,8 @@ public:
     [[nodiscard]] Result<void> check(const std::string& name) const;
     /// Whether the service is running, and the process is one of its own.
     [[nodiscard]] bool owns(const std::string& name, std::int32_t pid) const;
-    /// The service is frozen at once. It is then killed, and its members are removed from their groups.
+    /// The service is frozen at once. It is then killed, its members are removed from their groups, and its open
+    /// transactions are aborted.
     Result<void> crash(const std::string& name);
     void onAdded(std::function<void(const std::string& name)> handler) { m_added = std::move(handler); }
 
@@ -24,6 +25,7 @@ private:
         std::int32_t session = 0; ///< Zero while it is not running.
         bool crashed = false;
         std::map<std::string, std::set<std::string>> groups = {}; ///< Those that it has used, with their topics.
+        std::set<std::int32_t> processes = {};                    ///< Those that were seen since its last start.
     };
 
     Result<Json> update(const Json& arguments, LabHub::ClientId client);
@@ -31,6 +33,10 @@ private:
     static std::set<std::pair<std::string, std::string>> membersOf(Service& service, const LabHub::Answers& members);
     void finishCrash(const std::string& name, const LabHub::Answers& members);
     void evict(const std::string& group, const std::string& member, int attemptsLeft);
+    static void noteProcesses(Service& service);
+    /// Their transactions would hold back every reader until they time out, unless a successor has the same ID.
+    void abortTransactionsOf(const std::set<std::int32_t>& processes);
+    void abortTransactions(const Json& producers, int attemptsLeft);
     /// Zero stands for all clients.
     void endAllOf(LabHub::ClientId client);
 

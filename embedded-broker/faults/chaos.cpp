@@ -31,6 +31,13 @@ constexpr std::array<std::string_view, 12> kClientFaults{
     "disconnect",
 };
 
+/// At which of the next matching requests a crash or an abort comes. A short test has only one such request.
+constexpr std::array kRequestCounts{"1", "1", "1", "2", "3", "4"};
+
+const char* drawRequestCount(Random& random) {
+    return kRequestCounts[random.below(kRequestCounts.size())];
+}
+
 bool hasBroker(const std::vector<NodeId>& brokers, NodeId broker) {
     return std::ranges::find(brokers, broker) != brokers.end();
 }
@@ -163,14 +170,16 @@ Rule chaosRule(const ChaosTurn& turn, const ClusterView& cluster) {
 
 std::vector<Rule> crashRules(const std::string& service, Random& random) {
     static constexpr std::array moments{"Fetch", "OffsetCommit", "Produce", "EndTxn"};
-    static constexpr std::array counts{"1", "1", "1", "2", "3", "4"}; // A short test has only one such request.
-    const std::uint64_t certain = random.below(moments.size() - 1);   // Few services use transactions.
+    const std::uint64_t certain = random.below(moments.size() - 1); // Few services use transactions.
     std::vector<Rule> rules;
     for (std::size_t i = 0; i < moments.size(); ++i)
         if (random.below(3) == 0 || i == certain)
-            rules.push_back(
-                parseRule({"crash", service, moments[i], "--nth", counts[random.below(counts.size())]}).value());
+            rules.push_back(parseRule({"crash", service, moments[i], "--nth", drawRequestCount(random)}).value());
     return rules;
+}
+
+Rule abortRule(Random& random) {
+    return parseRule({"error", "TxnOffsetCommit", "ILLEGAL_GENERATION", "--nth", drawRequestCount(random)}).value();
 }
 
 } // namespace broker::faults

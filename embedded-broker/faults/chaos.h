@@ -68,9 +68,12 @@ private:
 /// The fault of a turn. It always ends by itself.
 Rule chaosRule(const ChaosTurn& turn, const ClusterView& cluster);
 
-/// Services crash in rounds of their own, so that a seed gives the same other faults with and without them.
+/// Crashes and aborts come in rounds of their own, so that a seed gives the same other faults with and without them.
 inline constexpr Duration kCrashRound = seconds(15);
 /// The crashes of one service in one round. Each waits for a fetch, a commit or a write, however long that takes.
 std::vector<Rule> crashRules(const std::string& service, Random& random);
+/// Makes one transaction of a round fail as after a rebalance, so that the application itself has to abort it and go
+/// back. Libraries retry all other faults of the chaos unseen.
+Rule abortRule(Random& random);
 
 } // namespace broker::faults

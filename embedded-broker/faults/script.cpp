@@ -79,6 +79,10 @@ Result<void> readAction(Step& step) {
         if (words.size() > 2 || (words.size() == 2 && words[1] != "on" && words[1] != "off"))
             return badStep("write 'like-kafka', 'like-kafka on' or 'like-kafka off'");
         step.action = words.back() == "off" ? Step::Action::LikeSamsa : Step::Action::LikeKafka;
+    } else if (verb == "await-services") {
+        if (words.size() > 1 || step.timing != Step::Timing::Start)
+            return badStep("write 'await-services' alone on its line");
+        step.action = Step::Action::AwaitServices;
     } else if (verb == "start" || verb == "resume") {
         if (words.size() != 2)
             return badStep(fmt::format("{0} needs one broker, as in '{0} 2'", verb));
@@ -123,6 +127,8 @@ std::string actionText(const Step& step) {
         return fmt::format("Start broker {}", step.node);
     case Step::Action::Resume:
         return fmt::format("Resume broker {}", step.node);
+    case Step::Action::AwaitServices:
+        return "Wait until the services are ready";
     case Step::Action::Fault:
         break;
     }
@@ -178,7 +184,16 @@ bool isPreparation(const Step& step) {
         return false;
     if (step.action == Step::Action::Fault)
         return isKeptByBrokers(step.rule) && step.rule.trigger.lasts == Duration{};
-    return step.action == Step::Action::LikeKafka || step.action == Step::Action::LikeSamsa;
+    return step.action == Step::Action::LikeKafka || step.action == Step::Action::LikeSamsa ||
+           step.action == Step::Action::AwaitServices;
+}
+
+bool awaitsServices(const std::vector<Step>& steps) {
+    return std::ranges::count(steps, Step::Action::AwaitServices, &Step::action) > 0;
+}
+
+bool countsFromServiceStart(const std::vector<Step>& steps) {
+    return !awaitsServices(steps) && !std::ranges::all_of(steps, isPreparation);
 }
 
 } // namespace broker::faults

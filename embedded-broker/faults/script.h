@@ -10,7 +10,7 @@ inline constexpr std::size_t kScriptStepsMax = 10'000;
 
 struct Step {
     enum class Timing { Start, At, Every, WhenStable };
-    enum class Action { Fault, Heal, LikeKafka, LikeSamsa, Start, Resume };
+    enum class Action { Fault, Heal, LikeKafka, LikeSamsa, Start, Resume, AwaitServices };
 
     int line = 0;
     std::string text = {}; ///< The line, without its comment.
@@ -36,5 +36,11 @@ std::string describeStep(const Step& step);
 /// Whether the step is in force before the script's clock starts, so that it meets a client's very first request.
 /// That holds for a line without a time that sets a mode, or a rule without --for.
 bool isPreparation(const Step& step);
+
+/// Whether the script has the step `await-services`, so that `samsa cluster run` plays it once its services are ready.
+bool awaitsServices(const std::vector<Step>& steps);
+/// Whether its times count from the moment at which services and the command start together. Delaying the command
+/// would then change what the faults hit.
+bool countsFromServiceStart(const std::vector<Step>& steps);
 
 } // namespace broker::faults

@@ -28,9 +28,9 @@ void Checkup::restart(WallMs sinceMs) {
     m_rules.clear();
     m_topicIds.clear();
     m_context.restart(sinceMs);
-    for (const auto make :
-         {makeProducerRules, makeDuplicateRules, makePartitionerRules, makeGroupRules, makeDeliveryRules})
+    for (const auto make : {makeProducerRules, makeDuplicateRules, makePartitionerRules, makeGroupRules})
         m_rules.push_back(make(m_context));
+    m_rules.push_back(makeDeliveryRules(m_context, m_ledger.emplace(m_context)));
 }
 
 void Checkup::observe(const ClientInfo& info, const Observation& observation) {
@@ -56,8 +56,10 @@ void Checkup::observe(const ClientInfo& info, const Observation& observation) {
     else if (observation.kind == Kind::Polled || observation.kind == Kind::Delivered)
         client->lastFetchMs = std::max(client->lastFetchMs, atMs);
     auto& names = observation.kind == Kind::Transactional ? client->transactionalIds : client->groups;
-    if (!observation.name.empty() && observation.kind != Kind::Resumed && names.size() < kNamesPerClientMax)
+    const bool onlyAsks = observation.kind == Kind::Resumed || observation.kind == Kind::Resuming;
+    if (!observation.name.empty() && !onlyAsks && names.size() < kNamesPerClientMax)
         names.insert(observation.name);
+    noteActivity(*client, observation);
     for (const auto& rules : m_rules)
         rules->observe(*client, observation);
 }

@@ -2,7 +2,7 @@
 // Judges what clients do, from the brokers' observations and the timeline (docs/test-suites.md). It has no clock and
 // does no I/O. Where only a log can decide, it has questions, which its owner passes to the partition's leader.
 
-#include "embedded-broker/inspect/checkup_context.h"
+#include "embedded-broker/inspect/delivery_ledger.h"
 
 namespace broker::inspect {
 
@@ -30,6 +30,10 @@ public:
 
     /// The worst come first. No rule is Passed unless all brokers were heard and nothing was dropped.
     std::vector<Finding> findings(bool allHeard = true);
+    /// Whether a client has produced or consumed. Otherwise, the absence of errors proves nothing.
+    [[nodiscard]] bool sawClient() const;
+    /// The result of the call `activity` in control/README.md. `topic` may be empty.
+    [[nodiscard]] nlohmann::json activity(const std::string& topic, WallMs nowMs) const;
     /// The duplicates that were confirmed since the last call.
     std::vector<Duplicate> takeDuplicates() { return std::exchange(m_context.newDuplicates, {}); }
     [[nodiscard]] std::int64_t dropped() const { return m_context.dropped(); }
@@ -37,10 +41,12 @@ public:
     [[nodiscard]] const ObservedClient* client(const std::string& key) const;
 
 private:
+    static void noteActivity(ObservedClient& client, const Observation& seen);
     std::vector<Finding> judge();
     void forgetOffsets(const std::optional<std::string>& topic);
 
     CheckupContext m_context;
+    std::optional<DeliveryLedger> m_ledger; ///< Every restart makes a new one.
     std::vector<std::unique_ptr<CheckupRules>> m_rules;
     std::map<std::string, std::pair<std::string, WallMs>> m_topicIds; ///< With the time of their last use.
     WallMs m_sinceMs = 0;

@@ -16,6 +16,12 @@ namespace broker::inspect {
 inline constexpr WallMs kStillOpen = std::numeric_limits<WallMs>::max();
 inline constexpr std::size_t kEvidenceMax = 10;
 
+/// A request that shows how far the application got, unlike the fetches and heartbeats that libraries send unasked.
+struct NotedRequest {
+    std::int16_t api = -1;
+    WallMs atMs = 0;
+};
+
 struct ObservedClient {
     ClientInfo info; ///< `sinceMs` is that of its oldest connection.
     std::string key;
@@ -23,6 +29,12 @@ struct ObservedClient {
     WallMs lastFetchMs = 0;
     std::set<std::string> groups; ///< It has joined them or committed for them.
     std::set<std::string> transactionalIds;
+    bool hasWritten = false;
+    WallMs lastSetupMs = 0; ///< When it last looked for its group or for an offset to start at.
+    NotedRequest lastRequest;
+    NotedRequest lastInTransaction;
+    std::vector<WallMs> abortsMs;
+    std::map<ProducerId, ProducerEpoch> producers; ///< Those that it used in transactions, with their last epochs.
 };
 
 /// An entry of the timeline about a rebalance.
@@ -110,11 +122,13 @@ public:
     virtual void report(std::vector<Finding>& findings) = 0;
 };
 
+class DeliveryLedger;
+
 std::unique_ptr<CheckupRules> makeProducerRules(CheckupContext& context);
 std::unique_ptr<CheckupRules> makeDuplicateRules(CheckupContext& context);
 std::unique_ptr<CheckupRules> makePartitionerRules(CheckupContext& context);
 std::unique_ptr<CheckupRules> makeGroupRules(CheckupContext& context);
-std::unique_ptr<CheckupRules> makeDeliveryRules(CheckupContext& context);
+std::unique_ptr<CheckupRules> makeDeliveryRules(CheckupContext& context, DeliveryLedger& ledger);
 
 /// The client's ID, or words for a client that has none.
 std::string nameOf(const ClientInfo& client);

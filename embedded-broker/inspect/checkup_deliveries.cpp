@@ -14,13 +14,15 @@ constexpr std::int64_t kSingleCommits = 100;
 constexpr WallMs kStuckMs = 60'000;
 /// A group that has not fetched for this long may be about to get stuck, so it has not passed.
 constexpr WallMs kQuietMs = 5000;
+/// Likewise for a commit. Most libraries commit every 5 s.
+constexpr WallMs kUncommittedMs = 15'000;
 constexpr std::int64_t kLoopReturnsMin = 3;
 
 class DeliveryRules final : public CheckupRules {
 public:
-    explicit DeliveryRules(CheckupContext& context)
+    DeliveryRules(CheckupContext& context, DeliveryLedger& ledger)
         : m_context(context)
-        , m_ledger(context) {}
+        , m_ledger(ledger) {}
 
     void observe(const ObservedClient& client, const Observation& seen) override { m_ledger.observe(client, seen); }
 
@@ -43,7 +45,6 @@ public:
             reportRepeats(name, group, findings);
             reportStreaks(name, group, findings);
             reportStuck(name, group, findings);
-            reportLoops(name, group, findings);
             for (auto& finding : std::span(findings).subspan(before))
                 finding.group = name;
         }
@@ -59,7 +60,7 @@ public:
         if (m_sawActiveGroup)
             findings.push_back({.rule = "stuck",
                                 .title = "No group is stuck",
-                                .detail = "No group with lag has gone the last 60 s without fetching."});
+                                .detail = "No group with lag has gone the last 60 s without fetching or committing."});
     }
 
 private:
@@ -225,9 +226,35 @@ private:
         }
     }
 
+    /// A group can look stuck in several ways at once. The first of the worst says the most.
     void reportStuck(const std::string& name, const ConsumingGroup& group, std::vector<Finding>& findings) {
         if (group.member == nullptr)
             return;
+        std::vector<Finding> signs;
+        reportNoFetches(name, group, signs);
+        reportLoops(name, group, signs);
+        reportNoCommits(name, group, signs);
+        if (!signs.empty())
+            findings.push_back(*std::ranges::min_element(signs, {}, &Finding::level));
+    }
+
+    /// The log's answer about the messages from this position on. It is asked again while there are none.
+    std::optional<LogAnswer> askWhatWaits(const TopicPartition& partition, Offset position) {
+        const LogQuestion question{LogQuestion::Kind::Committed, partition, position, kEndlessOffset};
+        const auto answer = m_context.askLog(question);
+        if (answer && answer->count == 0)
+            m_context.askAgain(question);
+        return answer;
+    }
+
+    static Evidence waitingIn(const TopicPartition& partition, Offset first, WallMs sinceMs) {
+        return {fmt::format("Messages wait in {} from offset {}", nameOf(partition), grouped(first)),
+                sinceMs,
+                partition,
+                {first}};
+    }
+
+    void reportNoFetches(const std::string& name, const ConsumingGroup& group, std::vector<Finding>& findings) {
         WallMs fetchMs = 0;
         for (const auto& [key, member] : group.clients) {
             const auto& all = m_context.clients();
@@ -253,18 +280,10 @@ private:
                                               quietMs / 1000, fault != nullptr ? " after " + fault->name : "")};
         bool unanswered = false;
         for (const auto& [partition, progress] : group.partitions) {
-            const Offset position = positionOf(group, partition, progress);
-            const LogQuestion question{LogQuestion::Kind::Committed, partition, position, kEndlessOffset};
-            const auto answer = m_context.askLog(question);
+            const auto answer = askWhatWaits(partition, positionOf(group, partition, progress));
             unanswered = unanswered || !answer;
-            if (answer && answer->count == 0)
-                m_context.askAgain(question);
-            else if (answer)
-                addEvidence(finding.evidence, {fmt::format("Messages wait in {} from offset {}", nameOf(partition),
-                                                           grouped(answer->first)),
-                                               activeMs,
-                                               partition,
-                                               {answer->first}});
+            if (answer && answer->count > 0)
+                addEvidence(finding.evidence, waitingIn(partition, answer->first, activeMs));
         }
         if (!finding.evidence.empty() && !isTooEarly &&
             m_context.blindnessIn(activeMs + 1, group.memberMs) == Blindness::None)
@@ -301,11 +320,71 @@ private:
                          partition,
                          {loop.offset}});
         }
-        if (finding.evidence.empty() || group.member == nullptr)
+        if (finding.evidence.empty())
             return;
         finding.client = group.member->key;
         finding.clientName = group.member->info.name;
         findings.push_back(std::move(finding));
+    }
+
+    /// A time by which a client of the group had fetched past the offset, or kStillOpen.
+    [[nodiscard]] WallMs fetchedBy(const ConsumingGroup& group, const TopicPartition& partition, Offset offset) const {
+        WallMs atMs = kStillOpen;
+        for (const auto& [key, client] : group.clients)
+            if (const auto* reader = m_ledger.readerOf(*client, partition))
+                atMs = std::min(atMs, reader->passedBy(offset));
+        return atMs;
+    }
+
+    /// Libraries fetch ahead while the application hangs, so only a commit shows that it makes progress.
+    void reportNoCommits(const std::string& name, const ConsumingGroup& group, std::vector<Finding>& findings) {
+        const bool commits =
+            std::ranges::any_of(group.partitions, [](const auto& each) { return each.second.committed >= 0; });
+        const Disturbance* fault = m_context.disturbanceIn(group.progressMs, group.memberMs);
+        const WallMs activeMs = std::max({group.progressMs, group.memberSinceMs, fault != nullptr ? fault->toMs : 0});
+        const WallMs dueMs = group.memberMs - (commits ? kUncommittedMs : kStuckMs);
+        if (activeMs > dueMs)
+            return;
+        Finding finding{.rule = "stuck",
+                        .level = Level::Unknown,
+                        .title = fmt::format("It is too early to tell whether {} is stuck", name)};
+        WallMs sinceMs = kStillOpen;
+        for (const auto& [partition, progress] : group.partitions) {
+            const Offset position = progress.committed >= 0 ? progress.committed : startOf(group, partition);
+            if (!progress.isOwn || fetchedBy(group, partition, position) > dueMs)
+                continue;
+            // The offsets that were fetched long ago may hold only markers, and the first message may be new.
+            const auto answer = askWhatWaits(partition, position);
+            const WallMs fetchedMs =
+                answer && answer->count > 0 ? fetchedBy(group, partition, answer->first) : kStillOpen;
+            if (fetchedMs > dueMs)
+                continue;
+            sinceMs = std::min(sinceMs, std::max(fetchedMs, activeMs));
+            addEvidence(finding.evidence, waitingIn(partition, answer->first, fetchedMs));
+        }
+        if (finding.evidence.empty())
+            return;
+        const WallMs quietMs = group.memberMs - sinceMs;
+        finding.detail = fmt::format("Its members received messages, but committed nothing for {} s.", quietMs / 1000);
+        if (quietMs >= kStuckMs && m_context.blindnessIn(sinceMs + 1, group.memberMs) == Blindness::None) {
+            // Some groups never commit on purpose.
+            finding.level = commits ? Level::Error : Level::Warning;
+            finding.title =
+                commits ? fmt::format("{} has stopped committing", name) : fmt::format("{} has never committed", name);
+            finding.fix = "Find where the application waits, and commit what it has processed";
+        }
+        finding.client = group.member->key;
+        finding.clientName = group.member->info.name;
+        findings.push_back(std::move(finding));
+    }
+
+    /// Where a group without a committed offset began to fetch.
+    [[nodiscard]] Offset startOf(const ConsumingGroup& group, const TopicPartition& partition) const {
+        Offset start = kEndlessOffset;
+        for (const auto& [key, client] : group.clients)
+            if (const auto* reader = m_ledger.readerOf(*client, partition))
+                start = std::min(start, reader->lowest);
+        return start;
     }
 
     /// The committed offset or, for a group that does not commit, how far it has fetched.
@@ -378,7 +457,7 @@ private:
     }
 
     CheckupContext& m_context;
-    DeliveryLedger m_ledger;
+    DeliveryLedger& m_ledger;
     std::map<std::string, Tally> m_aborted; ///< By client.
     bool m_sawCompleteCommit = false;
     bool m_sawActiveGroup = false;
@@ -386,8 +465,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<CheckupRules> makeDeliveryRules(CheckupContext& context) {
-    return std::make_unique<DeliveryRules>(context);
+std::unique_ptr<CheckupRules> makeDeliveryRules(CheckupContext& context, DeliveryLedger& ledger) {
+    return std::make_unique<DeliveryRules>(context, ledger);
 }
 
 } // namespace broker::inspect

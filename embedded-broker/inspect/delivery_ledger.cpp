@@ -7,8 +7,27 @@ namespace {
 constexpr std::size_t kDeliveryEntriesMax = 100'000;
 constexpr std::size_t kRangesMax = 64;
 constexpr WallMs kMemberAbsenceMs = 30'000;
+constexpr WallMs kReachSampleMs = 2000;
+constexpr std::size_t kReachSamplesMax = 40;
+
+void noteReach(PartitionReader& reader, const Observation& seen) {
+    auto& reached = reader.reached;
+    if (seen.next <= seen.from || (!reached.empty() && seen.next <= reached.back().second))
+        return;
+    const WallMs atMs = reached.empty() ? seen.atMs : std::max(seen.atMs, reached.back().first);
+    if (!reached.empty() && atMs / kReachSampleMs == reached.back().first / kReachSampleMs)
+        reached.pop_back();
+    else if (reached.size() == kReachSamplesMax)
+        reached.erase(reached.begin());
+    reached.emplace_back(atMs, seen.next);
+}
 
 } // namespace
+
+WallMs PartitionReader::passedBy(Offset offset) const {
+    const auto found = std::ranges::find_if(reached, [offset](const auto& each) { return each.second > offset; });
+    return found == reached.end() ? kStillOpen : found->first;
+}
 
 template <class Map>
 typename Map::mapped_type* DeliveryLedger::entryOf(Map& map, const typename Map::key_type& key,
@@ -21,11 +40,15 @@ typename Map::mapped_type* DeliveryLedger::entryOf(Map& map, const typename Map:
     return &map[key];
 }
 
+PartitionReader* DeliveryLedger::readerEntryOf(const ObservedClient& client, const Observation& seen) {
+    auto* readers = entryOf(m_readers, seen.partition, seen);
+    return readers == nullptr ? nullptr : entryOf(*readers, &client, seen);
+}
+
 void DeliveryLedger::observe(const ObservedClient& client, const Observation& seen) {
     using Kind = Observation::Kind;
     if (seen.kind == Kind::Delivered || seen.kind == Kind::Listed) {
-        auto* readers = entryOf(m_readers, seen.partition, seen);
-        auto* reader = readers == nullptr ? nullptr : entryOf(*readers, &client, seen);
+        auto* reader = readerEntryOf(client, seen);
         if (reader != nullptr && seen.kind == Kind::Listed)
             reader->listed = std::max(reader->listed, seen.next);
         else if (reader != nullptr)
@@ -33,7 +56,8 @@ void DeliveryLedger::observe(const ObservedClient& client, const Observation& se
         return;
     }
     // Tools that watch a group ask for its offsets, too.
-    const bool resumes = seen.kind == Kind::Resumed && client.groups.contains(seen.name);
+    const bool resumes =
+        (seen.kind == Kind::Resuming || seen.kind == Kind::Resumed) && client.groups.contains(seen.name);
     if (seen.kind != Kind::Member && seen.kind != Kind::Committed && !resumes)
         return;
     auto* group = entryOf(m_groups, seen.name, seen);
@@ -49,8 +73,12 @@ void DeliveryLedger::observe(const ObservedClient& client, const Observation& se
     } else if (auto* progress = entryOf(group->partitions, seen.partition, seen)) {
         if (!resumes)
             noteCommit(client, *group, *progress, seen);
-        progress->committed = seen.next;
+        if (seen.kind != Kind::Resuming)
+            progress->committed = seen.next;
         progress->isOwn = true;
+        auto* reader = seen.kind == Kind::Resumed && seen.next < 0 ? readerEntryOf(client, seen) : nullptr;
+        if (reader != nullptr && (reader->lastMs == 0 || reader->lastMs >= seen.atMs))
+            reader->groupWithoutOffset = seen.name;
     }
 }
 
@@ -73,6 +101,7 @@ void DeliveryLedger::noteDelivery(const ObservedClient& client, PartitionReader&
     if (seen.from > reader.next)
         reader.jumps.push_back({reader.next, seen.from, reader.lastMs, seen.atMs});
     reader.delivered.add(seen.from, seen.next);
+    noteReach(reader, seen);
     reader.lowest = std::min(reader.lowest, seen.from);
     if (seen.atMs >= reader.lastMs) {
         reader.next = seen.next;

@@ -27,6 +27,12 @@ struct PartitionReader {
     OffsetRanges maybeAborted;
     Offset maybeAbortedEnd = 0;
     std::optional<LogQuestion> abortedQuestion;
+    std::string groupWithoutOffset; ///< Its group had no offset before its first fetch, so it chose where to start.
+    /// How far its fetches had got by these times. Both rise, and the samples cover more than a minute.
+    std::vector<std::pair<WallMs, Offset>> reached;
+
+    /// A time by which its fetches had passed the offset, or kStillOpen.
+    [[nodiscard]] WallMs passedBy(Offset offset) const;
 };
 
 /// A group goes back to one offset again and again, and commits nothing new meanwhile.
@@ -92,6 +98,7 @@ public:
     void forget(const std::optional<std::string>& topic);
 
     Readers& readers() { return m_readers; }
+    [[nodiscard]] const Readers& readers() const { return m_readers; }
     std::map<std::string, ConsumingGroup>& groups() { return m_groups; }
     /// Returns null unless the client has fetched from the partition.
     [[nodiscard]] const PartitionReader* readerOf(const ObservedClient& client, const TopicPartition& partition) const;
@@ -102,6 +109,7 @@ private:
     /// Finds or adds an entry. Returns null if the ledger holds too many.
     template <class Map>
     typename Map::mapped_type* entryOf(Map& map, const typename Map::key_type& key, const Observation& seen);
+    PartitionReader* readerEntryOf(const ObservedClient& client, const Observation& seen);
     void dropFirstIfFull(OffsetRanges& ranges, WallMs atMs);
     void noteDelivery(const ObservedClient& client, PartitionReader& reader, const Observation& seen);
     void noteRepeats(ConsumingGroup& group, const Observation& seen, bool wentBack);

@@ -13,7 +13,8 @@ constexpr auto kClientMembers = [](auto& c, const auto& visit) {
 constexpr auto kObservationMembers = [](auto& o, const auto& visit) {
     visit(o.kind, o.atMs, o.connection, o.correlationId, o.partition.topic, o.partition.partition, o.topicId, o.from,
           o.next, o.name, o.acknowledged, o.byBroker, o.mayBeAborted, o.byMember, o.inTransaction, o.acks, o.producerId,
-          o.leaderEpoch, o.partitionCount, o.openedMs, o.receivedMs, o.records, o.keys);
+          o.leaderEpoch, o.partitionCount, o.openedMs, o.receivedMs, o.records, o.keys, o.aborts, o.api,
+          o.producerEpoch);
 };
 constexpr auto kQuestionMembers = [](auto& q, const auto& visit) {
     visit(q.kind, q.partition.topic, q.partition.partition, q.from, q.to);

@@ -39,7 +39,7 @@ struct Observation {
         Stored,        ///< A leader appended the batch [from, next).
         Answered,      ///< The request that stored a batch without producer ID at `from` was answered.
         Closed,        ///< The connection ended.
-        Polled,        ///< A Fetch arrived. This is reported about once a second.
+        Polled,        ///< A Fetch or ShareFetch arrived. This is reported about once a second.
         Delivered,     ///< A Fetch was answered with [from, next).
         Listed,        ///< ListOffsets answered `next`.
         Member,        ///< A member of the group `name` joined or sent a heartbeat.
@@ -47,6 +47,8 @@ struct Observation {
         Committed,     ///< The group `name` committed `next`. Its offset had been `from`, which may be kNoOffset.
         Overran,       ///< A member left the group `name` as librdkafka does after its poll interval, and carried on.
         Transactional, ///< The client used the transactional ID `name`.
+        Resuming,      ///< A member asked where its group `name` is in the partition, whatever the answer was.
+        Requested,     ///< The client sent a request of `api` about a group or a transaction.
     };
 
     Kind kind = Kind::Stored;
@@ -64,11 +66,14 @@ struct Observation {
     bool byBroker = false;      ///< Closed.
     bool mayBeAborted = false;  ///< Delivered: a read_uncommitted fetch touched an open or aborted transaction.
     bool byMember = false;      ///< Committed: the request named a generation.
-    bool inTransaction = false; ///< Committed.
+    bool inTransaction = false; ///< Committed, Stored and Requested.
+    bool aborts = false;        ///< Requested: an EndTxn that aborts.
+    std::int16_t api = -1;      ///< Requested.
 
-    // These describe a stored batch.
+    // These describe a stored batch. A request in a transaction also has a producer ID and its epoch.
     std::int16_t acks = -1;
     ProducerId producerId = kNoProducerId;
+    ProducerEpoch producerEpoch = -1;
     LeaderEpoch leaderEpoch = kNoEpoch;
     std::int32_t partitionCount = 0;
     WallMs openedMs = 0;                     ///< When its connection was opened.

@@ -18,6 +18,12 @@ bool isGroupHeartbeat(protocol::ApiKey api) {
     return api == protocol::ApiKey::ConsumerGroupHeartbeat || api == protocol::ApiKey::StreamsGroupHeartbeat;
 }
 
+bool isOfTransaction(protocol::ApiKey api) {
+    using enum protocol::ApiKey;
+    return api == InitProducerId || api == AddPartitionsToTxn || api == AddOffsetsToTxn || api == TxnOffsetCommit ||
+           api == EndTxn;
+}
+
 } // namespace
 
 Result<std::string> bytesOfResponse(const Payload& response) {
@@ -72,14 +78,14 @@ bool ConnectionObservations::isDue(Instant& reported) const {
 void ConnectionObservations::requested(const handlers::RequestContext& request) {
     using enum protocol::ApiKey;
     const auto api = static_cast<protocol::ApiKey>(request.apiKey());
-    if (api == Fetch && isDue(m_pollReported))
+    if ((api == Fetch || api == ShareFetch) && isDue(m_pollReported))
         m_outbox.add(m_peer, inspect::Observation{.kind = ObservationKind::Polled});
     if (api == ListOffsets)
         pendingOf(request);
     const bool commits = api == OffsetCommit || api == TxnOffsetCommit;
     const bool ofMember = api == JoinGroup || api == Heartbeat || isGroupHeartbeat(api);
-    if (!commits && !ofMember && api != OffsetFetch && api != InitProducerId && api != EndTxn && api != LeaveGroup &&
-        api != ShareGroupHeartbeat)
+    if (!commits && !ofMember && !isOfTransaction(api) && api != OffsetFetch && api != FindCoordinator &&
+        api != LeaveGroup && api != ShareGroupHeartbeat)
         return;
     const auto fields = protocol::walkRequest(request.frame().bytes());
     if (!fields)
@@ -89,12 +95,51 @@ void ConnectionObservations::requested(const handlers::RequestContext& request) 
     if (auto* membership = ofMember || api == ShareGroupHeartbeat ? membershipIn(group) : nullptr)
         membership->memberId = (*fields)["group_instance_id"].text().empty() ? (*fields)["member_id"].text() : "";
     noteMembership(api, *fields);
+    noteRequest(api, *fields);
     if (commits)
         noteCommits(request, *fields);
     else if (api == OffsetFetch)
         pendingOf(request).group = group;
     else if (ofMember && (std::exchange(m_group, group) != group || isDue(m_memberReported)))
         m_outbox.add(m_peer, inspect::Observation{.kind = ObservationKind::Member, .name = group});
+}
+
+void ConnectionObservations::noteRequest(protocol::ApiKey api, const protocol::FrameField& fields) {
+    using enum protocol::ApiKey;
+    inspect::Observation seen{.kind = ObservationKind::Requested, .api = static_cast<std::int16_t>(api)};
+    if (isOfTransaction(api)) {
+        const std::string prefix = api == AddPartitionsToTxn ? "v3_and_below_" : "";
+        seen.inTransaction = !fields[prefix + "transactional_id"].text().empty();
+        seen.aborts = api == EndTxn && fields["committed"].number == 0;
+        if (const auto* id = fields.find(prefix + "producer_id")) {
+            seen.producerId = id->number;
+            seen.producerEpoch = static_cast<ProducerEpoch>(fields[prefix + "producer_epoch"].number);
+        }
+    } else if (api == OffsetFetch) {
+        noteResuming(fields);
+        for (const auto& group : fields["groups"].fields)
+            noteResuming(group);
+    } else if (api != JoinGroup && api != OffsetCommit && (api != FindCoordinator || fields["key_type"].number != 0)) {
+        return;
+    }
+    m_outbox.add(m_peer, std::move(seen));
+}
+
+void ConnectionObservations::noteResuming(const protocol::FrameField& group) {
+    if (m_group.empty() || group["group_id"].text() != m_group)
+        return;
+    for (const auto& topic : group["topics"].fields) {
+        for (const auto& index : topic["partition_indexes"].fields) {
+            auto observation =
+                make(ObservationKind::Resuming, {nameOf(topic), static_cast<PartitionIndex>(index.number)});
+            observation.name = m_group;
+            if (observation.topicId.empty())
+                continue;
+            if (auto* membership = membershipIn(m_group))
+                membership->topics.insert(observation.partition.topic);
+            m_outbox.add(m_peer, std::move(observation));
+        }
+    }
 }
 
 /// Only Java's classic consumer says that it leaves because its poll interval has expired. The others look like a
@@ -173,6 +218,8 @@ void ConnectionObservations::stored(const handlers::RequestContext& request, std
     }
     stored.acks = acks;
     stored.producerId = view->producerId();
+    stored.producerEpoch = view->producerEpoch();
+    stored.inTransaction = view->isTransactional();
     if (const auto log = m_broker.logs->log(partition))
         stored.leaderEpoch = log->epochAt(baseOffset);
     stored.openedMs = m_peer->client.sinceMs;

@@ -44,6 +44,9 @@ private:
     /// Returns false if this was reported less than a second ago.
     bool isDue(Instant& reported) const;
     void noteTransactionalId(std::string_view id);
+    void noteRequest(protocol::ApiKey api, const protocol::FrameField& fields);
+    /// Takes an OffsetFetch request, or one of its groups.
+    void noteResuming(const protocol::FrameField& group);
     void noteMembership(protocol::ApiKey api, const protocol::FrameField& fields);
     /// Returns null if the connection has named too many groups, as an administrator does.
     Membership* membershipIn(std::string_view group);

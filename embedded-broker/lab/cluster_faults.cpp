@@ -6,6 +6,8 @@
 //   "groups"  {"topics"}              this broker's share of the call of that name in control/README.md
 //   "names"   {"name"}                {"groups", "transactionalIds", "complete"}: what this broker coordinates. Long
 //                                     lists are cut short, but keep "name".
+//   "abort-transactions"  {"producers"}   {"done"}: aborts what these producer IDs have left open, up to the given
+//   epochs
 
 #include "embedded-broker/groups/group_coordinator.h"
 #include "embedded-broker/lab/active_rules.h"
@@ -43,6 +45,9 @@ public:
         });
         context.supervisor.on("names", [this](const Json& body, const Reply& reply) {
             reply(names(body.at("name").get<std::string>()));
+        });
+        context.supervisor.on("abort-transactions", [this](const Json& body, const Reply& reply) {
+            reply(Json{{"done", abortTransactionsOf(body.at("producers").get<std::map<ProducerId, ProducerEpoch>>())}});
         });
         m_rules.onChange([this] {
             setLikeKafka(m_rules.likeKafka());
@@ -87,6 +92,23 @@ private:
             return false;
         m_rules.countHits((*found)->id);
         return true;
+    }
+
+    /// Returns whether none was open. A successor with the same transactional ID has a higher epoch, so it is spared.
+    bool abortTransactionsOf(const std::map<ProducerId, ProducerEpoch>& producers) {
+        if (m_broker.transactions == nullptr)
+            return false;
+        const auto listing = m_broker.transactions->list();
+        bool isDone = listing.error == transactions::TransactionError::None;
+        for (const auto& [id, transaction] : listing.transactions) {
+            const auto last = producers.find(transaction.producer.id);
+            if (transaction.state != transactions::State::Ongoing || last == producers.end() ||
+                last->second < transaction.producer.epoch)
+                continue;
+            isDone = false;
+            m_broker.transactions->timeOut(id, [](transactions::TransactionError) {});
+        }
+        return isDone;
     }
 
     static Json placeOf(const metadata::PartitionState& state) {

@@ -106,6 +106,7 @@ std::span<const EngineTemplate> faultTemplates() {
         {Action, {QT_TRANSLATE_NOOP("Engine", "Heal the script's faults")}},
         {Action, {QT_TRANSLATE_NOOP("Engine", "Behave like Kafka")}},
         {Action, {QT_TRANSLATE_NOOP("Engine", "Stop behaving like Kafka")}},
+        {Action, {QT_TRANSLATE_NOOP("Engine", "Wait until the services are ready")}},
         {Action, {QT_TRANSLATE_NOOP("Engine", "Start broker %1")}, {Number}},
         {Action, {QT_TRANSLATE_NOOP("Engine", "Resume broker %1")}, {Number}},
         {Action, {QT_TRANSLATE_NOOP("Engine", "%1 (%2)")}, {Fault, Conditions}},

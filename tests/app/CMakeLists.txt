@@ -44,7 +44,7 @@ if(TARGET samsa-commands)
   target_compile_definitions(app_engine_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"" "SAMSA_ENGINE_PROGRAMS=\"${programs}\"")
   add_dependencies(app_engine_test engine)
 endif()
-samsa_test(app_expectations_test LABEL cluster TIMEOUT 300 SOURCES lab_expectations_test.cpp LIBS app_cli test_cluster_home)
+samsa_test(app_expectations_test LABEL cluster TIMEOUT 300 SOURCES lab_expectations_test.cpp lab_verdict_test.cpp LIBS app_cli test_cluster_home)
 target_compile_definitions(app_expectations_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
 add_dependencies(app_expectations_test samsa samsa-broker)
 

@@ -201,18 +201,24 @@ private slots:
         QCOMPARE(answers.at(4)[u"neverFired"].toArray(),
                  QJsonArray{u"delay 1ms --client chekout (nothing matched it)"_s});
         const QString report = answers.at(6)[u"report"].toString();
-        QVERIFY2(report.contains(u"seed 12") && report.contains(u"fired: disk 1 slow 1ms") &&
+        QVERIFY2(report.contains(u"seed 12") && report.contains(u"fault 2 fired: disk 1 slow 1ms") &&
                      !report.contains(u"chekout"),
                  qPrintable(report));
         QVERIFY(
             report.contains(u"samsa cluster up "_s + QString::fromStdString(broker::cluster::clusterNames().at(0))));
     }
 
+    void aCheckupThatSawNoClientFails() {
+        const RealBrokerHome home;
+        const auto outcome = runShell({u"--checkup"_s}, u"true"_s);
+        QVERIFY2(outcome.code == 3 && outcome.err.contains("[no-client]"), outcome.err);
+    }
+
     void aRunThatPassesKeepsNoCluster() {
         const RealBrokerHome home;
         const QString junit = inHome(u"checkup.xml"_s);
-        const auto outcome = runShell({u"--chaos"_s, u"--junit"_s, junit}, u"true"_s);
-        QVERIFY2(outcome.code == 0 && outcome.err.contains("0 errors, 0 warnings, 1 unknown"), outcome.err);
+        const auto outcome = runShell({u"--chaos"_s, u"--waive=no-client"_s, u"--junit"_s, junit}, u"true"_s);
+        QVERIFY2(outcome.code == 0 && outcome.err.contains("waived   No client produced or consumed"), outcome.err);
         QVERIFY(contentsOf(junit).contains("failures=\"0\""));
         QCOMPARE(QDir(inHome(u"chaos"_s)).entryList(QDir::Files).size(), 1);
         QVERIFY(broker::cluster::clusterNames().empty());

@@ -46,7 +46,10 @@ public:
         return file.open(QIODevice::WriteOnly) && file.write(script) >= 0 ? u"--chaos="_s + file.fileName() : QString();
     }
     static QString service(const QString& script) { return u"--service=billing="_s + kShellTools + script; }
-    static tests::Outcome run(const QStringList& options, const QString& script) {
+    /// Most services here wait for the command, so the command must not wait for them.
+    static tests::Outcome run(QStringList options, const QString& script) {
+        if (options.filter(u"--service"_s).size() == 1)
+            options.append(u"--service-wait=0s"_s);
         return tests::samsa(
             QStringList{u"cluster"_s, u"run"_s, u"--brokers"_s, u"1"_s} + options +
             QStringList{u"--"_s, u"sh"_s, u"-c"_s, kShellTools + script, QStringLiteral(SAMSA_TEST_PROGRAM)});
@@ -91,8 +94,14 @@ private slots:
             "c)\n|Offset 4 of");
         row("a duplicate hides no loss", "", "put orders a:1 b:2; put payments a:1 a:1", 3, "[lost]|[doubled]");
         row("at least once", " at least once", "put orders a:1; put payments a:1 a:1", 0, "0 errors");
-        row("keys that repeat", "", "put orders a:1 a:2; put payments a:1 a:1", 0,
-            "2 unknown|not unique in 2 messages");
+        row("keys that repeat", "", "put orders a:1 a:2; put payments a:1 a:1", 3,
+            "1 error|[unproved]|not unique in 2 messages");
+        row("binary keys", " by key",
+            "for t in orders payments; do printf '\\0\\1\\2\\3\\4\\377:x\\n' | kcat -P -K: -b $BOOTSTRAP_SERVERS -t "
+            "$t; done",
+            0, "0 errors");
+        row("both spellings of a field", " by value.total=[\"the sum\"]",
+            "put orders 'a:{\"total\":7}'; put payments 'b:{\"the sum\":7}'", 0, "0 errors");
         row("a number and a text", " by order.id=key", "put orders 'a:{\"order\":{\"id\":7}}'; put payments 7:x", 0,
             "0 errors");
         row("a header", " by key=header.it's", "put orders a:1; KCAT=\"-H it's=a\" put payments x:x", 0, "0 errors");
@@ -106,7 +115,7 @@ private slots:
             "\"$0\" topic create payments -c local:$SAMSA_CLUSTER --set cleanup.policy=compact --yes; put orders a:1; "
             "put payments a:1 a:1; "
             "serve '{\"call\":\"compact\",\"topic\":\"payments\"}'",
-            0, "2 unknown|may have removed messages from payments");
+            3, "[unproved]|may have removed messages from payments");
         row("the command fails", "", "exit 7", 7, "ended before its results were compared");
     }
     void resultsAreCompared() {
@@ -120,9 +129,7 @@ private slots:
         // lsof may come too late for a producer that sends one batch, which the check-up admits with one more finding.
         // Two such producers then share one warning.
         if (platform::backEnd() == platform::BackEnd::Portable && outcome.err.contains("Their process is unknown."))
-            says.replace(u"2 unknown"_s, u"3 unknown"_s)
-                .replace(u"0 unknown"_s, u"1 unknown"_s)
-                .replace(u", 2 warnings"_s, u"|[no-idempotence]"_s);
+            says.replace(u"0 unknown"_s, u"1 unknown"_s).replace(u", 2 warnings"_s, u"|[no-idempotence]"_s);
         for (const auto& part : says.toUtf8().split('|'))
             QVERIFY2(outcome.err.contains(part), outcome.err);
     }
@@ -171,8 +178,18 @@ private slots:
              ServiceHome::service(u"has ready 1; timeout -s KILL 600 sh -c '"_s + kConsumer +
                                   u" -X enable.auto.offset.store=false' & has done 1; sleep 3; kill $!"_s)},
             u"put carts a:1; put orders a:1; put payments a:1; echo > ready; has got 1; echo > done"_s);
-        QVERIFY2(outcome.code == 0 && outcome.err.contains("It is not known whether payments gets second results"),
+        QVERIFY2(outcome.code == 3 && outcome.err.contains("It is not known whether payments gets second results"),
                  outcome.err);
+    }
+
+    void theCommandWaitsUntilAServiceReads() {
+        const ServiceHome home;
+        const auto outcome = ServiceHome::run(
+            {u"--service-wait=60s"_s,
+             ServiceHome::service(u"kcat -L -b $BOOTSTRAP_SERVERS -t orders >/dev/null; exec kcat -u -E -b "
+                                  "$BOOTSTRAP_SERVERS -X auto.offset.reset=latest -G billing orders >> got 2>> log"_s)},
+            u"grep -q assigned log || exit 8; put orders a:1; has got 1"_s);
+        QVERIFY2(outcome.code == 0, outcome.err);
     }
 
     void chaosSaysWhenItNeverCrashedAService() {

@@ -21,6 +21,7 @@ import mistakes
 import registry
 import reports
 import unused
+import verdicts
 from rig import Rig
 
 ALL = ("java", "librdkafka", "franz-go")
@@ -39,6 +40,8 @@ EXPERIMENTS = [
     (mistakes.planted_mistakes, ALL, ()),
     (mistakes.corrected_mistakes, ALL, ()),
     (mistakes.thirty_faults, ("franz-go",), ()),
+    (verdicts.right_verdicts, ONE, ()),
+    (verdicts.no_false_verdicts, ONE, ()),
     (faults.cut_off_leader, ALL, ("franz-go",)),
     (history.snapshots_under_load, ALL, ()),
     (history.kafka_on_a_fork, ("java",), ()),
@@ -107,9 +110,9 @@ def main():
     parser.add_argument("--core", action="store_true", help="only the short experiments, with 2 rewinds")
     parser.add_argument("--client", action="append", choices=ALL)
     parser.add_argument("--seeds", type=int, nargs="+", default=range(1, 21), help="of the chaos (default: 1 to 20)")
-    parser.add_argument("--mistake", action="append", help="only this application of mistakes.py")
+    parser.add_argument("--mistake", action="append", help="only this application of mistakes.py or verdicts.py")
     parser.add_argument("--runs", type=int, default=4, help="how many corrected applications of a client run at a time")
-    parser.add_argument("--faults", type=int, default=9, help="per seed; nine include a broker's outage")
+    parser.add_argument("--faults", type=int, default=10, help="per seed; ten include a broker's outage")
     parser.add_argument("--snapshots", type=int, default=20)
     parser.add_argument("--rewinds", type=int)
     parser.add_argument("--requests", type=int, default=2000, help="over which an unused lab's cost is counted")

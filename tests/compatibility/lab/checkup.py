@@ -125,7 +125,7 @@ def survive(rig, seed):
             equal("the complaints", [one for one in run.cluster.checkup() if one["level"] in ("error", "warning")], [])
         except AssertionError as error:
             raise AssertionError(f"seed {seed}: {error}\n{fired}") from error
-        return re.findall(r"^(?:# )?at \S+ (.*?)(?: \(hit nothing\))?$", re.sub(r".*\(failed: .*", "", fired), re.M)
+        return re.findall(r"^(?:# )?at \S+ (.*?)(?: \(hit nothing\))?  # fault \d+$", fired, re.M)
 
 
 def correct_under_chaos(rig):

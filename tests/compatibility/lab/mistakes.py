@@ -29,8 +29,8 @@ MISTAKES = {
     "java": [
         Mistake("early-commit", AT_LEAST_ONCE, {"lost"}, "Crashed billing"),
         Mistake("commit-outside-transaction", ONCE, {"doubled"}, "Crashed billing"),
-        Mistake("no-seek-after-abort", ONCE, {"lost"}, "has no result for"),
-        Mistake("retry-forever", "orders -> payments, orders.DLT at least once", {"stuck", "lost"}, "keeps retrying"),
+        Mistake("no-seek-after-abort", ONCE, {"lost"}, "seek back"),
+        Mistake("retry-forever", "orders -> payments, orders.DLT at least once", {"stuck", "stalled"}, "keeps retrying"),
     ],
     "librdkafka": [
         Mistake("auto-commit", AT_LEAST_ONCE, {"lost"}, "Crashed billing"),
@@ -41,7 +41,7 @@ MISTAKES = {
     "franz-go": [
         Mistake("commit-before-ack", AT_LEAST_ONCE, {"lost"}, "Crashed billing"),
         Mistake("no-transaction", ONCE, {"doubled"}, "Crashed billing"),
-        Mistake("start-at-end", AT_LEAST_ONCE, {"lost"}, "Offsets 0 to"),
+        Mistake("start-at-end", AT_LEAST_ONCE, {"lost"}, "auto.offset.reset=earliest"),
         Mistake("no-idempotence", ONCE, {"no-idempotence", "doubled"}, "duplicated", is_job=True),
     ],
 }

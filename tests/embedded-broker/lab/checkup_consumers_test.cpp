@@ -26,6 +26,13 @@ class CheckupConsumersTest : public QObject {
                          .name = "billing",
                          .byMember = byMember});
     }
+    /// The library fetches and sends heartbeats for this long.
+    static void poll(Rig& rig, const Rig::Client& client, int seconds) {
+        for (int i = 0; i < seconds; ++i, rig.now += 1000) {
+            join(rig, client);
+            rig.see(client, {.kind = Kind::Polled});
+        }
+    }
     /// The consumer receives 0 to 9 and 20 to 29, and commits 30.
     static void jump(Rig& rig, const Rig::Client& client) {
         join(rig, client);
@@ -274,6 +281,80 @@ private slots:
                 join(rig, client);
             QCOMPARE(rig.level("stuck"), lag ? "unknown" : "passed");
         }
+    }
+
+    void lagWithoutACommitIsStuckAlthoughTheLibraryFetches() {
+        for (const bool hasCommitted : {true, false}) {
+            Rig rig;
+            const auto client = rig.client("worker");
+            join(rig, client);
+            rig.see(client, {.kind = Kind::Resumed, .name = "billing"});
+            fetch(rig, client, 0, 100);
+            if (hasCommitted)
+                commit(rig, client, -1, 10);
+            poll(rig, client, 10);
+            QCOMPARE(rig.level("stuck"), "passed");
+            poll(rig, client, 20);
+            QCOMPARE(rig.level("stuck"), hasCommitted ? "unknown" : "passed");
+            rig.fault("once");
+            poll(rig, client, 55);
+            QCOMPARE(rig.level("stuck"), hasCommitted ? "unknown" : "passed");
+            poll(rig, client, 10);
+            QCOMPARE(rig.level("stuck"), hasCommitted ? "error" : "warning");
+            QCOMPARE(rig.finding("stuck").evidence.at(0).offsets, std::vector<Offset>{hasCommitted ? 10 : 0});
+            commit(rig, client, hasCommitted ? 10 : -1, 11);
+            QCOMPARE(rig.level("stuck"), "passed");
+        }
+    }
+
+    void aNewMessageAfterALongRestIsNotLate() {
+        Rig rig;
+        rig.holes = {10}; // A transaction's marker, which the commit does not cover.
+        rig.logEnd = 11;
+        const auto client = rig.client("worker");
+        join(rig, client);
+        fetch(rig, client, 0, 11);
+        commit(rig, client, -1, 10);
+        poll(rig, client, 100);
+        QCOMPARE(rig.level("stuck"), "passed");
+        rig.logEnd = 12;
+        fetch(rig, client, 11, 12);
+        poll(rig, client, 3);
+        QCOMPARE(rig.level("stuck"), "passed");
+        poll(rig, client, 60);
+        QCOMPARE(rig.level("stuck"), "error");
+    }
+
+    void aMemberThatNeverLearnsItsOffsetsIsStuck() {
+        Rig rig;
+        const auto client = rig.client("worker");
+        join(rig, client);
+        rig.see(client, {.kind = Kind::Resuming, .name = "billing"});
+        for (int i = 0; i < 65; ++i, rig.now += 1000)
+            join(rig, client);
+        QCOMPARE(rig.level("stuck"), "error");
+    }
+
+    void onlyProducersAndConsumersAreClientsToCheck() {
+        Rig rig;
+        for (const Kind kind : {Kind::Listed, Kind::Resumed, Kind::Closed})
+            rig.see(rig.client("admin"), {.kind = kind, .name = kind == Kind::Resumed ? "billing" : ""});
+        QVERIFY(!rig.checkup.sawClient());
+        rig.see(rig.client("worker"), {.kind = Kind::Polled});
+        QVERIFY(rig.checkup.sawClient());
+        rig.checkup.restart(rig.now);
+        QVERIFY(!rig.checkup.sawClient());
+    }
+
+    void activityTellsWhereAGroupWithoutOffsetsStarted() {
+        Rig rig;
+        const auto client = rig.client("worker");
+        join(rig, client);
+        rig.see(client, {.kind = Kind::Resumed, .name = "billing"});
+        fetch(rig, client, 40, 50);
+        const auto activity = rig.checkup.activity("orders", rig.now);
+        QCOMPARE(activity.at("starts").dump(), "{\"billing\":[[0,40]]}");
+        QCOMPARE(activity.at("delivered").dump(), "[[0,40,50]]");
     }
 
     void retryingOneMessageForEverIsStuck() {

@@ -3,6 +3,7 @@
 #include "tests/embedded-broker/lab/lab_rig.h"
 #include "tests/support/test_registry.h"
 
+#include <QRegularExpression>
 #include <QTest>
 #include <future>
 
@@ -163,12 +164,15 @@ private slots:
         QVERIFY(tests::labWaitFor([this] { return firedText().contains("loading late"); }));
 
         const Json report = LAB_VALUE(m_rig->call("stop-script"));
-        const auto text = report.at("text").get<std::string>();
+        const auto numbered = report.at("text").get<std::string>();
+        const auto text =
+            QString::fromStdString(numbered).remove(QRegularExpression(QStringLiteral("  # fault \\d+"))).toStdString();
+        QVERIFY2(numbered.contains("--nth 1  # fault "), numbered.c_str());
         QVERIFY2(text.starts_with("# What fired with seed 5.\nerror Produce MESSAGE_TOO_LARGE --nth 1\n"
                                   "# lose-response EndTxn (hit nothing)\n# at 10ms rebalance nobody (failed: ") &&
                      text.ends_with(")\nat 10ms disk 1 slow 1ms\nwhen group late stable loading late 1ms\n"),
                  text.c_str());
-        QCOMPARE(LAB_VALUE(m_rig->call("check-script", {{"text", text}})).at("lines").size(), 3U);
+        QCOMPARE(LAB_VALUE(m_rig->call("check-script", {{"text", numbered}})).at("lines").size(), 3U);
         const Json& never = report.at("neverFired");
         QCOMPARE(never.size(), 3U);
         QVERIFY(never.at(0) == "line 2: lose-response EndTxn (nothing matched it)");

@@ -201,6 +201,15 @@ private slots:
         QVERIFY(broker::faults::ChaosPlan(1).next() != broker::faults::ChaosPlan(2).next());
     }
 
+    void onlyTimesWithoutAwaitServicesCountFromTheStartOfServices() {
+        const auto counts = [](const char* text) {
+            return broker::faults::countsFromServiceStart(broker::faults::parseScript(text).value());
+        };
+        QVERIFY(counts("like-kafka\nat 2s kill 1") && counts("delay 1s --for 2s"));
+        QVERIFY(!counts("await-services\nat 2s kill 1  # fault 3") && !counts("crash billing Fetch"));
+        QVERIFY(!broker::faults::parseScript("at 1s await-services"));
+    }
+
     void chaosKeepsTheQuorumAndTheMinimumOfReplicas() {
         using Victims = std::set<broker::NodeId>;
         QVERIFY(chaosVictims(healthyView(3, 3, 2)) == (Victims{1, 2, 3}));
