@@ -194,7 +194,7 @@ private slots:
         // A message whose schema cannot be had is withheld.
         const auto masked =
             models::masking::Masker(tests::masksOf(u"email=hide"_s), u"orders"_s, {}, decoder).maskOrWithhold(record);
-        QCOMPARE(cell(masked, u"value.email"_s, decoder), value[0] <= '\3' ? QString() : u"********"_s);
+        QCOMPARE(cell(masked, u"value.email"_s, decoder), value[0] <= '\3' ? u"(withheld)"_s : u"********"_s);
     }
 
     void aTextIsFoundInABinaryHeader() {
