@@ -7,7 +7,10 @@
 #include "app/common/progress_line.h"
 #include "app/common/terminal.h"
 #include "models/messages/json_lines.h"
+#include "models/serdes/decode.h"
+#include "models/trace/story_text.h"
 
+#include <QDateTime>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -24,8 +27,31 @@ QString traceProgressText(const models::search::TraceProgress& progress) {
         .arg(progress.topics);
 }
 
+/// The members that say what a message is. An ordinary one has none.
+std::string membersOfStep(const models::trace::Step& step) {
+    using Kind = models::trace::Step::Kind;
+    static const QMap<Kind, std::string> names{{Kind::Duplicate, "duplicate"},
+                                               {Kind::Retry, "retry"},
+                                               {Kind::DeadLetter, "dead-letter"},
+                                               {Kind::SentBack, "sent-back"},
+                                               {Kind::SentAgain, "sent-again"}};
+    std::string members;
+    if (names.contains(step.kind))
+        members += R"(,"step":")" + names.value(step.kind) + '"';
+    if (step.isSent()) {
+        members += R"(,"sentAt":)" + std::to_string(step.timeMs) + R"(,"sentFrom":)";
+        models::messages::appendJsonText(members, step.sentFrom.toStdString());
+    }
+    if (step.isInferred)
+        members += R"(,"inferred":true)";
+    if (step.sentBackMs >= 0)
+        members += R"(,"sentBackAt":)" + std::to_string(step.sentBackMs);
+    return members;
+}
+
 /// `problems` gets the reasons why hits could not be decoded.
-std::string lineOfHit(const models::search::TraceHit& hit, bool decode, QStringList& problems) {
+std::string lineOfStep(const models::trace::Step& step, bool decode, QStringList& problems) {
+    const auto& hit = step.hit;
     std::string line;
     models::messages::appendJsonLine(line, hit.topic.toStdString(), hit.record);
     if (decode)
@@ -36,7 +62,7 @@ std::string lineOfHit(const models::search::TraceHit& hit, bool decode, QStringL
     line.replace(line.rfind('}'), std::string::npos, R"(,"matched":[)");
     for (const auto& place : hit.places)
         models::messages::appendJsonText(line.append(line.ends_with('[') ? "" : ","), place.toStdString());
-    return line + "]}\n";
+    return line + ']' + membersOfStep(step) + "}\n";
 }
 
 models::Result<int> printTrace(const TraceRequest& request) {
@@ -57,10 +83,10 @@ models::Result<int> printTrace(const TraceRequest& request) {
     std::optional<common::ProgressLine> progress;
     if (!request.quiet)
         progress.emplace([&trace] { return traceProgressText(trace.progress()); });
-    auto result = TRY(trace.run(context));
+    auto result = models::trace::readStory(TRY(trace.run(context)), context);
     progress.reset();
-    for (const auto& hit : std::as_const(result.hits))
-        if (const std::string line = lineOfHit(hit, request.decode, result.gaps);
+    for (const auto& step : std::as_const(result.steps))
+        if (const std::string line = lineOfStep(step, request.decode, result.gaps);
             std::fwrite(line.data(), 1, line.size(), stdout) != line.size())
             break;
     if ((std::fflush(stdout) != 0 || std::ferror(stdout) != 0) && errno != EPIPE)
@@ -70,9 +96,15 @@ models::Result<int> printTrace(const TraceRequest& request) {
         common::printToStderr(u"the trace is incomplete: "_s + gap);
     if (!request.quiet)
         common::printToStderr(traceProgressText(trace.progress()));
-    if (result.insideWords > 0 && (!request.quiet || result.hits.isEmpty()))
+    if (result.insideWords > 0 && (!request.quiet || result.steps.isEmpty()))
         common::printToStderr(
             u"%1 more have it only inside a longer word; samsa search --text finds those"_s.arg(result.insideWords));
+    if (!request.quiet && !result.steps.isEmpty() && !isInterrupted) {
+        models::trace::addReaders(result, models::trace::readGroups(context).get());
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        common::printToStderr(models::serdes::safeText(models::trace::headline(result, nowMs) + u' ' +
+                                                       models::trace::summary(result, nowMs)));
+    }
     return isInterrupted ? kInterrupted : result.gaps.isEmpty() ? kOk : kIncomplete;
 }
 

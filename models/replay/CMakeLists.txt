@@ -11,7 +11,7 @@ samsa_qt_library(models_replay
           replay_plan.cpp replay_position.cpp replay_ranges.cpp replay_run.cpp replay_store.cpp resume.cpp rewriter.cpp
           sampling.cpp schema_check.cpp schema_choice.cpp schema_copy.cpp selection.cpp target_topic.cpp
           topic_profile.cpp topic_source.cpp same_topic.cpp plan_readers.cpp shown_messages.cpp waiting_letters.cpp
-          mask_mark.cpp
+          mask_mark.cpp arrival_log.cpp
   LINKS models_base models_changes models_client models_masking models_messages models_operations models_serdes
         models_store Qt6::Core
   PRIVATE_LINKS models_audit models_topics models_deadletters models_registry models_search models_sql models_wire

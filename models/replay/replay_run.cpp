@@ -4,6 +4,7 @@
 #include "models/base/reason.h"
 #include "models/client/bulk_producer.h"
 #include "models/client/producer.h"
+#include "models/replay/arrival_log.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/replay_position.h"
@@ -14,6 +15,7 @@
 #include "models/wire/shared_connections.h"
 #include "models/wire/short_transaction.h"
 
+#include <QDateTime>
 #include <QLockFile>
 #include <algorithm>
 
@@ -420,6 +422,19 @@ private:
         return m_store.checkpoint(m_order.id, m_positions, m_tally);
     }
 
+    /// Messages from a file or another cluster repeat nothing here, and their own timestamps tell their story.
+    void logForTraces(const client::Arrivals& arrivals) {
+        if (!m_prepared.withinCluster || !m_order.file.isEmpty())
+            return;
+        const bool goesBack = m_prepared.goesBack();
+        QList<LoggedArrival> logged;
+        for (const auto& [place, offsets] : arrivals.asKeyValueRange())
+            logged.append({place, offsets, m_order.sourceTopic, goesBack, m_portionBeganMs,
+                           QDateTime::currentMSecsSinceEpoch(),
+                           (goesBack ? m_prepared.originals.value(place.topic) : m_prepared.target).topicId});
+        (void)logArrivals(m_store.database(), m_prepared.target.clusterId, logged); // The messages have arrived anyway.
+    }
+
     Result<void> commit(qint64 messages) {
         auto offsets =
             TRY(toCommitted({m_positions, m_tally, m_order.job}, m_order.targetTopic, m_prepared.target.partitions));
@@ -431,6 +446,7 @@ private:
         for (const auto& [partition, arrival] : arrivals.asKeyValueRange())
             m_arrivals[partition].add(arrival);
         TRY(checkpoint());
+        logForTraces(arrivals);
         const auto now = Clock::now();
         const double seconds = std::chrono::duration<double>(now - m_lastCommit).count();
         if (seconds > 0)
@@ -450,6 +466,7 @@ private:
         if (!m_inTransaction) {
             TRY(m_producer->begin());
             m_inTransaction = true;
+            m_portionBeganMs = QDateTime::currentMSecsSinceEpoch();
         }
         while (m_control.rate() > 0) {
             const auto wait = m_throttle.take(m_control.rate(), Clock::now());
@@ -641,6 +658,7 @@ private:
     QStringList m_notes;
     std::optional<Error> m_lastError;
     qint64 m_sentBefore = 0;
+    qint64 m_portionBeganMs = 0;
     qint64 m_scale = 1; ///< of the next transaction
     Clock::time_point m_started, m_lastRead, m_lastCommit = Clock::now();
 };

@@ -8,9 +8,8 @@
 #include "models/messages/topic_decoding.h"
 #include "models/registry/registry.h"
 #include "models/search/search_run.h"
-#include "models/serdes/connect_json.h"
-#include "models/serdes/number_parse.h"
-#include "models/serdes/number_text.h"
+#include "models/serdes/field_lookup.h"
+#include "models/serdes/text_sink.h"
 
 #include <QCoreApplication>
 #include <thread>
@@ -37,7 +36,7 @@ bool hasWord(std::string_view text, std::string_view word) {
 }
 
 /// Collects the paths of the values, and of the members' names, that have the ID.
-class PlaceFinder final : public serdes::Sink {
+class PlaceFinder final : public serdes::TextSink {
 public:
     PlaceFinder(std::string_view id, std::string root)
         : m_id(id)
@@ -48,7 +47,7 @@ public:
         if (hasWord(name, m_id)) // The path ends before the name, which may be masked.
             note(m_steps.size() - 1);
         m_steps.back() = '.' + std::string(name);
-        return true;
+        return TextSink::field(name);
     }
     bool element(std::size_t index) override {
         m_steps.back() = '[' + std::to_string(index) + ']';
@@ -60,27 +59,15 @@ public:
         m_steps.resize(1);
         places.clear();
     }
-    void leaf(const serdes::Leaf& leaf, const serdes::ValueSpan& spot) override {
-        if (m_opener.walk(leaf, spot, *this))
-            return;
-        auto inner = m_opener.open(leaf.text);
-        if (!inner && m_steps.back() == ".data_base64")
-            inner = {.bytes = serdes::base64Bytes(leaf.text).value_or(std::string())};
-        const std::string_view text = inner ? inner->bytes : leaf.text;
-        using Kind = serdes::Leaf::Kind;
-        std::string digits = leaf.kind == Kind::Integer    ? std::to_string(leaf.integer)
-                             : leaf.kind == Kind::Unsigned ? std::to_string(static_cast<std::uint64_t>(leaf.integer))
-                                                           : std::string();
-        if (leaf.kind == Kind::Real || leaf.kind == Kind::Single)
-            serdes::appendReal(digits, leaf.real, leaf.kind == Kind::Single);
-        // The cents of 12.47 are no ID.
-        if (!digits.empty() && leaf.kind != Kind::Integer ? digits == m_id
-            : leaf.kind == Kind::Decimal                  ? leaf.text == m_id
-                                                          : hasWord(digits.empty() ? text : digits, m_id))
-            note(m_steps.size());
-    }
 
 private:
+    void text(std::string_view text, serdes::Leaf::Kind kind) override {
+        using enum serdes::Leaf::Kind;
+        const bool hasFraction = kind == Real || kind == Single || kind == Decimal; // The cents of 12.47 are no ID.
+        if (hasFraction ? text == m_id || (text.ends_with(".0") && text.substr(0, text.size() - 2) == m_id)
+                        : hasWord(text, m_id))
+            note(m_steps.size());
+    }
     void note(std::size_t steps) {
         QString path;
         for (std::size_t i = 0; i < steps; ++i)
@@ -90,7 +77,6 @@ private:
     }
     std::string_view m_id;
     std::vector<std::string> m_steps;
-    serdes::FieldOpener m_opener;
 };
 
 QStringList placesOfId(const client::Record& record, std::string_view id, const Decoders& decoders) {
@@ -109,7 +95,8 @@ QStringList placesOfId(const client::Record& record, std::string_view id, const 
         places += finder.places;
     }
     for (const auto& header : record.headers)
-        if (header.value && hasWord({header.value->begin(), header.value->end()}, id))
+        if (const std::string bytes = header.value.value_or(QByteArray()).toStdString();
+            hasWord(bytes, id) || hasWord(serdes::headerValue(bytes).text, id))
             places.append(u"headers."_s + QString::fromUtf8(header.name));
     return places;
 }

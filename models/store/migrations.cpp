@@ -157,6 +157,16 @@ const QList<Migration>& migrations() {
             -- The topics that masked messages were sent to, by Kafka's topic ID.
             CREATE TABLE masked_topic (topic_id TEXT PRIMARY KEY) STRICT;
         )sql"},
+        {13, R"sql(
+            -- Where messages arrived that were sent again within a cluster. If `count` is less than the offsets from
+            -- `first` to `last`, messages of other producers lie between them. An empty ID is unknown.
+            CREATE TABLE arrival (
+                cluster_id TEXT NOT NULL, topic TEXT NOT NULL, topic_id TEXT NOT NULL, partition INTEGER NOT NULL,
+                first INTEGER NOT NULL, last INTEGER NOT NULL, count INTEGER NOT NULL, source_topic TEXT NOT NULL,
+                sent_back INTEGER NOT NULL, sent_ms INTEGER NOT NULL, arrived_ms INTEGER NOT NULL
+            ) STRICT;
+            CREATE INDEX arrival_by_topic ON arrival(cluster_id, topic);
+        )sql"},
     };
     return all;
 }

@@ -148,12 +148,32 @@ private slots:
             QStringList told;
             for (const auto& line :
                  steps->textOf(ui::widgets::TableView::Format::Tsv, false).split(u'\n', Qt::SkipEmptyParts).sliced(1))
-                told.append(line.section(u'\t', 2, 6).replace(u'\t', u'|'));
-            QCOMPARE(told, (QStringList{u"paid||key|billing|"_s, u"paid|duplicate|key||billing"_s,
-                                        u"paid.DLT|dead letter|value.order||"_s}));
+                told.append(line.section(u'\t', 2, 7).replace(u'\t', u'|'));
+            QCOMPARE(told, (QStringList{u"paid|paid|0|0|billing|key"_s, u"Duplicate|paid|0|1||key"_s,
+                                        u"Dead letter|paid.DLT|0|0||value.order"_s,
+                                        u"Not yet read by billing|paid|0|1||"_s}));
+            UNTIL(rig.text().contains(u"Became a dead letter in paid.DLT.") &&
+                  rig.text().contains(u"artition 0, offset 0"));
             const auto buttons = rig.main().page()->findChildren<QPushButton*>();
             (*std::ranges::find(buttons, u"paymentId p-123"_s, &QPushButton::text))->click();
-            UNTIL(rig.find<ui::widgets::TableView>(u"Timeline"_s)->shownCount() == 2);
+            UNTIL(rig.find<ui::widgets::TableView>(u"Timeline"_s)->shownCount() == 3);
+        });
+    }
+
+    void aTraceKnowsWhatWasSentBack() {
+        Rig::attempt([](Rig& rig) {
+            const QString key = openPage(rig);
+            rig.createTopic(key, u"orders.DLT"_s, 1);
+            rig.kcat(key,
+                     u"-P -K\t -t orders.DLT -H __connect.errors.topic=orders -H __connect.errors.partition=0 "
+                     "-H __connect.errors.offset=2 -H __connect.errors.connector.name=billing"_s.split(u' '),
+                     "c\t{\"total\":9}\n");
+            REQUIRE(tests::samsa(u"replay -c shop -t orders.DLT --to-original"_s.split(u' ')).code == 0);
+            rig.main().go({key, u"trace"_s, {}, {{u"text"_s, u"c"_s}, {u"do"_s, u"run"_s}}});
+            UNTIL(rig.text().contains(u"Failed in billing, sent back "));
+            const auto rows = tests::CountingUser(rig.desk()).rows("Timeline");
+            REQUIRE(rows.size() == 3 && rows.last().contains(u"|Sent back|orders|0|3|"));
+            UNTIL(rig.text().contains(u"artition 0, offset 3"));
         });
     }
 

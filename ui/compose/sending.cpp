@@ -5,10 +5,12 @@
 #include "models/changes/change_service.h"
 #include "models/changes/outcome_text.h"
 #include "models/client/producer.h"
+#include "models/replay/arrival_log.h"
 #include "models/replay/replay_history.h"
 #include "ui/shell/error_text.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 
 using namespace Qt::StringLiterals;
 
@@ -63,6 +65,7 @@ std::shared_ptr<const Sending> startSending(const models::compose::SendMessages&
     const auto sending = std::make_shared<Sending>(Sending{change});
     const auto cluster = service->target().info();
     const auto deliver = [sending, plan, cluster, database, finished, tab = &context,
+                          beganMs = QDateTime::currentMSecsSinceEpoch(),
                           alive = QPointer(page)](const models::Result<Applied>& outcome) {
         sending->outcome = sendingNotice(*sending, plan, outcome);
         sending->isFinished = true;
@@ -72,6 +75,17 @@ std::shared_ptr<const Sending> startSending(const models::compose::SendMessages&
                 models::replay::ReplayStore store(database);
                 (void)models::replay::noteSentBack(store, config, letter.topic, letter.partition, letter.offset);
             });
+        if (const auto& first = sending->change.firstDelivery; sending->arrived() > 0 && origin && first && database) {
+            const models::replay::LoggedArrival arrival{{sending->change.draft.topic, first->partition},
+                                                        {first->offset, first->offset, 1},
+                                                        origin->topic,
+                                                        origin->isDeadLetter,
+                                                        beganMs,
+                                                        QDateTime::currentMSecsSinceEpoch()};
+            models::task::start([database, config = cluster.config, arrival] {
+                (void)models::replay::logArrival(*database, config, arrival);
+            });
+        }
         if (sending->arrived() > 0) {
             sending->outcome.actionText = QCoreApplication::translate("Compose", "Show");
             sending->outcome.action = [tab, place = placeOfSent(cluster.key, sending->change)] {

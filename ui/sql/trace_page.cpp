@@ -4,30 +4,61 @@
 #include "models/base/typed_words.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
+#include "models/trace/hit_fields.h"
+#include "ui/messages/fetching_inspector.h"
 #include "ui/query/chosen_decoding.h"
 #include "ui/shell/error_text.h"
-#include "ui/sql/trace_steps.h"
+#include "ui/sql/trace_story_view.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flow_layout.h"
 #include "ui/widgets/label.h"
-#include "ui/widgets/plain_table_view.h"
 #include "ui/widgets/state_view.h"
 
 #include <QDateTime>
 #include <QLineEdit>
+#include <QSplitter>
 
 namespace ui::sql {
 
 using namespace Qt::StringLiterals;
 
 struct TracePage::Story {
-    models::PlainTable steps;
-    QList<std::pair<QString, QString>> further;
-    QList<shell::Location> places;
+    /// It may wait for a schema.
+    Story(const models::trace::Story& story, const QString& cluster, const QString& id) {
+        using Kind = models::trace::Step::Kind;
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        headline = models::trace::headline(story, nowMs);
+        summary = models::trace::summary(story, nowMs);
+        gaps = story.gaps;
+        decisive = models::trace::decisiveStep(story);
+        for (const auto& line : models::trace::linesOf(story, id, nowMs)) {
+            const auto& step = story.steps[line.step];
+            const QString partition = QString::number(step.hit.record.partition),
+                          offset = QString::number(step.hit.record.offset);
+            places.append(
+                {cluster, u"messages"_s, step.hit.topic, {{u"partition"_s, partition}, {u"offset"_s, offset}}});
+            std::pair<QString, shell::Location> link;
+            if (!line.waitingGroup.isEmpty())
+                link = {tr("Open the group"), {cluster, u"groups"_s, line.waitingGroup, {}}};
+            else if (step.isSent())
+                link = {tr("Open History"), {cluster, u"audit"_s, {}, {}}};
+            else if (step.kind == Kind::DeadLetter && step.failure)
+                link = {tr("Open the dead letter"),
+                        {cluster, u"deadletters"_s, step.hit.topic, {{u"selected"_s, partition + u':' + offset}}}};
+            rows.append({line, step.kind, link.first});
+            links.append(link.second);
+        }
+        table = StoryView::tableOf(story, rows);
+    }
+
+    QString headline, summary;
     QStringList gaps;
-    qint64 insideWords = 0;
-    models::search::TraceProgress progress;
+    qsizetype decisive = -1;
+    QList<StoryView::Row> rows;
+    models::PlainTable table;
+    QList<shell::Location> places, links;
+    QList<std::pair<QString, QString>> further;
 };
 
 TracePage::TracePage(shell::PageContext& context, const models::session::ClusterSession* session,
@@ -35,18 +66,7 @@ TracePage::TracePage(shell::PageContext& context, const models::session::Cluster
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
-    , m_card(new widgets::Card(tr("Timeline"), {}, this))
-    , m_gaps(new widgets::PlainLabel({}, m_card, theme::Face::Text, theme::Ink::Warn))
-    , m_steps(new widgets::PlainTableView(tr("Timeline"), stepsOf({}, nullptr),
-                                          {{u"time"_s, 185},
-                                           {u"delay"_s, 90},
-                                           {u"topic"_s, 110},
-                                           {u"mark"_s, 100},
-                                           {u"matched"_s, 130},
-                                           {u"passed"_s, 110},
-                                           {u"waiting"_s, 135}},
-                                          u"value"_s, m_card))
-    , m_stack(new widgets::StateStack(m_steps, m_card)) {
+    , m_split(new QSplitter(Qt::Horizontal, this)) {
     m_run = context.actions().add({.id = u"trace.run"_s,
                                    .text = tr("Trace"),
                                    .key = QKeySequence(u"Ctrl+Return"_s),
@@ -61,38 +81,39 @@ TracePage::TracePage(shell::PageContext& context, const models::session::Cluster
                                     .explanation = tr("Show what has been found so far"),
                                     .run = [this] { m_running->stop(); }},
                                    this);
-    m_gaps->setWordWrap(true);
-    auto* line = new QHBoxLayout;
-    line->setContentsMargins(theme::kPad, 0, theme::kPad, 0);
-    line->addWidget(m_gaps);
-    m_card->body()->addLayout(line);
-    m_stack->state()->asSecond();
-    m_card->fill(m_stack);
-    m_value = new widgets::PlainLabel({}, m_card, theme::Face::Mono, theme::Ink::Secondary);
-    m_value->setWordWrap(true);
-    m_value->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_value->setContentsMargins(theme::kPad, theme::kGap, theme::kPad, theme::kGap);
-    m_card->body()->addWidget(m_value);
-    connect(m_steps, &widgets::TableView::currentKeyChanged, this, [this] {
-        const QModelIndex current = m_steps->currentIndex();
-        // JSON has no blanks at which a line could break.
-        m_value->setText(current.siblingAtColumn(m_steps->model()->columnCount() - 1)
-                             .data()
-                             .toString()
-                             .replace(u",\""_s, u", \""_s));
-        m_value->setVisible(current.isValid());
-    });
+    m_export = context.actions().add({.id = u"trace.export"_s,
+                                      .text = tr("Export…"),
+                                      .context = u"trace"_s,
+                                      .explanation = tr("Save the steps as a table"),
+                                      .run = [this] { m_steps->exportRows(); }},
+                                     this);
     auto* page = widgets::pageLayout(this);
     page->addLayout(makeForm());
-    page->addWidget(m_card, 1);
-    connect(m_steps, &widgets::TableView::rowActivated, this,
+    page->addWidget(m_split, 1);
+    auto* card = new widgets::Card(m_split);
+    m_stack = new widgets::StateStack(makeStoryPane(), card);
+    m_stack->state()->asSecond();
+    card->fill(m_stack);
+    m_inspector = new messages::FetchingInspector(context, session, masks, m_split);
+    m_split->setChildrenCollapsible(false);
+    m_split->setHandleWidth(theme::kCardGap);
+    m_split->setStretchFactor(0, 1);
+    connect(m_split, &QSplitter::splitterMoved, this, [this] { m_splitMoved = true; });
+    connect(m_steps, &StoryView::currentKeyChanged, this, [this](const QString& key) {
+        if (const auto place = m_places.value(key.toInt()); !key.isEmpty() && !place.name.isEmpty())
+            m_inspector->showMessage(place.name, place.view[u"partition"_s].toInt(),
+                                     place.view[u"offset"_s].toLongLong());
+    });
+    connect(m_steps, &StoryView::rowActivated, this,
             [this](const QString& key) { this->context().goInNewTab(m_places.value(key.toInt())); });
+    connect(m_steps, &StoryView::linkChosen, this, [this](int row) { this->context().goInNewTab(m_links.value(row)); });
     if (masks != nullptr) // Steps must not stay on screen once they may hold something that is masked.
         connect(masks, &models::masking::ClusterMasks::changed, this, &TracePage::clear);
     context.onTick(this, [this] {
-        if (const auto progress = m_running ? m_running->progress() : models::search::TraceProgress();
-            progress.topics > 0)
-            m_card->setNote(tr("Topics searched: %1 of %2.").arg(progress.topicsDone).arg(progress.topics));
+        const auto progress = m_running ? m_running->progress() : models::search::TraceProgress();
+        const QStringList status{tr("Topics searched: %1 of %2").arg(progress.topicsDone).arg(progress.topics)};
+        if (progress.topics > 0 && std::exchange(m_status, status) != status)
+            emit headerChanged();
     });
     clear();
 }
@@ -117,6 +138,36 @@ QLayout* TracePage::makeForm() {
     return form;
 }
 
+QWidget* TracePage::makeStoryPane() {
+    auto* pane = new QWidget(this);
+    auto* column = new QVBoxLayout(pane);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    auto* head = new QVBoxLayout;
+    head->setContentsMargins(theme::kPad, theme::kPad, theme::kPad, theme::kPad);
+    head->setSpacing(theme::kGap / 2);
+    m_headline = new widgets::PlainLabel({}, pane, theme::Face::Title);
+    m_summary = new widgets::PlainLabel({}, pane, theme::Face::Text, theme::Ink::Secondary);
+    m_gaps = new widgets::PlainLabel({}, pane, theme::Face::Text, theme::Ink::Warn);
+    for (auto* label : {m_headline, m_summary, m_gaps}) {
+        label->setWordWrap(true);
+        head->addWidget(label);
+    }
+    m_steps = new StoryView(pane);
+    column->addLayout(head);
+    column->addWidget(widgets::hairline(pane));
+    column->addWidget(m_steps, 1);
+    return pane;
+}
+
+void TracePage::resizeEvent(QResizeEvent* event) {
+    constexpr int kInspectorWidth = 368, kInspectorNarrow = 312, kWidePage = 1100;
+    Page::resizeEvent(event);
+    const int side = theme::scaled(this, width() >= kWidePage ? kInspectorWidth : kInspectorNarrow);
+    if (!m_splitMoved)
+        m_split->setSizes({m_split->width() - m_split->handleWidth() - side, side});
+}
+
 void TracePage::open(const shell::Location& place) {
     if (place.view.isEmpty() || place == location())
         return;
@@ -134,7 +185,10 @@ shell::Location TracePage::location() const {
 }
 
 shell::PageHeader TracePage::header() const {
-    return {.title = tr("Trace"), .actions = {m_stop, m_run}, .primary = m_run};
+    return {.title = m_id.isEmpty() ? tr("Trace") : tr("Trace of %1").arg(m_id),
+            .actions = {m_export, m_stop, m_run},
+            .primary = m_run,
+            .quiet = {m_export}};
 }
 
 QWidget* TracePage::firstFocus() {
@@ -142,23 +196,25 @@ QWidget* TracePage::firstFocus() {
 }
 
 void TracePage::clear() {
-    m_value->clear();
-    m_value->hide();
     if (const auto running = std::exchange(m_running, nullptr))
         running->stop();
     m_stop->setRefusal(tr("No search is running"));
     m_certainty = {};
-    m_gaps->hide();
-    m_card->setNote({});
-    m_steps->setRows({});
+    m_export->setRefusal(tr("There are no steps to export"));
+    m_id.clear();
+    m_status.clear();
+    m_places.clear();
+    m_steps->setStory({}, {});
+    m_inspector->clear();
+    m_inspector->setVisible(false);
     if (auto* further = std::exchange(m_further, nullptr)) { // One of its buttons may have led here.
         further->hide();
         further->deleteLater();
     }
     m_stack->state()->showEmpty(
         tr("Trace an ID through your topics"),
-        tr("Samsa searches keys, headers and decoded values, and shows the messages in time order."), nullptr,
-        u"search"_s);
+        tr("Samsa searches keys, headers and decoded values, and shows what happened to the ID, step by step."),
+        nullptr, u"search"_s);
     m_stack->showState();
     emit headerChanged();
 }
@@ -180,23 +236,18 @@ void TracePage::run() {
         for (const auto& topic : topics->topics)
             order.choices.insert(topic.name, query::chosenDecoders(context(), m_session->key(), topic.name));
     m_running = std::make_shared<models::search::Trace>(order);
+    m_id = order.id;
     m_stop->setRefusal({});
     m_stack->state()->showLoading(tr("Searching"), m_stop);
     const auto work = [trace = m_running, cluster = query::readingContext(context(), *m_changes),
                        groups = m_session->groups().data, id = order.id]() mutable -> models::Result<Story> {
+        if (!groups || groups->pending)
+            groups = models::trace::readGroups(cluster);
         const auto found = TRY(trace->run(cluster));
-        Story story{stepsOf(found.hits, groups.get()),
-                    furtherIds(found.hits, id),
-                    {},
-                    found.gaps,
-                    found.insideWords,
-                    trace->progress()};
-        for (const auto& hit : found.hits)
-            story.places.append({cluster.cluster().key,
-                                 u"messages"_s,
-                                 hit.topic,
-                                 {{u"partition"_s, QString::number(hit.record.partition)},
-                                  {u"offset"_s, QString::number(hit.record.offset)}}});
+        auto steps = models::trace::readStory(found, cluster);
+        models::trace::addReaders(steps, groups.get());
+        Story story(steps, cluster.cluster().key, id);
+        story.further = models::trace::furtherIds(found.hits, id);
         return story;
     };
     models::task::run(
@@ -205,19 +256,22 @@ void TracePage::run() {
          beganMs = QDateTime::currentMSecsSinceEpoch()](const models::Result<Story>& story) {
             if (!m_running || trace.lock() != m_running)
                 return;
+            const auto progress = m_running->progress();
             models::task::start([ended = std::exchange(m_running, nullptr)] {}, models::task::Lane::Blocking);
-            showStory(story);
+            m_status.clear();
             if (story)
-                m_card->setNote(
-                    tr("Topics searched: %1 of %2.").arg(story->progress.topicsDone).arg(story->progress.topics) +
-                    u' ' + tr("Groups are shown as of %1.").arg(models::format::clock(beganMs, false)));
+                m_status = {tr("Topics searched: %1 of %2, at %3")
+                                .arg(progress.topicsDone)
+                                .arg(progress.topics)
+                                .arg(models::format::clock(beganMs, false)),
+                            tr("“Read” means that the group had committed a later offset")};
+            showStory(story);
         },
         models::task::Lane::Blocking);
     emit headerChanged();
 }
 
 void TracePage::showStory(const models::Result<Story>& story) {
-    constexpr int kGap = 6;
     m_stop->setRefusal(tr("No search is running"));
     if (!story) {
         m_stack->state()->showFailed(tr("The ID could not be traced"), shell::whatFailed(story.error()), {});
@@ -225,33 +279,58 @@ void TracePage::showStory(const models::Result<Story>& story) {
         return;
     }
     m_certainty = story->gaps.isEmpty() ? models::Certainty() : models::Certainty::atLeast(story->gaps.first());
-    m_gaps->setText(tr("The timeline is incomplete: %1.").arg(story->gaps.mid(0, 3).join(u"; ")));
+    m_gaps->setText(tr("What is missing: %1.").arg(story->gaps.mid(0, 3).join(u"; ")));
+    m_gaps->setToolTip(story->gaps.size() > 3
+                           ? u"<span>%1</span>"_s.arg(story->gaps.mid(0, 30).join(u"; ").toHtmlEscaped())
+                           : QString());
     m_gaps->setVisible(!story->gaps.isEmpty());
-    m_places = story->places;
-    m_steps->setRows(story->steps);
-    m_steps->setEmptyText(story->insideWords > 0
-                              ? tr("The ID was found only inside longer words. Search for it as a text under Messages.")
-                              : tr("No message that was searched has this ID."));
-    m_stack->showContent();
-    if (!story->further.isEmpty()) {
-        m_further = new QWidget(m_card);
-        m_further->setLayout(new widgets::FlowLayout(kGap));
-        m_further->setContentsMargins(theme::kPad, kGap, theme::kPad, kGap);
-        m_further->layout()->addWidget(
-            new widgets::PlainLabel(tr("Also trace"), m_further, theme::Face::Text, theme::Ink::Secondary));
-        for (const auto& [name, id] : story->further) {
-            auto* follow =
-                widgets::localAction(m_further, QString(name + u' ' + id).replace(u'&', u"&&"_s), [this, next = id] {
-                    auto place = location();
-                    place.view.insert({{u"text"_s, next}, {u"do"_s, u"run"_s}});
-                    context().go(place);
-                });
-            m_further->layout()->addWidget(
-                (new widgets::Button(follow, theme::ButtonKind::Normal, m_further))->small());
-        }
-        m_card->body()->addWidget(m_further);
+    m_headline->setText(story->headline);
+    m_summary->setText(story->summary);
+    if (story->rows.isEmpty()) {
+        m_stack->state()->showEmpty(story->headline, story->gaps.isEmpty() ? story->summary : m_gaps->text(), nullptr,
+                                    u"search"_s);
+    } else {
+        m_places = story->places;
+        m_links = story->links;
+        m_steps->setStory(story->rows, story->table);
+        m_export->setRefusal({});
+        offerIds(story->further);
+        m_stack->showContent();
+        m_inspector->setVisible(true);
+        m_steps->selectKey(QString::number(story->decisive));
     }
     emit headerChanged();
+}
+
+void TracePage::offerIds(const QList<std::pair<QString, QString>>& ids) {
+    constexpr int kGap = 6, kCharactersMax = 48;
+    if (ids.isEmpty())
+        return;
+    m_further = new QWidget(m_steps->parentWidget());
+    auto* column = new QVBoxLayout(m_further);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addWidget(widgets::hairline(m_further));
+    auto* buttons = new QWidget(m_further);
+    column->addWidget(buttons);
+    buttons->setLayout(new widgets::FlowLayout(kGap));
+    buttons->setContentsMargins(theme::kPad, theme::kGap, theme::kPad, theme::kGap);
+    auto* label = new widgets::PlainLabel(tr("Also trace"), buttons, theme::Face::Text, theme::Ink::Secondary);
+    buttons->layout()->addWidget(label);
+    for (const auto& [name, id] : ids) {
+        QString text = name + u' ' + id;
+        if (text.size() > kCharactersMax)
+            text = text.left(kCharactersMax) + u'…';
+        auto* follow = widgets::localAction(m_further, text.replace(u'&', u"&&"_s), [this, next = id] {
+            auto place = location();
+            place.view.insert({{u"text"_s, next}, {u"do"_s, u"run"_s}});
+            context().go(place);
+        });
+        auto* button = (new widgets::Button(follow, theme::ButtonKind::Normal, buttons))->small();
+        label->setMinimumHeight(button->sizeHint().height());
+        buttons->layout()->addWidget(button);
+    }
+    m_steps->parentWidget()->layout()->addWidget(m_further);
 }
 
 } // namespace ui::sql

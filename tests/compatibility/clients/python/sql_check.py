@@ -451,6 +451,16 @@ class OwnTopics(unittest.TestCase):
         )
         self.assertEqual((done.returncode, samsa("trace", "4711", "-t", "trace.*", "--limit", "1").returncode), (0, 3))
 
+    def test_a_trace_finds_binary_headers_and_knows_a_replay(self):
+        fill("traced.a", [{"value": "x", "headers": {"order": (4711).to_bytes(8, "big")}, "timestamp": BEGIN_MS}])
+        self.assertEqual(samsa("replay", "-t", "traced.a", "--to-topic", "traced.a").returncode, 0)
+        done = samsa("trace", "4711", "-t", "traced.a")
+        self.assertEqual(
+            [(each["matched"], each.get("step")) for each in map(json.loads, done.stdout.splitlines())],
+            [(["headers.order"], None), (["headers.order"], "sent-again")],
+        )
+        self.assertIn("Sent again to traced.a", done.stderr)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -1,0 +1,254 @@
+#include "models/trace/story.h"
+
+#include "models/base/failure_names.h"
+#include "models/changes/cluster_reads.h"
+#include "models/session/observer.h"
+
+#include <QCoreApplication>
+#include <QSet>
+#include <map>
+#include <set>
+
+namespace models::trace {
+namespace {
+
+using StepKind = Step::Kind;
+
+/// After a rewind, other messages get the offsets that are in the log. Their timestamps are later than this allows.
+constexpr qint64 kClockSlackMs = 5'000;
+
+Step stepOf(const search::TraceHit& hit) {
+    Step step{.hit = hit, .timeMs = hit.record.timestampMs, .failure = deadletters::deadLetterOf(hit.record.headers)};
+    const bool isDead = isNamedForDeadLetters(hit.topic);
+    if (hit.record.mask && !hit.record.mask->withheld.isEmpty())
+        step.kind = StepKind::Withheld;
+    else if (!isDead && isNamedForRetries(hit.topic))
+        step.kind = StepKind::Retry;
+    else if (isDead || step.failure)
+        step.kind = StepKind::DeadLetter;
+    else if (!hit.record.value)
+        step.kind = StepKind::Tombstone;
+    return step;
+}
+
+QByteArrayList contentIn(const QString& topic, const client::Record& record) {
+    return {topic.toUtf8(), record.key.value_or(QByteArray()), record.value.value_or(QByteArray())};
+}
+
+/// Works out what each step is, and which steps must follow which.
+class Sequencer {
+public:
+    explicit Sequencer(const QList<search::TraceHit>& hits) {
+        for (const auto& hit : hits) {
+            Entry& entry = m_byPlace[{hit.topic, hit.record.partition, hit.record.offset}];
+            entry.step = stepOf(hit);
+            // Of several steps at the same time, a retry comes after the message, and a dead letter last.
+            const StepKind kind = entry.step.kind;
+            entry.order = {entry.step.timeMs, kind == StepKind::DeadLetter ? 2 : kind == StepKind::Retry ? 1 : 0};
+        }
+        for (auto& [place, entry] : m_byPlace)
+            m_byContent[contentIn(entry.step.hit.topic, entry.step.hit.record)].append(&entry);
+    }
+
+    void markSent(const replay::LoggedArrival& arrival) {
+        const auto& [topic, partition] = arrival.place;
+        const bool isMixed = arrival.offsets.count != arrival.offsets.last - arrival.offsets.first + 1;
+        const auto end = m_byPlace.upper_bound({topic, partition, arrival.offsets.last});
+        for (auto at = m_byPlace.lower_bound({topic, partition, arrival.offsets.first}); at != end; ++at) {
+            Entry& entry = at->second;
+            const auto& record = entry.step.hit.record;
+            // Among the messages of other producers, ours are those that repeat one of the source.
+            const Entry* source = m_byContent.value(contentIn(arrival.sourceTopic, record)).value(0);
+            if (record.timestampMs > arrival.arrivedMs + kClockSlackMs ||
+                (isMixed && (source == nullptr || source == &entry)))
+                continue;
+            setSent(entry, arrival.isSentBack ? StepKind::SentBack : StepKind::SentAgain, arrival.sourceTopic,
+                    arrival.sentMs, isMixed);
+            m_loggedSources.insert(arrival.sourceTopic);
+        }
+    }
+
+    void linkFailures(const QMap<QString, QList<replay::SentBack>>& letters) {
+        QList<Entry*> failures;
+        for (auto& [place, entry] : m_byPlace)
+            if (entry.step.failure && !entry.step.isSent())
+                failures.append(&entry);
+        // A message that was sent back may fail again, so its own time must be settled before that of its dead letter.
+        std::ranges::stable_sort(
+            failures, {}, [](const Entry* entry) { return std::pair(entry->step.failure->offset, entry->order); });
+        for (Entry* letter : std::as_const(failures)) {
+            const auto& record = letter->step.hit.record;
+            for (const auto& sent : letters.value(letter->step.hit.topic))
+                if (sent.range.partition == record.partition && sent.range.first <= record.offset &&
+                    record.offset < sent.range.until)
+                    letter->step.sentBackMs = std::max(letter->step.sentBackMs, sent.whenMs);
+            followCause(*letter);
+            precedeCopies(*letter);
+        }
+    }
+
+    [[nodiscard]] QList<Step> steps() const {
+        QList<const Entry*> sorted;
+        for (const auto& [place, entry] : m_byPlace)
+            sorted.append(&entry);
+        std::ranges::stable_sort(sorted, {}, [](const Entry* entry) { return entry->order; });
+        QList<Step> all;
+        QSet<QByteArrayList> seen;
+        for (const Entry* entry : std::as_const(sorted)) {
+            Step& step = all.emplace_back(entry->step);
+            if (step.kind != StepKind::Message)
+                continue;
+            const auto content = contentIn(step.hit.topic, step.hit.record);
+            step.kind = seen.contains(content) ? StepKind::Duplicate : StepKind::Message;
+            seen.insert(content);
+        }
+        return all;
+    }
+
+private:
+    using Place = std::tuple<QString, int, qint64>;
+    struct Entry {
+        Step step;
+        std::pair<qint64, int> order; ///< A time, and the rank among the steps of that time.
+        void follow(const Entry& earlier) { order = std::max(order, {earlier.order.first, earlier.order.second + 1}); }
+    };
+
+    static void setSent(Entry& entry, StepKind kind, const QString& from, qint64 sentMs, bool isInferred) {
+        entry.step.kind = kind;
+        entry.step.sentFrom = from;
+        entry.step.timeMs = sentMs;
+        entry.step.isTimed = true;
+        entry.step.isInferred = isInferred;
+        entry.order = {sentMs, 0};
+    }
+
+    void followCause(Entry& letter) {
+        Step& step = letter.step;
+        const auto& failure = *step.failure;
+        step.isTimed = step.timeMs != failure.timestampMs && failure.source != deadletters::DeadLetter::Source::Connect;
+        const auto cause = m_byPlace.find({failure.topic, failure.partition, failure.offset});
+        if (cause == m_byPlace.end())
+            return;
+        const Step& failed = cause->second.step;
+        step.failedAgain = failed.isSent();
+        if (step.timeMs <= failed.timeMs) {
+            step.timeMs = failed.timeMs;
+            step.isTimed = false;
+        }
+        letter.order.first = step.timeMs;
+        letter.follow(cause->second);
+    }
+
+    /// The copies are the later messages with the letter's content in the partition where it failed.
+    void precedeCopies(const Entry& letter) {
+        const QString& topic = letter.step.hit.topic;
+        const auto& record = letter.step.hit.record;
+        const auto& failure = *letter.step.failure;
+        QList<Entry*> copies = m_byContent.value(contentIn(failure.topic, record));
+        copies.removeIf([&](const Entry* entry) {
+            const auto& other = entry->step.hit.record;
+            return failure.offset < 0 || other.partition != failure.partition || other.offset <= failure.offset;
+        });
+        bool needsCopy = letter.step.sentBackMs >= 0 && !m_loggedSources.contains(topic);
+        for (auto at = copies.crbegin(); at != copies.crend(); ++at) {
+            Entry& copy = **at;
+            const qint64 timestampMs = copy.step.hit.record.timestampMs;
+            if (copy.step.kind == StepKind::Message && std::exchange(needsCopy, false)) {
+                setSent(copy, StepKind::SentBack, topic, letter.step.sentBackMs, true);
+                copy.follow(letter);
+            } else if (copy.step.kind == StepKind::SentBack && letter.step.sentBackMs >= 0) {
+                copy.follow(letter);
+            } else if (copy.step.kind == StepKind::Message &&
+                       (timestampMs == record.timestampMs || timestampMs == failure.timestampMs)) {
+                // Somebody else may have sent it back with the old timestamp. In any case it did not cause the failure.
+                copy.step.isTimed = false;
+                copy.follow(letter);
+            }
+        }
+    }
+
+    std::map<Place, Entry> m_byPlace;
+    QHash<QByteArrayList, QList<Entry*>> m_byContent; ///< Each list is in the order of partitions and offsets.
+    QSet<QString> m_loggedSources;
+};
+
+Result<Sendings> sendingsFor(const QList<search::TraceHit>& hits, operations::Context& context) {
+    QMap<QString, bool> hasLetters;
+    for (const auto& hit : hits)
+        hasLetters[hit.topic] = hasLetters.value(hit.topic) || deadletters::deadLetterOf(hit.record.headers);
+    Sendings sendings;
+    if (hits.isEmpty())
+        return sendings;
+    auto* database = TRY(context.backend<store::Database>());
+    replay::ReplayStore replays({std::shared_ptr<void>(), database}); // The context owns the database.
+    const auto metadata = TRY(changes::metadataOf(context));
+    for (const auto& topic : metadata.topics) {
+        if (hasLetters.contains(topic.name))
+            sendings.arrivals += TRY(replay::arrivalsIn(*database, metadata.clusterId, topic));
+        if (hasLetters.value(topic.name))
+            sendings.letters[topic.name] = TRY(replay::sentBackFrom(replays, context.cluster().config, topic.name));
+    }
+    return sendings;
+}
+
+} // namespace
+
+Story storyOf(const search::TraceResult& found, const Sendings& sendings) {
+    Sequencer sequencer(found.hits);
+    for (const auto& arrival : sendings.arrivals)
+        sequencer.markSent(arrival);
+    sequencer.linkFailures(sendings.letters);
+    return {sequencer.steps(), found.gaps, found.insideWords};
+}
+
+Story readStory(search::TraceResult found, operations::Context& context) {
+    const auto sendings = sendingsFor(found.hits, context);
+    if (!sendings)
+        found.gaps.append(QCoreApplication::translate("Trace", "it is unknown which messages Samsa has sent again (%1)")
+                              .arg(sendings.error().why));
+    return storyOf(found, sendings.value_or(Sendings()));
+}
+
+void addReaders(Story& story, const session::GroupsSnapshot* groups) {
+    story.knowsAllGroups = groups != nullptr && groups->completeness.isExact() && !groups->pending;
+    if (groups == nullptr)
+        return;
+    QHash<QString, QList<qsizetype>> stepsIn;
+    std::set<std::tuple<QString, QString, int, qint64>> skipped;
+    for (qsizetype i = 0; i < story.steps.size(); ++i) {
+        const Step& step = story.steps[i];
+        stepsIn[step.hit.topic].append(i);
+        if (const auto& failure = step.failure; failure && failure->source == deadletters::DeadLetter::Source::Samsa)
+            skipped.insert({failure->group, failure->topic, failure->partition, failure->offset});
+    }
+    for (const auto& group : groups->groups) {
+        story.knowsAllGroups = story.knowsAllGroups && !group.error;
+        if (group.isReplay || group.error)
+            continue;
+        QMap<QString, QHash<int, session::GroupPartition>> topics;
+        for (const auto& each : group.partitions)
+            if (stepsIn.contains(each.partition.topic))
+                topics[each.partition.topic].insert(each.partition.partition, each);
+        std::optional<Waiting> first;
+        for (const auto& [topic, partitions] : topics.asKeyValueRange())
+            for (const qsizetype i : stepsIn.value(topic)) {
+                Step& step = story.steps[i];
+                const auto& record = step.hit.record;
+                const auto own = partitions.value(record.partition);
+                if (skipped.contains({group.id, topic, record.partition, record.offset}))
+                    continue;
+                (own.committed > record.offset ? step.readBy : step.unreadBy).append(group.id);
+                if (own.committed <= record.offset && (!first || i < first->step))
+                    first = {group.id, i, own.committed < 0 ? -1 : std::max<qint64>(0, record.offset - own.position())};
+            }
+        if (first)
+            story.waiting.append(*first);
+    }
+}
+
+std::shared_ptr<const session::GroupsSnapshot> readGroups(const operations::Context& context) {
+    const auto seen = session::Observer(context.cluster().config, std::chrono::seconds(3)).observeGroups();
+    return seen ? seen->groups : nullptr;
+}
+
+} // namespace models::trace

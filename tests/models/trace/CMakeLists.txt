@@ -1,0 +1,1 @@
+samsa_test(models_trace_test LABEL unit SOURCES story_test.cpp LIBS models_trace)
