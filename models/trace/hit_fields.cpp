@@ -74,7 +74,7 @@ QString valueSummary(const search::TraceHit& hit, const QString& id) {
     QStringList parts;
     for (const auto& [path, text] : *fields)
         if (text != id)
-            parts.append(path.last().left(kFieldCharactersMax) + u": " + text.left(kFieldCharactersMax) +
+            parts.append(path.last().left(kFieldCharactersMax) + u": "_s + text.left(kFieldCharactersMax) +
                          (text.size() > kFieldCharactersMax ? u"…"_s : QString()));
     return parts.join(u", ");
 }

@@ -166,7 +166,7 @@ std::pair<QString, QString> wordsFor(const Step& step) {
 QString placeText(const search::TraceHit& hit, bool withTopic) {
     const QString place = StoryText::tr("partition %1, offset %2")
                               .arg(QString::number(hit.record.partition), format::count(hit.record.offset));
-    return withTopic ? QString(hit.topic + u", " + place) : place;
+    return withTopic ? QString(hit.topic + u", "_s + place) : place;
 }
 
 Line waitingLine(const Story& story, const Waiting& waiting) {
