@@ -23,13 +23,14 @@ class Mistake(NamedTuple):
     rules: set[str]  # The errors by which it is named. The report has these and no others.
     says: str
     is_job: bool = False  # It runs as part of the command, so it is never killed.
+    may_stall: bool = False  # If it drops the last orders, no later commit passes them.
 
 
 MISTAKES = {
     "java": [
         Mistake("early-commit", AT_LEAST_ONCE, {"lost"}, "Crashed billing"),
         Mistake("commit-outside-transaction", ONCE, {"doubled"}, "Crashed billing"),
-        Mistake("no-seek-after-abort", ONCE, {"lost"}, "seek back"),
+        Mistake("no-seek-after-abort", ONCE, {"lost"}, "seek back", may_stall=True),
         Mistake("retry-forever", "orders -> payments, orders.DLT at least once", {"stuck", "stalled"}, "keeps retrying"),
     ],
     "librdkafka": [
@@ -64,6 +65,11 @@ def errors_in(report):
     return set(re.findall(r"^  error .* \[([a-z-]+)\]$", report, re.M))
 
 
+def has_errors(report, rules, may_stall):
+    errors = errors_in(report)
+    return errors == rules or (may_stall and "stalled" in errors and errors <= {*rules, "stalled", "stuck"})
+
+
 def chosen(rig):
     return [mistake for mistake in MISTAKES[rig.kind] if mistake.name in (rig.options.mistake or [mistake.name])]
 
@@ -74,7 +80,7 @@ def planted_mistakes(rig):
         chaos = [] if mistake.name == "slow-poll" else ["--chaos", "--seed", "1", "--seeds", "20"]
         code, report = run(rig.kind, mistake, "planted", *chaos)
         last = report.rpartition("samsa: chaos with seed")[2]
-        assert code == 3 and errors_in(last) == mistake.rules and mistake.says in last, \
+        assert code == 3 and has_errors(last, mistake.rules, mistake.may_stall) and mistake.says in last, \
             f"{mistake.name} ended with {code}:\n{last[-5000:]}"
         seed = re.search(r"seed (\d+) failed", report)
         return f"{mistake.name} {f'at seed {seed[1]}' if seed else 'without faults'}"

@@ -9,7 +9,7 @@ import sys
 import tempfile
 from typing import NamedTuple
 
-from mistakes import errors_in
+from mistakes import has_errors
 from rig import HERE
 
 PROGRAM = [sys.executable, str(HERE / "clients/payments.py")]
@@ -28,10 +28,11 @@ class Case(NamedTuple):
     options: tuple[str, ...] = ()
     script: str = ""
     keys: str = "binary"
+    may_stall: bool = False
 
 
 CASES = {
-    "no-seek": Case("no-seek", "planted", ONCE, {"lost"}, "seek back", SEEDS),
+    "no-seek": Case("no-seek", "planted", ONCE, {"lost"}, "seek back", SEEDS, may_stall=True),
     "latest": Case("latest", "planted", AT_LEAST_ONCE, {"lost"}, "auto.offset.reset=earliest", SEEDS),
     "latest-without-faults": Case("latest", "planted", ONCE, set()),
     "hang": Case("hang", "planted", AT_LEAST_ONCE, {"stuck", "stalled"}, "has stopped committing"),
@@ -61,8 +62,8 @@ def run(name, case):
              "--", *PROGRAM, "shop", case.keys],
             stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=3000)
     last = done.stderr.rpartition("samsa: chaos with seed")[2]
-    assert done.returncode == (3 if case.rules else 0) and errors_in(last) == case.rules and case.says in last, \
-        f"{name} ended with {done.returncode}:\n{last[-5000:]}"
+    is_right = has_errors(last, case.rules, case.may_stall) and case.says in last
+    assert is_right and done.returncode == (3 if case.rules else 0), f"{name} ended with {done.returncode}:\n{last[-5000:]}"
     if fired := re.search(r"the faults that fired are in (.*)", last):
         numbers = re.findall(r"# fault (\d+)$", pathlib.Path(fired[1]).read_text(), re.M)
         assert set(re.findall(r"after fault (\d+)", last)) <= set(numbers), f"{name} names an unlisted fault:\n{last}"
