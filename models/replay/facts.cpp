@@ -257,6 +257,7 @@ void findOriginals(Prepared& prepared, const client::ClusterMetadata& metadata, 
         if (topic == nullptr)
             continue;
         auto& target = prepared.originals[name] = prepared.target;
+        target.topicId = topic->topicId;
         target.partitions = static_cast<int>(topic->partitions.size());
         target.withoutLeader = static_cast<int>(
             std::ranges::count_if(topic->partitions, [](const auto& partition) { return partition.leader < 0; }));

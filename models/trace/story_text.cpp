@@ -49,7 +49,7 @@ bool isSkipped(const Step& step) {
 QString whoFailed(const Step& step) {
     const auto failure = step.failure.value_or(deadletters::DeadLetter());
     if (!failure.group.isEmpty() || !failure.connector.isEmpty())
-        return failure.group.isEmpty() ? failure.connector : failure.group;
+        return failure.connector.isEmpty() ? failure.group : failure.connector;
     return failure.topic.isEmpty() ? QString() : StoryText::tr("a consumer of %1").arg(failure.topic);
 }
 
