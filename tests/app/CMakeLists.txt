@@ -1,4 +1,7 @@
 samsa_test(app_demo_test LABEL unit SOURCES settings_file_test.cpp shop_test.cpp LIBS app_demo)
+if(TARGET app_container)
+  samsa_test(app_container_test LABEL unit SOURCES container_settings_test.cpp LIBS app_container)
+endif()
 
 if(TARGET app_desktop)
   samsa_test(app_desktop_test LABEL widgets SOURCES turn_probe_test.cpp LIBS app_desktop OWN_MAIN WIDGETS)
@@ -44,7 +47,7 @@ if(TARGET samsa-commands)
   target_compile_definitions(app_engine_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"" "SAMSA_ENGINE_PROGRAMS=\"${programs}\"")
   add_dependencies(app_engine_test engine)
 endif()
-samsa_test(app_expectations_test LABEL cluster TIMEOUT 300 SOURCES lab_expectations_test.cpp LIBS app_cli test_cluster_home)
+samsa_test(app_expectations_test LABEL cluster TIMEOUT 300 SOURCES lab_expectations_test.cpp lab_verdict_test.cpp LIBS app_cli test_cluster_home)
 target_compile_definitions(app_expectations_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
 add_dependencies(app_expectations_test samsa samsa-broker)
 
