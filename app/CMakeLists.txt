@@ -8,7 +8,7 @@ samsa_library(app_cli
           cli/lifecycle.cpp cli/log_command.cpp cli/options.cpp cli/output.cpp cli/run_command.cpp cli/serve_command.cpp
           cli/temporary_cluster.cpp cli/state_option.cpp cli/backup_option.cpp cli/run_remains.cpp cli/shrink.cpp cli/test_record.cpp
           cli/commands_program.cpp cli/services.cpp cli/expectation.cpp cli/expectation_check.cpp cli/expectation_findings.cpp
-          cli/lab_verbs.cpp cli/lab_text.cpp
+          cli/lab_verbs.cpp cli/lab_text.cpp cli/foreground.cpp cli/topic_option.cpp
   LINKS broker_cluster
   PRIVATE_LINKS broker_control broker_faults broker_inspect fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
@@ -97,7 +97,7 @@ if(SAMSA_BUILD_DESKTOP)
   # samsa-commands: every command that needs Qt Core but no window.
   samsa_qt_library(app_search
     SOURCES search/search_command.cpp search/trace_command.cpp
-    LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_wire)
+    LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_trace models_wire)
   samsa_qt_library(app_sql SOURCES sql/row_printer.cpp sql/sql_command.cpp LINKS app_common models_sql)
   samsa_qt_library(app_replay SOURCES replay/replay_command.cpp replay/standard_input.cpp LINKS app_common models_replay)
   samsa_qt_library(app_watch SOURCES watch/options.cpp watch/watch_command.cpp

@@ -20,6 +20,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from bundling import SOURCE, bundle_programs, cmake_settings, copy, output
+from mac_signature import check_signature
 
 PROGRAMS = ["samsa", "samsa-cli", "samsa-supervisor", "samsa-broker", "samsa-registry", "samsa-self-test"]
 HOST_LIBRARIES = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|stdc\+\+|gcc_s))\.so.*")
@@ -48,6 +49,8 @@ def collect_other(build: Path, folder: Path) -> tuple[str, str, str]:
     for file in (build / "bin").iterdir():
         if file.suffix in (".dll", ".dylib") or file.name.removesuffix(".exe") in PROGRAMS:
             copy(file, folder / "bin" / file.name)
+            if build.name == "macos-arm64":
+                check_signature(file)
             if file.suffix in (".dll", ".exe"):
                 output(cmake_settings(build)["CMAKE_STRIP"], folder / "bin" / file.name)
     shutil.copytree(build / "root/licenses", folder / "licenses")
