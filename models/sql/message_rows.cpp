@@ -261,7 +261,9 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
     const std::size_t column = part.isKey ? kKey : kValue;
     const bool wantsAll = part.isKey || m_shape.hasValue;
     m_text.assign(1, '['); // Inside an array, a single number or text can be read back like any other value.
-    PickingWriter writer(m_text, wantsAll || serdes::isConnectEnvelope(part.bytes) ? nullptr : &m_shape.fields, rows);
+    const bool mayHavePayload =
+        serdes::isConnectEnvelope(part.bytes) || serdes::mayBeWrapped(part.bytes) || m_format.value->hasProgram();
+    PickingWriter writer(m_text, wantsAll || mayHavePayload ? nullptr : &m_shape.fields, rows);
     writer.showsTypes = m_shape.showsTypes;
     const auto out =
         (part.isKey ? m_format.key : m_format.value)
@@ -282,6 +284,12 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
     if (out.format == Format::Connect)
         if (const auto payload = m_json.at(std::string_view(m_text).substr(1), {JsonStep{"payload"}}, true))
             m_text.replace(1, std::string::npos, payload->value.bytes);
+    if (out.format == Format::Wrapped && serdes::mayBeEnvelope(std::string_view(m_text).substr(1))) {
+        const std::string whole = m_text;
+        if (setPayload({std::string_view(whole).substr(1), part.isKey}, rows))
+            return {};
+        m_text = whole;
+    }
     const auto text =
         out.isTold() ? std::string_view(m_text).substr(1) : part.bytes.substr(static_cast<std::size_t>(out.begin));
     const bool isGroup =

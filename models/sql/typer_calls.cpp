@@ -113,6 +113,8 @@ Term Typer::typedCall(Term whole, const QString& name, std::vector<Term>& argume
     }
     if (isOneOf(name, u"coalesce ifnull iif lag lead nth_value first_value last_value likely unlikely")) {
         meaning = either(arguments);
+    } else if (name == u"length" && arguments[0].type == ColumnType::List && arguments[0].name != u"value") {
+        rewrite(whole, u"json_array_length(%1)"_s.arg(sqlOf(arguments[0]))); // The length of a value is its size.
     } else if (name == u"quantile_disc") {
         meaning = {arguments[0].type};
     } else if (name == u"epoch_ms") {

@@ -166,6 +166,10 @@ void Typer::fit(Term& a, Term& b, bool isOrdering) {
             one->shape->hasWords && !one->shape->hasQuotedNumbers)
             refuse(*one, Text::tr("%1 is a text, so it is neither less nor greater than the number %2")
                              .arg(shown(*one), shown(*other)));
+        if (one->isTimestamp() && other->type == ColumnType::Duration)
+            refuse(*other, Text::tr("%1 is a time, so it cannot be compared with a length of time. Write it like "
+                                    "now() - INTERVAL '1 hour'")
+                               .arg(shown(*one)));
         if (one->isDays && other->type == ColumnType::Duration)
             wrap(*one, u"((%1) * 86400000)"_s, Meaning::plain(ColumnType::Duration));
     }

@@ -138,6 +138,7 @@ private slots:
             {"SELECT created + 1 FROM orders", "error: INTERVAL"},
             {"SELECT id FROM orders WHERE created > 2026", "error: is a time"},
             {"SELECT id FROM orders WHERE timestamp > 'soon'", "error: is a time"},
+            {"SELECT id FROM orders WHERE timestamp > INTERVAL '1 hour'", "error: now() - INTERVAL"},
             // Numbers
             {"SELECT kg / 2, customer.kg / 2, id / 2, kg % 2 FROM orders LIMIT 2", "2.5|1.5|0|1;1.25|0.25|1|0.5"},
             {"SELECT min(amount), max(amount), sum(amount) FROM orders",
@@ -172,6 +173,7 @@ private slots:
             {"SELECT value.id, o.value.customer.age, avg(value.value) FROM orders o WHERE o.id = 1", "1|30|20"},
             {"SELECT age FROM (SELECT customer.age FROM orders) WHERE age > 10", "30"},
             {"SELECT max(l.value.n) FROM orders, json_each(lines) l", "10"},
+            {"SELECT length(lines) FROM orders LIMIT 1", "2"},
             {"SELECT avg(value) FROM orders", "error: such as value.value"},
             {"SELECT customer.aeg FROM orders", "error: customer.aeg"},
             {"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 3) SELECT sum(i) FROM n", "6"},
