@@ -85,6 +85,8 @@ private slots:
                  {"value.id=key || '/' || (headers->>'source') || offset", R"("id":"o-1/web17",)"},
                  {"value.id=\"to\"", R"("id":{"n":1.10},)"},
                  {"value.id=value->'$.to.n'", R"("id":1.10,)"},
+                 {"value.big=big + 1", R"("big":12345678901234567891)"},
+                 {"value.id=value.\"to\".n", R"("id":1.10,)"},
                  {"value.id=coalesce(other, big)", R"("id":12345678901234567890,)"}}) {
             const auto out = computed(text);
             QVERIFY2(out && out->record.value->contains(part), qPrintable(out ? *out->record.value : out.error()));
@@ -98,11 +100,10 @@ private slots:
         QCOMPARE(computed("key=NULL")->record.key, from.key);
         QCOMPARE(computed("timestamp=timestamp + 5")->record.timestampMs, 1005);
         for (const char* text :
-             {"value.big=big + 1", "value.id=key * 2", "value.id=9000000000000000000 * 10", "timestamp='soon'",
+             {"value.big=big * 1.5", "value.id=key * 2", "value.id=9000000000000000000 * 10", "timestamp='soon'",
               "key=x'ff'", "key=WITH r AS (SELECT 1 UNION ALL SELECT 1 FROM r) SELECT count(*) FROM r"})
             QVERIFY2(!computed(text), text);
-        for (const char* text :
-             {"key=", "key=1 +", "key=:id", "key=value.a.b", "key=1)); SELECT ((2", "key=load_extension('x')"})
+        for (const char* text : {"key=", "key=1 +", "key=:id", "key=1)); SELECT ((2", "key=load_extension('x')"})
             QVERIFY2(!parseSet(text, Kind::Compute), text);
     }
 
