@@ -127,8 +127,8 @@ def test_the_checkup_judges_a_shared_cluster_and_needs_a_client(pytester: pytest
     """)
     result = pytester.run(sys.executable, "-m", "pytest")
     result.assert_outcomes(passed=2, failed=3)
-    result.stdout.fnmatch_lines(["*_ test_shared?acks=1? _*", "E *weak-acks*", "*_ test_idle _*", "E *no-client*",
-                                 "*_ test_without_a_cluster _*", "E *no-client*"])
+    result.stdout.fnmatch_lines(["*_ test_shared?acks=1? _*", "*error: *?weak-acks?", "*_ test_idle _*", "*?no-client?*",
+                                 "*_ test_without_a_cluster _*", "*?no-client?*"])
 
 
 def test_a_failure_names_its_seed_and_an_unmet_fault_warns(pytester: pytest.Pytester) -> None:

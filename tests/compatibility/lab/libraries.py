@@ -54,7 +54,6 @@ SPRING_FAILURES = {
     "aMethodCannotChangeTheCluster": "topics on the class",
     "theFirstTestFails": r"\[weak-acks\]",
     "theSecondTestFails": r"\[weak-acks\]",
-    "aTestWithoutMessagesFails": r"\[no-client\]",
 }
 SPRING_IMPORTS = """package shop;
 import static org.junit.jupiter.api.Assertions.assertEquals;

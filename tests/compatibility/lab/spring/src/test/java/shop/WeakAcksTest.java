@@ -44,7 +44,8 @@ class WeakAcksTest {
 
     @Test
     @Order(4)
-    void aTestWithoutMessagesFails() {
+    @Samsa
+    void theClusterEndsWithItsContext() {
         assertThrows(SamsaException.class, first::faults, "the cluster has outlived its context");
     }
 }
