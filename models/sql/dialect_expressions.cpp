@@ -14,6 +14,12 @@ using namespace Qt::StringLiterals;
 constexpr QStringView kLooseOperators = u"= == != <> < <= > >= and or not is in like glob regexp match between escape";
 constexpr std::array<QStringView, 4> kOperatorsByLevel{u"& | << >>", u"+ -", u"* / %", u"|| -> ->>"};
 
+/// Whether it is a text such as '2 hours', which PostgreSQL adds to a time without the word INTERVAL.
+bool spellsInterval(const Token& token) {
+    const auto words = token.kind == Token::Kind::Text ? tokensOf(token.content()) : QList<Token>();
+    return words.size() == 2 && words[0].kind == Token::Kind::Number && words[1].kind == Token::Kind::Word;
+}
+
 /// The functions that are another spelling of an expression, by their name and the number of their arguments.
 const QMap<QString, QString>& equivalents() {
     static const QMap<QString, QString> patterns{
@@ -53,6 +59,7 @@ const QMap<QString, QString>& equivalents() {
 
         {u"json_extract_string/2"_s, u"((?1) ->> (?2))"_s},
         {u"array_length/1"_s, u"json_array_length(?1)"_s},
+        {u"array_length/2"_s, u"iif((?2) = 1, json_array_length(?1), NULL)"_s},
         {u"cardinality/1"_s, u"json_array_length(?1)"_s},
         {u"jsonb_array_length/1"_s, u"json_array_length(?1)"_s},
         {u"list_contains/2"_s, uR"(((?2) IN (SELECT unnest FROM "unnest unnest"(?1))))"_s},
@@ -124,7 +131,9 @@ DialectParser::Term DialectParser::arithmetic(std::size_t level) {
     while (!left.parts.isEmpty() && at(kOperatorsByLevel.at(level))) {
         const bool isSum = at(u"+ -"), isProduct = at(u"* /");
         const Part sign = take();
-        const Term right = arithmetic(level + 1);
+        Term right = arithmetic(level + 1);
+        if (isSum && right.parts.size() == 1 && spellsInterval(right.parts[0]))
+            right = intervalOf(sign, right.parts);
         const bool hasInterval = left.shape == Shape::Interval || right.shape == Shape::Interval;
         if (isSum && (hasInterval || left.shape == Shape::Day) && !right.parts.isEmpty()) {
             left = sum(left, sign, right);

@@ -23,7 +23,7 @@ constexpr auto kFunctionSubstitutes = std::to_array<Substitute>({
     {u"generate_series range",
      u"WITH RECURSIVE series(n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM series WHERE n < 23) SELECT n FROM series"},
     {u"unnest flatten", u"SELECT line.sku FROM orders, unnest(lines) AS line"},
-    {u"len size array_length array_size", u"length(name), json_array_length(tags)"},
+    {u"len size array_size", u"length(name), json_array_length(tags)"},
     {u"contains list_has array_has any", u"instr(name, 'part') > 0, list_contains(tags, 'gift')"},
     {u"string_split str_split string_to_array split", u"split_part(email, '@', 2)"},
     {u"concat_ws array_to_string", u"city || ', ' || country"},
@@ -46,7 +46,7 @@ constexpr auto kFunctionSubstitutes = std::to_array<Substitute>({
 
 /// A syntax error seldom points at the word that has caused it, so these are looked for in the whole query.
 constexpr auto kSyntaxSubstitutes = std::to_array<Substitute>({
-    {u"try_cast", u"CASE WHEN total ~ '^-?[0-9]+([.][0-9]+)?$' THEN total::decimal END"},
+    {u"try_cast", u"try_number(total)"},
     {u"similar rlike", u"name ~ '^pattern$'"},
     {u"exclude", u"SELECT id, status FROM orders"},
     {u"pivot", u"SELECT country, count(*) FILTER (WHERE status = 'paid') FROM orders GROUP BY 1"},

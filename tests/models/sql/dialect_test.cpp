@@ -75,6 +75,7 @@ private slots:
             {"SELECT created + INTERVAL 1 MONTH, timestamp - 2 * INTERVAL '1' HOUR FROM orders LIMIT 1",
              "2026-02-28T23:30:00.000Z|2026-01-31T21:30:00.000Z"},
             {"SELECT INTERVAL '1 day 1.5 h' + '1 s'::interval, INTERVAL (1 + 1) MINUTE", "91801000|120000"},
+            {"SELECT created + '1 hour' FROM orders LIMIT 1", "2026-02-01T00:30:00.000Z"},
             {"SELECT DATE '2026-03-01' - 1, TIMESTAMP WITH TIME ZONE '2026-03-01 01:00+02'",
              "2026-02-28|2026-02-28T23:00:00.000Z"},
             {"SELECT created AT TIME ZONE 'Europe/Berlin' FROM orders WHERE id <> 2",
