@@ -233,8 +233,12 @@ DialectParser::Term DialectParser::primary() {
             inner.parts += take();
         return inner.shape == Shape::Name ? Term{inner.parts} : inner;
     }
-    if (const auto length = interval())
+    if (const auto length = interval()) {
+        if (at(u"preceding following"))
+            refuse(first, Text::tr("a window counts in numbers. Write ORDER BY epoch(created) RANGE BETWEEN 3600 "
+                                   "PRECEDING AND CURRENT ROW"));
         return *length;
+    }
     const qsizetype typeWords = at(u"with without", 1) && at(u"zone", 3) ? 4 : 1;
     if (const Part literal = peek(typeWords);
         at(u"date timestamp timestamptz datetime") && literal.kind == Token::Kind::Text && literal.text[1].isDigit()) {
@@ -289,7 +293,7 @@ DialectParser::Term DialectParser::cast(const Term& value) {
     if (isOneOf(name, u"timestamp timestamptz datetime"))
         return through(hasZone ? u"as_time(?1)"_s : u"as_local_time(?1)"_s);
     if (name == u"time")
-        return through(u"to_char(?1, 'HH24:MI:SS')"_s);
+        refuse(first, Text::tr("there is no type for the time of day. Write to_char(created, 'HH24:MI')"));
     if (name == u"interval")
         return intervalOf(first, value.parts);
     if (isOneOf(name, u"bool boolean"))

@@ -101,7 +101,8 @@ Result<void> castToRounded(const FunctionCall& call) {
     const Value value = call.at(0);
     const auto number = doubleIn(value);
     if (!number)
-        return fail(ErrorCode::Invalid, {}, Text::tr("'%1' is not a number").arg(call.shown(0)));
+        return fail(ErrorCode::Invalid, {},
+                    Text::tr("'%1' is not a number. try_number(x) gives NULL for it").arg(call.shown(0)));
     const bool isWhole = value.kind != Value::Kind::Real && value.bytes.find_first_of(".eE") == std::string_view::npos;
     return call.answer(isWhole ? value : Value::ofReal(std::round(*number)));
 }

@@ -81,8 +81,6 @@ QString dialectHint(const QString& error, const QString& sql) {
                 return insteadOf(name, each.example);
     if (error.startsWith(u"DISTINCT aggregates must"))
         return Text::tr("Write group_concat(DISTINCT status), which joins with commas");
-    if (error.startsWith(u"frame ") && sql.contains(u"range", Qt::CaseInsensitive))
-        return Text::tr("Count in seconds, as in ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW");
     if (!error.endsWith(u"syntax error") && !error.startsWith(u"unrecognized token"))
         return {};
     const auto tokens = tokensOf(sql);

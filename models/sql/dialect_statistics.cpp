@@ -18,7 +18,7 @@ std::optional<double> aggregatedNumber(sqlite3_context* context, sqlite3_value**
     const FunctionCall call{context, {arguments, 1}};
     const auto number = doubleIn(call.at(0));
     if (!number && call.at(0).kind != Value::Kind::Null)
-        refuseAggregate(context, Text::tr("'%1' is not a number").arg(call.shown(0)));
+        refuseAggregate(context, Text::tr("'%1' is not a number. try_number(x) gives NULL for it").arg(call.shown(0)));
     return number;
 }
 

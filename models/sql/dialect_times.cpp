@@ -298,8 +298,9 @@ constexpr auto kTimeFunctions = std::to_array<ScalarFunction>({
     {"time_add", 3, 3, ColumnType::Time, addToTime},
     {"date_trunc", 2, 3, ColumnType::Time, truncateTime},
     {"date_diff", 3, 3, ColumnType::Integer, countBoundaries},
-    {"date_part", 2, 2, ColumnType::Integer, partOfTime},
-    {"duration_part", 2, 2, ColumnType::Integer, partOfDuration},
+    // As in PostgreSQL, extract(minute FROM created) / 60 keeps its fraction.
+    {"date_part", 2, 2, ColumnType::Real, partOfTime},
+    {"duration_part", 2, 2, ColumnType::Real, partOfDuration},
     {"epoch", 1, 1, ColumnType::Real, secondsSince1970},
     {"epoch_ms", 1, 1, ColumnType::Unknown, convertEpochMs},
     {"to_char", 2, 2, ColumnType::Text, formatTime},

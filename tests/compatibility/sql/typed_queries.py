@@ -172,10 +172,11 @@ class QueryWriter:
         ])  # fmt: skip
 
     def mixed(self):
-        """The field has numbers, numbers in quotes, and words. DuckDB is told to leave out the words."""
-        field = either("mixed", "TRY_CAST(mixed AS BIGINT)")
+        """The field has numbers, numbers in quotes, and words. A word is unequal to every number, and counts nowhere else."""
+        field, compare = either("mixed", "TRY_CAST(mixed AS BIGINT)"), self.pick(COMPARISONS)
+        compare = either(compare, compare.replace("!=", "IS DISTINCT FROM"))
         return self.pick([
-            f"SELECT id FROM {self.topic} WHERE {field} {self.pick(COMPARISONS)} {self.draw.randrange(12)} ORDER BY 1",
+            f"SELECT id FROM {self.topic} WHERE {field} {compare} {self.draw.randrange(12)} ORDER BY 1",
             f"SELECT {self.pick(['sum', 'max', 'avg'])}({field}) FROM {self.topic}",
             f"SELECT count(*) FROM {self.topic} WHERE mixed = 'n/a'",
         ])  # fmt: skip

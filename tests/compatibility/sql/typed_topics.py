@@ -154,6 +154,8 @@ def write_orders(prefix, servers, registry_url, database, seed):
         if form in schemas:
             frame = b"\0" + registry.register_schema(f"{topic}-value", Schema(schemas[form], form.upper())).to_bytes(4, "big")
         columns = ", ".join(f"{name} {types[0]}" for name, types in ORDER.items())
+        if form == "json":  # JSON has no type for decimals, so a fraction that a double can hold is one.
+            columns = columns.replace(ORDER["price"][0], "DOUBLE")
         database.execute(f'CREATE TABLE {topic}({columns}, "timestamp" TIMESTAMPTZ, "key" VARCHAR)')
         written[topic] = [draw_order(draw, number) for number in range(ORDERS)]
         for order in written[topic]:

@@ -80,9 +80,9 @@ private slots:
              "2026-02-28|2026-02-28T23:00:00.000Z"},
             {"SELECT created AT TIME ZONE 'Europe/Berlin' FROM orders WHERE id <> 2",
              "2026-02-01T00:30:00.000;2026-07-01T10:00:00.000Z"},
-            {"SELECT CAST(shipped AS DATE), timestamp::time, to_char(created, 'Dy YYYY-MM-DD HH24:00'), "
+            {"SELECT CAST(shipped AS DATE), to_char(created, 'Dy YYYY-MM-DD HH24:00'), "
              "strftime(created, '%B') FROM orders LIMIT 1",
-             "2026-02-02|23:30:00|Sat 2026-01-31 23:00|January"},
+             "2026-02-02|Sat 2026-01-31 23:00|January"},
             {"SELECT to_timestamp(86400), epoch_ms('1970-01-02')", "1970-01-02T00:00:00.000Z|86400000"},
             {"SELECT 2.5::int, '7'::bigint + 1, 1::double precision / 2, 't'::bool, CAST('a' AS uuid)", "3|8|0.5|1|a"},
             {"SELECT '{\"n\": \"7\"}'->>'n'::int + 1", "8"},
@@ -139,6 +139,8 @@ private slots:
             {"SELECT TOP 5 id FROM orders", "LIMIT 5"},
             {"SELECT * FROM generate_series(1, 3)", "WITH RECURSIVE"},
             {"SELECT 1::money", "after ::"},
+            {"SELECT created::time FROM orders", "to_char"},
+            {"SELECT count(*) OVER (ORDER BY created RANGE INTERVAL 1 HOUR PRECEDING) FROM orders", "epoch(created)"},
             {"SELECT INTERVAL '1 month'", "'30 days'"},
             {"SELECT now() - INTERVAL '1 fortnight'", "'1 day 6 hours'"},
             {"SELECT now() + INTERVAL '9000 years'", "9999"},
