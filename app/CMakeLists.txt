@@ -76,6 +76,14 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" A
 endif()
 samsa_cold(app_cli app_rdkafka samsa-cli samsa-demo samsa-self-test)
 
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux") # Only app/image packs this program.
+  samsa_library(app_container SOURCES container/logins.cpp container/node_run.cpp container/node_settings.cpp
+    LINKS broker_cluster PRIVATE_LINKS fmt::fmt)
+  add_executable(samsa-container container/main.cpp)
+  target_link_libraries(samsa-container PRIVATE project_warnings app_container fmt::fmt)
+  samsa_cold(app_container samsa-container)
+endif()
+
 if(SAMSA_BUILD_DESKTOP)
   samsa_qt_library(app_common
     SOURCES common/apply_plan.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
@@ -89,7 +97,7 @@ if(SAMSA_BUILD_DESKTOP)
   # samsa-commands: every command that needs Qt Core but no window.
   samsa_qt_library(app_search
     SOURCES search/search_command.cpp search/trace_command.cpp
-    LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_wire)
+    LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_trace models_wire)
   samsa_qt_library(app_sql SOURCES sql/row_printer.cpp sql/sql_command.cpp LINKS app_common models_sql)
   samsa_qt_library(app_replay SOURCES replay/replay_command.cpp replay/standard_input.cpp LINKS app_common models_replay)
   samsa_qt_library(app_watch SOURCES watch/options.cpp watch/watch_command.cpp
