@@ -277,22 +277,26 @@ private:
         if (!client.contains("transaction"))
             return;
         const Json& transaction = client.at("transaction");
-        const WallMs atMs = timeOf(transaction);
-        const bool isOpen = transaction.at("open");
-        const Json& aborts = client.at("abortsMs");
-        if (!isOpen && (aborts.empty() || aborts.back() != atMs))
-            return;
         const std::string ids = fmt::format("{}", fmt::join(transaction.at("ids").get<std::set<std::string>>(), ", "));
-        const std::string api = fieldText(transaction, "api");
-        const Evidence evidence{isOpen ? fmt::format("The transaction of {} was left open at {}", ids, api)
-                                       : fmt::format("The last transaction of {} was aborted", ids),
-                                atMs};
-        finding.evidence.push_back(after(evidence, lastImpactIn(atMs - kEarlierFaultMs, atMs)));
-        const std::string library = info.software + info.version;
-        if (!isOpen)
+        const auto add = [&](std::string text, WallMs atMs) {
+            finding.evidence.push_back(after({std::move(text), atMs}, lastImpactIn(atMs - kEarlierFaultMs, atMs)));
+        };
+        if (transaction.at("open") == true) {
+            const std::string api = fieldText(transaction, "api");
+            const std::string library = info.software + info.version;
+            add(fmt::format("The transaction of {} was left open at {}", ids, api), timeOf(transaction));
+            if (api == "AddOffsetsToTxn" && (library.contains("rdkafka") || library.contains("confluent-kafka")))
+                finding.fix =
+                    "Avoid librdkafka's hang in send_offsets_to_transaction (metadata.recovery.strategy=none)";
+            return;
+        }
+        const WallMs abortMs = client.at("abortsMs").empty() ? 0 : client.at("abortsMs").back().get<WallMs>();
+        const auto cameBefore = [&](const Mishap& each) { return m_history.storedAt(each.first) < abortMs; };
+        if (abortMs > m_history.activity.value("wentBackMs", WallMs{0}) &&
+            std::ranges::any_of(std::views::take(m_found.waiting, kMishapsListedMax), cameBefore)) {
+            add(fmt::format("A transaction of {} was aborted, and its input was not fetched again", ids), abortMs);
             finding.fix = explanationOf(LossCause::Aborted).second;
-        else if (api == "AddOffsetsToTxn" && (library.contains("rdkafka") || library.contains("confluent-kafka")))
-            finding.fix = "Avoid librdkafka's hang in send_offsets_to_transaction (metadata.recovery.strategy=none)";
+        }
     }
 
     /// The clients of the processes that read the input. A process may have several client IDs.

@@ -71,10 +71,12 @@ nlohmann::json Checkup::activity(const std::string& topic, WallMs nowMs) const {
         clients.push_back(activityOf(client));
     std::map<PartitionIndex, OffsetRanges> delivered;
     std::map<std::string, std::map<PartitionIndex, Offset>> starts;
+    WallMs wentBackMs = 0;
     for (const auto& [partition, readers] : m_ledger->readers()) {
         if (partition.topic != topic)
             continue;
         for (const auto& [client, reader] : readers) {
+            wentBackMs = std::max(wentBackMs, reader.wentBackMs);
             for (const auto& [from, to] : reader.delivered)
                 delivered[partition.partition].add(from, to);
             if (reader.groupWithoutOffset.empty() || reader.lastMs == 0)
@@ -91,6 +93,7 @@ nlohmann::json Checkup::activity(const std::string& topic, WallMs nowMs) const {
             {"clients", std::move(clients)},
             {"delivered", std::move(ranges)},
             {"starts", starts},
+            {"wentBackMs", wentBackMs},
             {"complete", m_context.blindnessIn(m_sinceMs, nowMs) == Blindness::None}};
 }
 

@@ -98,6 +98,8 @@ void DeliveryLedger::dropFirstIfFull(OffsetRanges& ranges, WallMs atMs) {
 void DeliveryLedger::noteDelivery(const ObservedClient& client, PartitionReader& reader, const Observation& seen) {
     m_sawDelivery = m_sawDelivery || seen.next > seen.from;
     const bool wentBack = seen.from < reader.next && seen.atMs >= reader.lastMs;
+    if (wentBack)
+        reader.wentBackMs = seen.atMs;
     if (seen.from > reader.next)
         reader.jumps.push_back({reader.next, seen.from, reader.lastMs, seen.atMs});
     reader.delivered.add(seen.from, seen.next);

@@ -23,6 +23,7 @@ struct PartitionReader {
     Offset next = 0;
     Offset listed = kNoOffset; ///< The highest answer of ListOffsets.
     WallMs lastMs = 0;         ///< Zero until it has fetched.
+    WallMs wentBackMs = 0;     ///< When it last fetched an earlier offset again.
     std::uint64_t connection = 0;
     OffsetRanges maybeAborted;
     Offset maybeAbortedEnd = 0;

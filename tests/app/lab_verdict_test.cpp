@@ -72,6 +72,16 @@ private slots:
         QVERIFY(story.errors()[0].at("title") == "payments has no result for 1 of 3 messages in orders");
     }
 
+    void aStallIsBlamedOnAnAbortOnlyIfNobodyWentBack() {
+        Story story{.payments = "a", .committed = 1};
+        story.client["transaction"] = {
+            {"ids", Json::array({"pay"})}, {"api", "EndTxn"}, {"atMs", 5000}, {"open", false}};
+        story.client["abortsMs"] = Json::array({4000});
+        QVERIFY(story.error("stalled").contains("seek back"));
+        story.activity["wentBackMs"] = 4100;
+        QVERIFY(story.errors().size() == 1 && !story.errors()[0].contains("fix"));
+    }
+
     void adviceFollowsTheEvidence() {
         Story story;
         QVERIFY(story.error("lost").contains("flush before"));
