@@ -42,6 +42,9 @@ Obstacle maskJson(std::string_view bytes, qsizetype begin, const Rewrite& rewrit
 /// or if that cannot be masked.
 std::optional<std::string> maskInside(std::string_view field, RuleNode& node, const Rewrite& rewrite);
 
+/// Connect's converter also reads envelopes that are indented, begin with the payload or have a null schema.
+bool hasConnectSchema(const serdes::JsonValue& root);
+
 /// What a JsonValue does not tell about a message.
 struct TreeHints {
     const SchemaGuide* guide = nullptr; ///< Its JSON Schema.

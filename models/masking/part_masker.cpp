@@ -53,12 +53,6 @@ public:
     void restart() override { *this = {}; }
 };
 
-/// Connect's converter also reads envelopes that are indented, begin with the payload or have a null schema.
-bool hasConnectSchema(const serdes::JsonValue& root) {
-    const auto* schema = serdes::isEnvelope(root) ? root.find("schema") : nullptr;
-    return schema != nullptr && (schema->kind == serdes::JsonValue::Kind::Null || schema->find("type") != nullptr);
-}
-
 /// Without standard message indexes the type is a guess, which counts only if every field can be read with it.
 bool fitsThroughout(const serdes::Decoder& decoder, const serdes::Part& part, const serdes::Decoder::Outcome& guess,
                     serdes::Decoder::Memory& memory) {
@@ -241,12 +235,12 @@ Obstacle PartMasker::maskJsonPart(const serdes::Part& part, const Outcome& outco
     }
     if (serdes::mayBeEnvelope(part.bytes.substr(static_cast<std::size_t>(outcome.begin))))
         if (const auto message = editable(part); message.hasFields()) {
-            if (!outcome.id && hasConnectSchema(message.value()))
-                return maskTree(message, {.isConnectEnvelope = true}, m_rewrite);
-            // Conditions also look into the payload of what only resembles an envelope. Rules follow them there,
-            // unless one names the payload or the schema, which it would then cover less.
-            if (serdes::isEnvelope(message.value()) && rules.member(rules.root(), "schema") == nullptr &&
-                rules.member(rules.root(), "payload") == nullptr)
+            // Conditions also look into the payload of what only resembles an envelope, and rules follow them there.
+            // A payload that is masked as a whole is left to that rule, which an exception must not weaken.
+            const auto& root = message.value();
+            const RuleNode* payload = rules.member(rules.root(), "payload");
+            const bool resembles = root.find("schema") != nullptr && root.find("payload") != nullptr;
+            if ((!outcome.id && hasConnectSchema(root)) || (resembles && (payload == nullptr || !payload->method)))
                 return maskTree(message, {.isConnectEnvelope = true}, m_rewrite);
         }
     return maskJson(part.bytes, outcome.begin, m_rewrite);

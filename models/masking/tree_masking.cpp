@@ -54,13 +54,14 @@ public:
         if (!m_hints.isConnectEnvelope)
             return value(root, node,
                          {.place = m_hints.guide != nullptr ? m_hints.guide->root() : SchemaGuide::Place()});
-        // The schema stays as it is, and a rule may leave out the step "payload".
+        // A real schema stays as it is, and a rule may leave out the step "payload".
         m_substitutes.metGroup(*node);
         for (auto& member : root.children) {
             RuleNode* child = m_rules.member(node, member.name);
             const bool isPayload = member.name == "payload";
-            if (member.name != "schema" && !value(member, isPayload ? m_rules.merged(child, node) : child,
-                                                  {.connect = isPayload ? root.find("schema") : nullptr}))
+            const bool isSchema = member.name == "schema" && hasConnectSchema(root);
+            if (!isSchema && !value(member, isPayload ? m_rules.merged(child, node) : child,
+                                    {.connect = isPayload ? root.find("schema") : nullptr}))
                 return false;
         }
         return true;
@@ -280,6 +281,11 @@ private:
 };
 
 } // namespace
+
+bool hasConnectSchema(const serdes::JsonValue& root) {
+    const auto* schema = serdes::isEnvelope(root) ? root.find("schema") : nullptr;
+    return schema != nullptr && (schema->kind == serdes::JsonValue::Kind::Null || schema->find("type") != nullptr);
+}
 
 Obstacle maskTree(const serdes::Editable& message, const TreeHints& hints, const Rewrite& rewrite) {
     if (!message.hasFields())

@@ -32,12 +32,24 @@ std::optional<JsonValue> connectDecimalOf(std::string_view number, int scale) {
     return JsonValue::string(std::move(base64));
 }
 
-/// What is already in the converter's form stays as it is.
+/// Connect's converter would cut a fraction or a large number, and read any other text as zero.
+bool fitsPlainType(const JsonValue& value, std::string_view type) {
+    if (type == "float" || type == "double")
+        return isNumberText(value.text);
+    const auto bits = type.starts_with("int") ? integerOf(type.substr(3)) : std::nullopt;
+    if (!bits || *bits < 8 || *bits > 64)
+        return true;
+    const auto number = isNumberText(value.text) ? integerOf(value.text) : std::nullopt;
+    return number && (*number >> (*bits - 1) == 0 || *number >> (*bits - 1) == -1);
+}
+
+/// What is already in the converter's form stays as it is. Digits are a number, although they could be base64 too.
 std::optional<JsonValue> connectFormOf(const JsonValue& value, const ConnectType& type, const JsonValue* schema) {
     using Shape = ConnectType::Shape;
     if (type.shape == Shape::Decimal) {
         const auto scale = integerOf(schemaText(schemaPart(schema, "parameters"), "scale"));
-        if (value.kind == JsonValue::Kind::Text && value.text.size() % 4 == 0 && base64Bytes(value.text))
+        if (!isNumberText(value.text) && value.text.size() % 4 == 0 && value.kind == JsonValue::Kind::Text &&
+            base64Bytes(value.text))
             return value;
         return scale && std::in_range<std::int16_t>(*scale) ? connectDecimalOf(value.text, static_cast<int>(*scale))
                                                             : std::nullopt;
@@ -105,8 +117,11 @@ bool toConnectForm(JsonValue& value, const JsonValue* schema, const JsonValue* w
             return false;
     }
     const auto* type = findConnectType(schemaText(schema, "name"));
-    if (type == nullptr || value.isGroup() || value.kind == JsonValue::Kind::Null)
+    const bool isUnchanged = was != nullptr && was->kind == value.kind && was->text == value.text;
+    if (isUnchanged || value.isGroup() || value.kind == JsonValue::Kind::Null)
         return true;
+    if (type == nullptr)
+        return fitsPlainType(value, schemaText(schema, "type"));
     // With decimal.format=NUMERIC, the converter writes a decimal as a number.
     if (type->shape == ConnectType::Shape::Decimal && was != nullptr && was->kind == JsonValue::Kind::Number)
         return value.kind == JsonValue::Kind::Number;

@@ -79,6 +79,10 @@ private slots:
             "{`schema`:null,`payload`:{`a`:`********`}}");
         row("Connect's payload first", "value.a=hide", "{`payload`:{`a`:`secret`},`schema`:{`type`:`struct`}}",
             "{`payload`:{`a`:`********`},`schema`:{`type`:`struct`}}");
+        row("a payload with siblings", "value.a=hide", "{`schema`:`v1`,`payload`:{`a`:`secret`},`n`:1}",
+            "{`schema`:`v1`,`payload`:{`a`:`********`},`n`:1}");
+        row("data under the name schema", "value=hide", "{`schema`:{`owner`:`secret`},`payload`:{`a`:2}}",
+            "{`schema`:{`owner`:`********`},`payload`:{`a`:0}}");
         row("no envelope", "value=hide", "{`schema`:`v1`,`payload`:2}", "{`schema`:`********`,`payload`:0}");
         row("Connect", "value.a=remove value.d=hide",
             "{`schema`:{`fields`:[{`field`:`a`,`optional`:true},{`field`:`d`,`type`:`bytes`,`name`:"

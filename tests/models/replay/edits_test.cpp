@@ -131,7 +131,8 @@ private slots:
         QCOMPARE(edited("price=9.64", Kind::Set), doubled);
         QCOMPARE(edited("price=A8Q=", Kind::Set), doubled);
         QCOMPARE(edited("day=1970-01-04", Kind::Set), R"({"amount":5,"price":"AeI=","day":3}})");
-        for (const char* text : {"price=9.645", "price=9,64", "day=soon"})
+        QCOMPARE(edited(R"(price="1250")", Kind::Set), edited("price=1250.00", Kind::Set));
+        for (const char* text : {"price=9.645", "price=9,64", "day=soon", "amount=3.5", "amount=2147483648"})
             QCOMPARE(edited(text, Kind::Set), "refused");
     }
 
