@@ -14,6 +14,7 @@ QueryCard::QueryCard(QWidget* parent)
     m_editor->setAccessibleName(tr("Query"));
     m_editor->setPlaceholderText(QStringLiteral("SELECT key, count(*) FROM orders GROUP BY key"));
     fill(m_editor);
+    body()->setContentsMargins({}); // The editor draws its own frame.
     connect(m_editor, &QPlainTextEdit::textChanged, this, [this] {
         if (parametersIn(m_editor->text()) != m_names)
             showParameters();

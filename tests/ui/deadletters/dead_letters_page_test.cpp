@@ -75,7 +75,7 @@ private slots:
         tests::FakePageContext context;
         const auto hidesAmount = std::make_shared<std::atomic<bool>>(false);
         const auto loadMasks = [hidesAmount] {
-            masking::Masks loaded;
+            masking::Masks loaded{.key = QByteArray(32, 'k')};
             if (*hidesAmount)
                 loaded.rules.append({u"old"_s, u"value.amount"_s});
             return loaded;
