@@ -32,6 +32,13 @@ bool isChangedAsText(QStringView text) {
     return converted.match(text.toString()).hasMatch();
 }
 
+/// A spreadsheet shows such a text as it is, so scripts that read keys like 1234 need not meet an apostrophe.
+bool isShortWholeNumber(QStringView text) {
+    constexpr qsizetype kDigitsMax = 11;
+    return text.size() <= kDigitsMax && (text.size() == 1 || !text.startsWith(u'0')) &&
+           std::ranges::all_of(text, [](QChar c) { return c >= u'0' && c <= u'9'; });
+}
+
 bool isChangedAsNumber(QStringView text) {
     const auto isDigit = [](QChar c) { return c >= u'0' && c <= u'9'; };
     if (!std::ranges::all_of(text, [&](QChar c) { return isDigit(c) || QStringView(u"+-.,eE").contains(c); }))
@@ -57,7 +64,8 @@ QString spreadsheetLine(const QList<SpreadsheetCell>& cells, QChar separator) {
     QString line;
     for (const auto& cell : cells) {
         QString text = cell.text;
-        if (cell.kind == Kind::Text ? isChangedAsText(text) : cell.kind == Kind::Number && isChangedAsNumber(text))
+        if (cell.kind == Kind::Text ? !isShortWholeNumber(text) && isChangedAsText(text)
+                                    : cell.kind == Kind::Number && isChangedAsNumber(text))
             text.prepend(u'\'');
         if (text.startsWith(u'"') || std::ranges::any_of(special, [&text](QChar c) { return text.contains(c); }))
             text = u'"' + text.replace(u'"', u"\"\""_s) + u'"';

@@ -9,7 +9,7 @@ namespace models {
 
 struct SpreadsheetCell {
     enum class Kind {
-        Text,     ///< It stays text: 01067, +4917, 1E5, 3-4 and =A1 get the apostrophe. An ISO date does not.
+        Text,     ///< It stays text: 01067, +4917, 1E5, 3-4 and =A1 get the apostrophe. 1234 and ISO dates do not.
         Number,   ///< It gets the apostrophe only if a spreadsheet would round it or run it. It may have a unit.
         Verbatim, ///< It never gets one. This is for files that only programs read.
     };
@@ -21,7 +21,7 @@ struct SpreadsheetCell {
 QString spreadsheetLine(const QList<SpreadsheetCell>& cells, QChar separator = u',');
 /// A row of texts, such as the titles.
 QString spreadsheetTitles(const QStringList& titles, QChar separator = u',');
-/// Whether `cell` begins with an apostrophe that spreadsheetLine() would have added to the rest of it.
+/// Whether `cell` begins with an apostrophe that only keeps the rest of it as text.
 bool hasSpreadsheetMark(const QString& cell);
 
 } // namespace models

@@ -72,12 +72,14 @@ private slots:
         const auto written = [](const char* text, SpreadsheetCell::Kind kind) {
             return spreadsheetLine({{QString::fromUtf8(text), kind}, {}}, u'\t').chopped(1).toUtf8();
         };
-        for (const char* text : {"01067", "+491701234567", "1E5", "3-4", "1/2", "4711", "-12.5", "12 %", "(5)", "9 PM",
-                                 "MARCH1", "1-Dec", "1234567890123456789", "=1+2", " @SUM(A1)", "＝1", "'01067"}) {
+        for (const char* text :
+             {"01067", "+491701234567", "1E5", "3-4", "1/2", "123456789012", "-12.5", "12 %", "(5)", "9 PM", "MARCH1",
+              "1-Dec", "1234567890123456789", "=1+2", " @SUM(A1)", "＝1", "'01067"}) {
             QCOMPARE(written(text, SpreadsheetCell::Kind::Text), '\'' + QByteArray(text));
             QVERIFY2(hasSpreadsheetMark(u'\'' + QString::fromUtf8(text)), text);
         }
-        for (const char* text : {"", "A-1", "Zürich", "May", "market1", "'tis", "2026-11-26", "2026-11-26T14:00:00Z"})
+        for (const char* text :
+             {"", "0", "1234", "A-1", "Zürich", "May", "market1", "'tis", "2026-11-26", "2026-11-26T14:00:00Z"})
             QCOMPARE(written(text, SpreadsheetCell::Kind::Text), text);
         for (const char* number : {"0", "-703.81", "1e-07", "999999999999999", "33.333333333333336", "1.5 MB",
                                    "5000.000000000000000000", "0.00000000000000000012"})
