@@ -42,6 +42,8 @@ public:
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] models::Certainty certainty() const override { return m_certainty; }
     [[nodiscard]] QStringList status() const override { return m_status; }
+    /// Without the ID, which may be personal data, because the titles of tabs are saved.
+    [[nodiscard]] QString tabTitle() const override { return tr("Trace"); }
     [[nodiscard]] QWidget* firstFocus() override;
     [[nodiscard]] QString workInProgress() const override { return m_running ? tr("searching") : QString(); }
 

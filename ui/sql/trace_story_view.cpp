@@ -16,7 +16,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-constexpr int kStepTop = 9, kStepLine = 20, kStepTimeWidth = 124, kStepMark = 26, kStepIcon = 14;
+constexpr int kStepTop = 12, kStepLine = 20, kStepTimeWidth = 124, kStepMark = 26, kStepIcon = 14;
 
 std::pair<QString, theme::Tone> markOf(const StoryView::Row& row) {
     using enum models::trace::Step::Kind;
@@ -182,6 +182,7 @@ void StoryView::paintRow(QPainter& painter, int row) const {
         theme::drawIcon(&painter, placed({box.left(), box.center().y() - px(5), px(12), px(12)}), u"check"_s, t.good);
         box.setLeft(box.left() + px(16));
         draw(box, line.readers, Face::Small, t.ink2);
+        box.setLeft(box.left() + theme::kGap);
     }
     if (theme::textWidth(t.font(Face::Small), line.foundIn) <= box.width() || line.readers.isEmpty())
         draw(box, line.foundIn, Face::Small, t.ink3);
