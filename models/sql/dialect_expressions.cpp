@@ -48,6 +48,7 @@ const QMap<QString, QString>& equivalents() {
 
         {u"if/3"_s, u"iif(?1, ?2, ?3)"_s},
         {u"nvl/2"_s, u"ifnull(?1, ?2)"_s},
+        {u"len/1"_s, u"length(?1)"_s},
         {u"char_length/1"_s, u"length(?1)"_s},
         {u"strpos/2"_s, u"instr(?1, ?2)"_s},
         {u"starts_with/2"_s, u"(instr(?1, ?2) = 1)"_s},
@@ -202,6 +203,9 @@ bool DialectParser::takeMember(Term& term) {
         refuse(first,
                Text::tr("a list becomes rows with unnest, as in SELECT line.sku FROM orders, unnest(lines) AS line"));
     } else if (!isIndex) {
+        if (term.shape == Shape::Name)
+            refuse(first, Text::tr("brackets take one number. Write tags[0] for the first element, tags[-1] for the "
+                                   "last, or tags->>(n) for one that is calculated"));
         return false;
     } else if (index > 0 && std::ranges::none_of(term.parts, [](const Part& part) { return part.is(u"value"); })) {
         refuse(first, Text::tr("Samsa counts the elements of a list from 0. For element number %1, write ->>'$[%2]' "
@@ -390,8 +394,9 @@ DialectParser::Term DialectParser::call() {
                        (arguments.size() == 1 && isOneOf(called, u"min max"));
     if (picks && !arguments.isEmpty() && arguments[0].isDuration())
         term.shape = Shape::Difference;
-    if (picks || isOneOf(called, u"count total group_concat json_group_array json_group_object stddev stddev_samp "
-                                 u"stddev_pop variance var_samp var_pop"))
+    if (picks ||
+        isOneOf(called, u"count total joined_set group_concat json_group_array json_group_object stddev stddev_samp "
+                        u"stddev_pop variance var_samp var_pop"))
         ++m_scope.aggregates;
     while ((at(u"filter") && at(u"(", 1)) || (at(u"over") && (at(u"(", 1) || (peek(1).isName() && atOperand(1))))) {
         ++m_scope.aggregates;
@@ -435,6 +440,19 @@ std::optional<DialectParser::Term> DialectParser::equivalentOf(const Part& name,
     }
     if (count == 2 && function == u"strftime" && literal(1).contains(u'%')) // DuckDB has the pattern last.
         return made(u"to_char(?1, ?2)"_s);
+    if (count == 2 && isOneOf(function, u"string_agg group_concat") && values[0].value(0).is(u"distinct")) {
+        // With DISTINCT, PostgreSQL allows no other order than that of the value itself.
+        values[0].removeFirst();
+        const auto order = std::ranges::find_if(values[1], [](const Part& part) { return part.is(u"order"); });
+        const qsizetype separatorSize = order - values[1].begin();
+        Parts term = values[1].mid(separatorSize + 2);
+        const bool hasDirection = !term.isEmpty() && isOneOf(term.last().text, u"asc desc");
+        const bool isDescending = hasDirection && term.takeLast().is(u"desc");
+        values[1].resize(separatorSize);
+        if (!term.isEmpty() && !std::ranges::equal(term, values[0], {}, &Part::text, &Part::text))
+            refuse(name, Text::tr("write it as string_agg(DISTINCT status, ', ' ORDER BY status)"));
+        return made(isDescending ? u"joined_set(?1, ?2, 1)"_s : u"joined_set(?1, ?2, 0)"_s);
+    }
     constexpr qsizetype kJoinedMax = 100;
     if (count > 0 && count <= kJoinedMax && isOneOf(function, u"concat greatest least")) {
         // These functions leave out NULL, while ||, max() and min() would return it.

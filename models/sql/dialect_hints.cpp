@@ -23,7 +23,7 @@ constexpr auto kFunctionSubstitutes = std::to_array<Substitute>({
     {u"generate_series range",
      u"WITH RECURSIVE series(n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM series WHERE n < 23) SELECT n FROM series"},
     {u"unnest flatten", u"SELECT line.sku FROM orders, unnest(lines) AS line"},
-    {u"len size array_size", u"length(name), json_array_length(tags)"},
+    {u"size array_size", u"length(name), json_array_length(tags)"},
     {u"contains list_has array_has any", u"instr(name, 'part') > 0, list_contains(tags, 'gift')"},
     {u"string_split str_split string_to_array split", u"split_part(email, '@', 2)"},
     {u"concat_ws array_to_string", u"city || ', ' || country"},
@@ -79,8 +79,6 @@ QString dialectHint(const QString& error, const QString& sql) {
         for (const auto& each : kFunctionSubstitutes)
             if (const QString name = error.sliced(lacks.size()); isOneOf(name, each.words))
                 return insteadOf(name, each.example);
-    if (error.startsWith(u"DISTINCT aggregates must"))
-        return Text::tr("Write group_concat(DISTINCT status), which joins with commas");
     if (!error.endsWith(u"syntax error") && !error.startsWith(u"unrecognized token"))
         return {};
     const auto tokens = tokensOf(sql);

@@ -1,10 +1,11 @@
-// The dialect's aggregates: quantiles, variances and standard deviations. They also work over windows.
+// The dialect's aggregates: quantiles, variances, standard deviations, and string_agg() with DISTINCT.
 #include "models/sql/dialect_functions.h"
 #include "models/sql/text.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <set>
 
 namespace models::sql {
 namespace {
@@ -121,6 +122,39 @@ void finishQuantile(sqlite3_context* context) {
     delete Quantile::of(context, false);
 }
 
+struct JoinedSet {
+    std::set<std::pair<double, std::string>> values = {}; ///< Numbers sort by value, and before texts.
+    std::string separator = {};
+    bool isDescending = false;
+};
+
+void addToJoinedSet(sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
+    const FunctionCall call{context, {arguments, 3}};
+    const Value value = call.at(0);
+    auto** slot = static_cast<JoinedSet**>(sqlite3_aggregate_context(context, sizeof(void*)));
+    if (slot == nullptr || value.kind == Value::Kind::Null)
+        return;
+    if (*slot == nullptr)
+        *slot = new JoinedSet{{}, std::string(call.text(1)), call.at(2).integer != 0};
+    std::string text;
+    appendText(text, value);
+    const bool isText = value.kind == Value::Kind::Text;
+    (*slot)->values.emplace(isText ? HUGE_VAL : doubleIn(value).value_or(HUGE_VAL), std::move(text));
+}
+
+void finishJoinedSet(sqlite3_context* context) {
+    auto** slot = static_cast<JoinedSet**>(sqlite3_aggregate_context(context, 0));
+    const std::unique_ptr<JoinedSet> set(slot == nullptr ? nullptr : *slot);
+    if (!set)
+        return;
+    std::string text;
+    while (!set->values.empty()) {
+        const auto next = set->values.extract(set->isDescending ? std::prev(set->values.end()) : set->values.begin());
+        text += next.value().second + (set->values.empty() ? "" : set->separator);
+    }
+    setResult(context, Value::ofText(text));
+}
+
 } // namespace
 
 void addStatistics(const Connection& connection) {
@@ -137,6 +171,7 @@ void addStatistics(const Connection& connection) {
     for (const auto& [name, answer] : spreads)
         sqlite3_create_window_function(handle, name, 1, kFlags, nullptr, stepSpread<1>, answer, answer, stepSpread<-1>,
                                        nullptr);
+    sqlite3_create_function(handle, "joined_set", 3, kFlags, nullptr, nullptr, addToJoinedSet, finishJoinedSet);
     sqlite3_create_window_function(handle, "quantile_cont", 2, kFlags, nullptr, addToQuantile<false>,
                                    finishQuantile<false>, answerQuantile<false>, removeFromQuantile, nullptr);
     sqlite3_create_window_function(handle, "quantile_disc", 2, kFlags, nullptr, addToQuantile<true>,

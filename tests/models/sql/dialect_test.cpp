@@ -98,6 +98,10 @@ private slots:
              "1.0||1|0|2|a-a-b"},
             {"SELECT greatest(1, NULL, 3), least(NULL, 2), concat('a', NULL, 1), split_part('a.b.c', '.', -1)",
              "3|2|a1|c"},
+            {"SELECT string_agg(DISTINCT key, ', ' ORDER BY key DESC), string_agg(DISTINCT id * 5, '+'), len('ab') "
+             "FROM orders",
+             "b, a|5+10+15|2"},
+            {"SELECT lines->>'$[0]'.sku, lines->>'$[1]'->>'sku' FROM orders LIMIT 1", "s1|s\"2"},
             {"SELECT left('abc', -1), right('abc', 5), position('c' IN 'abc'), substring('abc' FROM 2 FOR 1)",
              "ab|abc|3|b"},
             {"SELECT id FROM orders WHERE status ILIKE 'üb%' OR NOT status NOT ILIKE 'PAID'", "2;3"},
@@ -133,6 +137,7 @@ private slots:
     void refusalsSayWhatToWrite_data() {
         addCases({
             {"SELECT tags[1] FROM orders", "->>'$[0]'"},
+            {"SELECT tags[len(tags)] FROM orders", "tags[-1]"},
             {"SELECT lines[*].sku FROM orders", "unnest(lines)"},
             {"SELECT DISTINCT ON (key) * FROM orders", "name the columns"},
             {"SELECT arg_max(status, timestamp) FROM orders", "DISTINCT ON (key)"},
