@@ -5759,6 +5759,8 @@
     <translation>%1 Std.</translation></message>
   <message><source>%1 has a result for each message in %2</source>
     <translation>%1 enthält ein Ergebnis für jede Nachricht in %2</translation></message>
+  <message><source>%1 has never committed</source>
+    <translation>%1 hat noch nie committet</translation></message>
   <message><source>%1 has no leader</source>
     <translation>%1 hat keinen Leader</translation></message>
   <message><source>%1 has no leader that is running</source>
@@ -5771,6 +5773,8 @@
     <translation>%1 enthält für keine Nachricht in %2 ein zweites Ergebnis</translation></message>
   <message><source>%1 has several results for %2 of %3 in %4</source>
     <translation>%1 enthält mehrere Ergebnisse für %2 von %3 in %4</translation></message>
+  <message><source>%1 has stopped committing</source>
+    <translation>%1 committet nicht mehr</translation></message>
   <message><source>%1 has stopped fetching</source>
     <translation>%1 ruft nichts mehr ab</translation></message>
   <message><source>%1 held [%2, %3) at the start, though records up to %4 were committed</source>
@@ -5801,8 +5805,8 @@
     <translation>%1 fehlt, obwohl darin Records bis %2 committet waren, und wird vom Leader wiederhergestellt</translation></message>
   <message><source>%1 is not compacted; set its cleanup.policy to compact first</source>
     <translation>%1 verwendet keine Compaction; setzen Sie zuerst cleanup.policy auf compact</translation></message>
-  <message><source>%1 is not unique in %2, so a duplicate can hide a loss. Match by a unique field.</source>
-    <translation>%1 ist in %2 nicht eindeutig, daher kann ein Duplikat einen Verlust verdecken. Verwenden Sie ein eindeutiges Feld.</translation></message>
+  <message><source>%1 is not unique in %2, so a duplicate can hide a loss.</source>
+    <translation>%1 ist in %2 nicht eindeutig, daher kann ein Duplikat einen Verlust verdecken.</translation></message>
   <message><source>%1 is the name of an internal topic</source>
     <translation>%1 ist der Name eines internen Topics</translation></message>
   <message><source>%1 joined</source>
@@ -5843,6 +5847,8 @@
     <translation>%1 braucht einen Wert: %2</translation></message>
   <message><source>%1 needs one broker, as in '%2 2'</source>
     <translation>%1 braucht genau einen Broker, etwa „%2 2“</translation></message>
+  <message><source>%1 of %2 in %3 did not reach %4 in time</source>
+    <translation>Für %1 von %2 in %3 kam in %4 nicht rechtzeitig ein Ergebnis an</translation></message>
   <message><source>%1 of user %2</source>
     <translation>%1 des Benutzers %2</translation></message>
   <message><source>%1 or %2</source>
@@ -5863,6 +5869,8 @@
     <translation>%1 hat %2 erneut erhalten</translation></message>
   <message><source>%1 s</source>
     <translation>%1 s</translation></message>
+  <message><source>%1 sent %2, and then only fetches or heartbeats for %3 s</source>
+    <translation>%1 sendete %2 und danach %3 s lang nur Abrufe oder Heartbeats</translation></message>
   <message><source>%1 sent no heartbeat within its session timeout</source>
     <translation>%1 hat innerhalb des Session-Timeouts keinen Heartbeat gesendet</translation></message>
   <message><source>%1 skipped %2</source><comment>a group, and a number of messages</comment>
@@ -6059,6 +6067,10 @@
     <translation>Ein Dienst ist fehlgeschlagen</translation></message>
   <message><source>A snapshot has replaced the records before offset %1.</source>
     <translation>Ein Snapshot hat die Records vor Offset %1 ersetzt.</translation></message>
+  <message><source>A transaction of %1 was aborted, and its input was not fetched again</source>
+    <translation>Eine Transaktion von %1 wurde abgebrochen, und ihre Eingabe wurde nicht erneut abgerufen</translation></message>
+  <message><source>A transaction was aborted, and a later one committed past its messages.</source>
+    <translation>Eine Transaktion wurde abgebrochen, und eine spätere hat über deren Nachrichten hinaus committet.</translation></message>
   <message><source>API %1 has no version %2</source>
     <translation>API %1 hat keine Version %2</translation></message>
   <message><source>Aborts an open transaction as if it had timed out.</source>
@@ -6079,6 +6091,8 @@
     <translation>Betrifft nur Anfragen für diese Partition.</translation></message>
   <message><source>Affects only the clients in this process.</source>
     <translation>Betrifft nur die Clients in diesem Prozess.</translation></message>
+  <message><source>After aborting a transaction, seek back to the committed offsets</source>
+    <translation>Nach dem Abbruch einer Transaktion mit seek zu den committeten Offsets zurückspringen</translation></message>
   <message><source>Aged the data by %1</source>
     <translation>Daten um %1 gealtert</translation></message>
   <message><source>All topics</source>
@@ -6097,6 +6111,8 @@
     <translation>Nach %1: %2</translation></message>
   <message><source>At the start: %1</source>
     <translation>Zu Beginn: %1</translation></message>
+  <message><source>Avoid librdkafka's hang in send_offsets_to_transaction (metadata.recovery.strategy=none)</source>
+    <translation>Verhindern, dass librdkafka in send_offsets_to_transaction hängen bleibt (metadata.recovery.strategy=none)</translation></message>
   <message><source>Await %1 before exiting</source>
     <translation>Rufen Sie vor dem Beenden %1 mit await auf</translation></message>
   <message><source>Behave like Kafka</source>
@@ -6145,6 +6161,8 @@
     <translation>Führt eine Anfrage verspätet aus, auch wenn ihr Client nicht mehr da ist. Spätere Anfragen der Verbindung warten dahinter.</translation></message>
   <message><source>Carries out a request, and then closes the connection instead of answering.</source>
     <translation>Führt eine Anfrage aus und schließt dann die Verbindung, statt zu antworten.</translation></message>
+  <message><source>Check that every result was acknowledged, and flush before committing or exiting</source>
+    <translation>Prüfen, ob jedes Ergebnis bestätigt wurde, und vor dem Committen oder Beenden flush aufrufen</translation></message>
   <message><source>Chooses another sequence of draws for --chance.</source>
     <translation>Wählt eine andere Zufallsfolge für --chance.</translation></message>
   <message><source>Close the consumer before exiting</source>
@@ -6159,12 +6177,16 @@
     <translation>Vom Client geschlossen, nach %1 ms wieder geöffnet</translation></message>
   <message><source>Closes clients' connections now. With an API or a trigger, it closes them when a request arrives.</source>
     <translation>Schließt die Verbindungen von Clients sofort. Mit einer API oder einem Auslöser geschieht das, wenn eine Anfrage eintrifft.</translation></message>
-  <message><source>Commit a message only after its result was acknowledged, and flush before exiting</source>
-    <translation>Eine Nachricht erst committen, wenn ihr Ergebnis bestätigt ist, und vor dem Beenden flush aufrufen</translation></message>
+  <message><source>Commit a message only after its result was acknowledged</source>
+    <translation>Eine Nachricht erst committen, wenn ihr Ergebnis bestätigt ist</translation></message>
+  <message><source>Commit every message that was processed, or expect 'at least once'</source>
+    <translation>Jede verarbeitete Nachricht committen oder „at least once“ erwarten</translation></message>
   <message><source>Commit once per poll(), or pass %1</source>
     <translation>Committen Sie einmal pro poll() oder übergeben Sie %1</translation></message>
   <message><source>Commit once per poll(), or set %1</source>
     <translation>Committen Sie einmal pro poll() oder setzen Sie %1</translation></message>
+  <message><source>Commit only the offsets of processed messages, and check where the consumer seeks</source>
+    <translation>Nur die Offsets verarbeiteter Nachrichten committen und prüfen, wohin der Consumer mit seek springt</translation></message>
   <message><source>Commit or store the last processed offset plus one, and check the calls of seek and assign</source>
     <translation>Committen oder speichern Sie den zuletzt verarbeiteten Offset plus eins und prüfen Sie die Aufrufe von seek und assign</translation></message>
   <message><source>Compacted %1</source>
@@ -6259,12 +6281,16 @@
     <translation>Datenträger von %1 füllen</translation></message>
   <message><source>Filled the disk of %1</source>
     <translation>Datenträger von %1 gefüllt</translation></message>
+  <message><source>Find where the application waits, and commit what it has processed</source>
+    <translation>Herausfinden, wo die Anwendung wartet, und committen, was sie verarbeitet hat</translation></message>
   <message><source>Fires at the Nth matching request in the cluster, once unless --times says more.</source>
     <translation>Greift bei der N-ten passenden Anfrage im Cluster: einmal, oder so oft, wie --times angibt.</translation></message>
   <message><source>Fires with this probability, such as 0.02, 2% or 1/50.</source>
     <translation>Greift mit dieser Wahrscheinlichkeit, etwa 0.02, 2% oder 1/50.</translation></message>
   <message><source>Freezes a broker's process. Healing resumes it.</source>
     <translation>Friert den Prozess eines Brokers ein. Das Beheben setzt ihn fort.</translation></message>
+  <message><source>Give the application this cluster's address, or waive the rule no-client</source>
+    <translation>Der Anwendung die Adresse dieses Clusters geben oder auf die Regel no-client verzichten</translation></message>
   <message><source>Give up on a message after a few attempts, and send it to a dead-letter topic</source>
     <translation>Geben Sie eine Nachricht nach einigen Versuchen auf und senden Sie sie an ein Dead-Letter-Topic</translation></message>
   <message><source>Heal the script's faults</source>
@@ -6309,6 +6335,8 @@
     <translation>Der Client hat %1 ohne Producer-ID geschrieben</translation></message>
   <message><source>Its fetches cannot be told from those of another group in the same process.</source>
     <translation>Die Abrufe der Gruppe lassen sich nicht von denen einer anderen Gruppe im selben Prozess unterscheiden.</translation></message>
+  <message><source>Its members received messages, but committed nothing for %1 s.</source>
+    <translation>Die Mitglieder haben Nachrichten erhalten, aber %1 s lang nichts committet.</translation></message>
   <message><source>Its members send heartbeats, but fetched nothing for %1 s after %2.</source>
     <translation>Die Mitglieder senden Heartbeats, haben aber %1 s lang nichts abgerufen (nach %2).</translation></message>
   <message><source>Its members send heartbeats, but fetched nothing for %1 s.</source>
@@ -6317,6 +6345,8 @@
     <translation>Kafka beantwortet %1 nicht mit %2, nachdem die Anfrage wirksam wurde; lassen Sie --after weg, ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
   <message><source>Kafka does not answer %1 with %2; add --unrealistic, or choose %3</source>
     <translation>Kafka beantwortet %1 nicht mit %2; ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
+  <message><source>Keep all messages during the test, or waive the rule unproved</source>
+    <translation>Während des Tests alle Nachrichten aufbewahren oder auf die Regel unproved verzichten</translation></message>
   <message><source>Keep calling %1 after errors</source>
     <translation>Rufen Sie %1 auch nach Fehlern auf</translation></message>
   <message><source>Keep calling %1 after errors, and resume what was paused</source>
@@ -6375,6 +6405,8 @@
     <translation>Macht den Cluster für die Dauer der Störung so unnachsichtig wie Apache Kafka.</translation></message>
   <message><source>Makes the coordinator of a group or transactional ID answer that it is still loading.</source>
     <translation>Lässt den Koordinator einer Gruppe oder Transaktions-ID antworten, dass er noch lädt.</translation></message>
+  <message><source>Match by a unique field, as in 'by orderId', or waive the rule unproved</source>
+    <translation>Über ein eindeutiges Feld zuordnen, etwa mit „by orderId“, oder auf die Regel unproved verzichten</translation></message>
   <message><source>Messages of format %1 (from before Kafka 0.11) are not supported; only record batches of format 2 are.</source>
     <translation>Nachrichten im Format %1 (vor Kafka 0.11) werden nicht unterstützt, sondern nur Record-Batches im Format 2.</translation></message>
   <message><source>Messages wait in %1 from offset %2</source>
@@ -6403,6 +6435,8 @@
     <translation>Verschiebt den Koordinator einer Gruppe oder Transaktions-ID auf einen anderen Broker.</translation></message>
   <message><source>Names the broker that takes over.</source>
     <translation>Nennt den Broker, der übernimmt.</translation></message>
+  <message><source>No client produced or consumed</source>
+    <translation>Kein Client hat Nachrichten geschrieben oder gelesen</translation></message>
   <message><source>No consumer commits after every message</source>
     <translation>Kein Consumer committet nach jeder Nachricht</translation></message>
   <message><source>No consumer received aborted messages</source>
@@ -6419,8 +6453,8 @@
     <translation>Keine Gruppe hat zu häufige Rebalancings</translation></message>
   <message><source>No group skipped a message</source>
     <translation>Keine Gruppe hat eine Nachricht übersprungen</translation></message>
-  <message><source>No group with lag has gone the last 60 s without fetching.</source>
-    <translation>Keine Gruppe mit Lag blieb in den letzten 60 s ohne Abruf.</translation></message>
+  <message><source>No group with lag has gone the last 60 s without fetching or committing.</source>
+    <translation>Keine Gruppe mit Lag blieb in den letzten 60 s ohne Abruf oder ohne Commit.</translation></message>
   <message><source>No key that was sampled was moved by a different hash function.</source>
     <translation>Kein Key der Stichprobe wurde durch eine andere Hashfunktion verschoben.</translation></message>
   <message><source>No member missed a rebalance</source>
@@ -6455,6 +6489,8 @@
     <translation>Nicht aufgezeichnet</translation></message>
   <message><source>Not every broker answered.</source>
     <translation>Nicht jeder Broker hat geantwortet.</translation></message>
+  <message><source>Nothing is running that could still handle them.</source>
+    <translation>Es läuft nichts mehr, was sie noch verarbeiten könnte.</translation></message>
   <message><source>Offset %1 of %2 (%3)</source>
     <translation>Offset %1 von %2 (%3)</translation></message>
   <message><source>Offsets %1 to %2 of %3 (%4)</source>
@@ -6527,6 +6563,8 @@
     <translation>Zum Snapshot %1 zurückgespult</translation></message>
   <message><source>Samsa cannot imitate how Kafka answers %1 with %2; add --unrealistic, or choose %3</source>
     <translation>Samsa kann nicht nachahmen, wie Kafka %1 mit %2 beantwortet; ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
+  <message><source>Samsa cannot tell whether %1 lacks results for %2</source>
+    <translation>Samsa kann nicht feststellen, ob in %1 Ergebnisse für %2 fehlen</translation></message>
   <message><source>Samsa matched %1 by %2.</source>
     <translation>Samsa hat %1 anhand von %2 zugeordnet.</translation></message>
   <message><source>Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be decoded.</source>
@@ -6555,6 +6593,8 @@
     <translation>Einige Beobachtungen wurden verworfen.</translation></message>
   <message><source>Some producers could not be counted</source>
     <translation>Einige Producer ließen sich nicht zählen</translation></message>
+  <message><source>Start at the earliest offset when the group has none (auto.offset.reset=earliest)</source>
+    <translation>Beim frühesten Offset beginnen, wenn die Gruppe keinen hat (auto.offset.reset=earliest)</translation></message>
   <message><source>Start broker %1</source>
     <translation>Broker %1 starten</translation></message>
   <message><source>Started answering %1 with %2</source>
@@ -6591,10 +6631,14 @@
     <translation>Der Batch an Offset %1 ist beschädigt.</translation></message>
   <message><source>The broker handled this request, but the client never received the response.</source>
     <translation>Der Broker hat diese Anfrage verarbeitet, aber der Client hat die Antwort nie erhalten.</translation></message>
+  <message><source>The brokers never delivered them, but their group has committed past them.</source>
+    <translation>Die Broker haben sie nie zugestellt, aber ihre Gruppe hat über sie hinaus committet.</translation></message>
   <message><source>The brokers stored %1 with a producer ID.</source>
     <translation>Die Broker haben %1 mit Producer-ID gespeichert.</translation></message>
   <message><source>The brokers stored %1.</source>
     <translation>Die Broker haben %1 gespeichert.</translation></message>
+  <message><source>The check-up saw none on this cluster while it watched, so it proves nothing.</source>
+    <translation>Die Diagnose hat während der Beobachtung keinen auf diesem Cluster gesehen und beweist daher nichts.</translation></message>
   <message><source>The data ends in the middle of a record batch.</source>
     <translation>Die Daten enden mitten in einem Record-Batch.</translation></message>
   <message><source>The field %1 is missing in %2 of the topic %3. Name one that all have, as in 'by orderId'.</source>
@@ -6625,6 +6669,10 @@
     <translation>Das Topic %1 enthält keine committete Nachricht, die sich vergleichen lässt.</translation></message>
   <message><source>The topic %1 never appeared. Check its name.</source>
     <translation>Das Topic %1 wurde nie angelegt. Prüfen Sie den Namen.</translation></message>
+  <message><source>The transaction of %1 was left open at %2</source>
+    <translation>Die Transaktion von %1 blieb bei %2 offen</translation></message>
+  <message><source>Their group had no committed offset, so its consumer began to read after them.</source>
+    <translation>Ihre Gruppe hatte keinen committeten Offset, daher begann der Consumer erst hinter ihnen zu lesen.</translation></message>
   <message><source>Their group has committed past them, so they will not be delivered again.</source>
     <translation>Ihre Gruppe hat über sie hinaus committet, daher werden sie nicht erneut zugestellt.</translation></message>
   <message><source>Their process is unknown.</source>
@@ -6633,6 +6681,8 @@
     <translation>Zwischen den Abrufen der Gruppe gibt es zu viele Lücken, um alle zu prüfen.</translation></message>
   <message><source>These findings are from the run that failed</source>
     <translation>Diese Befunde stammen aus dem fehlgeschlagenen Lauf</translation></message>
+  <message><source>They are not lost, because their group has not committed past them.</source>
+    <translation>Sie sind nicht verloren, weil ihre Gruppe nicht über sie hinaus committet hat.</translation></message>
   <message><source>They are replaced once there is something new to judge.</source>
     <translation>Sie werden ersetzt, sobald es Neues zu beurteilen gibt.</translation></message>
   <message><source>They were handled again, or their results were stored again.</source>
@@ -6653,6 +6703,8 @@
     <translation>Verwenden Sie %1 und %2</translation></message>
   <message><source>Used up: %1</source>
     <translation>Aufgebraucht: %1</translation></message>
+  <message><source>Wait until the services are ready</source>
+    <translation>Warten, bis die Dienste bereit sind</translation></message>
   <message><source>Waiting</source><comment>a request</comment>
     <translation>Wartet</translation></message>
   <message><source>When group %1 is stable: %2</source>
@@ -7135,10 +7187,14 @@
     <translation>Benutzer %1</translation></message>
   <message><source>voters</source><comment>of the quorum</comment>
     <translation>Voter</translation></message>
+  <message><source>write 'await-services' alone on its line</source>
+    <translation>schreiben Sie „await-services“ allein in eine Zeile</translation></message>
   <message><source>write 'like-kafka', 'like-kafka on' or 'like-kafka off'</source>
     <translation>schreiben Sie „like-kafka“, „like-kafka on“ oder „like-kafka off“</translation></message>
   <message><source>write 'when group GROUP stable', followed by a fault</source>
     <translation>schreiben Sie „when group GRUPPE stable“ und dahinter eine Störung</translation></message>
+  <message><source>writes to %1 are paused until another program closes a file: %2</source>
+    <translation>das Schreiben in %1 ist angehalten, bis ein anderes Programm eine Datei schließt: %2</translation></message>
   <message><source>writing to %1 failed with %2</source>
     <translation>das Schreiben in %1 ist mit %2 fehlgeschlagen</translation></message>
 </context>
@@ -7390,8 +7446,8 @@
     <translation>CSV für Tabellenkalkulationen</translation></message>
   <message><source>CSV with bytes, exact</source>
     <translation>CSV mit Bytes, exakt</translation></message>
-  <message><source>CSV with bytes, formulas disabled</source>
-    <translation>CSV mit Bytes, Formeln deaktiviert</translation></message>
+  <message><source>CSV with bytes, safe for spreadsheets</source>
+    <translation>CSV mit Bytes, sicher für Tabellenkalkulationen</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
   <message><source>Columns</source>
@@ -7450,6 +7506,8 @@
 </context>
 <context>
   <name>ExpressionText</name>
+  <message><source>"%1" is compared with a time, but is not one. Write a time like "2026-11-26 14:00".</source>
+    <translation>„%1“ wird mit einer Zeit verglichen, ist aber keine. Schreiben Sie eine Zeit wie "2026-11-26 14:00".</translation></message>
   <message><source>%1 has no fields</source>
     <translation>%1 hat keine Felder</translation></message>
   <message><source>%1 is a number: compare it with a number, without quotes.</source>
@@ -7464,6 +7522,12 @@
     <translation>„%1“ ist keine Zahl</translation></message>
   <message><source>1 value could not be read: it is not JSON, so it has no fields to compare.</source>
     <translation>1 Wert konnte nicht gelesen werden: Er ist kein JSON und hat daher keine Felder zum Vergleichen.</translation></message>
+  <message><source>A time without an offset is read as UTC when it is compared with a field. For another time zone, add its offset, such as +01:00.</source>
+    <translation>Eine Zeit ohne Zeitzonenangabe gilt beim Vergleich mit einem Feld als UTC. Ergänzen Sie für eine andere Zeitzone deren Abstand zu UTC, etwa +01:00.</translation></message>
+  <message><source>In some messages, %1 is a string that could not be compared with a number.</source>
+    <translation>In manchen Nachrichten ist %1 ein String, der sich nicht mit einer Zahl vergleichen ließ.</translation></message>
+  <message><source>None of the messages that were read has the field %1. Check its spelling. If it may be missing from all of them, write value.%1.</source>
+    <translation>Keine der gelesenen Nachrichten hat das Feld %1. Prüfen Sie die Schreibweise. Wenn es in allen fehlen darf, schreiben Sie value.%1.</translation></message>
   <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
     <translation>Nur die ersten 10.000 Elemente einer Liste wurden mit dem anderen Feld verglichen. Das Ergebnis kann für diese Nachricht falsch sein.</translation></message>
   <message><source>a condition can have at most %1 characters</source>
@@ -7476,6 +7540,8 @@
     <translation>vor „%1“ fehlt ein Operator, zum Beispiel &amp;&amp; oder ==</translation></message>
   <message><source>brackets or fields are nested more than %1 levels deep</source>
     <translation>Klammern oder Felder sind mehr als %1 Ebenen tief verschachtelt</translation></message>
+  <message><source>did you mean %1? A field of the value with such a name needs value. before it</source>
+    <translation>meinten Sie %1? Heißt ein Feld des Werts so, muss value. davor stehen</translation></message>
   <message><source>expected a field or a value at the end</source>
     <translation>am Ende wird ein Feld oder ein Wert erwartet</translation></message>
   <message><source>expected a field or a value before '%1'</source>
@@ -7492,8 +7558,6 @@
     <translation>mehr als %1 Terme</translation></message>
   <message><source>the string has no closing quote</source>
     <translation>der Zeichenkette fehlt das schließende Anführungszeichen</translation></message>
-  <message><source>there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and strings need quotes</source>
-    <translation>„%1“ gibt es nicht; eine Nachricht hat key, value, headers, timestamp, partition, offset und size, und Text braucht Anführungszeichen</translation></message>
   <message><source>this can never be true: the two sides have different types</source>
     <translation>das kann nie wahr sein: Die beiden Seiten haben verschiedene Typen</translation></message>
   <message><source>this is not a time. %1</source>
@@ -7502,6 +7566,17 @@
     <translation>„%1“ ist hier unerwartet</translation></message>
   <message><source>unknown escape sequence; write a backslash as \\</source>
     <translation>unbekannte Escape-Sequenz; schreiben Sie einen Backslash als \\</translation></message>
+  <message><source>write "%1" for a string, or value.%1 for a field</source>
+    <translation>schreiben Sie "%1" für einen String oder value.%1 für ein Feld</translation></message>
+</context>
+<context>
+  <name>FieldName</name>
+  <message><source>did you mean %1? For a field of the value, write %2</source>
+    <translation>meinten Sie %1? Schreiben Sie %2 für ein Feld des Werts</translation></message>
+  <message><source>this is a property of the message. For a field of the value, write %1</source>
+    <translation>dies ist eine Eigenschaft der Nachricht. Schreiben Sie %1 für ein Feld des Werts</translation></message>
+  <message><source>write a field like customer.email, value.items[*].note, value["first name"], key or headers.trace-id</source>
+    <translation>schreiben Sie ein Feld wie customer.email, value.items[*].note, value["first name"], key oder headers.trace-id</translation></message>
 </context>
 <context>
   <name>FieldTally</name>
@@ -10836,8 +10911,6 @@
     <translation>die Methode muss pseudonym, last4, hide, remove oder show sein</translation></message>
   <message><source>there is no key for pseudonyms</source>
     <translation>es gibt keinen Schlüssel für Pseudonyme</translation></message>
-  <message><source>write a field like value.customer.email, value.items[*].note, value["first name"], key or headers.trace-id</source>
-    <translation>schreiben Sie ein Feld wie value.customer.email, value.items[*].note, value["first name"], key oder headers.trace-id</translation></message>
 </context>
 <context>
   <name>MessageDifference</name>
@@ -13049,6 +13122,8 @@
     <translation>In %1 ist eine Transaktion offen. Das Senden endet, wo die Transaktion beginnt, und lässt alles aus, was seitdem von irgendeinem Producer in dieselbe Partition geschrieben wurde (insgesamt bis zu %2).</translation></message>
   <message><source>All consumers of the topic will receive it.</source>
     <translation>Alle Consumer des Topics werden sie erhalten.</translation></message>
+  <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
+    <translation>Ein Apostroph vor einer Zahl oder Formel, wie in '01067, sorgt nur dafür, dass sie in einer Tabellenkalkulation Text bleibt. Er wird nicht gesendet.</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
     <translation>Eine frühere Version von Samsa hat das Senden begonnen und die Offsets gewählt, die beibehalten werden. Wo Zeitstempel ungeordnet sind, können Nachrichten des Zeitraums fehlen oder andere enthalten sein.</translation></message>
   <message><source>An offset cannot be negative.</source>
@@ -13941,6 +14016,8 @@
     <translation>Der Ausdruck verwendet einen Schlüssel oder Wert, der kein Text ist.</translation></message>
   <message><source>The expression uses a masked field. Name only unmasked fields, not the whole value.</source>
     <translation>Der Ausdruck verwendet ein maskiertes Feld. Nennen Sie nur unmaskierte Felder, nicht den ganzen Wert.</translation></message>
+  <message><source>The new value of %1 does not fit its type in Kafka Connect's schema.</source>
+    <translation>Der neue Wert von %1 passt nicht zum Typ des Felds im Schema von Kafka Connect.</translation></message>
   <message><source>The text inside %1 has no fields to edit.</source>
     <translation>Der Text in %1 hat keine Felder zum Bearbeiten.</translation></message>
   <message><source>a timestamp can only be set</source>
@@ -13949,8 +14026,6 @@
     <translation>geändert</translation></message>
   <message><source>masked fields</source>
     <translation>maskierte Felder</translation></message>
-  <message><source>only key, value, headers and timestamp can be changed</source>
-    <translation>nur key, value, headers und timestamp lassen sich ändern</translation></message>
   <message><source>specify a field, for example value.amount or headers.source</source>
     <translation>geben Sie ein Feld an, zum Beispiel value.amount oder headers.source</translation></message>
   <message><source>the text to look for is missing</source>
@@ -15386,40 +15461,104 @@
 </context>
 <context>
   <name>Sql</name>
+  <message><source>%1 calculates with a time. Add an interval, as in + INTERVAL '2 hours', or turn the time into milliseconds with moment()</source>
+    <translation>%1 rechnet mit einer Zeit. Addieren Sie ein Intervall, etwa + INTERVAL '2 hours', oder wandeln Sie die Zeit mit moment() in Millisekunden um</translation></message>
+  <message><source>%1 counts milliseconds. To match it as a text, write datetime(%1)</source>
+    <translation>%1 zählt Millisekunden. Schreiben Sie datetime(%1) für einen Vergleich als Text</translation></message>
+  <message><source>%1 has a value that is not a number. try_number(x) gives NULL for such a value, replace(x, ',', '.') mends a decimal comma, and moment(x) turns a time into milliseconds</source>
+    <translation>%1 hat einen Wert, der keine Zahl ist. try_number(x) liefert dafür NULL, replace(x, ',', '.') ersetzt ein Dezimalkomma, und moment(x) wandelt eine Zeit in Millisekunden um</translation></message>
+  <message><source>%1 has a value that is not a time such as 2026-11-26 14:00. moment(x) reads other spellings</source>
+    <translation>%1 hat einen Wert, der keine Zeit wie 2026-11-26 14:00 ist. moment(x) liest andere Schreibweisen</translation></message>
+  <message><source>%1 has different types in the two tables. Join them with ON a.%1 = b.%1</source>
+    <translation>%1 hat in den beiden Tabellen verschiedene Typen. Verknüpfen Sie die Tabellen mit ON a.%1 = b.%1</translation></message>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 hat Maskierungsregeln, daher sieht die Abfrage die maskierten Werte.</translation></message>
-  <message><source>%1 is not a number. For a time, use moment(%1)</source>
-    <translation>%1 ist keine Zahl. Verwenden Sie für eine Zeit moment(%1)</translation></message>
+  <message><source>%1 holds numbers in quotes, which are ordered as texts. To order them by value, write CAST(%1 AS DECIMAL).</source>
+    <translation>%1 enthält Zahlen in Anführungszeichen, die als Text sortiert werden. Um sie nach Wert zu sortieren, schreiben Sie CAST(%1 AS DECIMAL).</translation></message>
+  <message><source>%1 is a list or an object. Take it apart with unnest() or -&gt;&gt;</source>
+    <translation>%1 ist eine Liste oder ein Objekt. Verwenden Sie zum Zerlegen unnest() oder -&gt;&gt;</translation></message>
+  <message><source>%1 is a number, and %2 is not</source>
+    <translation>%1 ist eine Zahl, %2 aber nicht</translation></message>
+  <message><source>%1 is a text, so it is neither less nor greater than the number %2</source>
+    <translation>%1 ist ein Text und daher weder kleiner noch größer als die Zahl %2</translation></message>
+  <message><source>%1 is a time, and %2 is not. Write it like '2026-11-26 14:00'</source>
+    <translation>%1 ist eine Zeit, %2 aber nicht. Schreiben Sie eine Zeit wie '2026-11-26 14:00'</translation></message>
+  <message><source>%1 is a time, and %2 is not: %3</source>
+    <translation>%1 ist eine Zeit, %2 aber nicht: %3</translation></message>
+  <message><source>%1 is a time, not a number. moment(%1) gives its milliseconds</source>
+    <translation>%1 ist eine Zeit, keine Zahl. moment(%1) liefert ihre Millisekunden</translation></message>
+  <message><source>%1 is a time, so it cannot be compared with a length of time. Write it like now() - INTERVAL '1 hour'</source>
+    <translation>%1 ist eine Zeit und lässt sich daher nicht mit einer Dauer vergleichen. Schreiben Sie etwa now() - INTERVAL '1 hour'</translation></message>
+  <message><source>%1 is an object. Name one of its fields, such as %1.%2</source>
+    <translation>%1 ist ein Objekt. Nennen Sie eines seiner Felder, etwa %1.%2</translation></message>
+  <message><source>%1 is neither true nor false. Compare it with a value</source>
+    <translation>%1 ist weder true noch false. Vergleichen Sie den Ausdruck mit einem Wert</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
     <translation>%1 ist kein Pfad. Schreiben Sie ihn wie $.lines[0].sku</translation></message>
+  <message><source>%1 is not a time. To lengthen a duration, add milliseconds</source>
+    <translation>%1 ist keine Zeit. Um eine Dauer zu verlängern, addieren Sie Millisekunden</translation></message>
+  <message><source>%1 is too large for an integer. Cast it to DECIMAL</source>
+    <translation>%1 ist zu groß für eine Ganzzahl. Wandeln Sie den Wert in DECIMAL um</translation></message>
+  <message><source>%1 may be seconds since 1970, or a duration in milliseconds. Write to_timestamp(x) for a time, or x / 1000.0 for the seconds of a duration</source>
+    <translation>%1 kann Sekunden seit 1970 oder eine Dauer in Millisekunden bedeuten. Schreiben Sie to_timestamp(x) für eine Zeit oder x / 1000.0 für die Sekunden einer Dauer</translation></message>
+  <message><source>%1 of the %2 sampled messages of %3 could not be read: %4</source>
+    <translation>In der Stichprobe von %3 ließen sich %1 der %2 Nachrichten nicht lesen: %4</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
     <translation><numerusform>%Ln Nachricht von %1 konnte nicht dekodiert werden (%2)</numerusform><numerusform>%Ln Nachrichten von %1 konnten nicht dekodiert werden (%2)</numerusform></translation></message>
+  <message><source>'%1' is neither true nor false</source>
+    <translation>'%1' ist weder true noch false</translation></message>
+  <message><source>'%1' is not a number. try_number(x) gives NULL for it</source>
+    <translation>'%1' ist keine Zahl. try_number(x) liefert dafür NULL</translation></message>
+  <message><source>'%1' is not a regular expression: %2</source>
+    <translation>'%1' ist kein regulärer Ausdruck: %2</translation></message>
+  <message><source>'%1' is not a time. Write one as '2026-11-26 14:00', or as moment('2 h ago')</source>
+    <translation>'%1' ist keine Zeit. Schreiben Sie etwa '2026-11-26 14:00' oder moment('2 h ago')</translation></message>
+  <message><source>'%1' is not an interval. Write one as '1 day 6 hours', with units from milliseconds to years</source>
+    <translation>'%1' ist kein Intervall. Schreiben Sie etwa '1 day 6 hours', mit Einheiten von milliseconds bis years</translation></message>
+  <message><source>-&gt; gives JSON, in which a text has quotes. Write -&gt;&gt; to compare it with %1</source>
+    <translation>-&gt; liefert JSON, in dem Text in Anführungszeichen steht. Schreiben Sie -&gt;&gt; für den Vergleich mit %1</translation></message>
+  <message><source>A calculation has more than 38 digits, so its result is rounded.</source>
+    <translation>Eine Berechnung hat mehr als 38 Stellen, daher wird ihr Ergebnis gerundet.</translation></message>
   <message><source>A name with a hyphen needs double quotes</source>
     <translation>Ein Name mit Bindestrich braucht doppelte Anführungszeichen</translation></message>
   <message><source>A text needs single quotes. A field that was not in the sample is written value-&gt;&gt;'$.name'</source>
     <translation>Ein Text braucht einfache Anführungszeichen. Ein Feld, das nicht in der Stichprobe war, schreiben Sie value-&gt;&gt;'$.name'</translation></message>
+  <message><source>An aggregate takes no ORDER BY. Sort its rows first, as in SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</source>
+    <translation>Eine Aggregatfunktion erlaubt kein ORDER BY. Sortieren Sie ihre Zeilen vorher, wie in SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</translation></message>
   <message><source>Answer an SQL query over topics with a few rows</source>
     <translation>Eine SQL-Abfrage über Topics mit einigen Zeilen beantworten</translation></message>
+  <message><source>Beside timestamp, %1 is in your time zone: %2. Fields and date functions use UTC.</source>
+    <translation>Im Vergleich mit timestamp gilt %1 in Ihrer Zeitzone: %2. Felder und Datumsfunktionen verwenden UTC.</translation></message>
   <message><source>For more rows, raise the limit.</source>
     <translation>Für mehr Zeilen erhöhen Sie das Limit.</translation></message>
+  <message><source>In some messages, %1 has a value that is not a number. It counts as NULL.</source>
+    <translation>In manchen Nachrichten hat %1 einen Wert, der keine Zahl ist. Er zählt als NULL.</translation></message>
+  <message><source>In some messages, %1 has a value that is not a time. It counts as NULL.</source>
+    <translation>In manchen Nachrichten hat %1 einen Wert, der keine Zeit ist. Er zählt als NULL.</translation></message>
+  <message><source>In some messages, the query compares a text with a number. It is neither less nor greater.</source>
+    <translation>In manchen Nachrichten vergleicht die Abfrage einen Text mit einer Zahl. Er ist weder kleiner noch größer.</translation></message>
+  <message><source>Instead of %1, write something like this: %2</source>
+    <translation>Schreiben Sie statt %1 etwa Folgendes: %2</translation></message>
   <message><source>Messages read: %1.</source>
     <translation>Gelesene Nachrichten: %1.</translation></message>
-  <message><source>Numbers with more digits than SQLite keeps are exact texts. To compare or sort them, write CAST(… AS REAL).</source>
-    <translation>Zahlen mit mehr Stellen, als SQLite behält, sind exakte Texte. Zum Vergleichen oder Sortieren schreiben Sie CAST(… AS REAL).</translation></message>
   <message><source>Rows</source>
     <translation>Zeilen</translation></message>
   <message><source>SQL ignores case, so it cannot tell the topics %1 apart. Name only one of them</source>
     <translation>SQL ignoriert Groß- und Kleinschreibung und kann die Topics %1 daher nicht unterscheiden. Nennen Sie nur eines davon</translation></message>
-  <message><source>SQL ignores case, so the column %1 has only the field %1. Read %2 with value-&gt;&gt;'%2'.</source>
-    <translation>SQL ignoriert Groß- und Kleinschreibung, daher enthält die Spalte %1 nur das Feld %1. Lesen Sie %2 mit value-&gt;&gt;'%2'.</translation></message>
+  <message><source>Samsa cannot check the types of the query near "%1"</source>
+    <translation>Samsa kann die Typen der Abfrage bei „%1“ nicht prüfen</translation></message>
+  <message><source>Samsa counts the elements of a list from 0. For element number %1, write -&gt;&gt;'$[%2]' instead of [%1]</source>
+    <translation>Samsa zählt die Elemente einer Liste ab 0. Schreiben Sie für das Element Nummer %1 -&gt;&gt;'$[%2]' statt [%1]</translation></message>
+  <message><source>Some messages spell the field %1, and others %2. coalesce(%1, %2) reads both.</source>
+    <translation>Das Feld heißt in manchen Nachrichten %1, in anderen %2. coalesce(%1, %2) liest beide.</translation></message>
   <message><source>Stop after so many rows.</source>
     <translation>Nach so vielen Zeilen anhalten.</translation></message>
   <message><source>Stop after so many seconds.</source>
     <translation>Nach so vielen Sekunden stoppen.</translation></message>
-  <message><source>The condition on %1 compares a text with a number in some messages of %2. They are never equal, and a text is always greater. Write CAST(… AS REAL), or moment(…) for a time.</source>
-    <translation>Die Bedingung für %1 vergleicht in einigen Nachrichten von %2 einen Text mit einer Zahl. Sie sind nie gleich, und ein Text ist immer größer. Schreiben Sie CAST(… AS REAL) oder für eine Zeit moment(…).</translation></message>
   <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
     <translation>Der Dialekt ist der von SQLite. Ein Topic ist eine Tabelle seiner committeten Nachrichten mit den Spalten partition, offset, timestamp (in Millisekunden; vergleichen Sie mit moment('2 h ago')), key, value und headers sowie einer Spalte für jedes Feld der obersten Ebene. value-&gt;&gt;'$.customer.id' liest ein Feld in jedem Format. latest('topic') enthält den neuesten Wert jedes Schlüssels. Die Tabellen topics, partitions, groups und acls beschreiben den Cluster. Masken gelten zuerst. `samsa sql` gibt alle Zeilen aus.</translation></message>
+  <message><source>The difference of two times is in milliseconds.</source>
+    <translation>Die Differenz zweier Zeiten wird in Millisekunden angegeben.</translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
     <translation><numerusform>Die Felder sind NULL für %Ln Nachricht von %1, deren Wert kein Objekt ist.</numerusform><numerusform>Die Felder sind NULL für %Ln Nachrichten von %1, deren Wert kein Objekt ist.</numerusform></translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
@@ -15438,20 +15577,50 @@
     <translation>Der Wert beginnt wie JSON, ist aber ungültig.</translation></message>
   <message><source>The value of a :parameter, as NAME=VALUE.</source>
     <translation>Der Wert eines :Parameters als NAME=VALUE.</translation></message>
+  <message><source>USING compares %1 as it is spelled. To compare its values, write ON a.%1 = b.%1.</source>
+    <translation>USING vergleicht %1 nach der Schreibweise. Um die Werte zu vergleichen, schreiben Sie ON a.%1 = b.%1.</translation></message>
+  <message><source>Whole numbers divide without a fraction. To keep it, write 1.0 * a / b.</source>
+    <translation>Bei der Division ganzer Zahlen entfallen die Nachkommastellen. Um sie zu behalten, schreiben Sie 1.0 * a / b.</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>Bei Tiered Storage auch lesen, was nur im Remote-Speicher liegt.</translation></message>
+  <message><source>Write group_concat(DISTINCT status), which joins with commas</source>
+    <translation>Schreiben Sie group_concat(DISTINCT status), das die Werte mit Kommas verbindet</translation></message>
+  <message><source>a closing bracket is missing</source>
+    <translation>eine schließende Klammer fehlt</translation></message>
+  <message><source>a date minus a date is a number of days, which has no parts. Use it as it is</source>
+    <translation>die Differenz zweier Datumswerte ist eine Anzahl von Tagen und hat keine Bestandteile. Verwenden Sie sie direkt</translation></message>
+  <message><source>a duration has the parts day, hour, minute and second. Its whole length in seconds is extract(epoch FROM shipped - created)</source>
+    <translation>eine Dauer hat die Bestandteile day, hour, minute und second. Ihre Gesamtlänge in Sekunden ist extract(epoch FROM shipped - created)</translation></message>
   <message><source>a function got a value that is not JSON. Use -&gt; or -&gt;&gt;, or add WHERE json_valid(value)</source>
     <translation>eine Funktion hat einen Wert erhalten, der kein JSON ist. Verwenden Sie -&gt; oder -&gt;&gt;, oder ergänzen Sie WHERE json_valid(value)</translation></message>
+  <message><source>a list becomes rows with unnest, as in SELECT line.sku FROM orders, unnest(lines) AS line</source>
+    <translation>unnest macht aus einer Liste Zeilen, wie in SELECT line.sku FROM orders, unnest(lines) AS line</translation></message>
   <message><source>a long text is cut</source>
     <translation>ein langer Text ist gekürzt</translation></message>
+  <message><source>a number has too many digits for an exact percentile. Write quantile_cont(total, 0.95), which rounds</source>
+    <translation>eine Zahl hat zu viele Stellen für ein exaktes Perzentil. Schreiben Sie quantile_cont(total, 0.95), das rundet</translation></message>
   <message><source>a number has too many digits to be calculated exactly</source>
     <translation>eine Zahl hat zu viele Stellen, um genau berechnet zu werden</translation></message>
+  <message><source>a percentile is one number from 0 to 1, such as 0.95</source>
+    <translation>ein Perzentil ist eine einzelne Zahl von 0 bis 1, etwa 0.95</translation></message>
   <message><source>a query can only read. Begin it with SELECT or WITH</source>
     <translation>eine Abfrage kann nur lesen. Beginnen Sie sie mit SELECT oder WITH</translation></message>
+  <message><source>a text that is not a number is compared with one. try_number(x) gives NULL for such a text</source>
+    <translation>ein Text, der keine Zahl ist, wird mit einer Zahl verglichen. try_number(x) liefert für einen solchen Text NULL</translation></message>
+  <message><source>a time has no part '%1'. It has year, quarter, month, week, day, dow, doy, hour, minute, second and epoch</source>
+    <translation>eine Zeit hat keinen Bestandteil '%1'. Es gibt year, quarter, month, week, day, dow, doy, hour, minute, second und epoch</translation></message>
+  <message><source>a time must be between the years 1 and 9999</source>
+    <translation>eine Zeit muss zwischen den Jahren 1 und 9999 liegen</translation></message>
+  <message><source>a window counts in numbers. Write ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW</source>
+    <translation>ein Fenster rechnet mit Zahlen. Schreiben Sie ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW</translation></message>
   <message><source>a wrapped field could not be opened (%1)</source>
     <translation>ein verpacktes Feld ließ sich nicht öffnen (%1)</translation></message>
+  <message><source>after ::, write text, integer, decimal, double, boolean, date, timestamp or interval</source>
+    <translation>schreiben Sie nach :: text, integer, decimal, double, boolean, date, timestamp oder interval</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partition zurück</numerusform><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partitionen zurück</numerusform></translation></message>
+  <message><source>cannot tell whether there is a field %1, because %2</source>
+    <translation>ob es ein Feld %1 gibt, lässt sich nicht feststellen: %2</translation></message>
   <message><source>give an SQL expression, such as amount * 100</source>
     <translation>geben Sie einen SQL-Ausdruck an, etwa amount * 100</translation></message>
   <message><source>give each parameter a name, such as :id</source>
@@ -15462,12 +15631,20 @@
     <translation>geben Sie nur eine Abfrage auf einmal an</translation></message>
   <message><source>latest needs a topic, as in latest('prices'), and cannot be in a RIGHT or FULL JOIN</source>
     <translation>latest braucht ein Topic, wie in latest('prices'), und kann nicht in einem RIGHT oder FULL JOIN stehen</translation></message>
+  <message><source>months differ in length, so they can only be added to a time. Write INTERVAL '30 days'</source>
+    <translation>Monate sind verschieden lang und lassen sich daher nur zu einer Zeit addieren. Schreiben Sie INTERVAL '30 days'</translation></message>
+  <message><source>name one topic, as in DESCRIBE orders</source>
+    <translation>nennen Sie genau ein Topic, wie in DESCRIBE orders</translation></message>
   <message><source>partition %1 of %2 could not be read completely (%3)</source>
     <translation>Partition %1 von %2 konnte nicht vollständig gelesen werden (%3)</translation></message>
   <message><source>reading stopped at the limit of %1</source>
     <translation>das Lesen endete an der Grenze von %1</translation></message>
+  <message><source>several fields are named like %1. Spell it as they do, such as %2</source>
+    <translation>mehrere Felder heißen ähnlich wie %1. Verwenden Sie die genaue Schreibweise, etwa %2</translation></message>
   <message><source>some messages of %1 were deleted while the query ran</source>
     <translation>einige Nachrichten von %1 wurden während der Abfrage gelöscht</translation></message>
+  <message><source>the column %1 has different types in the parts of the query. Name the columns instead of writing *</source>
+    <translation>die Spalte %1 hat in den Teilen der Abfrage verschiedene Typen. Nennen Sie die Spalten, statt * zu schreiben</translation></message>
   <message><source>the expression takes too long</source>
     <translation>der Ausdruck braucht zu lange</translation></message>
   <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
@@ -15476,30 +15653,64 @@
     <translation>die ältesten %1 Offsets von %2 liegen im Remote-Speicher (--remote liest sie, was langsam ist und Kosten verursachen kann)</translation></message>
   <message><source>the parameter :%1 needs a value</source>
     <translation>der Parameter :%1 braucht einen Wert</translation></message>
+  <message><source>the parts of %1 have other types than those of %2. Compare them one by one</source>
+    <translation>die Teile von %1 haben andere Typen als die von %2. Vergleichen Sie sie einzeln</translation></message>
   <message><source>the query cannot write its temporary files (%1). Narrow it, or set SQLITE_TMPDIR to a folder with more room</source>
     <translation>die Abfrage kann ihre temporären Dateien nicht schreiben (%1). Grenzen Sie sie ein, oder setzen Sie SQLITE_TMPDIR auf einen Ordner mit mehr Platz</translation></message>
   <message><source>the query has more rows than these %1</source>
     <translation>die Abfrage hat mehr Zeilen als diese %1</translation></message>
   <message><source>the query has no parameter :%1</source>
     <translation>die Abfrage hat keinen Parameter :%1</translation></message>
+  <message><source>the query is nested too deeply</source>
+    <translation>die Abfrage ist zu tief verschachtelt</translation></message>
+  <message><source>the query is nested too deeply. Move a part into WITH</source>
+    <translation>die Abfrage ist zu tief verschachtelt. Verschieben Sie einen Teil in WITH</translation></message>
   <message><source>the query ran out of its %1 seconds</source>
     <translation>die Abfrage hat ihre %1 Sekunden überschritten</translation></message>
   <message><source>the query was stopped</source>
     <translation>die Abfrage wurde angehalten</translation></message>
+  <message><source>the regular expression has no group %1</source>
+    <translation>der reguläre Ausdruck hat keine Gruppe %1</translation></message>
   <message><source>the result is bytes. Turn it into text with hex()</source>
     <translation>das Ergebnis besteht aus Bytes. Wandeln Sie es mit hex() in Text um</translation></message>
   <message><source>the table %1 is incomplete (%2)</source>
     <translation>die Tabelle %1 ist unvollständig (%2)</translation></message>
+  <message><source>there is no time zone '%1'. Write a name such as 'Europe/Berlin'</source>
+    <translation>es gibt keine Zeitzone '%1'. Schreiben Sie einen Namen wie 'Europe/Berlin'</translation></message>
   <message><source>there is no topic %1, or this login may not see it. Besides topics, there are the tables %2</source>
     <translation>es gibt kein Topic %1, oder diese Anmeldung darf es nicht sehen. Außer Topics gibt es die Tabellen %2</translation></message>
-  <message><source>timestamp counts milliseconds, so it cannot be compared with a text. Write moment('2026-11-26 14:00') or moment('2 h ago')</source>
-    <translation>timestamp zählt Millisekunden und lässt sich nicht mit einem Text vergleichen. Schreiben Sie moment('2026-11-26 14:00') oder moment('2 h ago')</translation></message>
+  <message><source>there is no type %1. Cast to INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE or TIMESTAMP</source>
+    <translation>es gibt keinen Typ %1. Wandeln Sie den Wert in INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE oder TIMESTAMP um</translation></message>
+  <message><source>there is no type for the time of day. Write to_char(created, 'HH24:MI')</source>
+    <translation>es gibt keinen Typ für die Uhrzeit. Schreiben Sie to_char(created, 'HH24:MI')</translation></message>
+  <message><source>unnest got a value that is not a list. For a field of mixed types, write unnest(iif(tags LIKE '[%', tags, NULL))</source>
+    <translation>unnest hat einen Wert erhalten, der keine Liste ist. Schreiben Sie für ein Feld mit gemischten Typen unnest(iif(tags LIKE '[%', tags, NULL))</translation></message>
+  <message><source>with DISTINCT ON, QUALIFY or ORDER BY ALL, name the columns instead of *, as in SELECT DISTINCT ON (key) key, value FROM orders ORDER BY key, timestamp DESC</source>
+    <translation>nennen Sie bei DISTINCT ON, QUALIFY oder ORDER BY ALL die Spalten statt *, wie in SELECT DISTINCT ON (key) key, value FROM orders ORDER BY key, timestamp DESC</translation></message>
+  <message><source>with GROUP BY ALL, name the columns instead of *</source>
+    <translation>nennen Sie bei GROUP BY ALL die Spalten statt *</translation></message>
   <message><source>write %1 with a path, such as value-&gt;&gt;'$.customer.id' or headers-&gt;&gt;'source'</source>
     <translation>schreiben Sie %1 mit einem Pfad, etwa value-&gt;&gt;'$.customer.id' oder headers-&gt;&gt;'source'</translation></message>
+  <message><source>write IN (SELECT * FROM %1)</source>
+    <translation>schreiben Sie IN (SELECT * FROM %1)</translation></message>
+  <message><source>write either DISTINCT ON or QUALIFY</source>
+    <translation>schreiben Sie entweder DISTINCT ON oder QUALIFY</translation></message>
+  <message><source>write it as %1(0.95) WITHIN GROUP (ORDER BY total)</source>
+    <translation>schreiben Sie etwa %1(0.95) WITHIN GROUP (ORDER BY total)</translation></message>
   <message><source>write it as NAME=VALUE</source>
     <translation>schreiben Sie es als NAME=VALUE</translation></message>
+  <message><source>write it as date_diff('minute', created, shipped)</source>
+    <translation>schreiben Sie etwa date_diff('minute', created, shipped)</translation></message>
+  <message><source>write it as date_trunc('hour', created) or time_bucket(INTERVAL '5 minutes', created)</source>
+    <translation>schreiben Sie etwa date_trunc('hour', created) oder time_bucket(INTERVAL '5 minutes', created)</translation></message>
+  <message><source>write it as regexp_replace(name, '(a+)b', '\1', 'gi')</source>
+    <translation>schreiben Sie etwa regexp_replace(name, '(a+)b', '\1', 'gi')</translation></message>
+  <message><source>write it as split_part(email, '@', 2). The parts count from 1</source>
+    <translation>schreiben Sie etwa split_part(email, '@', 2). Die Teile werden ab 1 gezählt</translation></message>
   <message><source>write the name of the topic in double quotes: %1</source>
     <translation>schreiben Sie den Namen des Topics in doppelten Anführungszeichen: %1</translation></message>
+  <message><source>write the pattern of a time like 'Dy YYYY-MM-DD HH24:MI:SS' or '%a %Y-%m-%d %H:%M:%S'</source>
+    <translation>schreiben Sie ein Zeitformat wie 'Dy YYYY-MM-DD HH24:MI:SS' oder '%a %Y-%m-%d %H:%M:%S'</translation></message>
 </context>
 <context>
   <name>SqlExamples</name>
@@ -16127,25 +16338,6 @@
     <translation>Task</translation></message>
   <message><source>Worker</source>
     <translation>Worker</translation></message>
-</context>
-<context>
-  <name>StepText</name>
-  <message><source>Delay</source>
-    <translation>Verzögerung</translation></message>
-  <message><source>Found in</source>
-    <translation>Gefunden in</translation></message>
-  <message><source>Not yet passed by</source>
-    <translation>Noch offen bei</translation></message>
-  <message><source>Note</source>
-    <translation>Hinweis</translation></message>
-  <message><source>Passed by</source>
-    <translation>Gelesen von</translation></message>
-  <message><source>Time</source>
-    <translation>Zeit</translation></message>
-  <message><source>Topic</source>
-    <translation>Topic</translation></message>
-  <message><source>Value</source>
-    <translation>Wert</translation></message>
 </context>
 <context>
   <name>Task</name>
@@ -17185,6 +17377,8 @@
     <translation>%1 wurde nicht vollständig gelesen (%2)</translation></message>
   <message><source>it is empty</source>
     <translation>der Inhalt ist leer</translation></message>
+  <message><source>it is unknown which messages Samsa has sent again (%1)</source>
+    <translation>es ist unbekannt, welche Nachrichten Samsa erneut gesendet hat (%1)</translation></message>
   <message><source>no topic that this login can see has such a name</source>
     <translation>kein Topic, das diese Anmeldung sehen kann, hat einen solchen Namen</translation></message>
   <message><source>reading stopped at the limit of %1</source>
@@ -17201,21 +17395,127 @@
     <translation>die Verfolgung wurde angehalten</translation></message>
 </context>
 <context>
-  <name>TraceSteps</name>
-  <message><source>dead letter</source>
+  <name>TraceStory</name>
+  <message><source>%1 (probably)</source>
+    <translation>%1 (vermutlich)</translation></message>
+  <message><source>%1 and %2</source>
+    <translation>%1 und %2</translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 und %2 weitere</translation></message>
+  <message><source>%1 later</source>
+    <translation>%1 später</translation></message>
+  <message><source>%1 messages were found in %2 topics.</source>
+    <translation>%1 Nachrichten wurden in %2 Topics gefunden.</translation></message>
+  <message><source>%1 messages were found in one topic.</source>
+    <translation>%1 Nachrichten wurden in einem Topic gefunden.</translation></message>
+  <message><source>%1, also failed in %2</source>
+    <translation>%1, auch fehlgeschlagen in %2</translation></message>
+  <message><source>%1, but the search is incomplete.</source>
+    <translation>%1, aber die Suche ist unvollständig.</translation></message>
+  <message><source>%1, failed again in %2</source>
+    <translation>%1, erneut fehlgeschlagen in %2</translation></message>
+  <message><source>%1, last seen in %2</source>
+    <translation>%1, zuletzt gesehen in %2</translation></message>
+  <message><source>%1, not yet read by %2</source>
+    <translation>%1, noch nicht gelesen von %2</translation></message>
+  <message><source>%1, read by %2</source>
+    <translation>%1, gelesen von %2</translation></message>
+  <message><source>%1, sent back %2</source>
+    <translation>%1, zurückgesendet %2</translation></message>
+  <message><source>%1.</source><comment>the end of a sentence</comment>
+    <translation>%1.</translation></message>
+  <message><source>%1; a message in %2 is not yet read by %3</source>
+    <translation>%1; eine Nachricht in %2 wurde von %3 noch nicht gelesen</translation></message>
+  <message><source>Arrived in %1</source>
+    <translation>Angekommen in %1</translation></message>
+  <message><source>Became a dead letter in %1</source>
+    <translation>Als Dead Letter in %1 abgelegt</translation></message>
+  <message><source>Dead letter</source>
     <translation>Dead Letter</translation></message>
-  <message><source>duplicate</source>
+  <message><source>Duplicate</source>
     <translation>Duplikat</translation></message>
-  <message><source>duplicate?</source>
-    <translation>Duplikat?</translation></message>
-  <message><source>maybe others</source>
-    <translation>vielleicht weitere</translation></message>
-  <message><source>retry</source>
+  <message><source>Failed in %1</source>
+    <translation>Fehlgeschlagen in %1</translation></message>
+  <message><source>ID in %1</source>
+    <translation>ID in %1</translation></message>
+  <message><source>It has no value. In a compacted topic, it deletes its key.</source>
+    <translation>Die Nachricht hat keinen Wert. In einem Topic mit Compaction löscht sie ihren Key.</translation></message>
+  <message><source>It has the key and value of an earlier message in this topic.</source>
+    <translation>Key und Wert gleichen denen einer früheren Nachricht in diesem Topic.</translation></message>
+  <message><source>It is the group's next message in this partition.</source>
+    <translation>Dies ist die nächste Nachricht der Gruppe in dieser Partition.</translation></message>
+  <message><source>It repeats the message that failed, with an old timestamp.</source>
+    <translation>Die Nachricht wiederholt die fehlgeschlagene, mit einem alten Zeitstempel.</translation></message>
+  <message><source>Last seen as a tombstone in %1</source>
+    <translation>Zuletzt als Tombstone gesehen in %1</translation></message>
+  <message><source>Last seen in %1</source>
+    <translation>Zuletzt gesehen in %1</translation></message>
+  <message><source>No message with this ID was found</source>
+    <translation>Keine Nachricht mit dieser ID gefunden</translation></message>
+  <message><source>Not all consumer groups are known, so others may not have read it yet.</source>
+    <translation>Nicht alle Consumer-Gruppen sind bekannt, daher haben weitere die Nachricht vielleicht noch nicht gelesen.</translation></message>
+  <message><source>Not yet read by %1</source>
+    <translation>Noch nicht gelesen von %1</translation></message>
+  <message><source>One message was found.</source>
+    <translation>Eine Nachricht wurde gefunden.</translation></message>
+  <message><source>Possible duplicate</source>
+    <translation>Mögliches Duplikat</translation></message>
+  <message><source>Probably sent again</source>
+    <translation>Vermutlich erneut gesendet</translation></message>
+  <message><source>Probably sent back</source>
+    <translation>Vermutlich zurückgesendet</translation></message>
+  <message><source>Read by %1</source>
+    <translation>Gelesen von %1</translation></message>
+  <message><source>Retry</source>
     <translation>Wiederholung</translation></message>
-  <message><source>tombstone</source>
+  <message><source>Retry for %1</source>
+    <translation>Wiederholung für %1</translation></message>
+  <message><source>Samsa sent it from %1.</source>
+    <translation>Samsa hat die Nachricht aus %1 gesendet.</translation></message>
+  <message><source>Samsa sent it from %1. Every group on %2 gets it again.</source>
+    <translation>Samsa hat die Nachricht aus %1 gesendet. Jede Gruppe, die %2 liest, erhält sie erneut.</translation></message>
+  <message><source>Sent again</source>
+    <translation>Erneut gesendet</translation></message>
+  <message><source>Sent again to %1 %2</source>
+    <translation>Erneut gesendet an %1 %2</translation></message>
+  <message><source>Sent back</source>
+    <translation>Zurückgesendet</translation></message>
+  <message><source>Sent back to %1 %2</source>
+    <translation>Zurückgesendet an %1 %2</translation></message>
+  <message><source>Skipped in %1</source>
+    <translation>Übersprungen in %1</translation></message>
+  <message><source>The ID must be a whole word in a key, a header or a value. Case matters.</source>
+    <translation>Die ID muss als ganzes Wort in einem Key, Header oder Wert stehen. Groß- und Kleinschreibung wird unterschieden.</translation></message>
+  <message><source>The ID occurs only inside longer words. Search for it as a text in a topic's messages.</source>
+    <translation>Die ID kommt nur in längeren Wörtern vor. Suchen Sie sie als Text in den Nachrichten eines Topics.</translation></message>
+  <message><source>The first was written %1.</source>
+    <translation>Die erste wurde %1 geschrieben.</translation></message>
+  <message><source>The group has committed no offset in this partition.</source>
+    <translation>Die Gruppe hat in dieser Partition keinen Offset committet.</translation></message>
+  <message><source>The group is %1 offsets before it.</source>
+    <translation>Die Gruppe steht %1 Offsets davor.</translation></message>
+  <message><source>The group is one offset before it.</source>
+    <translation>Die Gruppe steht einen Offset davor.</translation></message>
+  <message><source>Tombstone</source>
     <translation>Tombstone</translation></message>
-  <message><source>withheld</source>
-    <translation>zurückgehalten</translation></message>
+  <message><source>Withheld</source>
+    <translation>Zurückgehalten</translation></message>
+  <message><source>a consumer of %1</source>
+    <translation>einem Consumer von %1</translation></message>
+  <message><source>after %1</source>
+    <translation>nach %1</translation></message>
+  <message><source>an unknown consumer</source>
+    <translation>einem unbekannten Consumer</translation></message>
+  <message><source>at %1</source><comment>a time of day</comment>
+    <translation>um %1</translation></message>
+  <message><source>no time</source>
+    <translation>ohne Zeit</translation></message>
+  <message><source>now</source>
+    <translation>jetzt</translation></message>
+  <message><source>on %1 at %2</source>
+    <translation>am %1 um %2</translation></message>
+  <message><source>partition %1, offset %2</source>
+    <translation>Partition %1, Offset %2</translation></message>
 </context>
 <context>
   <name>TurnedText</name>
@@ -18166,6 +18466,8 @@
   <name>models::Reason</name>
   <message><source>%1 (at byte %2 of %3)</source>
     <translation>%1 (bei Byte %2 von %3)</translation></message>
+  <message><source>%1 (close the program that holds it, or check its permissions)</source>
+    <translation>%1 (schließen Sie das Programm, das die Datei geöffnet hält, oder prüfen Sie ihre Berechtigungen)</translation></message>
   <message><source>%1 (raise the limit with 'ulimit -n' before starting the cluster)</source>
     <translation>%1 (erhöhen Sie die Grenze mit „ulimit -n“, bevor Sie den Cluster starten)</translation></message>
   <message><source>%1 (reported by %2)</source>
@@ -22299,8 +22601,6 @@
     <translation>Gescheiterte Nachrichten</translation></message>
   <message><source>Filter by key or error</source>
     <translation>Nach Key oder Fehler filtern</translation></message>
-  <message><source>Its error, payload and stack trace appear here.</source>
-    <translation>Ihr Fehler, ihr Inhalt und ihr Stacktrace erscheinen hier.</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>Den Namen nach gehen seine gescheiterten Nachrichten an %1.</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
@@ -22327,6 +22627,8 @@
     <translation>Dead-Letter-Topic öffnen</translation></message>
   <message><source>Open a topic that is named as this topic's dead-letter or retry topic</source>
     <translation>Ein Topic öffnen, das dem Namen nach das Dead-Letter- oder Retry-Topic dieses Topics ist</translation></message>
+  <message><source>Open in Messages</source>
+    <translation>In „Nachrichten“ öffnen</translation></message>
   <message><source>Read the dead letters in %1</source>
     <translation>Dead Letters in %1 lesen</translation></message>
   <message><source>Read the topic again</source>
@@ -22337,8 +22639,6 @@
     <translation>%1 wird gelesen</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
-  <message><source>Select a single message</source>
-    <translation>Wählen Sie genau eine Nachricht aus</translation></message>
   <message><source>Select a single message first</source>
     <translation>Wählen Sie zuerst genau eine Nachricht aus</translation></message>
   <message><source>Send %1 again…</source>
@@ -22355,10 +22655,6 @@
     <translation>Die Dead Letters werden zurückgehalten</translation></message>
   <message><source>The first %1 are listed.</source>
     <translation>Die ersten %1 sind aufgeführt.</translation></message>
-  <message><source>The message at this offset cannot be shown.</source>
-    <translation>Die Nachricht an diesem Offset kann nicht angezeigt werden.</translation></message>
-  <message><source>The message could not be read</source>
-    <translation>Die Nachricht konnte nicht gelesen werden</translation></message>
   <message><source>The whole topic is already covered</source>
     <translation>Das ganze Topic ist bereits erfasst</translation></message>
   <message><source>There are no messages to send again</source>
@@ -22373,8 +22669,6 @@
     <translation>Sie konnten nicht maskiert werden, oder die Maskierungsregeln erfassen ihre Fehler-Header. %1</translation></message>
   <message><source>What went wrong</source>
     <translation>Was schiefging</translation></message>
-  <message><source>partition %1, offset %2</source>
-    <translation>Partition %1, Offset %2</translation></message>
   <message><source>reading…</source>
     <translation>wird gelesen…</translation></message>
   <message><source>the stack trace</source>
@@ -22413,12 +22707,10 @@
     <translation>Exception</translation></message>
   <message><source>From %1</source>
     <translation>Aus %1</translation></message>
+  <message><source>Message</source>
+    <translation>Nachricht</translation></message>
   <message><source>Part of the dead letter</source>
     <translation>Teil des Dead Letters</translation></message>
-  <message><source>Payload</source>
-    <translation>Inhalt</translation></message>
-  <message><source>Reading the message…</source>
-    <translation>Nachricht wird gelesen…</translation></message>
   <message><source>Stack trace</source>
     <translation>Stacktrace</translation></message>
   <message><source>There is no stack trace to show.</source>
@@ -24549,6 +24841,27 @@
     <translation>Wert-Schema</translation></message>
 </context>
 <context>
+  <name>ui::messages::FetchingInspector</name>
+  <message><source>Copy link</source>
+    <translation>Link kopieren</translation></message>
+  <message><source>Edit as a draft</source>
+    <translation>Als Entwurf bearbeiten</translation></message>
+  <message><source>Open in Messages</source>
+    <translation>In „Nachrichten“ öffnen</translation></message>
+  <message><source>Reading the message</source>
+    <translation>Nachricht wird gelesen</translation></message>
+  <message><source>The message at this offset is no dead letter, or masking withholds it.</source>
+    <translation>Die Nachricht an diesem Offset ist kein Dead Letter, oder die Maskierung hält sie zurück.</translation></message>
+  <message><source>The message could not be read</source>
+    <translation>Die Nachricht konnte nicht gelesen werden</translation></message>
+  <message><source>This field is masked. Open the message in Messages, and show the originals there.</source>
+    <translation>Dieses Feld ist maskiert. Öffnen Sie die Nachricht in „Nachrichten“ und zeigen Sie dort die Originale an.</translation></message>
+  <message><source>Try again</source>
+    <translation>Erneut versuchen</translation></message>
+  <message><source>a link to this message</source>
+    <translation>ein Link zu dieser Nachricht</translation></message>
+</context>
+<context>
   <name>ui::messages::FieldTools</name>
   <message numerus="yes"><source>%n line(s), %1</source>
     <translation><numerusform>%n Zeile, %1</numerusform><numerusform>%n Zeilen, %1</numerusform></translation></message>
@@ -24635,10 +24948,16 @@
     <translation>%1 des Werts</translation></message>
   <message><source>%1, after masking</source>
     <translation>%1, nach Maskierung</translation></message>
+  <message><source>%4, partition %1, offset %2, %3</source>
+    <translation>%4, Partition %1, Offset %2, %3</translation></message>
+  <message><source>A condition cannot compare this value, because it is binary or too long.</source>
+    <translation>Eine Bedingung kann diesen Wert nicht vergleichen, weil er binär oder zu lang ist.</translation></message>
   <message><source>Before and after</source>
     <translation>Vorher und nachher</translation></message>
   <message><source>Bytes</source>
     <translation>Bytes</translation></message>
+  <message><source>Copied the value</source>
+    <translation>Wert kopiert</translation></message>
   <message><source>Fields</source>
     <translation>Felder</translation></message>
   <message><source>Headers</source>
@@ -24655,6 +24974,8 @@
     <translation>Mehr</translation></message>
   <message><source>No message selected</source>
     <translation>Keine Nachricht ausgewählt</translation></message>
+  <message><source>Only a text or a number can be traced.</source>
+    <translation>Nur ein Text oder eine Zahl lässt sich verfolgen.</translation></message>
   <message><source>Partition %1, offset %2, %3</source>
     <translation>Partition %1, Offset %2, %3</translation></message>
   <message><source>Record</source>
@@ -24693,6 +25014,8 @@
     <translation>Producer</translation></message>
   <message><source>producer %1</source>
     <translation>Producer %1</translation></message>
+  <message><source>the value</source>
+    <translation>Wert</translation></message>
   <message><source>timestamp</source>
     <translation>Zeitstempel</translation></message>
   <message><source>withheld</source>
@@ -24783,8 +25106,6 @@
     <translation><numerusform>%Ln ausgewählte Nachricht</numerusform><numerusform>%Ln ausgewählte Nachrichten</numerusform></translation></message>
   <message numerus="yes"><source>%n field(s) masked</source>
     <translation><numerusform>%n Feld maskiert</numerusform><numerusform>%n Felder maskiert</numerusform></translation></message>
-  <message><source>A condition cannot compare this value, because it is binary or too long.</source>
-    <translation>Eine Bedingung kann diesen Wert nicht vergleichen, weil er binär oder zu lang ist.</translation></message>
   <message><source>A link that opens the topic at this message; it can be pasted into the palette</source>
     <translation>Ein Link, der das Topic bei dieser Nachricht öffnet; er lässt sich in die Befehlspalette einfügen</translation></message>
   <message><source>A search has no start position. Clear the search first, or use a time range.</source>
@@ -24829,8 +25150,6 @@
     <translation>Suche fortsetzen</translation></message>
   <message><source>Continue where the search stopped, or search the messages that arrived since</source>
     <translation>Dort fortsetzen, wo die Suche stoppte, oder die seither eingetroffenen Nachrichten durchsuchen</translation></message>
-  <message><source>Copied the value</source>
-    <translation>Wert kopiert</translation></message>
   <message><source>Copy %1 to a cluster…</source>
     <translation>%1 in einen Cluster kopieren…</translation></message>
   <message><source>Copy link</source>
@@ -24917,8 +25236,6 @@
     <translation>Noch keine Topics</translation></message>
   <message><source>One of the two is no longer loaded. Select it again.</source>
     <translation>Eine der beiden ist nicht mehr geladen. Wählen Sie sie erneut aus.</translation></message>
-  <message><source>Only a text or a number can be traced.</source>
-    <translation>Nur ein Text oder eine Zahl lässt sich verfolgen.</translation></message>
   <message><source>Only after a case-sensitive text search</source>
     <translation>Nur nach einer Textsuche, die Groß- und Kleinschreibung beachtet</translation></message>
   <message><source>Only after a search for text that is a valid condition</source>
@@ -25129,8 +25446,6 @@
     <translation>die ersten %1 von %2 Treffern</translation></message>
   <message><source>the message</source>
     <translation>die Nachricht</translation></message>
-  <message><source>the value</source>
-    <translation>der Wert</translation></message>
 </context>
 <context>
   <name>ui::messages::ProfilePage</name>
@@ -27128,18 +27443,26 @@
 </context>
 <context>
   <name>ui::sql::RowsCard</name>
+  <message><source>%1 more</source>
+    <translation>%1 weitere</translation></message>
   <message numerus="yes"><source>%Ln message(s) of a query</source>
     <translation><numerusform>%Ln Nachricht einer Abfrage</numerusform><numerusform>%Ln Nachrichten einer Abfrage</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of an incomplete query</source>
     <translation><numerusform>%Ln Nachricht einer unvollständigen Abfrage</numerusform><numerusform>%Ln Nachrichten einer unvollständigen Abfrage</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s)</source>
+    <translation><numerusform>%Ln Zeile</numerusform><numerusform>%Ln Zeilen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) selected</source>
     <translation><numerusform>%Ln Zeile ausgewählt</numerusform><numerusform>%Ln Zeilen ausgewählt</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) with %1</source>
     <translation><numerusform>%Ln Zeile mit %1</numerusform><numerusform>%Ln Zeilen mit %1</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln row(s).</source>
-    <translation><numerusform>%Ln Zeile.</numerusform><numerusform>%Ln Zeilen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln selected message(s)</source>
     <translation><numerusform>%Ln ausgewählte Nachricht</numerusform><numerusform>%Ln ausgewählte Nachrichten</numerusform></translation></message>
+  <message><source>About this result</source>
+    <translation>Zu diesem Ergebnis</translation></message>
+  <message><source>All notes</source>
+    <translation>Alle Hinweise</translation></message>
+  <message><source>Close</source>
+    <translation>Schließen</translation></message>
   <message><source>Leave out %1</source>
     <translation>%1 auslassen</translation></message>
   <message><source>No row was found in what was read.</source>
@@ -27181,6 +27504,8 @@
     <translation>Verlauf</translation></message>
   <message><source>No query is running</source>
     <translation>Es läuft keine Abfrage</translation></message>
+  <message><source>No topics are listed</source>
+    <translation>Keine Topics aufgelistet</translation></message>
   <message><source>Only committed messages</source>
     <translation>Nur committete Nachrichten</translation></message>
   <message><source>Open a saved query, or save this one</source>
@@ -27189,14 +27514,16 @@
     <translation>Nachricht öffnen</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>Um %1 in %2 ausgeführt</translation></message>
+  <message><source>Reading the topics…</source>
+    <translation>Topics werden gelesen…</translation></message>
   <message><source>Run</source>
     <translation>Ausführen</translation></message>
   <message><source>Run a query first</source>
     <translation>Führen Sie zuerst eine Abfrage aus</translation></message>
   <message><source>Run a query that has a column of numbers</source>
     <translation>Führen Sie eine Abfrage mit einer Zahlenspalte aus</translation></message>
-  <message><source>Run a query that has the columns partition and offset</source>
-    <translation>Führen Sie eine Abfrage mit den Spalten partition und offset aus</translation></message>
+  <message><source>Run a query whose rows are messages</source>
+    <translation>Führen Sie eine Abfrage aus, deren Zeilen Nachrichten sind</translation></message>
   <message><source>Run the selected text, or all of it</source>
     <translation>Den markierten oder den ganzen Text ausführen</translation></message>
   <message><source>Running the query</source>
@@ -27213,10 +27540,10 @@
     <translation>Gespeicherte Abfragen</translation></message>
   <message><source>Search all topics for one ID</source>
     <translation>Alle Topics nach einer ID durchsuchen</translation></message>
-  <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
-    <translation>Wählen Sie eine Zeile mit den Spalten partition und offset, und mit topic, falls die Abfrage mehrere liest</translation></message>
-  <message><source>Select rows that have the columns partition and offset</source>
-    <translation>Wählen Sie Zeilen mit den Spalten partition und offset aus</translation></message>
+  <message><source>Select a row that is one message</source>
+    <translation>Wählen Sie eine Zeile aus, die genau einer Nachricht entspricht</translation></message>
+  <message><source>Select rows that are messages</source>
+    <translation>Wählen Sie Zeilen aus, die Nachrichten sind</translation></message>
   <message><source>Send all again…</source>
     <translation>Alle erneut senden…</translation></message>
   <message><source>Send selected again…</source>
@@ -27225,6 +27552,8 @@
     <translation>Die Nachrichten aller gezeigten Zeilen erneut senden</translation></message>
   <message><source>Send the messages of the selected rows again</source>
     <translation>Die Nachrichten der ausgewählten Zeilen erneut senden</translation></message>
+  <message><source>Show or hide the names that a query can use</source>
+    <translation>Namen, die eine Abfrage verwenden kann, ein- oder ausblenden</translation></message>
   <message><source>Show the message of the selected row</source>
     <translation>Die Nachricht der gewählten Zeile anzeigen</translation></message>
   <message><source>Start from a query for a common question</source>
@@ -27239,6 +27568,10 @@
     <translation>Die Abfrage ist fehlgeschlagen</translation></message>
   <message><source>The rows were removed</source>
     <translation>Die Zeilen wurden entfernt</translation></message>
+  <message><source>The topics are not known</source>
+    <translation>Die Topics sind nicht bekannt</translation></message>
+  <message><source>Topics and fields</source>
+    <translation>Topics und Felder</translation></message>
   <message><source>Trace an ID</source>
     <translation>ID verfolgen</translation></message>
   <message><source>Write a query first</source>
@@ -27247,23 +27580,101 @@
     <translation>läuft</translation></message>
 </context>
 <context>
+  <name>ui::sql::StoryView</name>
+  <message><source>Copy</source>
+    <translation>Kopieren</translation></message>
+  <message><source>Details</source>
+    <translation>Details</translation></message>
+  <message><source>Found in</source>
+    <translation>Gefunden in</translation></message>
+  <message><source>No.</source>
+    <translation>Nr.</translation></message>
+  <message><source>Offset</source>
+    <translation>Offset</translation></message>
+  <message><source>Open in Messages</source>
+    <translation>In „Nachrichten“ öffnen</translation></message>
+  <message><source>Partition</source>
+    <translation>Partition</translation></message>
+  <message><source>Read by</source>
+    <translation>Gelesen von</translation></message>
+  <message><source>Step</source>
+    <translation>Schritt</translation></message>
+  <message><source>Time</source>
+    <translation>Zeit</translation></message>
+  <message><source>Timeline</source>
+    <translation>Zeitleiste</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+</context>
+<context>
+  <name>ui::sql::TableTree</name>
+  <message><source>About the cluster</source>
+    <translation>Über den Cluster</translation></message>
+  <message><source>Could not be read. Try again</source>
+    <translation>Nicht lesbar. Erneut versuchen</translation></message>
+  <message><source>Fields are found only in topics that have been opened.</source>
+    <translation>Felder werden nur in Topics gefunden, die schon geöffnet wurden.</translation></message>
+  <message><source>In every topic</source>
+    <translation>In jedem Topic</translation></message>
+  <message><source>No fields in the sample</source>
+    <translation>Keine Felder in der Stichprobe</translation></message>
+  <message><source>Reading a sample…</source>
+    <translation>Stichprobe wird gelesen…</translation></message>
+  <message><source>This field is inside a list. Read the list with json_each().</source>
+    <translation>Dieses Feld liegt in einer Liste. Lesen Sie die Liste mit json_each().</translation></message>
+  <message><source>Topic or field</source>
+    <translation>Topic oder Feld</translation></message>
+  <message><source>Topics and their fields</source>
+    <translation>Topics und ihre Felder</translation></message>
+  <message><source>Types come from a sample. Double-click to insert a name.</source>
+    <translation>Die Typen stammen aus einer Stichprobe. Ein Doppelklick fügt einen Namen ein.</translation></message>
+  <message><source>boolean</source>
+    <translation>boolesch</translation></message>
+  <message><source>date</source>
+    <translation>Datum</translation></message>
+  <message><source>decimal</source>
+    <translation>Dezimalzahl</translation></message>
+  <message><source>duration</source>
+    <translation>Dauer</translation></message>
+  <message><source>integer</source>
+    <translation>Ganzzahl</translation></message>
+  <message><source>list</source>
+    <translation>Liste</translation></message>
+  <message><source>mixed</source>
+    <translation>gemischt</translation></message>
+  <message><source>number</source>
+    <translation>Zahl</translation></message>
+  <message><source>object</source>
+    <translation>Objekt</translation></message>
+  <message><source>text</source>
+    <translation>Text</translation></message>
+  <message><source>time</source>
+    <translation>Zeit</translation></message>
+</context>
+<context>
   <name>ui::sql::TracePage</name>
   <message><source>All topics, or shop.*</source>
     <translation>Alle Topics oder shop.*</translation></message>
   <message><source>Also trace</source>
     <translation>Auch verfolgen</translation></message>
-  <message><source>Groups are shown as of %1.</source>
-    <translation>Die Gruppen zeigen den Stand von %1.</translation></message>
+  <message><source>Export…</source>
+    <translation>Exportieren…</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
-  <message><source>No message that was searched has this ID.</source>
-    <translation>Keine durchsuchte Nachricht enthält diese ID.</translation></message>
   <message><source>No search is running</source>
     <translation>Es läuft keine Suche</translation></message>
+  <message><source>Open History</source>
+    <translation>Verlauf öffnen</translation></message>
+  <message><source>Open the dead letter</source>
+    <translation>Dead Letter öffnen</translation></message>
+  <message><source>Open the group</source>
+    <translation>Gruppe öffnen</translation></message>
   <message><source>Order number or trace ID</source>
     <translation>Bestellnummer oder Trace-ID</translation></message>
-  <message><source>Samsa searches keys, headers and decoded values, and shows the messages in time order.</source>
-    <translation>Samsa durchsucht Schlüssel, Header und decodierte Werte und zeigt die Nachrichten in zeitlicher Reihenfolge.</translation></message>
+  <message><source>Samsa searches keys, headers and decoded values, and shows what happened to the ID, step by step.</source>
+    <translation>Samsa durchsucht Keys, Header und dekodierte Werte und zeigt Schritt für Schritt, was mit der ID geschehen ist.</translation></message>
+  <message><source>Save the steps as a table</source>
+    <translation>Die Schritte als Tabelle speichern</translation></message>
   <message><source>Search the topics for this ID</source>
     <translation>Die Topics nach dieser ID durchsuchen</translation></message>
   <message><source>Searching</source>
@@ -27278,22 +27689,26 @@
     <translation>z. B. vor 2 h</translation></message>
   <message><source>The ID could not be traced</source>
     <translation>Die ID konnte nicht verfolgt werden</translation></message>
-  <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>
-    <translation>Die ID kommt nur in längeren Wörtern vor. Suchen Sie sie als Text unter Nachrichten.</translation></message>
-  <message><source>The timeline is incomplete: %1.</source>
-    <translation>Der Verlauf ist unvollständig: %1.</translation></message>
-  <message><source>Timeline</source>
-    <translation>Zeitleiste</translation></message>
+  <message><source>There are no steps to export</source>
+    <translation>Es gibt keine Schritte zum Exportieren</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
-  <message><source>Topics searched: %1 of %2.</source>
-    <translation>Durchsuchte Topics: %1 von %2.</translation></message>
+  <message><source>Topics searched: %1 of %2</source>
+    <translation>Durchsuchte Topics: %1 von %2</translation></message>
+  <message><source>Topics searched: %1 of %2, at %3</source>
+    <translation>Durchsuchte Topics: %1 von %2, um %3</translation></message>
   <message><source>Trace</source>
     <translation>Verfolgung</translation></message>
   <message><source>Trace an ID through your topics</source>
     <translation>Eine ID durch Ihre Topics verfolgen</translation></message>
+  <message><source>Trace of %1</source>
+    <translation>Verfolgung von %1</translation></message>
+  <message><source>What is missing: %1.</source>
+    <translation>Was fehlt: %1.</translation></message>
   <message><source>searching</source>
     <translation>Suche läuft</translation></message>
+  <message><source>“Read” means that the group had committed a later offset</source>
+    <translation>„Gelesen“ heißt, dass die Gruppe einen späteren Offset committet hatte</translation></message>
 </context>
 <context>
   <name>ui::state::CompareView</name>

@@ -1048,12 +1048,12 @@
     <translation><numerusform>%Ln message of a query</numerusform><numerusform>%Ln messages of a query</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of an incomplete query</source>
     <translation><numerusform>%Ln message of an incomplete query</numerusform><numerusform>%Ln messages of an incomplete query</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s)</source>
+    <translation><numerusform>%Ln row</numerusform><numerusform>%Ln rows</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) selected</source>
     <translation><numerusform>%Ln row selected</numerusform><numerusform>%Ln rows selected</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) with %1</source>
     <translation><numerusform>%Ln row with %1</numerusform><numerusform>%Ln rows with %1</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln row(s).</source>
-    <translation><numerusform>%Ln row.</numerusform><numerusform>%Ln rows.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln selected message(s)</source>
     <translation><numerusform>%Ln selected message</numerusform><numerusform>%Ln selected messages</numerusform></translation></message>
 </context>

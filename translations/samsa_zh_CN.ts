@@ -5759,6 +5759,8 @@
     <translation>%1 小时</translation></message>
   <message><source>%1 has a result for each message in %2</source>
     <translation>%2 中的每条消息在 %1 中都有结果</translation></message>
+  <message><source>%1 has never committed</source>
+    <translation>%1 从未提交</translation></message>
   <message><source>%1 has no leader</source>
     <translation>%1 没有 Leader</translation></message>
   <message><source>%1 has no leader that is running</source>
@@ -5771,6 +5773,8 @@
     <translation>%2 中的消息在 %1 中都没有第二个结果</translation></message>
   <message><source>%1 has several results for %2 of %3 in %4</source>
     <translation>%4 的 %3中，有 %2 条在 %1 中有多个结果</translation></message>
+  <message><source>%1 has stopped committing</source>
+    <translation>%1 已停止提交</translation></message>
   <message><source>%1 has stopped fetching</source>
     <translation>%1 已停止拉取</translation></message>
   <message><source>%1 held [%2, %3) at the start, though records up to %4 were committed</source>
@@ -5801,8 +5805,8 @@
     <translation>%1 缺失，但其中直到 %2 的记录都已提交：正在从 Leader 恢复</translation></message>
   <message><source>%1 is not compacted; set its cleanup.policy to compact first</source>
     <translation>%1 未启用压实；请先将其 cleanup.policy 设为 compact</translation></message>
-  <message><source>%1 is not unique in %2, so a duplicate can hide a loss. Match by a unique field.</source>
-    <translation>%2的 %1 不唯一，因此重复可能掩盖丢失。请按唯一字段匹配。</translation></message>
+  <message><source>%1 is not unique in %2, so a duplicate can hide a loss.</source>
+    <translation>%2的 %1 不唯一，因此重复可能掩盖丢失。</translation></message>
   <message><source>%1 is the name of an internal topic</source>
     <translation>%1 是内部主题的名称</translation></message>
   <message><source>%1 joined</source>
@@ -5843,6 +5847,8 @@
     <translation>%1 需要一个值：%2</translation></message>
   <message><source>%1 needs one broker, as in '%2 2'</source>
     <translation>%1 需要指定一个 Broker，例如“%2 2”</translation></message>
+  <message><source>%1 of %2 in %3 did not reach %4 in time</source>
+    <translation>%3 的 %2中，有 %1 条未及时到达 %4</translation></message>
   <message><source>%1 of user %2</source>
     <translation>用户 %2 的 %1</translation></message>
   <message><source>%1 or %2</source>
@@ -5863,6 +5869,8 @@
     <translation>%1 再次收到了 %2</translation></message>
   <message><source>%1 s</source>
     <translation>%1 秒</translation></message>
+  <message><source>%1 sent %2, and then only fetches or heartbeats for %3 s</source>
+    <translation>%1 发送了 %2，此后 %3 秒内只有拉取或心跳</translation></message>
   <message><source>%1 sent no heartbeat within its session timeout</source>
     <translation>%1 未在会话超时内发送心跳</translation></message>
   <message><source>%1 skipped %2</source><comment>a group, and a number of messages</comment>
@@ -6059,6 +6067,10 @@
     <translation>有服务失败</translation></message>
   <message><source>A snapshot has replaced the records before offset %1.</source>
     <translation>偏移量 %1 之前的记录已被快照取代。</translation></message>
+  <message><source>A transaction of %1 was aborted, and its input was not fetched again</source>
+    <translation>%1 的一个事务已中止，但其输入未被重新拉取</translation></message>
+  <message><source>A transaction was aborted, and a later one committed past its messages.</source>
+    <translation>一个事务已中止，而后续事务提交的偏移量越过了它的消息。</translation></message>
   <message><source>API %1 has no version %2</source>
     <translation>API %1 没有版本 %2</translation></message>
   <message><source>Aborts an open transaction as if it had timed out.</source>
@@ -6079,6 +6091,8 @@
     <translation>仅影响针对此分区的请求。</translation></message>
   <message><source>Affects only the clients in this process.</source>
     <translation>仅影响此进程中的客户端。</translation></message>
+  <message><source>After aborting a transaction, seek back to the committed offsets</source>
+    <translation>中止事务后，用 seek 回到已提交的偏移量</translation></message>
   <message><source>Aged the data by %1</source>
     <translation>数据已老化 %1</translation></message>
   <message><source>All topics</source>
@@ -6097,6 +6111,8 @@
     <translation>%1后：%2</translation></message>
   <message><source>At the start: %1</source>
     <translation>开始时：%1</translation></message>
+  <message><source>Avoid librdkafka's hang in send_offsets_to_transaction (metadata.recovery.strategy=none)</source>
+    <translation>避免 librdkafka 在 send_offsets_to_transaction 中卡住（metadata.recovery.strategy=none）</translation></message>
   <message><source>Await %1 before exiting</source>
     <translation>退出前用 await 等待 %1 完成</translation></message>
   <message><source>Behave like Kafka</source>
@@ -6145,6 +6161,8 @@
     <translation>推迟执行请求，即使其客户端已离开。该连接上的后续请求会排队等待。</translation></message>
   <message><source>Carries out a request, and then closes the connection instead of answering.</source>
     <translation>执行请求，然后关闭连接而不响应。</translation></message>
+  <message><source>Check that every result was acknowledged, and flush before committing or exiting</source>
+    <translation>检查每个结果是否都已得到确认，并在提交或退出前调用 flush</translation></message>
   <message><source>Chooses another sequence of draws for --chance.</source>
     <translation>为 --chance 选择另一个随机序列。</translation></message>
   <message><source>Close the consumer before exiting</source>
@@ -6159,12 +6177,16 @@
     <translation>被客户端关闭，%1 毫秒后重新连接</translation></message>
   <message><source>Closes clients' connections now. With an API or a trigger, it closes them when a request arrives.</source>
     <translation>立即关闭客户端的连接。若指定了 API 或触发条件，则在请求到达时关闭。</translation></message>
-  <message><source>Commit a message only after its result was acknowledged, and flush before exiting</source>
-    <translation>在结果得到确认后再提交消息，并在退出前调用 flush</translation></message>
+  <message><source>Commit a message only after its result was acknowledged</source>
+    <translation>在结果得到确认后再提交消息</translation></message>
+  <message><source>Commit every message that was processed, or expect 'at least once'</source>
+    <translation>提交每条已处理的消息，或改为期望“at least once”</translation></message>
   <message><source>Commit once per poll(), or pass %1</source>
     <translation>每次 poll() 只提交一次，或传入 %1</translation></message>
   <message><source>Commit once per poll(), or set %1</source>
     <translation>每次 poll() 只提交一次，或设置 %1</translation></message>
+  <message><source>Commit only the offsets of processed messages, and check where the consumer seeks</source>
+    <translation>只提交已处理消息的偏移量，并检查消费者 seek 到的位置</translation></message>
   <message><source>Commit or store the last processed offset plus one, and check the calls of seek and assign</source>
     <translation>提交或存储最后处理的偏移量加一，并检查对 seek 和 assign 的调用</translation></message>
   <message><source>Compacted %1</source>
@@ -6259,12 +6281,16 @@
     <translation>写满 %1 的磁盘</translation></message>
   <message><source>Filled the disk of %1</source>
     <translation>已写满 %1 的磁盘</translation></message>
+  <message><source>Find where the application waits, and commit what it has processed</source>
+    <translation>找出应用在何处等待，并提交其已处理的消息</translation></message>
   <message><source>Fires at the Nth matching request in the cluster, once unless --times says more.</source>
     <translation>在集群中第 N 个匹配的请求时触发；除非 --times 指定更多次，否则只触发一次。</translation></message>
   <message><source>Fires with this probability, such as 0.02, 2% or 1/50.</source>
     <translation>以此概率触发，例如 0.02、2% 或 1/50。</translation></message>
   <message><source>Freezes a broker's process. Healing resumes it.</source>
     <translation>冻结 Broker 的进程。修复后会恢复运行。</translation></message>
+  <message><source>Give the application this cluster's address, or waive the rule no-client</source>
+    <translation>为应用配置此集群的地址，或豁免规则 no-client</translation></message>
   <message><source>Give up on a message after a few attempts, and send it to a dead-letter topic</source>
     <translation>尝试几次后放弃该消息，并将其发送到死信主题</translation></message>
   <message><source>Heal the script's faults</source>
@@ -6309,6 +6335,8 @@
     <translation>该客户端写入了 %1，均没有生产者 ID</translation></message>
   <message><source>Its fetches cannot be told from those of another group in the same process.</source>
     <translation>无法区分该组与同一进程中另一个组的拉取。</translation></message>
+  <message><source>Its members received messages, but committed nothing for %1 s.</source>
+    <translation>该组的成员收到了消息，但已有 %1 秒未提交。</translation></message>
   <message><source>Its members send heartbeats, but fetched nothing for %1 s after %2.</source>
     <translation>该组的成员仍在发送心跳，但在 %2 之后已有 %1 秒未拉取。</translation></message>
   <message><source>Its members send heartbeats, but fetched nothing for %1 s.</source>
@@ -6317,6 +6345,8 @@
     <translation>Kafka 不会在请求生效后以 %2 响应 %1；请去掉 --after、加上 --unrealistic，或选择 %3</translation></message>
   <message><source>Kafka does not answer %1 with %2; add --unrealistic, or choose %3</source>
     <translation>Kafka 不会以 %2 响应 %1；请加上 --unrealistic，或选择 %3</translation></message>
+  <message><source>Keep all messages during the test, or waive the rule unproved</source>
+    <translation>在测试期间保留所有消息，或豁免规则 unproved</translation></message>
   <message><source>Keep calling %1 after errors</source>
     <translation>出错后继续调用 %1</translation></message>
   <message><source>Keep calling %1 after errors, and resume what was paused</source>
@@ -6375,6 +6405,8 @@
     <translation>在故障期间使集群像 Apache Kafka 一样严格。</translation></message>
   <message><source>Makes the coordinator of a group or transactional ID answer that it is still loading.</source>
     <translation>使组或事务 ID 的协调器返回“仍在加载”。</translation></message>
+  <message><source>Match by a unique field, as in 'by orderId', or waive the rule unproved</source>
+    <translation>按唯一字段匹配（如“by orderId”），或豁免规则 unproved</translation></message>
   <message><source>Messages of format %1 (from before Kafka 0.11) are not supported; only record batches of format 2 are.</source>
     <translation>不支持格式 %1（Kafka 0.11 之前）的消息；仅支持格式 2 的记录批次。</translation></message>
   <message><source>Messages wait in %1 from offset %2</source>
@@ -6403,6 +6435,8 @@
     <translation>将组或事务 ID 的协调器迁移到另一个 Broker。</translation></message>
   <message><source>Names the broker that takes over.</source>
     <translation>指定接管的 Broker。</translation></message>
+  <message><source>No client produced or consumed</source>
+    <translation>没有客户端生产或消费过消息</translation></message>
   <message><source>No consumer commits after every message</source>
     <translation>没有消费者在每条消息后提交</translation></message>
   <message><source>No consumer received aborted messages</source>
@@ -6419,8 +6453,8 @@
     <translation>没有组过于频繁地再均衡</translation></message>
   <message><source>No group skipped a message</source>
     <translation>没有组跳过消息</translation></message>
-  <message><source>No group with lag has gone the last 60 s without fetching.</source>
-    <translation>最近 60 秒内，所有存在积压的组都进行过拉取。</translation></message>
+  <message><source>No group with lag has gone the last 60 s without fetching or committing.</source>
+    <translation>最近 60 秒内，没有存在积压的组停止拉取或提交。</translation></message>
   <message><source>No key that was sampled was moved by a different hash function.</source>
     <translation>抽样的键都没有因哈希函数不同而换分区。</translation></message>
   <message><source>No member missed a rebalance</source>
@@ -6455,6 +6489,8 @@
     <translation>未捕获</translation></message>
   <message><source>Not every broker answered.</source>
     <translation>并非所有 Broker 都已响应。</translation></message>
+  <message><source>Nothing is running that could still handle them.</source>
+    <translation>已没有正在运行的程序能处理这些消息。</translation></message>
   <message><source>Offset %1 of %2 (%3)</source>
     <translation>%2 的偏移量 %1（%3）</translation></message>
   <message><source>Offsets %1 to %2 of %3 (%4)</source>
@@ -6527,6 +6563,8 @@
     <translation>已回退到快照 %1</translation></message>
   <message><source>Samsa cannot imitate how Kafka answers %1 with %2; add --unrealistic, or choose %3</source>
     <translation>Samsa 无法模拟 Kafka 以 %2 响应 %1 的方式；请加上 --unrealistic，或选择 %3</translation></message>
+  <message><source>Samsa cannot tell whether %1 lacks results for %2</source>
+    <translation>Samsa 无法判断 %1 中是否缺少 %2 的结果</translation></message>
   <message><source>Samsa matched %1 by %2.</source>
     <translation>Samsa 按 %2 匹配了 %1。</translation></message>
   <message><source>Schemas were registered after the snapshot. If it has cached one of their IDs, its messages cannot be decoded.</source>
@@ -6555,6 +6593,8 @@
     <translation>部分观测数据已被丢弃。</translation></message>
   <message><source>Some producers could not be counted</source>
     <translation>部分生产者无法统计</translation></message>
+  <message><source>Start at the earliest offset when the group has none (auto.offset.reset=earliest)</source>
+    <translation>组没有偏移量时，从最早的偏移量开始（auto.offset.reset=earliest）</translation></message>
   <message><source>Start broker %1</source>
     <translation>启动 Broker %1</translation></message>
   <message><source>Started answering %1 with %2</source>
@@ -6591,10 +6631,14 @@
     <translation>偏移量 %1 处的批次已损坏。</translation></message>
   <message><source>The broker handled this request, but the client never received the response.</source>
     <translation>Broker 已处理此请求，但客户端未收到响应。</translation></message>
+  <message><source>The brokers never delivered them, but their group has committed past them.</source>
+    <translation>Broker 从未投递这些消息，但组提交的偏移量已越过它们。</translation></message>
   <message><source>The brokers stored %1 with a producer ID.</source>
     <translation>Broker 存储了 %1，均带有生产者 ID。</translation></message>
   <message><source>The brokers stored %1.</source>
     <translation>Broker 存储了 %1。</translation></message>
+  <message><source>The check-up saw none on this cluster while it watched, so it proves nothing.</source>
+    <translation>体检在观察期间未在此集群上发现此类客户端，因此无法证明任何结论。</translation></message>
   <message><source>The data ends in the middle of a record batch.</source>
     <translation>数据在记录批次的中间结束。</translation></message>
   <message><source>The field %1 is missing in %2 of the topic %3. Name one that all have, as in 'by orderId'.</source>
@@ -6625,6 +6669,10 @@
     <translation>主题 %1 中没有可比较的已提交消息。</translation></message>
   <message><source>The topic %1 never appeared. Check its name.</source>
     <translation>主题 %1 从未出现。请检查名称。</translation></message>
+  <message><source>The transaction of %1 was left open at %2</source>
+    <translation>%1 的事务停在 %2，一直未结束</translation></message>
+  <message><source>Their group had no committed offset, so its consumer began to read after them.</source>
+    <translation>组没有已提交的偏移量，因此其消费者从这些消息之后开始读取。</translation></message>
   <message><source>Their group has committed past them, so they will not be delivered again.</source>
     <translation>所属组已提交到这些消息之后，因此它们不会再次投递。</translation></message>
   <message><source>Their process is unknown.</source>
@@ -6633,6 +6681,8 @@
     <translation>该组各次拉取之间的间隙太多，无法全部检查。</translation></message>
   <message><source>These findings are from the run that failed</source>
     <translation>这些结果来自失败的那次运行</translation></message>
+  <message><source>They are not lost, because their group has not committed past them.</source>
+    <translation>这些消息没有丢失，因为组提交的偏移量尚未越过它们。</translation></message>
   <message><source>They are replaced once there is something new to judge.</source>
     <translation>一旦有新的内容可供评估，它们就会被替换。</translation></message>
   <message><source>They were handled again, or their results were stored again.</source>
@@ -6653,6 +6703,8 @@
     <translation>使用 %1 和 %2</translation></message>
   <message><source>Used up: %1</source>
     <translation>次数已用完：%1</translation></message>
+  <message><source>Wait until the services are ready</source>
+    <translation>等待服务就绪</translation></message>
   <message><source>Waiting</source><comment>a request</comment>
     <translation>等待中</translation></message>
   <message><source>When group %1 is stable: %2</source>
@@ -7135,10 +7187,14 @@
     <translation>用户 %1</translation></message>
   <message><source>voters</source><comment>of the quorum</comment>
     <translation>投票者</translation></message>
+  <message><source>write 'await-services' alone on its line</source>
+    <translation>请将“await-services”单独写在一行</translation></message>
   <message><source>write 'like-kafka', 'like-kafka on' or 'like-kafka off'</source>
     <translation>请写成“like-kafka”“like-kafka on”或“like-kafka off”</translation></message>
   <message><source>write 'when group GROUP stable', followed by a fault</source>
     <translation>请写成“when group 组名 stable”，后跟一个故障</translation></message>
+  <message><source>writes to %1 are paused until another program closes a file: %2</source>
+    <translation>对 %1 的写入已暂停，直到另一个程序关闭某个文件：%2</translation></message>
   <message><source>writing to %1 failed with %2</source>
     <translation>写入 %1 失败，错误为 %2</translation></message>
 </context>
@@ -7390,8 +7446,8 @@
     <translation>用于电子表格的 CSV</translation></message>
   <message><source>CSV with bytes, exact</source>
     <translation>含字节的 CSV，精确</translation></message>
-  <message><source>CSV with bytes, formulas disabled</source>
-    <translation>含字节的 CSV，禁用公式</translation></message>
+  <message><source>CSV with bytes, safe for spreadsheets</source>
+    <translation>含字节的 CSV，可安全用于电子表格</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Columns</source>
@@ -7450,6 +7506,8 @@
 </context>
 <context>
   <name>ExpressionText</name>
+  <message><source>"%1" is compared with a time, but is not one. Write a time like "2026-11-26 14:00".</source>
+    <translation>“%1”与时间进行比较，但它不是时间。时间的写法如 "2026-11-26 14:00"。</translation></message>
   <message><source>%1 has no fields</source>
     <translation>%1 没有字段</translation></message>
   <message><source>%1 is a number: compare it with a number, without quotes.</source>
@@ -7464,6 +7522,12 @@
     <translation>“%1”不是数字</translation></message>
   <message><source>1 value could not be read: it is not JSON, so it has no fields to compare.</source>
     <translation>有 1 个值无法读取：它不是 JSON，因此没有可比较的字段。</translation></message>
+  <message><source>A time without an offset is read as UTC when it is compared with a field. For another time zone, add its offset, such as +01:00.</source>
+    <translation>不带时区偏移的时间在与字段比较时按 UTC 解析。如需其他时区，请加上其偏移，如 +01:00。</translation></message>
+  <message><source>In some messages, %1 is a string that could not be compared with a number.</source>
+    <translation>在部分消息中，%1 是字符串，无法与数字比较。</translation></message>
+  <message><source>None of the messages that were read has the field %1. Check its spelling. If it may be missing from all of them, write value.%1.</source>
+    <translation>已读取的消息都没有字段 %1。请检查拼写。如果该字段确实可能在所有消息中都不存在，请写成 value.%1。</translation></message>
   <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
     <translation>列表中只有前 10,000 个元素与另一字段进行了比较，因此该消息的结果可能有误。</translation></message>
   <message><source>a condition can have at most %1 characters</source>
@@ -7476,6 +7540,8 @@
     <translation>“%1”之前缺少运算符，例如 &amp;&amp; 或 ==</translation></message>
   <message><source>brackets or fields are nested more than %1 levels deep</source>
     <translation>括号或字段嵌套超过 %1 层</translation></message>
+  <message><source>did you mean %1? A field of the value with such a name needs value. before it</source>
+    <translation>是否想写 %1？如果值中的字段叫这个名称，需要在前面加上 value.</translation></message>
   <message><source>expected a field or a value at the end</source>
     <translation>末尾应为字段或值</translation></message>
   <message><source>expected a field or a value before '%1'</source>
@@ -7492,8 +7558,6 @@
     <translation>超过 %1 项</translation></message>
   <message><source>the string has no closing quote</source>
     <translation>字符串缺少结束引号</translation></message>
-  <message><source>there is no '%1'; a message has key, value, headers, timestamp, partition, offset and size, and strings need quotes</source>
-    <translation>没有“%1”；消息具有 key、value、headers、timestamp、partition、offset 和 size，文本需要加引号</translation></message>
   <message><source>this can never be true: the two sides have different types</source>
     <translation>此条件永远不会成立：两侧类型不同</translation></message>
   <message><source>this is not a time. %1</source>
@@ -7502,6 +7566,17 @@
     <translation>意外的“%1”</translation></message>
   <message><source>unknown escape sequence; write a backslash as \\</source>
     <translation>未知的转义序列；反斜杠请写作 \\</translation></message>
+  <message><source>write "%1" for a string, or value.%1 for a field</source>
+    <translation>字符串请写成 "%1"，字段请写成 value.%1</translation></message>
+</context>
+<context>
+  <name>FieldName</name>
+  <message><source>did you mean %1? For a field of the value, write %2</source>
+    <translation>是否想写 %1？如果指值中的字段，请写成 %2</translation></message>
+  <message><source>this is a property of the message. For a field of the value, write %1</source>
+    <translation>这是消息的属性。如果指值中的字段，请写成 %1</translation></message>
+  <message><source>write a field like customer.email, value.items[*].note, value["first name"], key or headers.trace-id</source>
+    <translation>字段的写法如 customer.email、value.items[*].note、value["first name"]、key 或 headers.trace-id</translation></message>
 </context>
 <context>
   <name>FieldTally</name>
@@ -10836,8 +10911,6 @@
     <translation>方法必须是 pseudonym、last4、hide、remove 或 show</translation></message>
   <message><source>there is no key for pseudonyms</source>
     <translation>没有用于假名的密钥</translation></message>
-  <message><source>write a field like value.customer.email, value.items[*].note, value["first name"], key or headers.trace-id</source>
-    <translation>字段的写法如 value.customer.email、value.items[*].note、value["first name"]、key 或 headers.trace-id</translation></message>
 </context>
 <context>
   <name>MessageDifference</name>
@@ -13049,6 +13122,8 @@
     <translation>%1 中有未完成的事务。发送将在该事务开始处结束，此后任何生产者写入同一分区的内容都不会发送（总计最多 %2）。</translation></message>
   <message><source>All consumers of the topic will receive it.</source>
     <translation>该主题的所有消费者都会收到此消息。</translation></message>
+  <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
+    <translation>数字或公式前的撇号（如 '01067）仅用于使其在电子表格中保持为文本，不会被发送。</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
     <translation>此次发送由较早版本的 Samsa 开始，其选定的偏移量将沿用。时间戳乱序时，可能遗漏该时间范围内的消息，或包含范围外的消息。</translation></message>
   <message><source>An offset cannot be negative.</source>
@@ -13941,6 +14016,8 @@
     <translation>表达式使用了不是文本的键或值。</translation></message>
   <message><source>The expression uses a masked field. Name only unmasked fields, not the whole value.</source>
     <translation>表达式使用了已脱敏的字段。请只使用未脱敏的字段，不要使用整个值。</translation></message>
+  <message><source>The new value of %1 does not fit its type in Kafka Connect's schema.</source>
+    <translation>%1 的新值与其在 Kafka Connect Schema 中的类型不符。</translation></message>
   <message><source>The text inside %1 has no fields to edit.</source>
     <translation>%1 中的文本没有可编辑的字段。</translation></message>
   <message><source>a timestamp can only be set</source>
@@ -13949,8 +14026,6 @@
     <translation>已更改</translation></message>
   <message><source>masked fields</source>
     <translation>已脱敏字段</translation></message>
-  <message><source>only key, value, headers and timestamp can be changed</source>
-    <translation>只能更改 key、value、headers 和 timestamp</translation></message>
   <message><source>specify a field, for example value.amount or headers.source</source>
     <translation>请指定字段，例如 value.amount 或 headers.source</translation></message>
   <message><source>the text to look for is missing</source>
@@ -15386,40 +15461,104 @@
 </context>
 <context>
   <name>Sql</name>
+  <message><source>%1 calculates with a time. Add an interval, as in + INTERVAL '2 hours', or turn the time into milliseconds with moment()</source>
+    <translation>%1 对时间进行了运算。请加上时间间隔（如 + INTERVAL '2 hours'），或用 moment() 将时间转为毫秒</translation></message>
+  <message><source>%1 counts milliseconds. To match it as a text, write datetime(%1)</source>
+    <translation>%1 是毫秒数。要将其作为文本匹配，请写成 datetime(%1)</translation></message>
+  <message><source>%1 has a value that is not a number. try_number(x) gives NULL for such a value, replace(x, ',', '.') mends a decimal comma, and moment(x) turns a time into milliseconds</source>
+    <translation>%1 含有不是数字的值。try_number(x) 对此类值返回 NULL，replace(x, ',', '.') 可修正用作小数点的逗号，moment(x) 可将时间转为毫秒</translation></message>
+  <message><source>%1 has a value that is not a time such as 2026-11-26 14:00. moment(x) reads other spellings</source>
+    <translation>%1 含有不是时间（如 2026-11-26 14:00）的值。moment(x) 可解析其他写法</translation></message>
+  <message><source>%1 has different types in the two tables. Join them with ON a.%1 = b.%1</source>
+    <translation>%1 在两个表中的类型不同。请用 ON a.%1 = b.%1 连接两表</translation></message>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 有脱敏规则，因此查询看到的是脱敏后的值。</translation></message>
-  <message><source>%1 is not a number. For a time, use moment(%1)</source>
-    <translation>%1 不是数字。若是时间，请使用 moment(%1)</translation></message>
+  <message><source>%1 holds numbers in quotes, which are ordered as texts. To order them by value, write CAST(%1 AS DECIMAL).</source>
+    <translation>%1 含有带引号的数字，它们会按文本排序。要按数值排序，请写成 CAST(%1 AS DECIMAL)。</translation></message>
+  <message><source>%1 is a list or an object. Take it apart with unnest() or -&gt;&gt;</source>
+    <translation>%1 是列表或对象。请用 unnest() 或 -&gt;&gt; 将其拆开</translation></message>
+  <message><source>%1 is a number, and %2 is not</source>
+    <translation>%1 是数字，而 %2 不是</translation></message>
+  <message><source>%1 is a text, so it is neither less nor greater than the number %2</source>
+    <translation>%1 是文本，因此既不小于也不大于数字 %2</translation></message>
+  <message><source>%1 is a time, and %2 is not. Write it like '2026-11-26 14:00'</source>
+    <translation>%1 是时间，而 %2 不是。时间的写法如 '2026-11-26 14:00'</translation></message>
+  <message><source>%1 is a time, and %2 is not: %3</source>
+    <translation>%1 是时间，而 %2 不是：%3</translation></message>
+  <message><source>%1 is a time, not a number. moment(%1) gives its milliseconds</source>
+    <translation>%1 是时间，不是数字。moment(%1) 可返回其毫秒数</translation></message>
+  <message><source>%1 is a time, so it cannot be compared with a length of time. Write it like now() - INTERVAL '1 hour'</source>
+    <translation>%1 是时间，无法与时长比较。写法如 now() - INTERVAL '1 hour'</translation></message>
+  <message><source>%1 is an object. Name one of its fields, such as %1.%2</source>
+    <translation>%1 是对象。请指定其中一个字段，如 %1.%2</translation></message>
+  <message><source>%1 is neither true nor false. Compare it with a value</source>
+    <translation>%1 既不是 true 也不是 false。请将其与某个值比较</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
     <translation>%1 不是路径。请写成 $.lines[0].sku 的形式</translation></message>
+  <message><source>%1 is not a time. To lengthen a duration, add milliseconds</source>
+    <translation>%1 不是时间。要增加时长，请加上毫秒数</translation></message>
+  <message><source>%1 is too large for an integer. Cast it to DECIMAL</source>
+    <translation>%1 超出了整数范围。请将其转换为 DECIMAL</translation></message>
+  <message><source>%1 may be seconds since 1970, or a duration in milliseconds. Write to_timestamp(x) for a time, or x / 1000.0 for the seconds of a duration</source>
+    <translation>%1 可能是自 1970 年起的秒数，也可能是以毫秒计的时长。要得到时间，请写 to_timestamp(x)；要得到时长的秒数，请写 x / 1000.0</translation></message>
+  <message><source>%1 of the %2 sampled messages of %3 could not be read: %4</source>
+    <translation>%3 的 %2 条样本消息中，有 %1 条无法读取：%4</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
     <translation><numerusform>%1 的 %Ln 条消息无法解码（%2）</numerusform></translation></message>
+  <message><source>'%1' is neither true nor false</source>
+    <translation>'%1' 既不是 true 也不是 false</translation></message>
+  <message><source>'%1' is not a number. try_number(x) gives NULL for it</source>
+    <translation>'%1' 不是数字。try_number(x) 对其返回 NULL</translation></message>
+  <message><source>'%1' is not a regular expression: %2</source>
+    <translation>'%1' 不是正则表达式：%2</translation></message>
+  <message><source>'%1' is not a time. Write one as '2026-11-26 14:00', or as moment('2 h ago')</source>
+    <translation>'%1' 不是时间。时间的写法如 '2026-11-26 14:00' 或 moment('2 h ago')</translation></message>
+  <message><source>'%1' is not an interval. Write one as '1 day 6 hours', with units from milliseconds to years</source>
+    <translation>'%1' 不是时间间隔。写法如 '1 day 6 hours'，单位可从 milliseconds 到 years</translation></message>
+  <message><source>-&gt; gives JSON, in which a text has quotes. Write -&gt;&gt; to compare it with %1</source>
+    <translation>-&gt; 返回 JSON，其中的文本带引号。要与 %1 比较，请使用 -&gt;&gt;</translation></message>
+  <message><source>A calculation has more than 38 digits, so its result is rounded.</source>
+    <translation>某项计算超过 38 位数字，因此结果已舍入。</translation></message>
   <message><source>A name with a hyphen needs double quotes</source>
     <translation>带连字符的名称需要加双引号</translation></message>
   <message><source>A text needs single quotes. A field that was not in the sample is written value-&gt;&gt;'$.name'</source>
     <translation>文本需要加单引号。样本中没有的字段请写成 value-&gt;&gt;'$.name'</translation></message>
+  <message><source>An aggregate takes no ORDER BY. Sort its rows first, as in SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</source>
+    <translation>聚合函数不接受 ORDER BY。请先对行排序，如 SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</translation></message>
   <message><source>Answer an SQL query over topics with a few rows</source>
     <translation>对主题执行 SQL 查询并返回少量行</translation></message>
+  <message><source>Beside timestamp, %1 is in your time zone: %2. Fields and date functions use UTC.</source>
+    <translation>与 timestamp 比较时，%1 按您的时区解析：%2。字段和日期函数使用 UTC。</translation></message>
   <message><source>For more rows, raise the limit.</source>
     <translation>如需更多行，请提高上限。</translation></message>
+  <message><source>In some messages, %1 has a value that is not a number. It counts as NULL.</source>
+    <translation>在部分消息中，%1 的值不是数字，按 NULL 处理。</translation></message>
+  <message><source>In some messages, %1 has a value that is not a time. It counts as NULL.</source>
+    <translation>在部分消息中，%1 的值不是时间，按 NULL 处理。</translation></message>
+  <message><source>In some messages, the query compares a text with a number. It is neither less nor greater.</source>
+    <translation>在部分消息中，查询将文本与数字进行了比较。文本既不小于也不大于数字。</translation></message>
+  <message><source>Instead of %1, write something like this: %2</source>
+    <translation>请将 %1 改为类似这样的写法：%2</translation></message>
   <message><source>Messages read: %1.</source>
     <translation>已读取的消息：%1。</translation></message>
-  <message><source>Numbers with more digits than SQLite keeps are exact texts. To compare or sort them, write CAST(… AS REAL).</source>
-    <translation>位数超出 SQLite 精度的数字以精确文本给出。如需比较或排序，请写 CAST(… AS REAL)。</translation></message>
   <message><source>Rows</source>
     <translation>行</translation></message>
   <message><source>SQL ignores case, so it cannot tell the topics %1 apart. Name only one of them</source>
     <translation>SQL 不区分大小写，无法区分主题 %1。请只使用其中一个</translation></message>
-  <message><source>SQL ignores case, so the column %1 has only the field %1. Read %2 with value-&gt;&gt;'%2'.</source>
-    <translation>SQL 不区分大小写，因此列 %1 只包含字段 %1。请用 value-&gt;&gt;'%2' 读取 %2。</translation></message>
+  <message><source>Samsa cannot check the types of the query near "%1"</source>
+    <translation>Samsa 无法检查查询中“%1”附近的类型</translation></message>
+  <message><source>Samsa counts the elements of a list from 0. For element number %1, write -&gt;&gt;'$[%2]' instead of [%1]</source>
+    <translation>Samsa 从 0 开始为列表元素编号。要取第 %1 个元素，请写 -&gt;&gt;'$[%2]'，而不是 [%1]</translation></message>
+  <message><source>Some messages spell the field %1, and others %2. coalesce(%1, %2) reads both.</source>
+    <translation>该字段在部分消息中写作 %1，在其他消息中写作 %2。coalesce(%1, %2) 可同时读取两者。</translation></message>
   <message><source>Stop after so many rows.</source>
     <translation>达到此行数后停止。</translation></message>
   <message><source>Stop after so many seconds.</source>
     <translation>达到此秒数后停止。</translation></message>
-  <message><source>The condition on %1 compares a text with a number in some messages of %2. They are never equal, and a text is always greater. Write CAST(… AS REAL), or moment(…) for a time.</source>
-    <translation>在 %2 的部分消息中，%1 上的条件把文本与数字作比较。两者永不相等，且文本总是更大。请写 CAST(… AS REAL)，时间则用 moment(…)。</translation></message>
   <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
     <translation>使用 SQLite 方言。每个主题是一张由已提交消息组成的表，包含 partition、offset、timestamp（毫秒；可与 moment('2 h ago') 比较）、key、value 和 headers 列，每个顶层字段也是一列。value-&gt;&gt;'$.customer.id' 可读取任意格式的字段。latest('topic') 包含每个键的最新值。topics、partitions、groups 和 acls 表描述集群。脱敏先于查询生效。`samsa sql` 会输出所有行。</translation></message>
+  <message><source>The difference of two times is in milliseconds.</source>
+    <translation>两个时间之差以毫秒为单位。</translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
     <translation><numerusform>%1 中有 %Ln 条消息的值不是对象，其字段为 NULL。</numerusform></translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
@@ -15438,20 +15577,50 @@
     <translation>该值的开头像 JSON，但不是有效的 JSON。</translation></message>
   <message><source>The value of a :parameter, as NAME=VALUE.</source>
     <translation>:参数 的值，格式为 NAME=VALUE。</translation></message>
+  <message><source>USING compares %1 as it is spelled. To compare its values, write ON a.%1 = b.%1.</source>
+    <translation>USING 按字面写法比较 %1。要按值比较，请写成 ON a.%1 = b.%1。</translation></message>
+  <message><source>Whole numbers divide without a fraction. To keep it, write 1.0 * a / b.</source>
+    <translation>整数相除会舍去小数部分。要保留小数，请写成 1.0 * a / b。</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>使用分层存储时，也读取仅位于远程存储中的内容。</translation></message>
+  <message><source>Write group_concat(DISTINCT status), which joins with commas</source>
+    <translation>请写成 group_concat(DISTINCT status)，它会用逗号连接各值</translation></message>
+  <message><source>a closing bracket is missing</source>
+    <translation>缺少右括号</translation></message>
+  <message><source>a date minus a date is a number of days, which has no parts. Use it as it is</source>
+    <translation>两个日期相减得到的是天数，没有可提取的部分。请直接使用</translation></message>
+  <message><source>a duration has the parts day, hour, minute and second. Its whole length in seconds is extract(epoch FROM shipped - created)</source>
+    <translation>时长包含 day、hour、minute 和 second 这几个部分。其总秒数为 extract(epoch FROM shipped - created)</translation></message>
   <message><source>a function got a value that is not JSON. Use -&gt; or -&gt;&gt;, or add WHERE json_valid(value)</source>
     <translation>某个函数收到了不是 JSON 的值。请使用 -&gt; 或 -&gt;&gt;，或添加 WHERE json_valid(value)</translation></message>
+  <message><source>a list becomes rows with unnest, as in SELECT line.sku FROM orders, unnest(lines) AS line</source>
+    <translation>用 unnest 可将列表展开为行，如 SELECT line.sku FROM orders, unnest(lines) AS line</translation></message>
   <message><source>a long text is cut</source>
     <translation>有长文本被截断</translation></message>
+  <message><source>a number has too many digits for an exact percentile. Write quantile_cont(total, 0.95), which rounds</source>
+    <translation>某个数字位数过多，无法计算精确的百分位数。请改用会舍入的 quantile_cont(total, 0.95)</translation></message>
   <message><source>a number has too many digits to be calculated exactly</source>
     <translation>数字的位数过多，无法精确计算</translation></message>
+  <message><source>a percentile is one number from 0 to 1, such as 0.95</source>
+    <translation>百分位须为 0 到 1 之间的单个数字，如 0.95</translation></message>
   <message><source>a query can only read. Begin it with SELECT or WITH</source>
     <translation>查询只能读取。请以 SELECT 或 WITH 开头</translation></message>
+  <message><source>a text that is not a number is compared with one. try_number(x) gives NULL for such a text</source>
+    <translation>将不是数字的文本与数字进行了比较。try_number(x) 对此类文本返回 NULL</translation></message>
+  <message><source>a time has no part '%1'. It has year, quarter, month, week, day, dow, doy, hour, minute, second and epoch</source>
+    <translation>时间没有 '%1' 这一部分。可用的有 year、quarter、month、week、day、dow、doy、hour、minute、second 和 epoch</translation></message>
+  <message><source>a time must be between the years 1 and 9999</source>
+    <translation>时间必须在 1 年到 9999 年之间</translation></message>
+  <message><source>a window counts in numbers. Write ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW</source>
+    <translation>窗口范围按数字计算。请写成 ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW</translation></message>
   <message><source>a wrapped field could not be opened (%1)</source>
     <translation>无法打开一个被封装的字段（%1）</translation></message>
+  <message><source>after ::, write text, integer, decimal, double, boolean, date, timestamp or interval</source>
+    <translation>请在 :: 之后写 text、integer、decimal、double、boolean、date、timestamp 或 interval</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
+  <message><source>cannot tell whether there is a field %1, because %2</source>
+    <translation>无法判断是否存在字段 %1，因为 %2</translation></message>
   <message><source>give an SQL expression, such as amount * 100</source>
     <translation>请给出 SQL 表达式，例如 amount * 100</translation></message>
   <message><source>give each parameter a name, such as :id</source>
@@ -15462,12 +15631,20 @@
     <translation>一次只能执行一条查询</translation></message>
   <message><source>latest needs a topic, as in latest('prices'), and cannot be in a RIGHT or FULL JOIN</source>
     <translation>latest 需要一个主题，例如 latest('prices')，且不能用于 RIGHT 或 FULL JOIN</translation></message>
+  <message><source>months differ in length, so they can only be added to a time. Write INTERVAL '30 days'</source>
+    <translation>各月长短不一，因此月数只能与时间相加。请写成 INTERVAL '30 days'</translation></message>
+  <message><source>name one topic, as in DESCRIBE orders</source>
+    <translation>请指定一个主题，如 DESCRIBE orders</translation></message>
   <message><source>partition %1 of %2 could not be read completely (%3)</source>
     <translation>%2 的分区 %1 未能完整读取（%3）</translation></message>
   <message><source>reading stopped at the limit of %1</source>
     <translation>读取在达到 %1 的上限时停止</translation></message>
+  <message><source>several fields are named like %1. Spell it as they do, such as %2</source>
+    <translation>有多个字段的名称与 %1 相近。请使用准确的拼写，如 %2</translation></message>
   <message><source>some messages of %1 were deleted while the query ran</source>
     <translation>%1 的部分消息在查询期间被删除</translation></message>
+  <message><source>the column %1 has different types in the parts of the query. Name the columns instead of writing *</source>
+    <translation>列 %1 在查询各部分中的类型不同。请写出列名，不要使用 *</translation></message>
   <message><source>the expression takes too long</source>
     <translation>表达式耗时过长</translation></message>
   <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
@@ -15476,30 +15653,64 @@
     <translation>%2 最早的 %1 个偏移量位于远程存储（--remote 可读取它们，但速度慢且可能产生费用）</translation></message>
   <message><source>the parameter :%1 needs a value</source>
     <translation>参数 :%1 需要一个值</translation></message>
+  <message><source>the parts of %1 have other types than those of %2. Compare them one by one</source>
+    <translation>%1 各部分的类型与 %2 的不同。请逐一比较</translation></message>
   <message><source>the query cannot write its temporary files (%1). Narrow it, or set SQLITE_TMPDIR to a folder with more room</source>
     <translation>查询无法写入临时文件（%1）。请缩小查询范围，或把 SQLITE_TMPDIR 设为空间更大的文件夹</translation></message>
   <message><source>the query has more rows than these %1</source>
     <translation>查询的结果多于这 %1 行</translation></message>
   <message><source>the query has no parameter :%1</source>
     <translation>查询没有参数 :%1</translation></message>
+  <message><source>the query is nested too deeply</source>
+    <translation>查询嵌套过深</translation></message>
+  <message><source>the query is nested too deeply. Move a part into WITH</source>
+    <translation>查询嵌套过深。请将一部分移到 WITH 中</translation></message>
   <message><source>the query ran out of its %1 seconds</source>
     <translation>查询超过了 %1 秒的时限</translation></message>
   <message><source>the query was stopped</source>
     <translation>查询已停止</translation></message>
+  <message><source>the regular expression has no group %1</source>
+    <translation>正则表达式没有捕获组 %1</translation></message>
   <message><source>the result is bytes. Turn it into text with hex()</source>
     <translation>结果是字节。请用 hex() 将其转为文本</translation></message>
   <message><source>the table %1 is incomplete (%2)</source>
     <translation>表 %1 不完整（%2）</translation></message>
+  <message><source>there is no time zone '%1'. Write a name such as 'Europe/Berlin'</source>
+    <translation>没有时区 '%1'。时区名称的写法如 'Europe/Berlin'</translation></message>
   <message><source>there is no topic %1, or this login may not see it. Besides topics, there are the tables %2</source>
     <translation>没有主题 %1，或此登录无权查看它。除主题外，还有这些表：%2</translation></message>
-  <message><source>timestamp counts milliseconds, so it cannot be compared with a text. Write moment('2026-11-26 14:00') or moment('2 h ago')</source>
-    <translation>timestamp 以毫秒计，不能与文本比较。请写 moment('2026-11-26 14:00') 或 moment('2 h ago')</translation></message>
+  <message><source>there is no type %1. Cast to INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE or TIMESTAMP</source>
+    <translation>没有类型 %1。请转换为 INTEGER、DECIMAL、DOUBLE、TEXT、BOOLEAN、DATE 或 TIMESTAMP</translation></message>
+  <message><source>there is no type for the time of day. Write to_char(created, 'HH24:MI')</source>
+    <translation>没有表示一天中时刻的类型。请写成 to_char(created, 'HH24:MI')</translation></message>
+  <message><source>unnest got a value that is not a list. For a field of mixed types, write unnest(iif(tags LIKE '[%', tags, NULL))</source>
+    <translation>unnest 收到了不是列表的值。对于混合类型的字段，请写成 unnest(iif(tags LIKE '[%', tags, NULL))</translation></message>
+  <message><source>with DISTINCT ON, QUALIFY or ORDER BY ALL, name the columns instead of *, as in SELECT DISTINCT ON (key) key, value FROM orders ORDER BY key, timestamp DESC</source>
+    <translation>使用 DISTINCT ON、QUALIFY 或 ORDER BY ALL 时，请写出列名而不是 *，如 SELECT DISTINCT ON (key) key, value FROM orders ORDER BY key, timestamp DESC</translation></message>
+  <message><source>with GROUP BY ALL, name the columns instead of *</source>
+    <translation>使用 GROUP BY ALL 时，请写出列名而不是 *</translation></message>
   <message><source>write %1 with a path, such as value-&gt;&gt;'$.customer.id' or headers-&gt;&gt;'source'</source>
     <translation>请用路径来写 %1，例如 value-&gt;&gt;'$.customer.id' 或 headers-&gt;&gt;'source'</translation></message>
+  <message><source>write IN (SELECT * FROM %1)</source>
+    <translation>请写成 IN (SELECT * FROM %1)</translation></message>
+  <message><source>write either DISTINCT ON or QUALIFY</source>
+    <translation>DISTINCT ON 和 QUALIFY 只能二选一</translation></message>
+  <message><source>write it as %1(0.95) WITHIN GROUP (ORDER BY total)</source>
+    <translation>写法如 %1(0.95) WITHIN GROUP (ORDER BY total)</translation></message>
   <message><source>write it as NAME=VALUE</source>
     <translation>请写成 NAME=VALUE</translation></message>
+  <message><source>write it as date_diff('minute', created, shipped)</source>
+    <translation>写法如 date_diff('minute', created, shipped)</translation></message>
+  <message><source>write it as date_trunc('hour', created) or time_bucket(INTERVAL '5 minutes', created)</source>
+    <translation>写法如 date_trunc('hour', created) 或 time_bucket(INTERVAL '5 minutes', created)</translation></message>
+  <message><source>write it as regexp_replace(name, '(a+)b', '\1', 'gi')</source>
+    <translation>写法如 regexp_replace(name, '(a+)b', '\1', 'gi')</translation></message>
+  <message><source>write it as split_part(email, '@', 2). The parts count from 1</source>
+    <translation>写法如 split_part(email, '@', 2)。各部分从 1 开始编号</translation></message>
   <message><source>write the name of the topic in double quotes: %1</source>
     <translation>请给主题名称加上双引号：%1</translation></message>
+  <message><source>write the pattern of a time like 'Dy YYYY-MM-DD HH24:MI:SS' or '%a %Y-%m-%d %H:%M:%S'</source>
+    <translation>时间格式的写法如 'Dy YYYY-MM-DD HH24:MI:SS' 或 '%a %Y-%m-%d %H:%M:%S'</translation></message>
 </context>
 <context>
   <name>SqlExamples</name>
@@ -16127,25 +16338,6 @@
     <translation>任务</translation></message>
   <message><source>Worker</source>
     <translation>Worker</translation></message>
-</context>
-<context>
-  <name>StepText</name>
-  <message><source>Delay</source>
-    <translation>延迟</translation></message>
-  <message><source>Found in</source>
-    <translation>匹配位置</translation></message>
-  <message><source>Not yet passed by</source>
-    <translation>尚未越过的组</translation></message>
-  <message><source>Note</source>
-    <translation>备注</translation></message>
-  <message><source>Passed by</source>
-    <translation>已越过的组</translation></message>
-  <message><source>Time</source>
-    <translation>时间</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
-  <message><source>Value</source>
-    <translation>值</translation></message>
 </context>
 <context>
   <name>Task</name>
@@ -17185,6 +17377,8 @@
     <translation>%1 未被完整读取（%2）</translation></message>
   <message><source>it is empty</source>
     <translation>内容为空</translation></message>
+  <message><source>it is unknown which messages Samsa has sent again (%1)</source>
+    <translation>无法得知 Samsa 重新发送过哪些消息（%1）</translation></message>
   <message><source>no topic that this login can see has such a name</source>
     <translation>此登录可见的主题中没有这样的名称</translation></message>
   <message><source>reading stopped at the limit of %1</source>
@@ -17201,21 +17395,127 @@
     <translation>追踪已停止</translation></message>
 </context>
 <context>
-  <name>TraceSteps</name>
-  <message><source>dead letter</source>
+  <name>TraceStory</name>
+  <message><source>%1 (probably)</source>
+    <translation>%1（推测）</translation></message>
+  <message><source>%1 and %2</source>
+    <translation>%1 和 %2</translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 及另外 %2 个</translation></message>
+  <message><source>%1 later</source>
+    <translation>%1后</translation></message>
+  <message><source>%1 messages were found in %2 topics.</source>
+    <translation>在 %2 个主题中找到 %1 条消息。</translation></message>
+  <message><source>%1 messages were found in one topic.</source>
+    <translation>在 1 个主题中找到 %1 条消息。</translation></message>
+  <message><source>%1, also failed in %2</source>
+    <translation>%1，在 %2 中也失败了</translation></message>
+  <message><source>%1, but the search is incomplete.</source>
+    <translation>%1，但搜索不完整。</translation></message>
+  <message><source>%1, failed again in %2</source>
+    <translation>%1，在 %2 中再次失败</translation></message>
+  <message><source>%1, last seen in %2</source>
+    <translation>%1，最后出现于 %2</translation></message>
+  <message><source>%1, not yet read by %2</source>
+    <translation>%1，尚未被 %2 读取</translation></message>
+  <message><source>%1, read by %2</source>
+    <translation>%1，已由 %2 读取</translation></message>
+  <message><source>%1, sent back %2</source>
+    <translation>%1，已发回%2</translation></message>
+  <message><source>%1.</source><comment>the end of a sentence</comment>
+    <translation>%1。</translation></message>
+  <message><source>%1; a message in %2 is not yet read by %3</source>
+    <translation>%1；%2 中有一条消息尚未被 %3 读取</translation></message>
+  <message><source>Arrived in %1</source>
+    <translation>已到达 %1</translation></message>
+  <message><source>Became a dead letter in %1</source>
+    <translation>已成为 %1 中的死信</translation></message>
+  <message><source>Dead letter</source>
     <translation>死信</translation></message>
-  <message><source>duplicate</source>
+  <message><source>Duplicate</source>
     <translation>重复</translation></message>
-  <message><source>duplicate?</source>
-    <translation>重复？</translation></message>
-  <message><source>maybe others</source>
-    <translation>可能还有其他组</translation></message>
-  <message><source>retry</source>
+  <message><source>Failed in %1</source>
+    <translation>在 %1 中失败</translation></message>
+  <message><source>ID in %1</source>
+    <translation>ID 位于 %1</translation></message>
+  <message><source>It has no value. In a compacted topic, it deletes its key.</source>
+    <translation>该消息没有值，在启用压实的主题中会删除其键。</translation></message>
+  <message><source>It has the key and value of an earlier message in this topic.</source>
+    <translation>其键和值与此主题中较早的一条消息相同。</translation></message>
+  <message><source>It is the group's next message in this partition.</source>
+    <translation>这是该组在此分区中要读取的下一条消息。</translation></message>
+  <message><source>It repeats the message that failed, with an old timestamp.</source>
+    <translation>该消息与失败的消息重复，且带有旧的时间戳。</translation></message>
+  <message><source>Last seen as a tombstone in %1</source>
+    <translation>最后以墓碑消息出现于 %1</translation></message>
+  <message><source>Last seen in %1</source>
+    <translation>最后出现于 %1</translation></message>
+  <message><source>No message with this ID was found</source>
+    <translation>未找到含有此 ID 的消息</translation></message>
+  <message><source>Not all consumer groups are known, so others may not have read it yet.</source>
+    <translation>未能获知所有消费者组，因此可能还有其他组尚未读取。</translation></message>
+  <message><source>Not yet read by %1</source>
+    <translation>尚未被 %1 读取</translation></message>
+  <message><source>One message was found.</source>
+    <translation>找到 1 条消息。</translation></message>
+  <message><source>Possible duplicate</source>
+    <translation>可能重复</translation></message>
+  <message><source>Probably sent again</source>
+    <translation>可能已重新发送</translation></message>
+  <message><source>Probably sent back</source>
+    <translation>可能已发回</translation></message>
+  <message><source>Read by %1</source>
+    <translation>由 %1 读取</translation></message>
+  <message><source>Retry</source>
     <translation>重试</translation></message>
-  <message><source>tombstone</source>
+  <message><source>Retry for %1</source>
+    <translation>%1 的重试</translation></message>
+  <message><source>Samsa sent it from %1.</source>
+    <translation>Samsa 从 %1 发送了该消息。</translation></message>
+  <message><source>Samsa sent it from %1. Every group on %2 gets it again.</source>
+    <translation>Samsa 从 %1 发送了该消息。读取 %2 的每个组都会再次收到。</translation></message>
+  <message><source>Sent again</source>
+    <translation>已重新发送</translation></message>
+  <message><source>Sent again to %1 %2</source>
+    <translation>已重新发送到 %1%2</translation></message>
+  <message><source>Sent back</source>
+    <translation>已发回</translation></message>
+  <message><source>Sent back to %1 %2</source>
+    <translation>已发回 %1%2</translation></message>
+  <message><source>Skipped in %1</source>
+    <translation>在 %1 中被跳过</translation></message>
+  <message><source>The ID must be a whole word in a key, a header or a value. Case matters.</source>
+    <translation>ID 必须是键、消息头或值中的完整单词，区分大小写。</translation></message>
+  <message><source>The ID occurs only inside longer words. Search for it as a text in a topic's messages.</source>
+    <translation>该 ID 只出现在更长的词中。请在主题的消息中将其作为文本搜索。</translation></message>
+  <message><source>The first was written %1.</source>
+    <translation>第一条写入于 %1。</translation></message>
+  <message><source>The group has committed no offset in this partition.</source>
+    <translation>该组未在此分区提交过偏移量。</translation></message>
+  <message><source>The group is %1 offsets before it.</source>
+    <translation>该组距此消息还差 %1 个偏移量。</translation></message>
+  <message><source>The group is one offset before it.</source>
+    <translation>该组距此消息还差 1 个偏移量。</translation></message>
+  <message><source>Tombstone</source>
     <translation>墓碑消息</translation></message>
-  <message><source>withheld</source>
+  <message><source>Withheld</source>
     <translation>不予显示</translation></message>
+  <message><source>a consumer of %1</source>
+    <translation>%1 的某个消费者</translation></message>
+  <message><source>after %1</source>
+    <translation>%1 之后</translation></message>
+  <message><source>an unknown consumer</source>
+    <translation>未知消费者</translation></message>
+  <message><source>at %1</source><comment>a time of day</comment>
+    <translation>（%1）</translation></message>
+  <message><source>no time</source>
+    <translation>无时间</translation></message>
+  <message><source>now</source>
+    <translation>现在</translation></message>
+  <message><source>on %1 at %2</source>
+    <translation>（%1 %2）</translation></message>
+  <message><source>partition %1, offset %2</source>
+    <translation>分区 %1，偏移量 %2</translation></message>
 </context>
 <context>
   <name>TurnedText</name>
@@ -18166,6 +18466,8 @@
   <name>models::Reason</name>
   <message><source>%1 (at byte %2 of %3)</source>
     <translation>%1（位于第 %2 字节，共 %3 字节）</translation></message>
+  <message><source>%1 (close the program that holds it, or check its permissions)</source>
+    <translation>%1（请关闭占用该文件的程序，或检查其权限）</translation></message>
   <message><source>%1 (raise the limit with 'ulimit -n' before starting the cluster)</source>
     <translation>%1（请在启动集群前用“ulimit -n”提高上限）</translation></message>
   <message><source>%1 (reported by %2)</source>
@@ -22299,8 +22601,6 @@
     <translation>失败的消息</translation></message>
   <message><source>Filter by key or error</source>
     <translation>按键或错误筛选</translation></message>
-  <message><source>Its error, payload and stack trace appear here.</source>
-    <translation>其错误、内容和堆栈跟踪会显示在这里。</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>从名称判断，其失败的消息会进入 %1。</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
@@ -22327,6 +22627,8 @@
     <translation>打开死信主题</translation></message>
   <message><source>Open a topic that is named as this topic's dead-letter or retry topic</source>
     <translation>打开从名称看属于此主题的死信主题或重试主题</translation></message>
+  <message><source>Open in Messages</source>
+    <translation>在“消息”中打开</translation></message>
   <message><source>Read the dead letters in %1</source>
     <translation>读取 %1 中的死信</translation></message>
   <message><source>Read the topic again</source>
@@ -22337,8 +22639,6 @@
     <translation>正在读取 %1</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
-  <message><source>Select a single message</source>
-    <translation>请只选择一条消息</translation></message>
   <message><source>Select a single message first</source>
     <translation>请先选择一条消息</translation></message>
   <message><source>Send %1 again…</source>
@@ -22355,10 +22655,6 @@
     <translation>死信已被隐藏</translation></message>
   <message><source>The first %1 are listed.</source>
     <translation>仅列出前 %1 条。</translation></message>
-  <message><source>The message at this offset cannot be shown.</source>
-    <translation>无法显示此偏移量处的消息。</translation></message>
-  <message><source>The message could not be read</source>
-    <translation>无法读取消息</translation></message>
   <message><source>The whole topic is already covered</source>
     <translation>已覆盖整个主题</translation></message>
   <message><source>There are no messages to send again</source>
@@ -22373,8 +22669,6 @@
     <translation>它们无法脱敏，或脱敏规则覆盖了其错误消息头。%1</translation></message>
   <message><source>What went wrong</source>
     <translation>出错原因</translation></message>
-  <message><source>partition %1, offset %2</source>
-    <translation>分区 %1，偏移量 %2</translation></message>
   <message><source>reading…</source>
     <translation>正在读取…</translation></message>
   <message><source>the stack trace</source>
@@ -22413,12 +22707,10 @@
     <translation>异常</translation></message>
   <message><source>From %1</source>
     <translation>来自 %1</translation></message>
+  <message><source>Message</source>
+    <translation>消息</translation></message>
   <message><source>Part of the dead letter</source>
     <translation>死信的组成部分</translation></message>
-  <message><source>Payload</source>
-    <translation>内容</translation></message>
-  <message><source>Reading the message…</source>
-    <translation>正在读取消息…</translation></message>
   <message><source>Stack trace</source>
     <translation>堆栈跟踪</translation></message>
   <message><source>There is no stack trace to show.</source>
@@ -24549,6 +24841,27 @@
     <translation>值的 Schema</translation></message>
 </context>
 <context>
+  <name>ui::messages::FetchingInspector</name>
+  <message><source>Copy link</source>
+    <translation>复制链接</translation></message>
+  <message><source>Edit as a draft</source>
+    <translation>作为草稿编辑</translation></message>
+  <message><source>Open in Messages</source>
+    <translation>在“消息”中打开</translation></message>
+  <message><source>Reading the message</source>
+    <translation>正在读取消息</translation></message>
+  <message><source>The message at this offset is no dead letter, or masking withholds it.</source>
+    <translation>此偏移量处的消息不是死信，或因脱敏而不予显示。</translation></message>
+  <message><source>The message could not be read</source>
+    <translation>无法读取消息</translation></message>
+  <message><source>This field is masked. Open the message in Messages, and show the originals there.</source>
+    <translation>此字段已脱敏。请在“消息”中打开该消息，并在那里显示原始值。</translation></message>
+  <message><source>Try again</source>
+    <translation>重试</translation></message>
+  <message><source>a link to this message</source>
+    <translation>此消息的链接</translation></message>
+</context>
+<context>
   <name>ui::messages::FieldTools</name>
   <message numerus="yes"><source>%n line(s), %1</source>
     <translation><numerusform>%n 行，%1</numerusform></translation></message>
@@ -24635,10 +24948,16 @@
     <translation>值的%1</translation></message>
   <message><source>%1, after masking</source>
     <translation>%1（脱敏后）</translation></message>
+  <message><source>%4, partition %1, offset %2, %3</source>
+    <translation>%4，分区 %1，偏移量 %2，%3</translation></message>
+  <message><source>A condition cannot compare this value, because it is binary or too long.</source>
+    <translation>此值是二进制数据或过长，条件无法比较。</translation></message>
   <message><source>Before and after</source>
     <translation>前后对比</translation></message>
   <message><source>Bytes</source>
     <translation>字节</translation></message>
+  <message><source>Copied the value</source>
+    <translation>已复制值</translation></message>
   <message><source>Fields</source>
     <translation>字段</translation></message>
   <message><source>Headers</source>
@@ -24655,6 +24974,8 @@
     <translation>更多</translation></message>
   <message><source>No message selected</source>
     <translation>未选择消息</translation></message>
+  <message><source>Only a text or a number can be traced.</source>
+    <translation>只能追踪文本或数字。</translation></message>
   <message><source>Partition %1, offset %2, %3</source>
     <translation>分区 %1，偏移量 %2，%3</translation></message>
   <message><source>Record</source>
@@ -24693,6 +25014,8 @@
     <translation>生产者</translation></message>
   <message><source>producer %1</source>
     <translation>生产者 %1</translation></message>
+  <message><source>the value</source>
+    <translation>值</translation></message>
   <message><source>timestamp</source>
     <translation>时间戳</translation></message>
   <message><source>withheld</source>
@@ -24783,8 +25106,6 @@
     <translation><numerusform>%Ln 条所选消息</numerusform></translation></message>
   <message numerus="yes"><source>%n field(s) masked</source>
     <translation><numerusform>%n 个字段已脱敏</numerusform></translation></message>
-  <message><source>A condition cannot compare this value, because it is binary or too long.</source>
-    <translation>此值是二进制数据或过长，条件无法比较。</translation></message>
   <message><source>A link that opens the topic at this message; it can be pasted into the palette</source>
     <translation>在此消息处打开主题的链接，可粘贴到命令面板中</translation></message>
   <message><source>A search has no start position. Clear the search first, or use a time range.</source>
@@ -24829,8 +25150,6 @@
     <translation>继续搜索</translation></message>
   <message><source>Continue where the search stopped, or search the messages that arrived since</source>
     <translation>从搜索停止处继续，或搜索此后到达的消息</translation></message>
-  <message><source>Copied the value</source>
-    <translation>已复制值</translation></message>
   <message><source>Copy %1 to a cluster…</source>
     <translation>将 %1 条复制到集群…</translation></message>
   <message><source>Copy link</source>
@@ -24917,8 +25236,6 @@
     <translation>还没有主题</translation></message>
   <message><source>One of the two is no longer loaded. Select it again.</source>
     <translation>其中一条消息已不在加载范围内。请重新选择。</translation></message>
-  <message><source>Only a text or a number can be traced.</source>
-    <translation>只能追踪文本或数字。</translation></message>
   <message><source>Only after a case-sensitive text search</source>
     <translation>仅在区分大小写的文本搜索之后可用</translation></message>
   <message><source>Only after a search for text that is a valid condition</source>
@@ -25129,8 +25446,6 @@
     <translation>%2 条搜索结果中的前 %1 条</translation></message>
   <message><source>the message</source>
     <translation>消息</translation></message>
-  <message><source>the value</source>
-    <translation>值</translation></message>
 </context>
 <context>
   <name>ui::messages::ProfilePage</name>
@@ -27128,18 +27443,26 @@
 </context>
 <context>
   <name>ui::sql::RowsCard</name>
+  <message><source>%1 more</source>
+    <translation>另有 %1 条</translation></message>
   <message numerus="yes"><source>%Ln message(s) of a query</source>
     <translation><numerusform>查询的 %Ln 条消息</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of an incomplete query</source>
     <translation><numerusform>不完整查询的 %Ln 条消息</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln row(s)</source>
+    <translation><numerusform>%Ln 行</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) selected</source>
     <translation><numerusform>已选择 %Ln 行</numerusform></translation></message>
   <message numerus="yes"><source>%Ln row(s) with %1</source>
     <translation><numerusform>满足 %1 的 %Ln 行</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln row(s).</source>
-    <translation><numerusform>%Ln 行。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln selected message(s)</source>
     <translation><numerusform>%Ln 条所选消息</numerusform></translation></message>
+  <message><source>About this result</source>
+    <translation>关于此结果</translation></message>
+  <message><source>All notes</source>
+    <translation>全部说明</translation></message>
+  <message><source>Close</source>
+    <translation>关闭</translation></message>
   <message><source>Leave out %1</source>
     <translation>排除 %1</translation></message>
   <message><source>No row was found in what was read.</source>
@@ -27181,6 +27504,8 @@
     <translation>历史</translation></message>
   <message><source>No query is running</source>
     <translation>没有正在运行的查询</translation></message>
+  <message><source>No topics are listed</source>
+    <translation>未列出任何主题</translation></message>
   <message><source>Only committed messages</source>
     <translation>仅已提交的消息</translation></message>
   <message><source>Open a saved query, or save this one</source>
@@ -27189,14 +27514,16 @@
     <translation>打开消息</translation></message>
   <message><source>Ran at %1 in %2</source>
     <translation>于 %1 运行，用时 %2</translation></message>
+  <message><source>Reading the topics…</source>
+    <translation>正在读取主题…</translation></message>
   <message><source>Run</source>
     <translation>运行</translation></message>
   <message><source>Run a query first</source>
     <translation>请先运行查询</translation></message>
   <message><source>Run a query that has a column of numbers</source>
     <translation>请运行含有数字列的查询</translation></message>
-  <message><source>Run a query that has the columns partition and offset</source>
-    <translation>请运行含有 partition 和 offset 列的查询</translation></message>
+  <message><source>Run a query whose rows are messages</source>
+    <translation>请运行每行对应一条消息的查询</translation></message>
   <message><source>Run the selected text, or all of it</source>
     <translation>运行选中的文本或全部文本</translation></message>
   <message><source>Running the query</source>
@@ -27213,10 +27540,10 @@
     <translation>已保存的查询</translation></message>
   <message><source>Search all topics for one ID</source>
     <translation>在所有主题中搜索一个 ID</translation></message>
-  <message><source>Select a row that has the columns partition and offset, and topic if the query reads several</source>
-    <translation>请选择含有 partition 和 offset 列的行；若查询读取多个主题，还需要 topic 列</translation></message>
-  <message><source>Select rows that have the columns partition and offset</source>
-    <translation>请选择含有 partition 和 offset 列的行</translation></message>
+  <message><source>Select a row that is one message</source>
+    <translation>请选择对应单条消息的行</translation></message>
+  <message><source>Select rows that are messages</source>
+    <translation>请选择对应消息的行</translation></message>
   <message><source>Send all again…</source>
     <translation>全部重新发送…</translation></message>
   <message><source>Send selected again…</source>
@@ -27225,6 +27552,8 @@
     <translation>重新发送所有显示行的消息</translation></message>
   <message><source>Send the messages of the selected rows again</source>
     <translation>重新发送所选行的消息</translation></message>
+  <message><source>Show or hide the names that a query can use</source>
+    <translation>显示或隐藏查询可用的名称</translation></message>
   <message><source>Show the message of the selected row</source>
     <translation>显示所选行的消息</translation></message>
   <message><source>Start from a query for a common question</source>
@@ -27239,6 +27568,10 @@
     <translation>查询失败</translation></message>
   <message><source>The rows were removed</source>
     <translation>这些行已被移除</translation></message>
+  <message><source>The topics are not known</source>
+    <translation>未能获取主题</translation></message>
+  <message><source>Topics and fields</source>
+    <translation>主题和字段</translation></message>
   <message><source>Trace an ID</source>
     <translation>追踪 ID</translation></message>
   <message><source>Write a query first</source>
@@ -27247,23 +27580,101 @@
     <translation>运行中</translation></message>
 </context>
 <context>
+  <name>ui::sql::StoryView</name>
+  <message><source>Copy</source>
+    <translation>复制</translation></message>
+  <message><source>Details</source>
+    <translation>详情</translation></message>
+  <message><source>Found in</source>
+    <translation>匹配位置</translation></message>
+  <message><source>No.</source>
+    <translation>序号</translation></message>
+  <message><source>Offset</source>
+    <translation>偏移量</translation></message>
+  <message><source>Open in Messages</source>
+    <translation>在“消息”中打开</translation></message>
+  <message><source>Partition</source>
+    <translation>分区</translation></message>
+  <message><source>Read by</source>
+    <translation>读取者</translation></message>
+  <message><source>Step</source>
+    <translation>步骤</translation></message>
+  <message><source>Time</source>
+    <translation>时间</translation></message>
+  <message><source>Timeline</source>
+    <translation>时间线</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+</context>
+<context>
+  <name>ui::sql::TableTree</name>
+  <message><source>About the cluster</source>
+    <translation>关于集群</translation></message>
+  <message><source>Could not be read. Try again</source>
+    <translation>无法读取。重试</translation></message>
+  <message><source>Fields are found only in topics that have been opened.</source>
+    <translation>只能在已展开过的主题中查找字段。</translation></message>
+  <message><source>In every topic</source>
+    <translation>所有主题共有</translation></message>
+  <message><source>No fields in the sample</source>
+    <translation>样本中没有字段</translation></message>
+  <message><source>Reading a sample…</source>
+    <translation>正在读取样本…</translation></message>
+  <message><source>This field is inside a list. Read the list with json_each().</source>
+    <translation>此字段位于列表中。请用 json_each() 读取该列表。</translation></message>
+  <message><source>Topic or field</source>
+    <translation>主题或字段</translation></message>
+  <message><source>Topics and their fields</source>
+    <translation>主题及其字段</translation></message>
+  <message><source>Types come from a sample. Double-click to insert a name.</source>
+    <translation>类型来自样本。双击可插入名称。</translation></message>
+  <message><source>boolean</source>
+    <translation>布尔值</translation></message>
+  <message><source>date</source>
+    <translation>日期</translation></message>
+  <message><source>decimal</source>
+    <translation>小数</translation></message>
+  <message><source>duration</source>
+    <translation>时长</translation></message>
+  <message><source>integer</source>
+    <translation>整数</translation></message>
+  <message><source>list</source>
+    <translation>列表</translation></message>
+  <message><source>mixed</source>
+    <translation>混合</translation></message>
+  <message><source>number</source>
+    <translation>数字</translation></message>
+  <message><source>object</source>
+    <translation>对象</translation></message>
+  <message><source>text</source>
+    <translation>文本</translation></message>
+  <message><source>time</source>
+    <translation>时间</translation></message>
+</context>
+<context>
   <name>ui::sql::TracePage</name>
   <message><source>All topics, or shop.*</source>
     <translation>所有主题，或 shop.*</translation></message>
   <message><source>Also trace</source>
     <translation>同时追踪</translation></message>
-  <message><source>Groups are shown as of %1.</source>
-    <translation>各组显示的是 %1 时的状态。</translation></message>
+  <message><source>Export…</source>
+    <translation>导出…</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
-  <message><source>No message that was searched has this ID.</source>
-    <translation>已搜索的消息中没有此 ID。</translation></message>
   <message><source>No search is running</source>
     <translation>没有正在进行的搜索</translation></message>
+  <message><source>Open History</source>
+    <translation>打开历史</translation></message>
+  <message><source>Open the dead letter</source>
+    <translation>打开死信</translation></message>
+  <message><source>Open the group</source>
+    <translation>打开消费者组</translation></message>
   <message><source>Order number or trace ID</source>
     <translation>订单号或跟踪 ID</translation></message>
-  <message><source>Samsa searches keys, headers and decoded values, and shows the messages in time order.</source>
-    <translation>Samsa 会搜索键、消息头和解码后的值，并按时间顺序显示消息。</translation></message>
+  <message><source>Samsa searches keys, headers and decoded values, and shows what happened to the ID, step by step.</source>
+    <translation>Samsa 会搜索键、消息头和解码后的值，并逐步展示该 ID 的经过。</translation></message>
+  <message><source>Save the steps as a table</source>
+    <translation>将步骤保存为表格</translation></message>
   <message><source>Search the topics for this ID</source>
     <translation>在主题中搜索此 ID</translation></message>
   <message><source>Searching</source>
@@ -27278,22 +27689,26 @@
     <translation>例如 2 小时前</translation></message>
   <message><source>The ID could not be traced</source>
     <translation>无法追踪该 ID</translation></message>
-  <message><source>The ID was found only inside longer words. Search for it as a text under Messages.</source>
-    <translation>该 ID 只出现在更长的词中。请在“消息”中将其作为文本搜索。</translation></message>
-  <message><source>The timeline is incomplete: %1.</source>
-    <translation>时间线不完整：%1。</translation></message>
-  <message><source>Timeline</source>
-    <translation>时间线</translation></message>
+  <message><source>There are no steps to export</source>
+    <translation>没有可导出的步骤</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
-  <message><source>Topics searched: %1 of %2.</source>
-    <translation>已搜索的主题：%1 / %2。</translation></message>
+  <message><source>Topics searched: %1 of %2</source>
+    <translation>已搜索的主题：%1 / %2</translation></message>
+  <message><source>Topics searched: %1 of %2, at %3</source>
+    <translation>已搜索的主题：%1 / %2，搜索于 %3</translation></message>
   <message><source>Trace</source>
     <translation>追踪</translation></message>
   <message><source>Trace an ID through your topics</source>
     <translation>在各主题中追踪 ID</translation></message>
+  <message><source>Trace of %1</source>
+    <translation>%1 的追踪</translation></message>
+  <message><source>What is missing: %1.</source>
+    <translation>缺少的内容：%1。</translation></message>
   <message><source>searching</source>
     <translation>搜索中</translation></message>
+  <message><source>“Read” means that the group had committed a later offset</source>
+    <translation>“已读取”表示该组已提交更靠后的偏移量</translation></message>
 </context>
 <context>
   <name>ui::state::CompareView</name>
