@@ -9,7 +9,8 @@ namespace models::sql {
 
 /// A value that did not fit an operation. A query over mixed data goes on and adds a note, and a repair is refused.
 struct Doubt {
-    enum class Kind { NoNumber, NoTime, Unordered, Rounded } kind = Kind::NoNumber;
+    /// The last two are only ever notes.
+    enum class Kind { NoNumber, NoTime, NoTruth, Unordered, Rounded, Unsampled, NullFirst } kind = Kind::NoNumber;
     std::string expression = {};
 
     [[nodiscard]] QString note() const;

@@ -94,6 +94,16 @@ QString Doubt::note() const {
     case Kind::NoTime:
         return Text::tr("In some messages, %1 has a value that is not a time. It counts as NULL.")
             .arg(QString::fromStdString(expression));
+    case Kind::NoTruth:
+        return Text::tr("In some messages, %1 is neither true nor false. It counts as NULL.")
+            .arg(QString::fromStdString(expression));
+    case Kind::Unsampled:
+        return Text::tr("The field %1 has mixed types, which the sample did not show. Joins, groups and sorting may "
+                        "treat 7 and '7' as different values. CAST gives them one type.")
+            .arg(QString::fromStdString(expression));
+    case Kind::NullFirst:
+        return Text::tr("The rows in which %1 is NULL come first. To put them last, add NULLS LAST.")
+            .arg(QString::fromStdString(expression));
     case Kind::Unordered:
         return Text::tr("In some messages, the query compares a text with a number. It is neither less nor greater.");
     case Kind::Rounded:
@@ -111,6 +121,12 @@ QString Doubt::refusal() const {
     case Kind::NoTime:
         return Text::tr("%1 has a value that is not a time such as 2026-11-26 14:00. moment(x) reads other spellings")
             .arg(QString::fromStdString(expression));
+    case Kind::NoTruth:
+        return Text::tr("%1 is neither true nor false. Compare it with a value")
+            .arg(QString::fromStdString(expression));
+    case Kind::Unsampled:
+    case Kind::NullFirst:
+        return note();
     case Kind::Unordered:
         return Text::tr("a text that is not a number is compared with one. try_number(x) gives NULL for such a text");
     case Kind::Rounded:

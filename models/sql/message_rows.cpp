@@ -118,6 +118,16 @@ bool RowTest::rejects(const Value& value) const {
            (std::is_gt(order) && !acceptsGreater);
 }
 
+void RowShape::noteStrays(const Rows& rows, std::size_t row, Findings& findings) const {
+    for (const std::size_t column : numberColumns)
+        if (const Value value = rows.at(row, column);
+            value.kind == Value::Kind::Text && !exactDecimal(value.bytes).isLongNumber)
+            findings.doubts.insert({Doubt::Kind::Unsampled, fields[column - kFirstField]});
+    for (const std::size_t column : textColumns)
+        if (rows.at(row, column).isNumber())
+            findings.doubts.insert({Doubt::Kind::Unsampled, fields[column - kFirstField]});
+}
+
 MessageRows::MessageRows(const TopicFormat& format, RowShape shape)
     : m_format(format)
     , m_shape(std::move(shape))

@@ -2,6 +2,7 @@
 // Turns messages into rows. It masks them first, and decodes only what the query uses. One thread uses an object.
 
 #include "models/masking/masker.h"
+#include "models/sql/findings.h"
 #include "models/sql/json_fields.h"
 #include "models/wire/record_cursor.h"
 
@@ -33,6 +34,10 @@ struct RowShape {
     /// JSON does not tell a whole double or decimal from an integer. With this, the numbers that a schema types are
     /// replaced by ones that show their type.
     bool showsTypes = false;
+    /// The columns in which the sample had only numbers, and only texts.
+    std::vector<std::size_t> numberColumns = {}, textColumns = {};
+    /// Notes the fields of the row that contradict those.
+    void noteStrays(const Rows& rows, std::size_t row, Findings& findings) const;
     [[nodiscard]] std::size_t width() const { return kFirstField + fields.size(); }
 };
 

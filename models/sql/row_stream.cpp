@@ -114,6 +114,7 @@ Result<bool> RowStream::next() {
     ++m_counted;
     if (m_order.isSample)
         m_problem.clear();
+    m_order.shape.noteStrays(m_rows, m_row, m_reads.findings);
     for (const auto& all = m_rows.remarks(); m_remark < all.size() && all[m_remark].row == m_row; ++m_remark)
         if (!m_order.isSample)
             m_reads.count(m_format.topic, all[m_remark]);

@@ -143,7 +143,7 @@ struct TopicTables::Table : sqlite3_vtab {
     TopicSource* source; ///< It is null for latest(), whose argument names the topic.
     QString name;
     QStringList fields = {}, fieldColumns = {};
-    QStringList decimals = {}; ///< Those of the fields that the sample types so.
+    QStringList decimals = {}, numbers = {}, texts = {}; ///< Those of the fields that the sample types so.
     sqlite3_uint64 usedColumns = 0;
     std::optional<RowShape> shape = {};
     std::vector<std::size_t> places = {}; ///< Of each column in a row.
@@ -240,6 +240,8 @@ struct TopicTables::Table : sqlite3_vtab {
             shape->fields.push_back(field.toStdString());
             if (decimals.contains(field))
                 shape->decimals.push_back(field.toStdString());
+            if (numbers.contains(field) != texts.contains(field))
+                (numbers.contains(field) ? shape->numberColumns : shape->textColumns).push_back(places.back());
             for (const auto& twin : std::as_const(fields))
                 if (twin != field && twin.compare(field, Qt::CaseInsensitive) == 0)
                     owner.m_reads.account.notes.append(
@@ -444,6 +446,10 @@ Result<void> TopicTables::add(const Connection& connection, const QString& name,
         for (const auto& field : TRY(TRY(sourceOf(topic))->sample())->value.children) {
             if (field.type == ColumnType::Decimal)
                 table->decimals.append(field.name);
+            if (isNumberType(field.type) || field.type == ColumnType::Boolean)
+                table->numbers.append(field.name);
+            if (isTimeType(field.type) || field.type == ColumnType::Text)
+                table->texts.append(field.name);
             if (table->fields.contains(field.name) || field.name.isEmpty() || field.name.contains(QChar(0)))
                 continue;
             QString column = columnNameOf(field.name); // SQLite ignores case, so Total beside total needs another name.

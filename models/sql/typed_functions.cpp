@@ -102,7 +102,9 @@ Value stepOfTimes(const Value& a, int step, const Value& b, std::string& room) {
     if (left && right && sign == '-') {
         const Value ms = msOf(left->seconds - right->seconds, left->nanos - right->nanos);
         const bool areDates = !hasEpochs && a.bytes.size() == kDateBytes && b.bytes.size() == kDateBytes;
-        return areDates ? Value::of(ms.integer / kMsInDay) : ms;
+        if (areDates)
+            return Value::of(ms.integer / kMsInDay);
+        return (step & kStepDays) != 0 ? Value::ofReal(nearestDouble(ms) / kMsInDay) : ms;
     }
     if (!left && right && sign == '+')
         return stepOfTimes(b, step, a, room);
@@ -181,8 +183,13 @@ void numberCall(const TypedCall& call) {
         call.reject(Doubt::Kind::NoNumber, 1, call.flag(2) != 0);
 }
 
+/// 19.99 * 100 is 1998.9999999999998 in binary, and stands for 1999.
 void wholeCall(const TypedCall& call) {
-    const auto number = ExactNumber::of(asNumber(call[0]));
+    constexpr double kError = 4 * std::numeric_limits<double>::epsilon(), kMendedBelow = 1e13;
+    const Value given = asNumber(call[0]);
+    if (given.kind == Value::Kind::Real && std::abs(given.real) < kMendedBelow)
+        return call.give(Value::of(static_cast<std::int64_t>(given.real * (1 + kError))));
+    const auto number = ExactNumber::of(given);
     const auto whole = number ? number->rounded(0, ExactNumber::Rounding::TowardZero) : std::nullopt;
     if (whole && whole->units == static_cast<std::int64_t>(whole->units))
         return call.give(Value::of(static_cast<std::int64_t>(whole->units)));
@@ -192,7 +199,7 @@ void wholeCall(const TypedCall& call) {
 void truthCall(const TypedCall& call) {
     const auto order = compareValues(call[0], Value::of(0));
     if (order == std::partial_ordering::unordered)
-        return call.refuse(Text::tr("%1 is neither true nor false. Compare it with a value").arg(call.label(1)));
+        return call.reject(Doubt::Kind::NoTruth, 1, call.flag(2) != 0);
     call.give(Value::of(std::is_neq(order) ? 1 : 0));
 }
 
@@ -240,10 +247,24 @@ void canonicalCall(const TypedCall& call) {
     call.give(canonical(call[0], room));
 }
 
-void keyCall(const TypedCall& call) {
+std::string sortKeyOf(const Value& value, SortAs order) {
     std::string key;
-    appendSortKey(key, call[0], call.flag(1) != 0);
-    call.give(Value::ofBlob(key));
+    if (const auto time = order == SortAs::Time && value.isNumber() ? asTime(value) : std::nullopt)
+        appendSortKey(key, Value::ofText(isoText(*time)), false);
+    else
+        appendSortKey(key, value, order == SortAs::Number || order == SortAs::Digits);
+    if (order == SortAs::Digits) // 007 and 7 stay apart.
+        key.append(value.bytes) += '\0';
+    return key;
+}
+
+void keyCall(const TypedCall& call) {
+    call.give(Value::ofBlob(sortKeyOf(call[0], static_cast<SortAs>(call.flag(1)))));
+}
+
+void noteNull(sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
+    if (sqlite3_value_type(arguments[0]) == SQLITE_NULL)
+        TypedCall{context, {arguments, 2}}.reject(Doubt::Kind::NullFirst, 1, true);
 }
 
 /// It follows the key and the value's bytes.
@@ -253,11 +274,13 @@ struct PackedValue {
 };
 
 void packCall(const TypedCall& call) {
-    const Value value = call.flag(2) != 0 ? asNumber(call[0]) : call[0];
+    const auto order = static_cast<SortAs>(call.flag(2));
+    const Value value = order == SortAs::Number ? asNumber(call[0]) : call[0];
     if (value.kind == Value::Kind::Null)
         return call.reject(Doubt::Kind::NoNumber, 1, true);
-    std::string packed;
-    appendSortKey(packed, value, call.flag(2) != 0);
+    if (order == SortAs::Time && !value.isNumber() && !serdes::timeOf(value.bytes))
+        return call.reject(Doubt::Kind::NoTime, 1, true);
+    std::string packed = sortKeyOf(value, order);
     const PackedValue tail{value.kind == Value::Kind::Real ? std::bit_cast<std::int64_t>(value.real)
                            : value.isNumber()              ? value.integer
                                                            : std::ssize(value.bytes),
@@ -332,13 +355,14 @@ void addTypedFunctions(const Connection& connection, Findings& findings) {
     add("samsa_number", 3, typedFunction<numberCall>);
     add("try_number", 1, typedFunction<numberCall>);
     add("samsa_whole", 2, typedFunction<wholeCall>);
-    add("samsa_truth", 2, typedFunction<truthCall>);
+    add("samsa_truth", 3, typedFunction<truthCall>);
     add("samsa_ms", 3, typedFunction<msCall>);
     add("samsa_calendar", 3, typedFunction<calendarCall>);
     add("samsa_round", 3, typedFunction<roundCall>);
     add("samsa_abs", 1, typedFunction<absCall>);
     add("samsa_canonical", 1, typedFunction<canonicalCall>);
     add("samsa_key", 2, typedFunction<keyCall>);
+    add("samsa_note_null", 2, noteNull);
     add("samsa_pack", 3, typedFunction<packCall>);
     add("samsa_unpack", 1, typedFunction<unpackCall>);
     sqlite3_create_window_function(handle, "sum", 1, kFlags, &findings, sumStep<1>, sumResult<false>, sumResult<false>,

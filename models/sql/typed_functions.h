@@ -6,13 +6,14 @@
 //     samsa_calculate(label, a, step, b, …)    arithmetic from left to right
 //     samsa_number(x, label, lenient)          x as a number; try_number(x) gives NULL without a word
 //     samsa_whole(x, label)                    the number x, if a 64-bit integer can hold it
-//     samsa_truth(x, label)                    x as a condition
+//     samsa_truth(x, label, lenient)           x as a condition
 //     samsa_ms(x, label, lenient)              a time, or a number since 1970 in any unit, as milliseconds
 //     samsa_calendar(x, label, inSeconds)      a time as SQLite's date functions read it
 //     samsa_round(x, places, rounding), samsa_abs(x), samsa_sum(x)    the same for decimals
 //     samsa_canonical(x)                       canonical()
-//     samsa_key(x, isNumeric)                  appendSortKey()
-//     samsa_pack(x, label, isNumeric)          the key and x, for min() and max(); samsa_unpack(packed) is x again
+//     samsa_key(x, sortAs)                     appendSortKey()
+//     samsa_note_null(x, label)                always NULL; if x is NULL, a note says that its row sorts first
+//     samsa_pack(x, label, sortAs)             the key and x, for min() and max(); samsa_unpack(packed) is x again
 
 #include "models/sql/functions.h"
 
@@ -24,6 +25,10 @@ inline constexpr int kStepFraction = 1 << 9; ///< Integers stand for doubles.
 inline constexpr int kStepTimes = 1 << 10;   ///< Both sides are times, even if they are numbers.
 inline constexpr int kStepShift = 1 << 11;   ///< A number beside a time is milliseconds.
 inline constexpr int kStepLenient = 1 << 12;
+inline constexpr int kStepDays = 1 << 13; ///< The difference of two times is in days, even if one is not a date.
+
+/// min() and max() leave out what is no Number or no Time. Digits are texts that are ordered by the number they spell.
+enum class SortAs { Anything, Number, Time, Digits };
 
 /// Also adds the collation of comparison.h. `findings` must outlive the connection.
 void addTypedFunctions(const Connection& connection, Findings& findings);

@@ -12,7 +12,8 @@ Meaning Meaning::orElse(const Meaning& other) const {
     using enum ColumnType;
     if (isNull || other.isNull)
         return isNull ? other : *this;
-    Meaning both{commonType(type, other.type), shape == other.shape ? shape : nullptr};
+    Meaning both{commonType(type, other.type),
+                 shape == other.shape || (isNumericKey() && other.isNumericKey()) ? shape : nullptr};
     if (both.type == Mixed && isNumber() && other.isNumber())
         both.type = type == Boolean ? other.type : type;
     else if ((isTimestamp() && other.type == Integer) || (type == Integer && other.isTimestamp()))
@@ -38,13 +39,8 @@ Typer::Typer(const QString& sql, const Catalog& catalog)
     m_tokens.append(Token{.position = sql.size()});
     for (qsizetype i = 0; i < m_tokens.size(); ++i) {
         m_texts.emplace_back(m_tokens[i].text);
-        const qsizetype bound = i + (peek(i + 1).is(u"BETWEEN") ? 2 : 1);
-        const auto isOpenEnd = [this](qsizetype at) { return isOneOf(peek(at).text, u"UNBOUNDED CURRENT"); };
-        if (peek(i).is(u"RANGE") && (!isOpenEnd(bound) || (peek(bound + 2).is(u"AND") && !isOpenEnd(bound + 3))))
-            m_hasRangeOffset =
-                m_hasRangeOffset || std::any_of(m_tokens.begin() + i, m_tokens.end(), [](const Token& token) {
-                    return token.is(u"PRECEDING") || token.is(u"FOLLOWING");
-                });
+        if (peek(i).is(u"(") && peek(i + 1).isName() && peek(i + 2).is(u"RANGE"))
+            m_addsRangeToWindow = m_addsRangeToWindow || hasRangeOffset(i);
     }
 }
 

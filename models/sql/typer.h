@@ -32,6 +32,11 @@ struct Meaning {
     [[nodiscard]] bool isTimestamp() const { return type == ColumnType::Timestamp; }
     [[nodiscard]] bool isGroup() const { return type == ColumnType::Object || type == ColumnType::List; }
     [[nodiscard]] bool isOpen() const { return type == ColumnType::Unknown || type == ColumnType::Mixed; }
+    /// Whether they are keys, and all of those in the sample spell a number.
+    [[nodiscard]] bool isNumericKey() const {
+        return type == ColumnType::Text && shape != nullptr && shape->name == u"key" && shape->hasQuotedNumbers &&
+               !shape->hasWords;
+    }
     /// Whether the sample had the type, so that another value means mixed data and not a wrong question.
     [[nodiscard]] bool isLenient() const { return type != ColumnType::Text && type != ColumnType::Unknown; }
 };
@@ -120,7 +125,8 @@ private:
     std::optional<QString> alias();
     void combine(std::deque<Scope>& cores, bool comparesRows);
     void groupBy(Scope& scope);
-    bool orderBy(const Scope& scope, const Columns* results, bool isCompound);
+    bool orderBy(const Scope& scope, const Columns* results, bool isCompound, bool hasRange = false);
+    [[nodiscard]] bool hasRangeOffset(qsizetype opening) const;
     void window(const Scope& scope);
     const Column* resultAt(const Columns& results, bool byAnyName);
 
@@ -151,8 +157,10 @@ private:
     void makeExact(Term& term);
     void makeNumber(Term& term);
     void makeMs(Term& term);
+    void makeRangeTerm(Term& term);
     void makeTruth(Term& term);
     void makeDistinct(Term& term);
+    [[nodiscard]] static QString sortAs(const Meaning& meaning); ///< A SortAs, as an argument.
     [[nodiscard]] std::optional<QString> sortKey(const Meaning& meaning, const QString& sql);
 
     // typer_calls.cpp
@@ -170,8 +178,9 @@ private:
     std::vector<std::optional<QString>> m_texts; ///< Of each token. It is empty if an earlier one has its text.
     qsizetype m_at = 0;
     int m_depth = 0;
-    bool m_isFormula = false, m_hasAggregate = false, m_hasRangeOffset = false;
-    std::deque<TypedTable> m_tables; ///< Shapes point into them.
+    bool m_isFormula = false, m_hasAggregate = false;
+    bool m_addsRangeToWindow = false; ///< As in OVER (w RANGE 2 PRECEDING).
+    std::deque<TypedTable> m_tables;  ///< Shapes point into them.
     std::vector<Source> m_commonTables;
     TypedQuery m_result;
 };

@@ -162,8 +162,9 @@ Term Typer::extreme(Term whole, std::vector<Term>& arguments) {
         return whole;
     const bool isNumeric =
         any([](const Term& term) { return term.isNumber() || (term.shape != nullptr && term.shape->hasNumbers); });
+    const QString order = sortAs(isNumeric ? Meaning{ColumnType::Real} : all);
     for (auto& argument : arguments)
-        wrap(argument, isNumeric ? u"samsa_pack(%1, %2, 1)"_s : u"samsa_pack(%1, %2, 0)"_s, {});
+        wrap(argument, u"samsa_pack(%1, %2, "_s + order + u')', {});
     wrap(whole, u"samsa_unpack(%1)"_s, all);
     return whole;
 }
@@ -248,7 +249,7 @@ Term Typer::cast(Term whole, Term value, const QString& type, const QList<int>& 
         whole.type = isWide ? Unsigned : Decimal;
     } else if (has(u"INT"_s) && !has(u"INTERVAL POINT"_s)) {
         makeNumber(value);
-        if (!value.isPlain)
+        if (!value.isPlain || value.type == Real)
             wrap(value, u"samsa_whole(%1, %2)"_s, {});
         static_cast<Meaning&>(whole) = Meaning::plain(Integer);
     } else if (has(u"REAL FLOA DOUB"_s)) {

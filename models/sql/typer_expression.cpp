@@ -51,10 +51,18 @@ bool hasOnlyDecimals(const Meaning& meaning) {
 } // namespace
 
 Term Typer::expression(const Scope& scope, int weakest) {
+    constexpr int kTermsMax = 1000; // It is SQLite's limit too.
     const Descent descent(*this);
     const qsizetype first = m_at;
     Term left = operand(scope);
+    int terms = 1;
     for (Binding binding{}; (binding = bindingOf(peek())) > weakest;) {
+        if (++terms > kTermsMax) {
+            refuse(termFrom(m_at),
+                   Text::tr("an expression can have at most %1 terms. Group them in parentheses, or use IN")
+                       .arg(kTermsMax));
+            break;
+        }
         if (binding == Equality && peek().kind == Token::Kind::Word) {
             left = test(scope, std::move(left));
             continue;
@@ -333,8 +341,11 @@ Term Typer::reference(const Scope& scope) {
             if (column == nullptr && names.size() == 1 && result.name.compare(names[0], Qt::CaseInsensitive) == 0)
                 return termFrom(first, result.term);
     }
-    if (column == nullptr && term.first == term.last && isOneOf(m_tokens[first].text, u"TRUE FALSE"))
-        return termFrom(first, Meaning::plain(ColumnType::Boolean));
+    if (column == nullptr && term.first == term.last && isOneOf(m_tokens[first].text, u"TRUE FALSE")) {
+        term = termFrom(first, Meaning::plain(ColumnType::Boolean));
+        term.number = m_tokens[first].is(u"TRUE") ? u"1"_s : u"0"_s;
+        return term;
+    }
     const bool isInValue = column != nullptr && source->isTopic && column->id == u"value" && used < names.size();
     if (m_isFormula && (column == nullptr || isInValue)) {
         used = isInValue ? 2 : 1;

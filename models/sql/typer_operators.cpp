@@ -33,9 +33,11 @@ bool holdsDates(const Term& term) {
 bool comparesNatively(const Term& a, const Term& b, bool isOrdering) {
     const auto both = [&](const auto& holds) { return holds(a) && holds(b); };
     const auto either = [&](const auto& holds) { return holds(a) || holds(b); };
-    if (either([](const Term& term) { return term.isNull || term.isCollated; }) || both(holdsDates) ||
+    if (either([](const Term& term) { return term.isNull || term.isCollated; }) ||
         both([](const Term& term) { return term.isTimestamp() || (term.isPlain && term.isNumber()); }))
         return true;
+    if (both(holdsDates)) // Outside the sample, a field of dates may have a time.
+        return both([](const Term& term) { return term.isPlain; }) || (!isOrdering && !a.text && !b.text);
     const auto spellsClock = [](const Term& term) {
         return term.text && serdes::timeOfDayOf(term.text->toStdString(), 9);
     };
@@ -112,7 +114,7 @@ void Typer::fitConstant(Term& term, const Term& other, bool isOrdering) {
                      .arg(shown(term), momentText(*ms)));
         return setConstant(term, QString::number(*ms), Meaning::plain(Timestamp));
     }
-    if (other.isTime() && spellsTime(term))
+    if (other.isTime() && (spellsTime(term) || text.isEmpty())) // created > '' asks whether there is a time.
         return;
     if (other.isNumber() && isNumber) {
         setConstant(term, text, Meaning::plain(bytes.find_first_of(".eE") == std::string::npos ? Integer : Real));
@@ -170,6 +172,10 @@ void Typer::fit(Term& a, Term& b, bool isOrdering) {
             refuse(*other, Text::tr("%1 is a time, so it cannot be compared with a length of time. Write it like "
                                     "now() - INTERVAL '1 hour'")
                                .arg(shown(*one)));
+        if (isOrdering && one->isNumericKey() && other->type == ColumnType::Text)
+            note(Text::tr("Beside a text, %1 is compared as a text, so that '10' is less than '9'. To compare it by "
+                          "value, as ORDER BY does, write CAST(%1 AS DECIMAL).")
+                     .arg(shown(*one)));
         if (one->isDays && other->type == ColumnType::Duration)
             wrap(*one, u"((%1) * 86400000)"_s, Meaning::plain(ColumnType::Duration));
     }
@@ -260,6 +266,7 @@ Term Typer::calculate(Term a, QChar sign, Term b) {
     if (sign == u'-' && holdsDates(a) && holdsDates(b)) {
         whole.type = Integer;
         whole.isDays = true;
+        step |= kStepDays;
     } else if (sign == u'-' && (isInstant(a) || isInstant(b)) && (isInstant(a) || a.isSeconds) &&
                (isInstant(b) || b.isSeconds) && !(a.isTimestamp() && b.isTimestamp())) {
         step |= kStepTimes;
@@ -317,9 +324,24 @@ void Typer::makeMs(Term& term) {
              Meaning::plain(ColumnType::Timestamp));
 }
 
+/// RANGE adds its numbers to the term. They are days beside a date, and milliseconds beside timestamp.
+void Typer::makeRangeTerm(Term& term) {
+    if (term.type == ColumnType::Time) {
+        refuse(term, Text::tr("%1 is a time, so the number in RANGE has no unit. Write ORDER BY epoch(%1) to count "
+                              "seconds, or ORDER BY date(%1) to count days")
+                         .arg(shown(term)));
+    } else if (term.type == ColumnType::Date) {
+        makeMs(term);
+        wrap(term, u"(%1 / 86400000.0)"_s, {});
+    } else {
+        makeNumber(term);
+    }
+}
+
 void Typer::makeTruth(Term& term) {
-    if (!refusesGroup(term) && !term.isNull && !term.isNumber() && !term.isTimestamp())
-        wrap(term, u"samsa_truth(%1, %2)"_s, Meaning::plain(ColumnType::Boolean));
+    if (!refusesGroup(term) && !term.isNull && !(term.isPlain && term.isNumber()) && !term.isTimestamp())
+        wrap(term, term.isLenient() && !term.isTime() ? u"samsa_truth(%1, %2, 1)"_s : u"samsa_truth(%1, %2, 0)"_s,
+             Meaning::plain(ColumnType::Boolean));
 }
 
 /// Makes one time count as one value, however it is spelled.
@@ -328,18 +350,28 @@ void Typer::makeDistinct(Term& term) {
         wrap(term, u"(%1) COLLATE "_s + QLatin1String(kValueCollation), Meaning(term));
 }
 
+QString Typer::sortAs(const Meaning& meaning) {
+    const bool isNumeric = meaning.isNumber() || (meaning.shape != nullptr && meaning.shape->hasNumbers);
+    return QString::number(static_cast<int>(meaning.isNumericKey() ? SortAs::Digits
+                                            : isNumeric            ? SortAs::Number
+                                            : meaning.isTime()     ? SortAs::Time
+                                                                   : SortAs::Anything));
+}
+
 std::optional<QString> Typer::sortKey(const Meaning& meaning, const QString& sql) {
     const Field* shape = meaning.shape;
     if (meaning.type == ColumnType::Text && shape != nullptr && shape->hasQuotedNumbers && !shape->hasWords &&
-        shape->name != u"key")
+        !meaning.isNumericKey())
         note(Text::tr("%1 holds numbers in quotes, which are ordered as texts. To order them by value, write "
                       "CAST(%1 AS DECIMAL).")
                  .arg(shape->name));
-    if (meaning.isPlain || meaning.isGroup() || meaning.type == ColumnType::Text || meaning.type == ColumnType::Date ||
+    if (shape != nullptr && shape->type == ColumnType::Mixed)
+        note(Text::tr("%1 has mixed types. Numbers are ordered before times, and times before other texts.")
+                 .arg(shape->name));
+    if (meaning.isPlain || meaning.isGroup() || (meaning.type == ColumnType::Text && !meaning.isNumericKey()) ||
         meaning.type == ColumnType::Boolean || meaning.isTimestamp())
         return std::nullopt;
-    const bool isNumeric = meaning.isNumber() || (shape != nullptr && shape->hasNumbers);
-    return u"samsa_key(%1, %2)"_s.arg(sql, isNumeric ? u"1"_s : u"0"_s);
+    return u"samsa_key(%1, %2)"_s.arg(sql, sortAs(meaning));
 }
 
 } // namespace models::sql

@@ -378,18 +378,26 @@ void Typer::groupBy(Scope& scope) {
 
 /// Without `results`, it is the order of a window or an aggregate. It returns true if the terms need a query around
 /// the compound one, which can be ordered only by its bare columns.
-bool Typer::orderBy(const Scope& scope, const Columns* results, bool isCompound) {
+bool Typer::orderBy(const Scope& scope, const Columns* results, bool isCompound, bool hasRange) {
     bool needsWrapping = false;
     expect(u"BY");
+    const qsizetype begin = m_at;
+    QString nullCheck;
     do {
         const qsizetype first = m_at;
         const Column* result = results != nullptr ? resultAt(*results, true) : nullptr;
         Term term = result != nullptr ? termFrom(first, result->term) : expression(scope);
-        if (results == nullptr && m_hasRangeOffset) { // RANGE calculates with the term.
-            if (term.isTime())
-                makeMs(term);
+        // PostgreSQL and DuckDB put NULL last. A bare name in a join may be ambiguous inside a function.
+        if (results != nullptr && m_depth == 1 && first == begin && !isCompound && !term.number && !term.isCollated &&
+            !atAny(u"DESC NULLS") && !peek(1).is(u"NULLS") && !(term.isPlain && term.shape != nullptr) &&
+            (result != nullptr || scope.sources.size() == 1 || term.first != term.last))
+            nullCheck = u", samsa_note_null(%1, %2)"_s.arg(sqlOf(result != nullptr ? result->term : term),
+                                                           quotedText(result != nullptr ? result->name : shown(term)));
+        if (hasRange) {
+            makeRangeTerm(term);
         } else if (term.isCollated || (result != nullptr && result->term.isCollated)) {
-        } else if (isCompound && (result == nullptr || (!term.isDecimal() && term.type != ColumnType::Mixed))) {
+        } else if (isCompound && (result == nullptr ||
+                                  (!term.isDecimal() && !term.isNumericKey() && term.type != ColumnType::Mixed))) {
             makeDistinct(term);
         } else if (const auto key = sortKey(term, isCompound          ? quotedName(result->id)
                                                   : result != nullptr ? sqlOf(result->term)
@@ -400,10 +408,28 @@ bool Typer::orderBy(const Scope& scope, const Columns* results, bool isCompound)
         while (atAny(u"ASC DESC NULLS FIRST LAST"))
             take();
     } while (accept(u","));
+    // A note is not worth running a subquery twice.
+    if (Term all = termFrom(begin); !nullCheck.isEmpty() && !nullCheck.contains(u"SELECT ", Qt::CaseInsensitive))
+        rewrite(all, sqlOf(all) + nullCheck);
     return needsWrapping;
 }
 
+/// Whether the window that begins at this parenthesis has a frame such as RANGE 2 PRECEDING.
+bool Typer::hasRangeOffset(qsizetype opening) const {
+    bool isRange = false;
+    for (qsizetype i = opening + 1, open = 1; i < m_tokens.size() && open > 0; ++i) {
+        const Token& token = m_tokens[i];
+        open += token.is(u"(") ? 1 : token.is(u")") ? -1 : 0;
+        if (open == 1 && isOneOf(token.text, u"RANGE ROWS GROUPS"))
+            isRange = token.is(u"RANGE");
+        if (open == 1 && isRange && isOneOf(token.text, u"PRECEDING FOLLOWING") && !m_tokens[i - 1].is(u"UNBOUNDED"))
+            return true;
+    }
+    return false;
+}
+
 void Typer::window(const Scope& scope) {
+    const bool hasRange = hasRangeOffset(m_at) || (m_addsRangeToWindow && peek(-1).is(u"AS"));
     expect(u"(");
     if (peek().isName() && !atAny(u"PARTITION ORDER ROWS RANGE GROUPS"))
         take();
@@ -413,7 +439,7 @@ void Typer::window(const Scope& scope) {
             makeDistinct(term);
     }
     if (accept(u"ORDER"))
-        orderBy(scope, nullptr, false);
+        orderBy(scope, nullptr, false, hasRange);
     skipToClosing();
 }
 

@@ -4,6 +4,7 @@
 #include "models/sql/formula.h"
 #include "models/sql/functions.h"
 #include "models/sql/json_fields.h"
+#include "models/sql/message_rows.h"
 #include "models/sql/typing.h"
 #include "tests/support/test_registry.h"
 
@@ -26,15 +27,20 @@ const std::vector<std::pair<std::string, std::string>> kTypedOrders{
     {"10", R"({"id":3,"kg":1,"amount":3.333333333333333333,"serial":7,"vip":true,"price":"12,50",)"
            R"("created":"2026-12-31T09:00:00-05:00","status":"paid","mixed":"n/a"})"}};
 
+/// The table `strays` has these too, but its sample does not.
+constexpr auto kUnsampledOrders =
+    uR"(('a', '{"id":4,"vip":"true","created":"yesterday","due":"2027-01-02T23:00-01:00"}', 3),)"
+    uR"(('007', '{"id":5,"vip":"maybe","created":1798761600000}', 4))";
+
 /// Fills a plain table as a topic would, and describes it as a sample would.
-TypedTable typedOrders(const Connection& connection) {
+TypedTable typedOrders(const Connection& connection, const QString& id) {
     JsonFields json;
     Field key{u"key"_s}, value{u"value"_s};
     for (const auto& [itsKey, itsValue] : kTypedOrders) {
         json.describe(Value::ofText(itsKey), key);
         json.describe(Value::ofText(itsValue), value);
     }
-    TypedTable table{u"orders"_s, {}, true};
+    TypedTable table{id, {}, true};
     QStringList columns{u"column1 AS key, column2 AS value, 1798711200000 + 3600000 * column3 AS timestamp"_s}, rows;
     for (const auto& field : {key, value, Field{u"timestamp"_s, ColumnType::Timestamp}})
         table.columns.append({field, field.name});
@@ -45,7 +51,9 @@ TypedTable typedOrders(const Connection& connection) {
     }
     for (const auto& [itsKey, itsValue] : kTypedOrders)
         rows.append(u"('%1', '%2', %3)"_s.arg(itsKey.c_str(), itsValue.c_str(), QString::number(rows.size())));
-    connection.execute(u"CREATE TABLE orders AS SELECT %1 FROM (VALUES %2)"_s.arg(columns.join(u','), rows.join(u',')))
+    if (id == u"strays")
+        rows.append(QString::fromUtf16(kUnsampledOrders));
+    connection.execute(u"CREATE TABLE %1 AS SELECT %2 FROM (VALUES %3)"_s.arg(id, columns.join(u','), rows.join(u',')))
         .value();
     return table;
 }
@@ -58,11 +66,13 @@ QString typedAnswer(const QString& sql) {
     sqlite3_db_config(connection.handle(), SQLITE_DBCONFIG_DQS_DML, 0, nullptr);
     addFunctions(connection, findings);
     qsizetype position = -1;
-    const auto translation = translate(sql, position).value();
-    addDialectFunctions(connection, translation);
-    const TypedTable orders = typedOrders(connection);
+    const auto translation = translate(sql, position);
+    if (!translation)
+        return u"error: "_s + translation.error().why;
+    addDialectFunctions(connection, *translation);
+    const TypedTable orders = typedOrders(connection, sql.contains(u"strays") ? u"strays"_s : u"orders"_s);
     const TypedQuery typed =
-        typedQuery(translation.sql, {[&orders](const QString&, const QString&) { return orders; }});
+        typedQuery(translation->sql, {[&orders](const QString&, const QString&) { return orders; }});
     const auto statement = typed.error ? std::unexpected(*typed.error) : connection.prepare(typed.sql);
     if (!statement)
         return u"error: "_s + statement.error().why;
@@ -74,7 +84,7 @@ QString typedAnswer(const QString& sql) {
             appendText(row += i > 0 ? "|" : "", columnOf(*statement, static_cast<std::size_t>(i)));
         rows.append(QString::fromStdString(row));
     }
-    if (!findings.doubts.empty())
+    if (!findings.doubts.empty() || typed.notes.join(u' ').contains(u"mixed types"))
         rows.append(u"note"_s);
     return hasRow ? rows.join(u';') : u"error: "_s + hasRow.error().why;
 }
@@ -82,7 +92,7 @@ QString typedAnswer(const QString& sql) {
 QString repaired(const QString& expression) {
     models::serdes::JsonValue message;
     models::serdes::readJson(
-        R"({"kg":5.0,"total":"12,50","count":"7","at":"2026-12-31T10:00:00Z","line":{"total":"n/a","paid":true},)"
+        R"({"kg":5.0,"price":19.99,"total":"12,50","count":"7","at":"2026-12-31T10:00:00Z","line":{"total":"n/a","paid":true},)"
         R"("until":"2026-12-31T11:00:01+01:00","id":18446744073709551614})",
         &message);
     const auto formula = Formula::compile(expression);
@@ -134,7 +144,14 @@ private slots:
              "2026-12-31|2026-12-31|10:00:00"},
             {"SELECT id FROM orders WHERE timestamp > unixepoch('2026-12-31 11:30') OR timestamp = created", "1;3"},
             {"SELECT id FROM orders WHERE timestamp >= '2026-12-31T12:00+01:00' AND created < 1798711201", "2"},
-            {"SELECT sum(id) OVER (ORDER BY created RANGE 3600000 PRECEDING) FROM orders", "3;3;3"},
+            {"SELECT sum(id) OVER (ORDER BY created RANGE 2 PRECEDING) FROM orders", "error: epoch(created)"},
+            {"SELECT sum(id) OVER (ORDER BY epoch(created) RANGE 3600 PRECEDING) FROM orders", "3;3;3"},
+            {"SELECT sum(id) OVER (ORDER BY timestamp RANGE 3600000 PRECEDING) FROM orders", "1;3;5"},
+            {"SELECT sum(id) OVER (ORDER BY due::date RANGE BETWEEN 2 PRECEDING AND CURRENT ROW), "
+             "rank() OVER (ORDER BY created) FROM orders WHERE id < 3 ORDER BY id",
+             "3|1;2|1"},
+            {"SELECT sum(id) OVER (w RANGE 2 PRECEDING) FROM orders WHERE id < 3 WINDOW w AS (ORDER BY due)", "2;3"},
+            {"SELECT id FROM orders WHERE shipped > '' AND date(created) != ''", "1"},
             {"SELECT created + 1 FROM orders", "error: INTERVAL"},
             {"SELECT id FROM orders WHERE created > 2026", "error: is a time"},
             {"SELECT id FROM orders WHERE timestamp > 'soon'", "error: is a time"},
@@ -151,6 +168,9 @@ private slots:
              "0.123456789012345678;3.333333333333333333;5000"},
             {"SELECT amount FROM orders UNION SELECT 4 ORDER BY 1 DESC LIMIT 3", "5000;4;3.333333333333333333"},
             {"SELECT CAST(count(*) AS NUMERIC) / 2 FROM orders", "1.5"},
+            {"SELECT CAST(19.99 * 100 AS INTEGER), CAST(-19.99 * id * 100 AS INT), CAST(2.99 AS INT) FROM orders LIMIT "
+             "1",
+             "1999|-1999|2"},
             {"SELECT CAST(serial AS INTEGER) FROM orders", "error: too large"},
             {"SELECT sum(price) FROM orders", "error: price has a value that is not a number"},
             {"SELECT sum(try_number(price)) FROM orders", "109.5"},
@@ -165,8 +185,26 @@ private slots:
              "two|1||true"},
             {"SELECT id FROM orders WHERE value->'status' = 'paid'", "error: ->>"},
             {"SELECT 'is ' || value->>'status' FROM orders LIMIT 1", "is new"},
+            {"SELECT key FROM orders ORDER BY key", "2;3;10"},
+            {"SELECT min(key), max(key), typeof(max(key)) FROM orders", "2|10|text"},
+            {"SELECT key FROM orders UNION SELECT key FROM orders ORDER BY 1", "2;3;10"},
+            // NULL
+            {"SELECT id FROM orders ORDER BY due LIMIT 1", "3;note"},
+            {"SELECT id, due AS d FROM orders ORDER BY d ASC, id LIMIT 1", "3|;note"},
+            {"SELECT id FROM orders ORDER BY due ASC NULLS LAST", "2;1;3"},
+            {"SELECT id FROM orders ORDER BY due DESC", "1;2;3"},
+            {"SELECT status, count(*) FROM orders GROUP BY 1 ORDER BY 1", "new|1;paid|2"},
+            // Values outside the sample
+            {"SELECT id FROM strays WHERE vip", "1;3;4;note"},
+            {"SELECT id FROM strays WHERE vip = true", "1;3;4"},
+            {"SELECT due - date '2027-01-01' FROM strays WHERE id IN (1, 4)", "1;2"},
+            {"SELECT id FROM strays WHERE due >= '2027-01-03'", "4"},
+            {"SELECT min(created), max(created) FROM strays WHERE id > 2",
+             "2026-12-31T09:00:00-05:00|1798761600000;note"},
+            {"SELECT key FROM strays ORDER BY key", "2;3;007;10;a"},
             // Mixed data
             {"SELECT sum(mixed), max(mixed) FROM orders", "19|12;note"},
+            {"SELECT mixed FROM orders ORDER BY mixed", "7;12;n/a;note"},
             {"SELECT id FROM orders WHERE mixed > 8", "2;note"},
             {"SELECT id FROM orders WHERE mixed IN ('7', 'n/a')", "1;3"},
             // Names
@@ -174,6 +212,8 @@ private slots:
             {"SELECT age FROM (SELECT customer.age FROM orders) WHERE age > 10", "30"},
             {"SELECT max(l.value.n) FROM orders, json_each(lines) l", "10"},
             {"SELECT length(lines) FROM orders LIMIT 1", "2"},
+            {"SELECT lines[1] FROM orders", "error: ->>'$[0]'"},
+            {"SELECT lines->>'$[0]', lines[0].n FROM orders LIMIT 1", R"({"n":9}|9)"},
             {"SELECT avg(value) FROM orders", "error: such as value.value"},
             {"SELECT customer.aeg FROM orders", "error: customer.aeg"},
             {"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 3) SELECT sum(i) FROM n", "6"},
@@ -184,10 +224,34 @@ private slots:
         check(typedAnswer(sql));
     }
 
+    void aLongChainIsRefused() {
+        QCOMPARE(typedAnswer(u"SELECT %1 0 FROM orders LIMIT 1"_s.arg(u"id+"_s.repeated(300))), u"300"_s);
+        QVERIFY(typedAnswer(u"SELECT %1 0 FROM orders"_s.arg(u"id+"_s.repeated(20'000))).contains(u"1000 terms"));
+    }
+
+    void aScanNotesWhatContradictsItsSample() {
+        const RowShape shape{
+            .fields = {"id", "name"}, .numberColumns = {kFirstField}, .textColumns = {kFirstField + 1}};
+        const auto noted = [&shape](const Value& id, const Value& name) {
+            Rows rows(shape.width());
+            rows.addRow();
+            rows.set(kFirstField, id);
+            rows.set(kFirstField + 1, name);
+            Findings findings;
+            shape.noteStrays(rows, 0, findings);
+            return findings.doubts.empty() ? QString() : QString::fromStdString(findings.doubts.begin()->expression);
+        };
+        QCOMPARE(noted(Value::of(7), Value::ofText("7")), QString());
+        QCOMPARE(noted(Value::ofText("18446744073709551615"), {}), QString());
+        QCOMPARE(noted(Value::ofText("7"), {}), u"id"_s);
+        QCOMPARE(noted({}, Value::of(7)), u"name"_s);
+    }
+
     void repairs_data() {
         addCases({
             {"kg / 2", "2.5"},
             {"count * 2", "14"},
+            {"CAST(price * 100 AS INTEGER)", "1999"},
             {"id + 1", "18446744073709551615"},
             {"until - at", "1000"},
             {"CAST(at AS DATE)", R"("2026-12-31")"},
