@@ -91,8 +91,8 @@ void addResults(Progress& progress, const Expectation& expectation, const Result
     const bool isComplete = hasAll && (expectation.allowsMore || results.isCommitted || nobodyWorks);
     // A service that has not joined a group yet may still be starting, whatever other groups have committed.
     const bool isPassed = results.isCommitted && results.allGroupsAreStable && workers.allServicesHaveGroups;
-    const bool isSettled =
-        isComplete || nobodyWorks || (hasInput ? isPassed || (hasAll && !results.isBehind) : workers.inputIsOverdue);
+    const bool isSettled = isComplete || nobodyWorks ||
+                           (hasInput ? isPassed || (hasAll && results.groupBehind.empty()) : workers.inputIsOverdue);
     progress.counts.emplace_back(found.inputs, found.inputs - found.missingCount());
     progress.missing += found.missingCount();
     progress.isComplete = progress.isComplete && results.problem.empty() && isComplete;
@@ -109,6 +109,43 @@ broker::Result<std::vector<Expectation>> parseExpectations(const std::vector<std
     if (!texts.empty())
         TRY(commandsProgram(kFeature));
     return expectations;
+}
+
+std::pair<std::int32_t, std::string> processOf(const Json& client) {
+    const auto info = broker::inspect::clientInfoFrom(client.at("client"));
+    return {info.pid, info.pid == 0 ? info.host : ""};
+}
+
+Json workingGroups(const Expectation& expectation, const Json& groups, const ServiceGroups& services,
+                   const Json& activity) {
+    using Names = std::set<std::string>;
+    std::map<std::pair<std::int32_t, std::string>, Names> groupsOfProcess;
+    std::map<std::string, std::set<std::pair<std::int32_t, std::string>>> writersOfTopic;
+    for (const Json& client : fieldList(activity, "clients")) {
+        const auto process = processOf(client);
+        groupsOfProcess[process].merge(client.at("groups").get<Names>());
+        for (const auto& topic : client.value("writtenTopics", Names()))
+            writersOfTopic[topic].insert(process);
+    }
+    Json working = Json::object();
+    bool readsInput = false;
+    std::vector<std::string> pending = expectation.outputs;
+    const auto keep = [&](const std::string& name) {
+        if (!groups.contains(name) || !working.emplace(name, groups.at(name)).second)
+            return;
+        Names topics = services.contains(name) ? services.at(name) : Names();
+        for (const Json& each : groups.at(name).at("offsets"))
+            topics.insert(each.at(0).get<std::string>());
+        readsInput = topics.erase(expectation.input) > 0 || readsInput;
+        pending.insert(pending.end(), topics.begin(), topics.end());
+    };
+    while (!pending.empty()) {
+        const auto writers = std::exchange(writersOfTopic[pending.back()], {});
+        pending.pop_back();
+        for (const auto& process : writers)
+            std::ranges::for_each(groupsOfProcess[process], keep);
+    }
+    return readsInput ? working : groups;
 }
 
 bool ExpectationCheck::noteServices() {
@@ -139,12 +176,13 @@ void ExpectationCheck::noteGroups(const Json& groups, const std::string& input, 
         const auto isOpen = [&](const std::string& topic) { // It may be a later stage of a pipeline.
             return topic != input && !hasCommittedAllOf(m_lab.cluster(), group, topic);
         };
-        results.isBehind =
-            results.isBehind || (reads && !isDone) || (isService && std::ranges::any_of(service->second, isOpen));
+        if (results.groupBehind.empty() &&
+            ((reads && !isDone) || (isService && std::ranges::any_of(service->second, isOpen))))
+            results.groupBehind = name;
         results.anyMember = results.anyMember || hasMembers;
         results.allGroupsAreStable = results.allGroupsAreStable && group.at("state") == "Stable";
     }
-    results.isCommitted = results.isCommitted && !results.isBehind;
+    results.isCommitted = results.isCommitted && results.groupBehind.empty();
 }
 
 std::optional<Offsets> ExpectationCheck::positionsIn(const Json& groups, const std::string& input,
@@ -181,7 +219,12 @@ Results ExpectationCheck::read(const Expectation& expectation, const Json& activ
     if (!cluster)
         return {.problem = cluster.error().message};
     Results results{.topics = cluster->at("topics"), .trimmed = cluster->at("trimmed")};
-    const Json& groups = cluster->at("groups");
+    Json groups = cluster->at("groups");
+    for (const auto& name : std::views::keys(m_serviceGroups))
+        if (!groups.contains(name) && !cluster->at("unheard").empty())
+            results.groupBehind = name;
+    if (groups.size() > 1)
+        groups = workingGroups(expectation, groups, m_serviceGroups, m_lab.call("activity").value_or(Json::object()));
     if (!results.topics.contains(expectation.input)) {
         if (!cluster->at("unheard").empty())
             results.problem = "not every broker answered";
@@ -191,8 +234,6 @@ Results ExpectationCheck::read(const Expectation& expectation, const Json& activ
         results.comparison = compare(expectation, rows->out, positionsIn(groups, expectation.input, activity));
         results.problem = problemOf(expectation, rows->code, rows->err);
     }
-    const auto isUnlisted = [&groups](const auto& each) { return !groups.contains(each.first); };
-    results.isBehind = !cluster->at("unheard").empty() && std::ranges::any_of(m_serviceGroups, isUnlisted);
     noteGroups(groups, expectation.input, results);
     return results;
 }

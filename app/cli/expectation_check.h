@@ -21,8 +21,8 @@ struct Results {
     std::set<std::string> trimmed = {}; ///< Those from which retention or compaction may have removed messages.
     std::string problem = {};           ///< Why the comparison is missing or incomplete.
     std::string reader = {};            ///< A group that reads the input.
-    bool isBehind =
-        false; ///< An active group has not committed the input, or a service's group any topic that it reads.
+    /// An active group that has not committed the input, or a service's group that has not committed another topic.
+    std::string groupBehind = {};
     bool isCommitted = false; ///< None is behind, and one has committed past all of the input.
     bool anyMember = false;
     bool allGroupsAreStable = true; ///< Groups that nobody uses are left out.
@@ -40,6 +40,16 @@ struct RunHistory {
 nlohmann::json findingsOf(const Expectation& expectation, const Results& results, const RunHistory& history);
 /// Where the group's consumers chose to start, in the partitions in which it had no committed offset.
 Offsets startsOf(const nlohmann::json& activity, const std::string& group);
+
+/// The topics that each group of a service reads.
+using ServiceGroups = std::map<std::string, std::set<std::string>>;
+
+/// Keeps the groups whose processes wrote an output, or a topic that leads to one. Other groups, such as an auditor's,
+/// say nothing about the results. If none of the former reads the input, it is unknown who works, and all are kept.
+nlohmann::json workingGroups(const Expectation& expectation, const nlohmann::json& groups,
+                             const ServiceGroups& services, const nlohmann::json& activity);
+/// Identifies the process of a client of the call `activity`, by its host if nothing else is known.
+std::pair<std::int32_t, std::string> processOf(const nlohmann::json& client);
 
 class ExpectationCheck {
 public:
@@ -64,8 +74,8 @@ private:
 
     AuditedLab& m_lab;
     std::vector<Expectation> m_expectations;
-    std::map<std::string, std::set<std::string>> m_serviceGroups; ///< With the topics that they read.
-    bool m_wasServing = false;                                    ///< A service still ran when the wait ended.
+    ServiceGroups m_serviceGroups;
+    bool m_wasServing = false; ///< A service still ran when the wait ended.
     nlohmann::json m_activityAtStop = nlohmann::json::object();
 };
 

@@ -82,7 +82,8 @@ public:
 private:
     /// `doubts` names the rule whose waiver also covers this finding.
     void add(Finding finding, const char* doubts = nullptr) {
-        finding.group = m_results.reader;
+        if (finding.group.empty())
+            finding.group = m_results.reader;
         m_findings.push_back(toJson(finding));
         if (doubts != nullptr)
             m_findings.back()["doubts"] = doubts;
@@ -166,11 +167,15 @@ private:
                  .evidence =
                      evidenceOf(m_found.doubled, [this](const Mishap& each) { return impactIn(periodOf(each)); })});
         auto unproved = doubt(!m_results.trimmed.empty());
-        if (!unproved && m_results.isBehind)
-            unproved = Finding{.rule = "unproved",
-                               .level = Level::Error,
-                               .detail = "A group has not committed all messages, so it can still handle some again.",
-                               .fix = "Commit every message that was processed, or expect 'at least once'"};
+        if (!unproved && !m_results.groupBehind.empty()) {
+            unproved = Finding{
+                .rule = "unproved",
+                .level = Level::Error,
+                .detail = fmt::format("The group {} has not committed all messages, so it can still handle some again.",
+                                      m_results.groupBehind),
+                .fix = "Commit every message that was processed, or expect 'at least once'"};
+            unproved->group = m_results.groupBehind;
+        }
         if (!unproved && m_found.missingCount() < m_found.inputs) {
             pass("doubled", fmt::format("{} has no second result for a message in {}", m_output, m_input));
         } else if (unproved && isWhole) { // Otherwise, another finding has said what to repair first.
@@ -301,10 +306,6 @@ private:
 
     /// The clients of the processes that read the input. A process may have several client IDs.
     [[nodiscard]] std::vector<Json> applicationIn(const Json& activity) const {
-        const auto processOf = [](const Json& client) {
-            const ClientInfo info = clientInfoFrom(client.at("client"));
-            return std::pair(info.pid, info.pid == 0 ? info.host : "");
-        };
         std::vector<Json> clients = fieldList(activity, "clients");
         std::set<std::pair<std::int32_t, std::string>> readers;
         for (const Json& client : clients) {

@@ -33,6 +33,9 @@ void TestRecord::note(const std::string& call, const Json& answer) {
         update(fieldList(answer, "healed"));
     } else if (call == "script") {
         m_seed = fieldText(answer, "seed");
+    } else if (call == "checkup") {
+        m_lackedClient = std::ranges::any_of(fieldList(answer, "findings"),
+                                             [](const Json& each) { return fieldText(each, "rule") == "no-client"; });
     }
 }
 
@@ -97,7 +100,9 @@ std::string TestRecord::explain(const std::string& firedText, const Json& argume
         if (const auto fired = fieldText(fault, "fired"); fired != "false")
             text += fmt::format("samsa: fault {} {}: {}\n", number, fired.empty() ? "may have fired" : "fired",
                                 ruleOf(fault));
-    const auto checkup = m_lab.checkup(arguments, m_compared);
+    Json question = arguments;
+    question["needsClient"] = m_lackedClient;
+    const auto checkup = m_lab.checkup(question, m_compared);
     if (!checkup && checkup.error().code == broker::ErrorCode::Unsupported) // Apache Kafka has none.
         return text;
     const auto findings = checkup ? CheckupReport(*checkup) : CheckupReport::failed(checkup.error().message);

@@ -31,6 +31,7 @@ private:
     nlohmann::json m_compared = nlohmann::json::array(); ///< The findings of its last `expect`.
     std::map<std::int64_t, nlohmann::json> m_faults; ///< Those that the test has set itself, as they were last seen.
     std::string m_seed;                              ///< Of its last script.
+    bool m_lackedClient = false; ///< Its last check-up reported `no-client`, so the report must, too.
 };
 
 } // namespace app::cli

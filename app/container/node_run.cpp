@@ -257,6 +257,8 @@ Result<void> runNode(const Container& container) {
         return fail(parsed.error().code, "SAMSA_TOPICS: " + parsed.error().message);
     if (!node.skipped.empty())
         say(fmt::format("Skipped, because Samsa has no such settings: {}", fmt::join(node.skipped, ", ")));
+    for (const auto& path : node.unusedFiles)
+        say(fmt::format("{} is not used, because another file or the KAFKA_* variables replace it.", path));
     const auto paths = pathsOf(kDefaultClusterName);
     TRY(writeCluster(container, node, paths));
     return NodeRun(paths, node.id, topics).run(signals);

@@ -31,6 +31,12 @@ constexpr auto kHarmlessPrefixes = std::to_array<std::string_view>(
 constexpr auto kSecurityWords =
     std::to_array<std::string_view>({"acl", "authent", "authori", "encrypt", "jaas", "kerberos", "ldap", "oauth",
                                      "principal", "rbac", "sasl", "security", "ssl", "super", "tls"});
+/// Where users of Kafka's images mount their settings. The last is apache/kafka's default file, which that image uses
+/// only if no variable gives a setting.
+constexpr auto kSettingsFiles =
+    std::to_array<std::string_view>({"/mnt/shared/config/server.properties", "/opt/kafka/config/server.properties",
+                                     "/opt/kafka/config/kraft/server.properties", "/etc/kafka/kafka.properties",
+                                     "/etc/kafka/server.properties", "/etc/kafka/docker/server.properties"});
 
 struct Listener {
     std::string name;
@@ -57,42 +63,82 @@ std::string settingName(std::string_view variable) {
     return name;
 }
 
-/// `origins` gets the name under which the user gave each setting.
-Result<Settings> givenSettings(const Container& container, Settings& origins) {
-    Settings settings;
-    const std::string path = container.settingsFile.empty() ? container.root + "/mnt/shared/config/server.properties"
-                                                            : container.settingsFile;
+bool isBrokerSetting(const std::string& name) {
+    return name.starts_with("listener.name.") ||
+           broker::settings::find(broker::settings::Scope::Broker, name) != nullptr;
+}
+
+bool looksLikeSecurity(const std::string& name) {
+    const std::string dotted = '.' + name;
+    return std::ranges::any_of(kSecurityWords, [&](auto word) { return dotted.contains('.' + std::string(word)); }) &&
+           std::ranges::none_of(kHarmlessPrefixes, [&](auto prefix) { return name.starts_with(prefix); });
+}
+
+Result<Settings> settingsIn(const std::string& path, bool mustExist) {
     const auto text = broker::cluster::readFile(path, 1 << 20);
-    if (!text && (text.error().code != ErrorCode::NotFound || !container.settingsFile.empty()))
+    if (!text && (text.error().code != ErrorCode::NotFound || mustExist))
         return std::unexpected(text.error());
+    Settings settings;
     for (const auto& property : broker::readJavaProperties(broker::utf8OfProperties(text.value_or("")))) {
         if (!property.valid || !property.separated) // A lone word may be the rest of a password, so it is not shown.
             return fail(ErrorCode::InvalidArgument,
                         fmt::format("Line {} of {} is not a valid NAME=VALUE setting.", property.line, path));
         settings[property.name] = broker::trimmedAsKafka(property.value);
-        origins[property.name] = property.name;
-    }
-    for (const auto& [variable, value] : container.variables) {
-        if (!variable.starts_with("KAFKA_"))
-            continue;
-        const std::string name = settingName(variable);
-        settings[name] = broker::trimmedAsKafka(value);
-        origins[name] = variable;
     }
     return settings;
 }
 
+/// Returns the first mounted file that has settings. No other may have a security setting that would then be missing.
+Result<Settings> mountedSettings(const Container& container, const Settings& variables, NodeSettings& node) {
+    const bool variablesConfigure =
+        std::ranges::any_of(variables, [](const auto& each) { return isBrokerSetting(each.first); });
+    Settings used;
+    for (const std::string_view path : kSettingsFiles) {
+        const Settings found = TRY(settingsIn(container.root + std::string(path), false));
+        if (used.empty() && !(path == kSettingsFiles.back() && variablesConfigure))
+            used = found;
+        if (found.empty() || found == used)
+            continue;
+        for (const auto& [name, value] : found)
+            if (looksLikeSecurity(name) && name != "listener.security.protocol.map" && !used.contains(name) &&
+                !variables.contains(name))
+                return fail(ErrorCode::Unsupported,
+                            fmt::format("{} has security settings that would protect nothing, because another file or "
+                                        "the KAFKA_* variables replace it. Remove it, or put all settings into {}.",
+                                        path, kSettingsFiles.front()));
+        node.unusedFiles.emplace_back(path);
+    }
+    return used;
+}
+
+/// Fills the node's settings, and returns the name under which the user gave each.
+Result<Settings> readGivenSettings(const Container& container, NodeSettings& node) {
+    Settings variables;
+    Settings origins;
+    for (const auto& [variable, value] : container.variables) {
+        if (!variable.starts_with("KAFKA_"))
+            continue;
+        const std::string name = settingName(variable);
+        variables[name] = broker::trimmedAsKafka(value);
+        origins[name] = variable;
+    }
+    const Settings file = TRY(container.settingsFile.empty() ? mountedSettings(container, variables, node)
+                                                             : settingsIn(container.settingsFile, true));
+    node.settings = std::move(variables);
+    for (const auto& [name, value] : file)
+        if (node.settings.try_emplace(name, value).second)
+            origins[name] = name;
+    return origins;
+}
+
 Result<void> skipUnknownSettings(NodeSettings& node, const Settings& origins) {
     for (const auto& [name, origin] : origins) {
-        const bool isKnown = broker::settings::find(broker::settings::Scope::Broker, name) != nullptr;
-        if (isKnown || name.starts_with("listener.name.") || !node.settings.contains(name))
+        if (isBrokerSetting(name) || !node.settings.contains(name))
             continue;
         if (name.starts_with("cfg."))
             return fail(ErrorCode::Unsupported,
                         fmt::format("{} is a variable of Bitnami's image. Remove CFG_ from such names.", origin));
-        const std::string dotted = '.' + name;
-        if (std::ranges::any_of(kSecurityWords, [&](auto word) { return dotted.contains('.' + std::string(word)); }) &&
-            std::ranges::none_of(kHarmlessPrefixes, [&](auto prefix) { return name.starts_with(prefix); }))
+        if (looksLikeSecurity(name))
             return fail(ErrorCode::Unsupported,
                         fmt::format("{} looks like a security setting, but Samsa does not have it, so it would protect "
                                     "nothing. Correct its name, or remove it if you can do without it.",
@@ -285,8 +331,7 @@ std::string Container::variable(const std::string& name) const {
 
 Result<NodeSettings> translate(const Container& container) {
     NodeSettings node;
-    Settings origins;
-    node.settings = TRY(givenSettings(container, origins));
+    Settings origins = TRY(readGivenSettings(container, node));
     if (!valueOf(node.settings, "zookeeper.connect").empty())
         return fail(ErrorCode::Unsupported,
                     fmt::format("Samsa runs only in KRaft mode, without ZooKeeper. Remove {}, and a single container "

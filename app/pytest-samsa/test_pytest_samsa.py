@@ -124,11 +124,14 @@ def test_the_checkup_judges_a_shared_cluster_and_needs_a_client(pytester: pytest
 
         @pytest.mark.samsa(waive="no-client")
         def test_waived(shared): pass
+
+        @pytest.mark.samsa(checkup=False)
+        def test_after_a_waiver(shared): assert not shared.waivers
     """)
     result = pytester.run(sys.executable, "-m", "pytest")
-    result.assert_outcomes(passed=2, failed=3)
+    result.assert_outcomes(passed=3, failed=3)
     result.stdout.fnmatch_lines(["*_ test_shared?acks=1? _*", "*error: *?weak-acks?", "*_ test_idle _*", "*?no-client?*",
-                                 "*_ test_without_a_cluster _*", "*?no-client?*"])
+                                 "samsa: check-up: 1 error, *", "*_ test_without_a_cluster _*", "*?no-client?*"])
 
 
 def test_a_failure_names_its_seed_and_an_unmet_fault_warns(pytester: pytest.Pytester) -> None:

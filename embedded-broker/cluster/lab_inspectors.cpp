@@ -24,6 +24,7 @@ constexpr Duration kPatientTimeout = seconds(15);
 constexpr Duration kReviewDelay = seconds(2);
 constexpr int kQuestionRounds = 8;
 constexpr std::size_t kQuestionsPerRound = 512;
+constexpr std::size_t kWrittenTopicsMax = 1000;
 
 /// Messages per second, over the last few seconds.
 class MessageRate {
@@ -174,6 +175,7 @@ private:
         m_sinceMs = on ? std::max(wallMs(), m_sinceMs + 1) : 0;
         m_checkup.restart(m_sinceMs);
         m_rates.clear();
+        m_writtenTopics.clear();
         m_storeTimes = {};
         ++m_history;
         m_hub.tellAll("tap", tapSettings());
@@ -240,6 +242,8 @@ private:
             if (const auto* known = m_checkup.client(client.key())) {
                 auto& [written, read] = m_rates[known->key];
                 (writes ? written : read).add(observation.atMs, observation.next - observation.from);
+                if (auto& topics = m_writtenTopics[known->key]; writes && topics.size() < kWrittenTopicsMax)
+                    topics.insert(observation.partition.topic);
             }
         }
         // The logs are asked soon, because retention or a deletion may remove the evidence.
@@ -341,6 +345,8 @@ private:
         m_hub.askAll("flush-tap", {}, kGlanceTimeout,
                      [this, reply, topic = arguments.value("topic", "")](const LabHub::Answers& answers) {
                          Json result = m_checkup.activity(topic, wallMs());
+                         for (Json& each : result["clients"])
+                             each["writtenTopics"] = m_writtenTopics[inspect::clientInfoFrom(each.at("client")).key()];
                          if (m_sinceMs == 0 || !unheardOf(answers).empty())
                              result["complete"] = false;
                          reply(std::move(result));
@@ -509,6 +515,7 @@ private:
     std::int64_t m_history = 0; ///< Rises when answers that are on their way become meaningless.
     std::size_t m_firstQuestion = 0;
     std::map<std::string, std::pair<MessageRate, MessageRate>> m_rates; ///< Writes and reads, by client.
+    std::map<std::string, std::set<std::string>> m_writtenTopics;       ///< By client.
     std::map<NodeId, std::uint64_t> m_launchOf;
     std::uint64_t m_launches = 0;
     LabHub::Timer m_review = 0;

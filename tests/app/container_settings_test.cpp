@@ -135,6 +135,28 @@ private slots:
         QCOMPARE(setting({u"KAFKA_NUM_PARTITIONS=5"_s}, "log.retention.hours"), u"1"_s);
     }
 
+    void readsTheFilesOfOtherImages() {
+        for (const QString& path : {u"etc/kafka/docker/server.properties"_s, u"etc/kafka/server.properties"_s,
+                                    u"etc/kafka/kafka.properties"_s, u"opt/kafka/config/server.properties"_s,
+                                    u"opt/kafka/config/kraft/server.properties"_s}) {
+            init();
+            mount(u"etc/kafka/kafka.properties"_s, "# The image has this file.\n");
+            mount(path, "super.users=User:ann\n");
+            QCOMPARE(setting({u"KAFKA_HEAP_OPTS=-Xmx1g"_s}, "super.users"), u"User:ann"_s);
+            mount(u"mnt/shared/config/server.properties"_s, "num.partitions=4\n");
+            QVERIFY(setting({}, "super.users").contains(path + u" has security settings"_s));
+        }
+    }
+
+    void variablesReplaceApachesDefaultFile() {
+        const QStringList variables{u"KAFKA_NODE_ID=1"_s};
+        mount(u"etc/kafka/docker/server.properties"_s, "num.partitions=4\n");
+        QCOMPARE(setting(variables, "num.partitions"), u"(unset)"_s);
+        QVERIFY(translated(variables)->unusedFiles == std::vector<std::string>{"/etc/kafka/docker/server.properties"});
+        mount(u"etc/kafka/docker/server.properties"_s, "authorizer.class.name=any\n");
+        QVERIFY(setting(variables, "listeners").contains(u"would protect nothing"));
+    }
+
     void usesAMountedDataFolderOfApachesImage() {
         QCOMPARE(setting({}, "log.dirs"), m_root->filePath(u"var/lib/kafka/data"_s));
         mount(u"tmp/kraft-combined-logs/meta.properties"_s, "");

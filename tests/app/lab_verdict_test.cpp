@@ -107,15 +107,43 @@ private slots:
 
         Story story{.payments = "abc"};
         QVERIFY(story.errors().empty());
-        story.results.isBehind = true;
+        story.results.groupBehind = "shipping";
+        QVERIFY(story.error("unproved").contains("The group shipping") && story.errors({"unproved:shipping"}).empty());
         QVERIFY(story.error("unproved").contains("second results") && story.errors({"doubled"}).empty());
-        story.results.isBehind = false;
+        story.results.groupBehind.clear();
         story.results.trimmed = {"payments"};
         QVERIFY(story.error("unproved").contains("second results"));
         story.expectation += " at least once";
         QVERIFY(story.errors().empty());
         story.results.trimmed = {"orders"};
         QVERIFY(story.error("unproved").contains("lacks results"));
+    }
+
+    void onlyTheGroupsThatLeadToAnOutputCount() {
+        const Json groups = Json::parse(R"({"audit": {"offsets": []}, "billing": {"offsets": [["orders", 0, 3]]},
+                                            "shipping": {"offsets": []}})");
+        const app::cli::ServiceGroups services{{"audit", {"orders"}}, {"shipping", {"payments"}}};
+        Json clients = Json::array();
+        const auto addProcess = [&clients](int pid, const char* group, const char* written) {
+            const Json info{"client", "librdkafka", "2.16.0", pid, "python", "127.0.0.1", 0};
+            clients.push_back({{"client", info}, {"groups", Json::array({group})}});
+            clients.push_back({{"client", info}, {"groups", Json::array()}, {"writtenTopics", Json::array({written})}});
+        };
+        const auto working = [&](const char* expectation) {
+            const Json kept = app::cli::workingGroups(app::cli::parseExpectation(expectation).value(), groups, services,
+                                                      Json{{"clients", clients}});
+            std::string names;
+            for (const auto& each : kept.items())
+                names += each.key() + ' ';
+            return names;
+        };
+        addProcess(7, "audit", "log");
+        addProcess(8, "shipping", "parcels");
+        QCOMPARE(working("orders -> payments"), "audit billing shipping ");
+        QCOMPARE(working("orders -> parcels"), "audit billing shipping ");
+        addProcess(9, "billing", "payments");
+        QCOMPARE(working("orders -> payments"), "billing ");
+        QCOMPARE(working("orders -> parcels"), "billing shipping ");
     }
 
     void onlyWholeKeysNeedNotBeDecoded() {

@@ -1,4 +1,5 @@
 """The fixtures and the marker."""
+import functools
 import warnings
 from collections.abc import Generator, Iterator, Sequence
 from typing import Any, NamedTuple
@@ -54,6 +55,7 @@ def _begin(item: pytest.Item, clusters: list[Cluster], checkup_by_default: bool)
     for cluster in clusters:
         cluster.call("begin")
         if "waive" in settings:
+            item.addfinalizer(functools.partial(setattr, cluster, "waivers", cluster.waivers))
             cluster.waivers = waive
     item.stash[_TEST] = _Test(clusters, next(wishes, checkup_by_default), waive, bool(settings.get("strict")))
 

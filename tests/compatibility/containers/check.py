@@ -146,6 +146,18 @@ class Alone(unittest.TestCase):
         podman(*lab, "heal", "local")
         exchange(HOST)
 
+    def test_health_checks_and_refused_tools(self):
+        name = self.start()
+        for command in ["kafka-cluster.sh cluster-id -b :9092", "cub kafka-ready 1 5 -b localhost:9092",
+                        "kafka-metadata-quorum --bootstrap-server :9092 describe --status"]:
+            podman("exec", name, *command.split())
+        for command, advice in [
+                ("kafka-storage format -t x --add-scram 'SCRAM-SHA-256=[name=ann,password=secret]'", "samsa user"),
+                ("kafka-topics --bootstrap-server :9092 --create --topic one --topic two", "twice"),
+                ("echo security.protocol=SASL_PLAINTEXT >/tmp/client; KAFKA_OPTS=-Djava.security.auth.login.config=/jaas "
+                 "kafka-topics --bootstrap-server :9092 --command-config /tmp/client --list", "sasl.jaas.config")]:
+            self.assertIn(advice, podman("exec", name, "sh", "-c", command, code=2))
+
     def test_a_crash_ends_the_container(self):
         name = self.start()
         podman("exec", name, "sh", "-c", "kill -9 $(pidof samsa-broker)", code=None)

@@ -17,6 +17,7 @@ ONCE = "orders -> payments"
 AT_LEAST_ONCE = "orders -> payments at least once"
 SEEDS = ("--chaos", "--seed", "1", "--seeds", "20")
 DISCONNECTS = "await-services\nat 1s disconnect\nat 2s disconnect\nat 3s disconnect\nat 4s disconnect\n"
+AUDITED = ("--service", f"audit=exec {shlex.join([*PROGRAM, 'audit', 'corrected'])}")
 
 
 class Case(NamedTuple):
@@ -42,6 +43,8 @@ CASES = {
     "no-offsets": Case("latest", "corrected", AT_LEAST_ONCE, {"stuck", "stalled"}, "billing sent OffsetFetch",
                        script="error OffsetFetch NOT_COORDINATOR --times 4"),
     "open-transaction": Case("no-seek", "corrected", ONCE, set(), script="crash billing TxnOffsetCommit --nth 2"),
+    "audited-loss": Case("drop", "planted", AT_LEAST_ONCE, {"lost"}, "has committed past them", AUDITED),
+    "audited": Case("drop", "corrected", ONCE, set(), options=AUDITED),
     "customer-keys": Case("latest", "corrected", AT_LEAST_ONCE, {"unproved"}, "by orderId", keys="customers"),
     "unique-field": Case("latest", "corrected", "orders -> payments by id=value.id", set(), keys="customers"),
 }

@@ -32,9 +32,9 @@ def shop() -> None:
     assert producer.flush(120) == 0
 
 
-def batches(start: str = "earliest") -> Iterator[tuple[Consumer, list[Message]]]:
+def batches(start: str = "earliest", group: str = "billing") -> Iterator[tuple[Consumer, list[Message]]]:
     signal.signal(signal.SIGTERM, lambda *_: stopping.set())
-    consumer = Consumer({**SERVERS, "group.id": "billing", "auto.offset.reset": start, "enable.auto.commit": False})
+    consumer = Consumer({**SERVERS, "group.id": group, "auto.offset.reset": start, "enable.auto.commit": False})
     consumer.subscribe(["orders"])
     while not stopping.is_set():
         if orders := [order for order in consumer.consume(10, 0.2) if not order.error()]:
@@ -42,10 +42,11 @@ def batches(start: str = "earliest") -> Iterator[tuple[Consumer, list[Message]]]
     consumer.close()
 
 
-def pay(producer: Producer, orders: list[Message]) -> list[TopicPartition]:
+def pay(producer: Producer, orders: list[Message], dropped_offset: int = -1) -> list[TopicPartition]:
     """Returns the offsets to commit."""
     for order in orders:
-        producer.produce("payments", order.value(), order.key())
+        if order.offset() != dropped_offset:
+            producer.produce("payments", order.value(), order.key())
     ends = {order.partition() or 0: (order.offset() or 0) + 1 for order in orders}
     return [TopicPartition("orders", partition, offset) for partition, offset in ends.items()]
 
@@ -60,15 +61,21 @@ def retried(call: Callable[[], object]) -> None:
                 raise
 
 
-def at_least_once(start: str = "earliest", hangs: bool = False) -> None:
+def at_least_once(start: str = "earliest", hangs: bool = False, drops: bool = False) -> None:
     producer = Producer({**SERVERS, "enable.idempotence": True})
     for consumer, orders in batches(start):
-        offsets = pay(producer, orders)
+        offsets = pay(producer, orders, 2 if drops else -1)
         producer.flush()
         with contextlib.suppress(KafkaException):  # The orders come again, or a later commit covers them.
             consumer.commit(offsets=offsets, asynchronous=False)
         if hangs:
             stopping.wait()
+
+
+def audit() -> None:
+    """Reads the orders, but neither writes nor commits."""
+    for _ in batches(group="audit"):
+        pass
 
 
 def exactly_once(seeks_back: bool = True, recovery: str = "none") -> None:
@@ -97,6 +104,8 @@ PROGRAMS: dict[str, Callable[[], None]] = {
     "shop": shop,
     "no-seek": lambda: exactly_once(seeks_back=not planted),
     "rebootstrap": lambda: exactly_once(recovery="rebootstrap" if planted else "none"),
+    "audit": audit,
+    "drop": lambda: at_least_once(drops=planted),
     "hang": lambda: at_least_once(hangs=planted),
     "latest": lambda: at_least_once(start="latest" if planted else "earliest"),
 }
