@@ -330,7 +330,10 @@ void Steps::abandonHistory() {
     for (auto& client : clients)
         staysConnected(client->spec()) ? client->disconnect() : client.reset();
     admin = std::make_unique<Admin>(m_stage);
-    forAllNodes([this](int node) { m_nodes.kill(node); });
+    forAllNodes([this](int node) {
+        m_nodes.kill(node);
+        m_nodes.disk(node).setHeld(false);
+    });
     ++m_stage.restarts;
     m_nodes.changeSetting("samsa.rewound", "true");
 }
