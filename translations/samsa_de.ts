@@ -6047,8 +6047,6 @@
     <translation>Ein Consumer, der ohne Austritt endet, fällt erst auf, wenn seine Session abläuft.</translation></message>
   <message><source>A gap between its fetches could not be read to its end.</source>
     <translation>Eine Lücke zwischen den Abrufen der Gruppe ließ sich nicht bis zum Ende lesen.</translation></message>
-  <message><source>A group has not committed all messages, so it can still handle some again.</source>
-    <translation>Eine Gruppe hat nicht alle Nachrichten committet und kann daher manche erneut verarbeiten.</translation></message>
   <message><source>A metadata record has unknown type %1.</source>
     <translation>Ein Metadaten-Record hat den unbekannten Typ %1.</translation></message>
   <message><source>A record batch ends beyond the last possible offset.</source>
@@ -6645,6 +6643,8 @@
     <translation>Das Feld %1 fehlt in %2 des Topics %3. Nennen Sie eines, das alle haben, etwa „by orderId“.</translation></message>
   <message><source>The first went to %1</source>
     <translation>Der erste Batch ging an %1</translation></message>
+  <message><source>The group %1 has not committed all messages, so it can still handle some again.</source>
+    <translation>Die Gruppe %1 hat nicht alle Nachrichten committet und kann daher manche erneut verarbeiten.</translation></message>
   <message><source>The leader of %1 moved from broker %2 to %3</source>
     <translation>Der Leader von %1 wechselte von Broker %2 zu %3</translation></message>
   <message><source>The list leaves out %1</source>
@@ -15473,6 +15473,8 @@
     <translation>%1 hat in den beiden Tabellen verschiedene Typen. Verknüpfen Sie die Tabellen mit ON a.%1 = b.%1</translation></message>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 hat Maskierungsregeln, daher sieht die Abfrage die maskierten Werte.</translation></message>
+  <message><source>%1 has mixed types. Numbers are ordered before times, and times before other texts.</source>
+    <translation>%1 hat gemischte Typen. Zahlen werden vor Zeiten einsortiert und Zeiten vor anderen Texten.</translation></message>
   <message><source>%1 holds numbers in quotes, which are ordered as texts. To order them by value, write CAST(%1 AS DECIMAL).</source>
     <translation>%1 enthält Zahlen in Anführungszeichen, die als Text sortiert werden. Um sie nach Wert zu sortieren, schreiben Sie CAST(%1 AS DECIMAL).</translation></message>
   <message><source>%1 is a list or an object. Take it apart with unnest() or -&gt;&gt;</source>
@@ -15489,6 +15491,8 @@
     <translation>%1 ist eine Zeit, keine Zahl. moment(%1) liefert ihre Millisekunden</translation></message>
   <message><source>%1 is a time, so it cannot be compared with a length of time. Write it like now() - INTERVAL '1 hour'</source>
     <translation>%1 ist eine Zeit und lässt sich daher nicht mit einer Dauer vergleichen. Schreiben Sie etwa now() - INTERVAL '1 hour'</translation></message>
+  <message><source>%1 is a time, so the number in RANGE has no unit. Write ORDER BY epoch(%1) to count seconds, or ORDER BY date(%1) to count days</source>
+    <translation>%1 ist eine Zeit, daher hat die Zahl in RANGE keine Einheit. Schreiben Sie ORDER BY epoch(%1), um Sekunden zu zählen, oder ORDER BY date(%1), um Tage zu zählen</translation></message>
   <message><source>%1 is an object. Name one of its fields, such as %1.%2</source>
     <translation>%1 ist ein Objekt. Nennen Sie eines seiner Felder, etwa %1.%2</translation></message>
   <message><source>%1 is neither true nor false. Compare it with a value</source>
@@ -15527,6 +15531,8 @@
     <translation>Eine Aggregatfunktion erlaubt kein ORDER BY. Sortieren Sie ihre Zeilen vorher, wie in SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</translation></message>
   <message><source>Answer an SQL query over topics with a few rows</source>
     <translation>Eine SQL-Abfrage über Topics mit einigen Zeilen beantworten</translation></message>
+  <message><source>Beside a text, %1 is compared as a text, so that '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
+    <translation>Im Vergleich mit einem Text gilt %1 als Text, sodass '10' kleiner als '9' ist. Um wie ORDER BY nach Wert zu vergleichen, schreiben Sie CAST(%1 AS DECIMAL).</translation></message>
   <message><source>Beside timestamp, %1 is in your time zone: %2. Fields and date functions use UTC.</source>
     <translation>Im Vergleich mit timestamp gilt %1 in Ihrer Zeitzone: %2. Felder und Datumsfunktionen verwenden UTC.</translation></message>
   <message><source>For more rows, raise the limit.</source>
@@ -15535,6 +15541,8 @@
     <translation>In manchen Nachrichten hat %1 einen Wert, der keine Zahl ist. Er zählt als NULL.</translation></message>
   <message><source>In some messages, %1 has a value that is not a time. It counts as NULL.</source>
     <translation>In manchen Nachrichten hat %1 einen Wert, der keine Zeit ist. Er zählt als NULL.</translation></message>
+  <message><source>In some messages, %1 is neither true nor false. It counts as NULL.</source>
+    <translation>In manchen Nachrichten ist %1 weder true noch false. Der Wert zählt als NULL.</translation></message>
   <message><source>In some messages, the query compares a text with a number. It is neither less nor greater.</source>
     <translation>In manchen Nachrichten vergleicht die Abfrage einen Text mit einer Zahl. Er ist weder kleiner noch größer.</translation></message>
   <message><source>Instead of %1, write something like this: %2</source>
@@ -15559,6 +15567,8 @@
     <translation>Der Dialekt ist der von SQLite. Ein Topic ist eine Tabelle seiner committeten Nachrichten mit den Spalten partition, offset, timestamp (in Millisekunden; vergleichen Sie mit moment('2 h ago')), key, value und headers sowie einer Spalte für jedes Feld der obersten Ebene. value-&gt;&gt;'$.customer.id' liest ein Feld in jedem Format. latest('topic') enthält den neuesten Wert jedes Schlüssels. Die Tabellen topics, partitions, groups und acls beschreiben den Cluster. Masken gelten zuerst. `samsa sql` gibt alle Zeilen aus.</translation></message>
   <message><source>The difference of two times is in milliseconds.</source>
     <translation>Die Differenz zweier Zeiten wird in Millisekunden angegeben.</translation></message>
+  <message><source>The field %1 has mixed types, which the sample did not show. Joins, groups and sorting may treat 7 and '7' as different values. CAST gives them one type.</source>
+    <translation>Das Feld %1 hat gemischte Typen, was die Stichprobe nicht gezeigt hat. Joins, Gruppierungen und Sortierungen können 7 und '7' als verschiedene Werte behandeln. CAST gibt ihnen denselben Typ.</translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
     <translation><numerusform>Die Felder sind NULL für %Ln Nachricht von %1, deren Wert kein Objekt ist.</numerusform><numerusform>Die Felder sind NULL für %Ln Nachrichten von %1, deren Wert kein Objekt ist.</numerusform></translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
@@ -15571,6 +15581,8 @@
     <translation>Die Abfrage hat keine Zeilen.</translation></message>
   <message><source>The query.</source>
     <translation>Die Abfrage.</translation></message>
+  <message><source>The rows in which %1 is NULL come first. To put them last, add NULLS LAST.</source>
+    <translation>Die Zeilen, in denen %1 NULL ist, stehen am Anfang. Um sie ans Ende zu stellen, ergänzen Sie NULLS LAST.</translation></message>
   <message><source>The sample has the fields %1</source>
     <translation>Die Stichprobe hat die Felder %1</translation></message>
   <message><source>The value begins like JSON, but is not valid.</source>
@@ -15583,8 +15595,6 @@
     <translation>Bei der Division ganzer Zahlen entfallen die Nachkommastellen. Um sie zu behalten, schreiben Sie 1.0 * a / b.</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>Bei Tiered Storage auch lesen, was nur im Remote-Speicher liegt.</translation></message>
-  <message><source>Write group_concat(DISTINCT status), which joins with commas</source>
-    <translation>Schreiben Sie group_concat(DISTINCT status), das die Werte mit Kommas verbindet</translation></message>
   <message><source>a closing bracket is missing</source>
     <translation>eine schließende Klammer fehlt</translation></message>
   <message><source>a date minus a date is a number of days, which has no parts. Use it as it is</source>
@@ -15617,8 +15627,12 @@
     <translation>ein verpacktes Feld ließ sich nicht öffnen (%1)</translation></message>
   <message><source>after ::, write text, integer, decimal, double, boolean, date, timestamp or interval</source>
     <translation>schreiben Sie nach :: text, integer, decimal, double, boolean, date, timestamp oder interval</translation></message>
+  <message><source>an expression can have at most %1 terms. Group them in parentheses, or use IN</source>
+    <translation>ein Ausdruck darf höchstens %1 Terme haben. Fassen Sie sie in Klammern zusammen, oder verwenden Sie IN</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partition zurück</numerusform><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partitionen zurück</numerusform></translation></message>
+  <message><source>brackets take one number. Write tags[0] for the first element, tags[-1] for the last, or tags-&gt;&gt;(n) for one that is calculated</source>
+    <translation>in eckigen Klammern steht genau eine Zahl. Schreiben Sie tags[0] für das erste Element, tags[-1] für das letzte oder tags-&gt;&gt;(n) für eine berechnete Position</translation></message>
   <message><source>cannot tell whether there is a field %1, because %2</source>
     <translation>ob es ein Feld %1 gibt, lässt sich nicht feststellen: %2</translation></message>
   <message><source>give an SQL expression, such as amount * 100</source>
@@ -15707,6 +15721,8 @@
     <translation>schreiben Sie etwa regexp_replace(name, '(a+)b', '\1', 'gi')</translation></message>
   <message><source>write it as split_part(email, '@', 2). The parts count from 1</source>
     <translation>schreiben Sie etwa split_part(email, '@', 2). Die Teile werden ab 1 gezählt</translation></message>
+  <message><source>write it as string_agg(DISTINCT status, ', ' ORDER BY status)</source>
+    <translation>schreiben Sie etwa string_agg(DISTINCT status, ', ' ORDER BY status)</translation></message>
   <message><source>write the name of the topic in double quotes: %1</source>
     <translation>schreiben Sie den Namen des Topics in doppelten Anführungszeichen: %1</translation></message>
   <message><source>write the pattern of a time like 'Dy YYYY-MM-DD HH24:MI:SS' or '%a %Y-%m-%d %H:%M:%S'</source>

@@ -6047,8 +6047,6 @@
     <translation>未离开组就结束的消费者，只有在会话超时后才会被发现。</translation></message>
   <message><source>A gap between its fetches could not be read to its end.</source>
     <translation>该组两次拉取之间的某个间隙未能读完。</translation></message>
-  <message><source>A group has not committed all messages, so it can still handle some again.</source>
-    <translation>有组尚未提交全部消息，因此仍可能再次处理其中一些。</translation></message>
   <message><source>A metadata record has unknown type %1.</source>
     <translation>元数据记录的类型 %1 未知。</translation></message>
   <message><source>A record batch ends beyond the last possible offset.</source>
@@ -6645,6 +6643,8 @@
     <translation>主题 %3 中有 %2缺少字段 %1。请指定所有消息都有的字段，例如“by orderId”。</translation></message>
   <message><source>The first went to %1</source>
     <translation>第一个批次写入了 %1</translation></message>
+  <message><source>The group %1 has not committed all messages, so it can still handle some again.</source>
+    <translation>组 %1 尚未提交全部消息，因此仍可能再次处理其中一些。</translation></message>
   <message><source>The leader of %1 moved from broker %2 to %3</source>
     <translation>%1 的 Leader 从 Broker %2 转移到了 %3</translation></message>
   <message><source>The list leaves out %1</source>
@@ -15473,6 +15473,8 @@
     <translation>%1 在两个表中的类型不同。请用 ON a.%1 = b.%1 连接两表</translation></message>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 有脱敏规则，因此查询看到的是脱敏后的值。</translation></message>
+  <message><source>%1 has mixed types. Numbers are ordered before times, and times before other texts.</source>
+    <translation>%1 含有多种类型。排序时数字在时间之前，时间在其他文本之前。</translation></message>
   <message><source>%1 holds numbers in quotes, which are ordered as texts. To order them by value, write CAST(%1 AS DECIMAL).</source>
     <translation>%1 含有带引号的数字，它们会按文本排序。要按数值排序，请写成 CAST(%1 AS DECIMAL)。</translation></message>
   <message><source>%1 is a list or an object. Take it apart with unnest() or -&gt;&gt;</source>
@@ -15489,6 +15491,8 @@
     <translation>%1 是时间，不是数字。moment(%1) 可返回其毫秒数</translation></message>
   <message><source>%1 is a time, so it cannot be compared with a length of time. Write it like now() - INTERVAL '1 hour'</source>
     <translation>%1 是时间，无法与时长比较。写法如 now() - INTERVAL '1 hour'</translation></message>
+  <message><source>%1 is a time, so the number in RANGE has no unit. Write ORDER BY epoch(%1) to count seconds, or ORDER BY date(%1) to count days</source>
+    <translation>%1 是时间，因此 RANGE 中的数字没有单位。按秒计请写 ORDER BY epoch(%1)，按天计请写 ORDER BY date(%1)</translation></message>
   <message><source>%1 is an object. Name one of its fields, such as %1.%2</source>
     <translation>%1 是对象。请指定其中一个字段，如 %1.%2</translation></message>
   <message><source>%1 is neither true nor false. Compare it with a value</source>
@@ -15527,6 +15531,8 @@
     <translation>聚合函数不接受 ORDER BY。请先对行排序，如 SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</translation></message>
   <message><source>Answer an SQL query over topics with a few rows</source>
     <translation>对主题执行 SQL 查询并返回少量行</translation></message>
+  <message><source>Beside a text, %1 is compared as a text, so that '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
+    <translation>与文本比较时，%1 按文本处理，因此 '10' 小于 '9'。要像 ORDER BY 那样按数值比较，请写成 CAST(%1 AS DECIMAL)。</translation></message>
   <message><source>Beside timestamp, %1 is in your time zone: %2. Fields and date functions use UTC.</source>
     <translation>与 timestamp 比较时，%1 按您的时区解析：%2。字段和日期函数使用 UTC。</translation></message>
   <message><source>For more rows, raise the limit.</source>
@@ -15535,6 +15541,8 @@
     <translation>在部分消息中，%1 的值不是数字，按 NULL 处理。</translation></message>
   <message><source>In some messages, %1 has a value that is not a time. It counts as NULL.</source>
     <translation>在部分消息中，%1 的值不是时间，按 NULL 处理。</translation></message>
+  <message><source>In some messages, %1 is neither true nor false. It counts as NULL.</source>
+    <translation>在部分消息中，%1 既不是 true 也不是 false，按 NULL 处理。</translation></message>
   <message><source>In some messages, the query compares a text with a number. It is neither less nor greater.</source>
     <translation>在部分消息中，查询将文本与数字进行了比较。文本既不小于也不大于数字。</translation></message>
   <message><source>Instead of %1, write something like this: %2</source>
@@ -15559,6 +15567,8 @@
     <translation>使用 SQLite 方言。每个主题是一张由已提交消息组成的表，包含 partition、offset、timestamp（毫秒；可与 moment('2 h ago') 比较）、key、value 和 headers 列，每个顶层字段也是一列。value-&gt;&gt;'$.customer.id' 可读取任意格式的字段。latest('topic') 包含每个键的最新值。topics、partitions、groups 和 acls 表描述集群。脱敏先于查询生效。`samsa sql` 会输出所有行。</translation></message>
   <message><source>The difference of two times is in milliseconds.</source>
     <translation>两个时间之差以毫秒为单位。</translation></message>
+  <message><source>The field %1 has mixed types, which the sample did not show. Joins, groups and sorting may treat 7 and '7' as different values. CAST gives them one type.</source>
+    <translation>字段 %1 含有多种类型，但样本中未体现。连接、分组和排序可能将 7 和 '7' 视为不同的值。可用 CAST 统一类型。</translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
     <translation><numerusform>%1 中有 %Ln 条消息的值不是对象，其字段为 NULL。</numerusform></translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
@@ -15571,6 +15581,8 @@
     <translation>查询没有结果行。</translation></message>
   <message><source>The query.</source>
     <translation>查询语句。</translation></message>
+  <message><source>The rows in which %1 is NULL come first. To put them last, add NULLS LAST.</source>
+    <translation>%1 为 NULL 的行排在最前。要将其排在最后，请加上 NULLS LAST。</translation></message>
   <message><source>The sample has the fields %1</source>
     <translation>样本包含字段 %1</translation></message>
   <message><source>The value begins like JSON, but is not valid.</source>
@@ -15583,8 +15595,6 @@
     <translation>整数相除会舍去小数部分。要保留小数，请写成 1.0 * a / b。</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>使用分层存储时，也读取仅位于远程存储中的内容。</translation></message>
-  <message><source>Write group_concat(DISTINCT status), which joins with commas</source>
-    <translation>请写成 group_concat(DISTINCT status)，它会用逗号连接各值</translation></message>
   <message><source>a closing bracket is missing</source>
     <translation>缺少右括号</translation></message>
   <message><source>a date minus a date is a number of days, which has no parts. Use it as it is</source>
@@ -15617,8 +15627,12 @@
     <translation>无法打开一个被封装的字段（%1）</translation></message>
   <message><source>after ::, write text, integer, decimal, double, boolean, date, timestamp or interval</source>
     <translation>请在 :: 之后写 text、integer、decimal、double、boolean、date、timestamp 或 interval</translation></message>
+  <message><source>an expression can have at most %1 terms. Group them in parentheses, or use IN</source>
+    <translation>一个表达式最多只能有 %1 项。请用括号分组，或使用 IN</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
+  <message><source>brackets take one number. Write tags[0] for the first element, tags[-1] for the last, or tags-&gt;&gt;(n) for one that is calculated</source>
+    <translation>方括号中只能写一个数字。第一个元素写作 tags[0]，最后一个写作 tags[-1]，位置需要计算时写作 tags-&gt;&gt;(n)</translation></message>
   <message><source>cannot tell whether there is a field %1, because %2</source>
     <translation>无法判断是否存在字段 %1，因为 %2</translation></message>
   <message><source>give an SQL expression, such as amount * 100</source>
@@ -15707,6 +15721,8 @@
     <translation>写法如 regexp_replace(name, '(a+)b', '\1', 'gi')</translation></message>
   <message><source>write it as split_part(email, '@', 2). The parts count from 1</source>
     <translation>写法如 split_part(email, '@', 2)。各部分从 1 开始编号</translation></message>
+  <message><source>write it as string_agg(DISTINCT status, ', ' ORDER BY status)</source>
+    <translation>写法如 string_agg(DISTINCT status, ', ' ORDER BY status)</translation></message>
   <message><source>write the name of the topic in double quotes: %1</source>
     <translation>请给主题名称加上双引号：%1</translation></message>
   <message><source>write the pattern of a time like 'Dy YYYY-MM-DD HH24:MI:SS' or '%a %Y-%m-%d %H:%M:%S'</source>
