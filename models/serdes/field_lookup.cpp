@@ -76,7 +76,7 @@ bool isEnvelope(const JsonValue& root) {
 }
 
 const JsonValue& payloadOf(const JsonValue& root) {
-    return isEnvelope(root) ? *root.find("payload") : root;
+    return *(isEnvelope(root) ? root.find("payload") : &root);
 }
 
 EnvelopePath envelopePathOf(const std::vector<PathStep>& path) {

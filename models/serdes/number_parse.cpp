@@ -1,5 +1,6 @@
 #include "models/serdes/number_parse.h"
 
+#include "embedded-broker/platform/real_number.h"
 #include "models/serdes/number_text.h"
 
 #include <QByteArray>
@@ -76,7 +77,11 @@ std::optional<std::string> wholeOf(const Digits& number, std::int64_t scale) {
 template <class T>
 std::optional<T> plain(std::string_view digits) {
     T value{};
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    std::from_chars_result read{};
+    if constexpr (std::is_same_v<T, double>)
+        read = platform::realFromChars(digits.data(), digits.data() + digits.size(), value);
+    else
+        read = std::from_chars(digits.data(), digits.data() + digits.size(), value);
     return read.ec == std::errc() && read.ptr == digits.data() + digits.size() && !digits.empty() ? std::optional(value)
                                                                                                   : std::nullopt;
 }
@@ -194,7 +199,13 @@ std::optional<float> singleOf(std::string_view number) {
     const auto real = realOf(number);
     if (!real || !std::isfinite(*real))
         return real ? std::optional(static_cast<float>(*real)) : std::nullopt;
+#ifdef __cpp_lib_to_chars
     return plain<float>(number); // not by way of a double, which would round twice
+#else
+    const auto wide = plain<double>(number); // Apple's library cannot read a float.
+    const auto narrow = static_cast<float>(wide.value_or(0));
+    return wide && std::isfinite(narrow) && (narrow != 0 || *wide == 0) ? std::optional(narrow) : std::nullopt;
+#endif
 }
 
 int decimalsOf(std::string_view number) {

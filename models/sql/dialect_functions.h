@@ -31,7 +31,7 @@ struct FunctionCall {
         using Kept = std::shared_ptr<const T>;
         if (const void* kept = sqlite3_get_auxdata(context, static_cast<int>(i)))
             return *static_cast<const Kept*>(kept);
-        const Kept made = TRY(read());
+        Kept made = TRY(read());
         sqlite3_set_auxdata(context, static_cast<int>(i), new Kept(made),
                             [](void* kept) { delete static_cast<Kept*>(kept); });
         return made;

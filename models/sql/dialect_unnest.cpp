@@ -25,12 +25,13 @@ struct ElementCursor : sqlite3_vtab_cursor {
         list = value.bytes;
         next = list.find_first_not_of(kJsonSpaces);
         number = 0;
-        if (value.kind != Value::Kind::Null && (next == std::string::npos || list[next++] != '[')) {
+        if (value.kind != Value::Kind::Null && (next == std::string::npos || list[next] != '[')) {
             const QString why = Text::tr("unnest got a value that is not a list. For a field of mixed types, write "
                                          "unnest(iif(tags LIKE '[%', tags, NULL))");
             pVtab->zErrMsg = sqlite3_mprintf("%s", why.toUtf8().constData());
             return SQLITE_ERROR;
         }
+        next += value.kind != Value::Kind::Null ? 1 : 0;
         return advance();
     }
 

@@ -108,11 +108,9 @@ bool RowTest::rejects(const Value& value) const {
     Value other = constant;
     other.bytes = text;
     std::partial_ordering order = std::partial_ordering::unordered;
-    if (isTyped)
-        order = compareValues(value, other);
-    else if (value.kind == Kind::Text && other.kind == Kind::Text)
+    if (!isTyped && value.kind == Kind::Text && other.kind == Kind::Text)
         order = value.bytes <=> other.bytes;
-    else if (column != kKey && value.isNumber() && value.kind == other.kind)
+    else if (isTyped || (column != kKey && value.isNumber() && value.kind == other.kind))
         order = compareValues(value, other);
     return value.kind == Kind::Null || (std::is_lt(order) && !acceptsLess) || (std::is_eq(order) && !acceptsEqual) ||
            (std::is_gt(order) && !acceptsGreater);

@@ -49,7 +49,7 @@ Value exactNumber(std::string_view digits) {
     if (const auto read = std::from_chars(digits.begin(), end, whole); read.ptr == end)
         return read.ec == std::errc() ? Value::of(whole) : asText;
     double real = 0;
-    const auto read = platform::realFromChars(digits.data(), end, real);
+    const auto read = platform::realFromChars(digits.begin(), end, real);
     if (read.ptr != end)
         return {};
     return read.ec == std::errc() && isPrintedAs(real, digits) ? Value::ofReal(real) : asText;

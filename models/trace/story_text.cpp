@@ -80,7 +80,7 @@ QString eventsClause(const Story& story, qint64 nowMs) {
         sentBackMs = std::max(sentBackMs, step.sentBackMs);
     }
     if (!repaired.isEmpty()) {
-        const QString clause =
+        QString clause =
             StoryText::tr("%1, sent back %2").arg(failureClause(repaired), minuteText(sentBackMs, nowMs));
         if (open.isEmpty())
             return clause;

@@ -70,7 +70,7 @@ QString typedAnswer(const QString& sql) {
     if (!translation)
         return u"error: "_s + translation.error().why;
     addDialectFunctions(connection, *translation);
-    const TypedTable orders = typedOrders(connection, sql.contains(u"strays") ? u"strays"_s : u"orders"_s);
+    TypedTable orders = typedOrders(connection, sql.contains(u"strays") ? u"strays"_s : u"orders"_s);
     const TypedQuery typed =
         typedQuery(translation->sql, {[&orders](const QString&, const QString&) { return orders; }});
     const auto statement = typed.error ? std::unexpected(*typed.error) : connection.prepare(typed.sql);
@@ -291,7 +291,7 @@ private slots:
             appendText(rightBucket, bucketOf(b));
             QVERIFY2(compareValues(a, b) == expected && (leftKey <=> rightKey) == expected &&
                          (std::is_neq(expected) || leftBucket == rightBucket),
-                     (left + " and " + right).c_str());
+                     std::string(left).append(" and ").append(right).c_str());
         }
     }
 };
