@@ -222,6 +222,12 @@ Result<QList<Difference>> groupDifferences(operations::Context& context, const A
     const QStringList left = topic.groupsLeft(request);
     const QStringList running = runningGroups(context, left);
     QStringList groups = left + (topic.isSameTopic && !topic.journal.isFinished ? topic.readers.keys() : QStringList());
+    // If the backup could not read all groups, the others may have read any of its messages.
+    QStringList unknown;
+    if (topic.chosen.topic.unread.contains(u"groups") && !topic.journal.isFinished)
+        std::ranges::copy_if(topic.readers.keys(), std::back_inserter(unknown),
+                             [&](const QString& name) { return !topic.chosen.topic.groups.contains(name); });
+    groups += unknown;
     groups.removeDuplicates();
     QStringList stuck, readingAll, repeating, ahead;
     for (const auto& name : std::as_const(groups)) {
@@ -230,7 +236,7 @@ Result<QList<Difference>> groupDifferences(operations::Context& context, const A
             stuck.append(name);
         else if (placement.readsAll)
             readingAll.append(name);
-        else if (placement.repeats)
+        else if (placement.repeats || unknown.contains(name))
             repeating.append(name);
         if (placement.isAhead)
             ahead.append(name);
