@@ -120,6 +120,8 @@ class Partition:
             return Difference("an erased key is back", details, ("compacted",)) if is_current else None
         if message.number in numbers(self.newer):
             is_open = message.number in numbers(self.saved.undecided)
+            if message.timestamp <= self.expected.until_ms:  # An undo has written it later, with its old timestamp.
+                return None
             return None if is_open or not is_until else Difference("a message is from later", details, ("doubled",))
         return Difference("a message is there that the topic did not have", details)
 

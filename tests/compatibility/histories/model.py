@@ -116,4 +116,5 @@ class Expectation:
     later: Topic | None = None  # The saved topic some time later. Whole transactions of it may be there too.
     # With --until, the saved topic at the points around the time. Groups and schemas may be as at any of them.
     around: list | None = None
+    until_ms: int = -1
     expired: set = field(default_factory=set)  # What a shortened retention has deleted, if the undo ends that.

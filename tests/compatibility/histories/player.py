@@ -260,6 +260,7 @@ class Player(World):
             takes_earlier = any(each[:2] in ((target, "ends-early"), (target, "recreated")) for each in notices)
             expectations[target] = fallback if takes_earlier and fallback else expected
             expectations[target].registered = registered[target]
+            expectations[target].until_ms = mark.ms if mark else -1
             expectations[target].causes |= {"fewer replicas"} if down else set()
         self.conclude(cluster, expectations, answer, notices)
         for name, source in sources.items() if answer.get("applied") and not mark else ():
