@@ -322,7 +322,7 @@ private:
             setObserving(true);
         catchUp(kCheckupTimeout, [this, reply, verdict = *verdict](const Json& unheard) {
             Json findings = Json::array();
-            if (verdict.needsClient() && !m_checkup.sawClient())
+            if (verdict.needsClient() && !m_checkup.sawClient() && m_keptFindings.empty())
                 findings.push_back(toJson(inspect::Finding{
                     .rule = "no-client",
                     .level = inspect::Level::Error,

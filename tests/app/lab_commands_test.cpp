@@ -135,7 +135,8 @@ private slots:
         QVERIFY(QJsonDocument(answers.at(1)).toJson().contains("\"phase\": \"hit\""));
         QCOMPARE(answers.at(2)[u"findings"][0][u"rule"].toString(), u"no-idempotence"_s);
         QVERIFY(QJsonDocument(answers.at(2)).toJson().contains("from the run that failed"));
-        QCOMPARE(answers.at(4)[u"findings"].toArray().size(), 0);
+        QCOMPARE(answers.at(4)[u"findings"].toArray().size(), 1);
+        QCOMPARE(answers.at(4)[u"findings"][0][u"rule"].toString(), u"no-client"_s);
     }
 
     void theUserDecidesWhatFails_data() {

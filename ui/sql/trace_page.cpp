@@ -161,7 +161,7 @@ QWidget* TracePage::makeStoryPane() {
 }
 
 void TracePage::resizeEvent(QResizeEvent* event) {
-    constexpr int kInspectorWidth = 368, kInspectorNarrow = 312, kWidePage = 1100;
+    constexpr int kInspectorWidth = 368, kInspectorNarrow = 352, kWidePage = 1100;
     Page::resizeEvent(event);
     const int side = theme::scaled(this, width() >= kWidePage ? kInspectorWidth : kInspectorNarrow);
     if (!m_splitMoved)

@@ -124,7 +124,8 @@ private slots:
         auto* send = context.registry.find(u"deadletters.send"_s);
         QCOMPARE(send->text(), u"Send 3 again…"_s);
         // Send back takes only what the filter leaves.
-        auto* filter = page.findChild<QLineEdit*>();
+        const auto fields = page.findChildren<QLineEdit*>();
+        auto* filter = *std::ranges::find_if(fields, &QWidget::isVisible);
         filter->setText(cell(letters, 1, 3));
         QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
         filter->setText(u"o-9"_s); // It failed in another way than the selected group.

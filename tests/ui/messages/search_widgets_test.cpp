@@ -109,6 +109,7 @@ private slots:
         QTest::keyClicks(&field, QStringLiteral(")"));
         QVERIFY(field.property("samsaValid").toBool());
         field.setKind(PatternKind::Condition);
+        field.setText(QStringLiteral("amount >"));
         QVERIFY(!field.pattern().has_value());
         field.setText(QStringLiteral("value.amount > 990"));
         QVERIFY(field.pattern().has_value());
