@@ -72,11 +72,6 @@ Result<AwsCredentials> printedBy(const QString& program, const QStringList& argu
 
 } // namespace
 
-QString AwsEnvironment::profile() const {
-    const QString first = environment.value(QStringLiteral("AWS_PROFILE"));
-    return first.isEmpty() ? environment.value(QStringLiteral("AWS_DEFAULT_PROFILE")) : first;
-}
-
 AwsEnvironment AwsEnvironment::here() {
     AwsEnvironment place;
     const auto environment = QProcessEnvironment::systemEnvironment();

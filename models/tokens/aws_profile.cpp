@@ -37,6 +37,11 @@ QMap<QString, QString> awsSection(const QString& path, const QStringList& names)
     return found;
 }
 
+QString AwsEnvironment::profile() const {
+    const QString first = environment.value(QStringLiteral("AWS_PROFILE"));
+    return first.isEmpty() ? environment.value(QStringLiteral("AWS_DEFAULT_PROFILE")) : first;
+}
+
 AwsProfile awsProfile(const QString& named, const AwsEnvironment& place) {
     const auto path = [&place](const char* variable, const char* file) {
         const QString given = place.environment.value(QLatin1String(variable));
