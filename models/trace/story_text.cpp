@@ -80,8 +80,7 @@ QString eventsClause(const Story& story, qint64 nowMs) {
         sentBackMs = std::max(sentBackMs, step.sentBackMs);
     }
     if (!repaired.isEmpty()) {
-        QString clause =
-            StoryText::tr("%1, sent back %2").arg(failureClause(repaired), minuteText(sentBackMs, nowMs));
+        QString clause = StoryText::tr("%1, sent back %2").arg(failureClause(repaired), minuteText(sentBackMs, nowMs));
         if (open.isEmpty())
             return clause;
         return (std::ranges::all_of(open, &Step::failedAgain) ? StoryText::tr("%1, failed again in %2")

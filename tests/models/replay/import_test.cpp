@@ -274,8 +274,9 @@ private slots:
 
     void theApostrophesOfAQueryAreNotSent() {
         const QString path = m_home.filePath(u"query.csv"_s);
-        for (const auto& [table, value] : {std::pair{"key,value\n'1,'01067\n", "01067"},
-                                           {"zip,name\n'01067,'t Hooft\n", "{\"zip\":\"01067\",\"name\":\"'t Hooft\"}"}}) {
+        for (const auto& [table, value] :
+             {std::pair{"key,value\n'1,'01067\n", "01067"},
+              {"zip,name\n'01067,'t Hooft\n", "{\"zip\":\"01067\",\"name\":\"'t Hooft\"}"}}) {
             QFile file(path);
             QVERIFY(file.open(QIODevice::WriteOnly) && file.write(table) > 0 && file.flush());
             ReplayControl control;
