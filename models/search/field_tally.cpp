@@ -18,6 +18,13 @@ constexpr std::size_t kTalliedValuesMax = 2000;
 constexpr std::size_t kTalliedKeysMax = 100'000;
 constexpr std::size_t kTalliedBytesMax = 200;
 constexpr qsizetype kListedValuesMax = 100;
+constexpr std::size_t kHashesMax = 4'000'000;
+
+std::size_t removeRepeatedHashes(std::vector<std::size_t>& hashes) {
+    std::ranges::sort(hashes);
+    hashes.erase(std::ranges::unique(hashes).begin(), hashes.end());
+    return hashes.size();
+}
 
 /// Forgets the rarer half. A frequent value keeps its count, or comes back soon.
 void dropRareValues(std::unordered_map<std::string, qint64>& values) {
@@ -61,15 +68,46 @@ void FieldTally::add(const std::string& root, const serdes::JsonValue& value) {
     std::string json;
     if (value.text.size() <= kTalliedBytesMax)
         serdes::appendJson(json, value);
+    const bool isNew = !field.values.contains(json);
+    if (isNew) {
+        addHash(field, value);
+        widenRange(field, value);
+    }
     const bool isFull =
-        field.values.size() >= (root == "key" || root == m_wanted ? kTalliedKeysMax : kTalliedValuesMax) &&
-        !field.values.contains(json);
+        isNew && field.values.size() >= (root == "key" || root == m_wanted ? kTalliedKeysMax : kTalliedValuesMax);
     field.hasDropped = field.hasDropped || json.empty() || isFull;
     if (json.empty())
         return;
     if (isFull)
         dropRareValues(field.values);
     ++field.values[json];
+}
+
+void FieldTally::addHash(Field& field, const serdes::JsonValue& value) {
+    if (m_uniqueHashes >= kHashesMax && field.uniqueHashes > 0) {
+        field.lacksHashes = true;
+        return;
+    }
+    field.hashes.push_back(std::hash<std::string>()(value.text) + 2 * static_cast<std::size_t>(value.kind) +
+                           (value.truth ? 1 : 0));
+    if (field.hashes.size() > 2 * field.uniqueHashes + kTalliedValuesMax) {
+        m_uniqueHashes -= field.uniqueHashes;
+        m_uniqueHashes += field.uniqueHashes = removeRepeatedHashes(field.hashes);
+    }
+}
+
+void FieldTally::widenRange(Field& field, const serdes::JsonValue& value) {
+    if (value.kind == ValueKind::Number && serdes::isNumberText(value.text)) {
+        if (field.leastNumber.empty() || std::is_lt(serdes::compareNumberTexts(value.text, field.leastNumber)))
+            field.leastNumber = value.text;
+        if (field.mostNumber.empty() || std::is_gt(serdes::compareNumberTexts(value.text, field.mostNumber)))
+            field.mostNumber = value.text;
+    } else if (const auto time = serdes::timeOf(value.text)) {
+        if (!field.firstTime || *time < field.firstTime->first)
+            field.firstTime = {*time, value.text};
+        if (!field.lastTime || *time > field.lastTime->first)
+            field.lastTime = {*time, value.text};
+    }
 }
 
 QList<FieldCounts> FieldTally::fields() const {
@@ -80,11 +118,16 @@ QList<FieldCounts> FieldTally::fields() const {
         for (std::size_t kind = 0; kind < kTypes.size(); ++kind)
             if ((field.kinds >> kind & 1U) != 0)
                 counts.types.append(QLatin1String(kTypes.at(kind)));
-        if (!field.values.empty() || field.hasDropped)
-            counts.distinct = {std::max<qint64>(std::ssize(field.values), 1),
-                               field.hasDropped
-                                   ? Certainty::atLeast(TallyText::tr("rare and long values are not counted"))
+        if (auto hashes = field.hashes; !hashes.empty())
+            counts.distinct = {static_cast<qint64>(removeRepeatedHashes(hashes)),
+                               field.lacksHashes
+                                   ? Certainty::atLeast(TallyText::tr("there are too many different values to count"))
                                    : Certainty()};
+        if (field.hasDropped)
+            counts.valueCertainty = Certainty::atLeast(TallyText::tr("rare and long values are not counted"));
+        const bool hasTimes = field.leastNumber.empty() && field.firstTime && field.lastTime;
+        counts.least = QString::fromStdString(hasTimes ? field.firstTime->second : field.leastNumber);
+        counts.most = QString::fromStdString(hasTimes ? field.lastTime->second : field.mostNumber);
         for (const auto& [value, count] : field.values)
             counts.values.append({QString::fromStdString(value), count});
         std::ranges::sort(counts.values, [](const auto& a, const auto& b) {

@@ -3,6 +3,7 @@
 
 #include "models/base/certainty.h"
 #include "models/serdes/json_value.h"
+#include "models/serdes/value_order.h"
 
 #include <map>
 #include <unordered_map>
@@ -14,8 +15,10 @@ struct FieldCounts {
     QStringList types = {};
     qint64 filled = 0;    ///< The messages in which it is neither null nor missing.
     Figure distinct = {}; ///< Unknown for objects and arrays.
-    /// JSON texts with their counts, the most frequent first. The counts are as certain as `distinct`.
+    /// JSON texts with their counts, the most frequent first.
     QList<std::pair<QString, qint64>> values = {};
+    Certainty valueCertainty = {}; ///< Of those counts.
+    QString least = {}, most = {}; ///< Of its numbers, or else of its times. They are empty if it has neither.
 };
 
 class FieldTally {
@@ -36,7 +39,16 @@ private:
         qint64 lastMessage = -1;
         bool hasDropped = false;
         std::unordered_map<std::string, qint64> values;
+        std::vector<std::size_t> hashes; ///< Of all values, even of those that were dropped. Some are repeated.
+        std::size_t uniqueHashes = 0;    ///< How many were left when the repeated ones were last removed.
+        bool lacksHashes = false;
+        std::string leastNumber, mostNumber;
+        std::optional<std::pair<serdes::Time, std::string>> firstTime, lastTime;
     };
+    void addHash(Field& field, const serdes::JsonValue& value);
+    static void widenRange(Field& field, const serdes::JsonValue& value);
+
+    std::size_t m_uniqueHashes = 0; ///< Of all fields.
     std::string m_wanted;
     std::map<std::string, Field> m_fields;
     qint64 m_message = 0;

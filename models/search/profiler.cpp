@@ -99,6 +99,14 @@ PlainCell shareOf(qint64 count, qint64 all) {
     return shareCell(all > 0 ? static_cast<double>(count) / static_cast<double>(all) : -1);
 }
 
+/// In JSON the two ends are texts, so that they keep all of their digits.
+PlainCell rangeOf(const FieldCounts& field) {
+    if (field.least.isEmpty())
+        return operations::nullCell();
+    return {.text = field.least == field.most ? field.least : ProfileText::tr("%1 to %2").arg(field.least, field.most),
+            .json = QJsonObject{{u"min"_s, field.least}, {u"max"_s, field.most}}};
+}
+
 /// A condition writes a text in quotes, and people read it without.
 /// They stay where they tell "1" from 1.
 QString shownValue(const QString& json, const FieldCounts& field) {
@@ -256,7 +264,8 @@ PlainTable Profile::fieldTable() const {
                       {u"types"_s, ProfileText::tr("Types")},
                       {u"nullShare"_s, ProfileText::tr("Null or missing"), true},
                       {u"distinct"_s, ProfileText::tr("Distinct"), true},
-                      {u"mostFrequent"_s, ProfileText::tr("Most frequent")}}};
+                      {u"mostFrequent"_s, ProfileText::tr("Most frequent")},
+                      {u"range"_s, ProfileText::tr("Range")}}};
     for (const auto& field : fields)
         table.rows.append({field.path,
                            {{field.path},
@@ -264,7 +273,8 @@ PlainTable Profile::fieldTable() const {
                             shareOf(messages - withheld - field.filled, messages - withheld),
                             field.distinct.value < 0 ? operations::nullCell() : operations::figureCell(field.distinct),
                             field.values.isEmpty() ? operations::nullCell()
-                                                   : PlainCell{shownValue(field.values.first().first, field)}}});
+                                                   : PlainCell{shownValue(field.values.first().first, field)},
+                            rangeOf(field)}});
     return table;
 }
 
@@ -273,7 +283,7 @@ PlainTable Profile::valueTable(const QString& path) const {
     if (const auto field = std::ranges::find(fields, path, &FieldCounts::path); field != fields.end())
         for (const auto& [json, count] : field->values) {
             table.rows.append(
-                {json, {{shownValue(json, *field)}, operations::figureCell({count, field->distinct.certainty})}});
+                {json, {{shownValue(json, *field)}, operations::figureCell({count, field->valueCertainty})}});
             table.rows.last().cells.last().share =
                 static_cast<double>(count) / static_cast<double>(field->values.first().second);
         }
@@ -333,8 +343,8 @@ void declareProfiler(operations::Registry& registry) {
         }
         QStringList reasons = profile.gaps;
         if (const auto counted = std::ranges::find(profile.fields, field, &FieldCounts::path);
-            counted != profile.fields.end() && counted->distinct.value >= 0 && !counted->distinct.certainty.isExact())
-            reasons.append(counted->distinct.certainty.reason);
+            counted != profile.fields.end() && !counted->valueCertainty.isExact())
+            reasons.append(counted->valueCertainty.reason);
         if (profile.isSample)
             reasons.prepend(ProfileText::tr("only a sample was read"));
         for (auto& section : answer.sections)
@@ -344,8 +354,8 @@ void declareProfiler(operations::Registry& registry) {
     registry.add({
         .id = u"topic profile"_s,
         .title = ProfileText::tr("Show what a topic's messages are like"),
-        .description =
-            ProfileText::tr("It counts formats, sizes, hot keys, and the types, nulls and values of each field."),
+        .description = ProfileText::tr(
+            "It counts formats, sizes, hot keys, and the types, nulls, values and range of each field."),
         .parameters = {{.name = u"topic"_s,
                         .help = ProfileText::tr("The topic to read."),
                         .positional = true,

@@ -1,4 +1,5 @@
 // What is looked for in batches: texts, regular expressions, and the counting of time.
+#include "models/search/field_tally.h"
 #include "models/search/pattern.h"
 #include "models/search/time_histogram.h"
 
@@ -31,6 +32,19 @@ QList<qint64> found(PatternKind kind, const QString& what, const wire::ScanBatch
 class PatternTest : public QObject {
     Q_OBJECT
 private slots:
+    void aProfileCountsEveryDistinctValueAndFindsTheRange() {
+        using models::serdes::JsonValue;
+        FieldTally tally;
+        for (int i = 0; i < 15'000; ++i)
+            tally.add("value.a", JsonValue::number(std::to_string(i % 7001 - 5)));
+        for (const char* time : {"2026-12-31T10:00:00Z", "2026-12-31T10:30:00+01:00", "never"})
+            tally.add("value.b", JsonValue::string(time));
+        const auto fields = tally.fields();
+        QVERIFY(fields[0].distinct == (models::Figure{7001, {}}) && !fields[0].valueCertainty.isExact());
+        QCOMPARE((QStringList{fields[0].least, fields[0].most, fields[1].least, fields[1].most}).join(u' '),
+                 u"-5 6995 2026-12-31T10:30:00+01:00 2026-12-31T10:00:00Z");
+    }
+
     void findsTextsWhereverTheyBegin() {
         // Against the plain way, for every length around the width of a vector and every place.
         std::mt19937 random(7);
