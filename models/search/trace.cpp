@@ -260,8 +260,9 @@ Result<TraceResult> Trace::run(operations::Context& context) {
         return fail(ErrorCode::Invalid, u"ID"_s, pattern ? TraceText::tr("it is empty") : toText(pattern.error()));
     d.pattern = *pattern;
     QStringList gaps;
+    const auto masks = TRY(masking::masksForReading(context, {}, false)); // They hold the rules of all topics.
     for (const auto& topic : TRY(topicsToTrace(d.order.topics, context, gaps)))
-        d.topics.append({topic, TRY(masking::masksForReading(context, topic, d.order.showsOriginals))});
+        d.topics.append({topic, d.order.showsOriginals ? TRY(masking::masksForReading(context, topic, true)) : masks});
     d.topicCount = d.topics.size();
     // A single scan can keep to a limit on bytes exactly, however they are spread over the topics.
     const qsizetype share = d.order.bytesMax > 0 ? 1 : std::min(kTopicsAtOnce, d.topics.size());

@@ -3,6 +3,8 @@
 #include "models/base/failure_names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/session/observer.h"
+#include "models/store/peek.h"
+#include "models/store/state_paths.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -177,7 +179,9 @@ Result<Sendings> sendingsFor(const QList<search::TraceHit>& hits, operations::Co
     for (const auto& hit : hits)
         hasLetters[hit.topic] = hasLetters.value(hit.topic) || deadletters::deadLetterOf(hit.record.headers);
     Sendings sendings;
-    if (hits.isEmpty())
+    // Opening samsa.db, or creating it, would take a good part of a trace's time.
+    if (const QString path = store::databasePath();
+        hits.isEmpty() || (store::isKnownEmpty(path, "arrival") && store::isKnownEmpty(path, "replay")))
         return sendings;
     auto* database = TRY(context.backend<store::Database>());
     replay::ReplayStore replays({std::shared_ptr<void>(), database}); // The context owns the database.
