@@ -18,12 +18,12 @@ namespace {
 constexpr int kCostOfLikely = 1000;
 constexpr std::size_t kElementsMax = 10'000; ///< of [*] on the left of another place
 
-/// A text without which a key or a value cannot fulfil the condition, so that most JSON is never parsed. JSON may write a character in other ways, but
-/// never without a backslash: where one stands, the text proves nothing.
+/// A text without which a key or a value cannot fulfil the condition, so that most JSON is never parsed. JSON may write
+/// a character in other ways, but never without a backslash: where one stands, the text proves nothing.
 struct Need {
     TextFinder text;
     bool ofKey = false;
-    int node = -1; ///< whose need it is
+    int node = -1;          ///< whose need it is
     bool isAscii = true;    ///< else JSON in another encoding has other bytes for it
     bool isNested = false;  ///< Then it may be in a field that is base64.
     bool mayBeTime = false; ///< which Connect writes as a number
@@ -50,8 +50,31 @@ std::string neededToEqual(const Operand& literal) {
 
 std::string nameOf(const Operand& place) {
     using Part = serdes::FieldName::Part;
-    return serdes::toText({place.kind == Operand::Kind::Key ? Part::Key : Part::Value, place.path}).toStdString();
+    if (place.kind == Operand::Kind::Header)
+        return serdes::toText({Part::Headers, {PathStep{.name = place.name}}}).toStdString();
+    return serdes::toText({place.kind == Operand::Kind::Value ? Part::Value : Part::Key, place.path}).toStdString();
 }
+
+/// Whether a term is true or false even if its field is missing. Such a term asks whether the field is there, like
+/// IS NULL in SQL, or whether a list has an element, like EXISTS.
+bool isNeverUnknown(const Program& program, const Node& node) {
+    if (node.op == Op::Truth || node.op == Op::Or || node.op == Op::And || node.op == Op::Not)
+        return true;
+    const auto decides = [](const Operand& each) {
+        return each.literal.kind == Scalar::Kind::Null ||
+               std::ranges::count(each.path, PathStep::Kind::Any, &PathStep::kind) > 0;
+    };
+    const auto operands = program.operands.begin();
+    const int others = node.op == Op::In ? node.count : 1;
+    return decides(operands[node.left]) ||
+           (node.op != Op::Matches && std::any_of(operands + node.right, operands + node.right + others, decides));
+}
+
+/// What a part of a condition says about a message. If it `holds` only because a field is `missing`, it is unknown.
+struct Verdict {
+    bool holds = false;
+    const Operand* missing = nullptr;
+};
 
 /// The longest one of those that all have to be there; none where there is no such text.
 std::optional<Need> needOf(const Program& program, int index) { // as deep as the condition: bounded by the parser
@@ -126,6 +149,7 @@ struct Evaluator::Private {
     bool asksPresence = false, asksEquality = false; ///< of the test under way
     bool asksQuotedNumber = false;
     bool valueHasNoFields = false;
+    bool hasLeft = false, hasRight = false; ///< Whether the test under way has met a value on that side.
     const bool needsValue = std::any_of(program.operands.begin(), program.operands.end(), [](const Operand& each) {
         return each.kind == Operand::Kind::Value && !each.path.empty();
     });
@@ -372,7 +396,8 @@ struct Evaluator::Private {
             node.op == Op::Truth ||
             (equates && program.operands[static_cast<std::size_t>(node.right)].literal.kind == Scalar::Kind::Null);
         const auto isQuotedNumber = [](const Operand& each) { return each.constant && each.constant->number; };
-        asksQuotedNumber = false;
+        asksQuotedNumber = hasLeft = false;
+        hasRight = true;
         if (node.op == Op::Truth)
             return any(left, false, false, [](const Scalar& scalar) {
                 const Scalar read = typed(scalar);
@@ -381,12 +406,14 @@ struct Evaluator::Private {
         if (node.op == Op::Matches) {
             const auto& regex = *program.regexes[static_cast<std::size_t>(node.right)];
             return any(left, false, true, [&](const Scalar& scalar) {
+                hasLeft = hasLeft || !nothing(scalar);
                 return (scalar.kind == Scalar::Kind::Text || scalar.kind == Scalar::Kind::Container)
                     && re2::RE2::PartialMatch(re2::StringPiece(scalar.text.data(), scalar.text.size()), regex);
             });
         }
         if (node.op == Op::In) {
             const auto isListed = [&](const Scalar& scalar) {
+                hasLeft = hasLeft || !nothing(scalar);
                 for (int i = 0; i < node.count; ++i) {
                     const Scalar item = program.operands[static_cast<std::size_t>(node.right + i)].scalar();
                     if (equal(item.isNumber() && left.path.empty() ? asNumber(scalar) : scalar, item))
@@ -413,6 +440,7 @@ struct Evaluator::Private {
             const Scalar literal = right.scalar();
             asksQuotedNumber = isQuotedNumber(right);
             found = any(left, literal.isNumber(), raw, [&](const Scalar& scalar) {
+                hasLeft = hasLeft || !nothing(scalar);
                 if (!raw)
                     note(left, scalar, literal);
                 return compare(node.op, scalar, literal, finder);
@@ -422,9 +450,11 @@ struct Evaluator::Private {
             const QScopedValueRollback both(comparesFields, true);
             many.clear();
             texts.clear();
+            hasRight = false;
             const bool isCut = any(left, false, raw, [&](const Scalar& scalar) {
                 if (many.size() == kElementsMax)
                     return true;
+                hasLeft = hasLeft || !nothing(scalar);
                 many.push_back(scalar);
                 texts.emplace_back(scalar.text);
                 return false;
@@ -434,6 +464,7 @@ struct Evaluator::Private {
                     many[i].text = texts[i];
                 const bool number = leftNumber || many[i].isNumber();
                 found = any(right, number, false, [&](const Scalar& scalar) {
+                    hasRight = hasRight || !nothing(scalar);
                     return compare(node.op, scalar.isNumber() && left.path.empty() ? asNumber(many[i]) : many[i], scalar, nullptr);
                 });
             }
@@ -441,22 +472,31 @@ struct Evaluator::Private {
         }
         return found != (node.op == Op::NotEqual);
     }
-    bool ask(int index) { // as deep as the condition: bounded by the parser
+    /// Negations are passed down to the terms, so that an unknown term cannot turn true on the way back. The parser
+    /// bounds the depth.
+    Verdict ask(int index, bool isNegated) {
         const auto& node = program.nodes[static_cast<std::size_t>(index)];
-        switch (node.op) {
-        case Op::And:
-        case Op::Or: {
-            // Whose text is there mostly holds: the other side is more likely to decide.
-            const auto cost = [this](int of) { return program.nodes[static_cast<std::size_t>(of)].cost + (need && need->node == of ? kCostOfLikely : 0); };
-            const bool swap = cost(node.right) < cost(node.left);
-            const bool first = ask(swap ? node.right : node.left);
-            if (first != (node.op == Op::And))
-                return first;
-            return ask(swap ? node.left : node.right);
+        if (node.op == Op::Not)
+            return ask(node.left, !isNegated);
+        if (node.op != Op::And && node.op != Op::Or) {
+            const bool holds = test(node) != isNegated;
+            if (!holds || (hasLeft && hasRight) || isNeverUnknown(program, node))
+                return {holds};
+            return {true, &program.operands[static_cast<std::size_t>(hasLeft ? node.right : node.left)]};
         }
-        case Op::Not: return !ask(node.left);
-        default: return test(node);
-        }
+        // A term whose text was found mostly holds, so the other side is more likely to decide.
+        const auto cost = [this](int of) {
+            return program.nodes[static_cast<std::size_t>(of)].cost + (need && need->node == of ? kCostOfLikely : 0);
+        };
+        const bool swap = cost(node.right) < cost(node.left), needsBoth = (node.op == Op::And) != isNegated;
+        const auto decides = [needsBoth](const Verdict& each) {
+            return each.holds != needsBoth && each.missing == nullptr;
+        };
+        const Verdict first = ask(swap ? node.right : node.left, isNegated);
+        if (decides(first))
+            return first;
+        const Verdict second = ask(swap ? node.left : node.right, isNegated);
+        return decides(second) || first.missing == nullptr ? second : first;
     }
 };
 
@@ -468,6 +508,8 @@ Evaluator::~Evaluator() = default;
 
 void Evaluator::SkipCounts::add(const SkipCounts& other) {
     withoutFields += other.withoutFields;
+    unknown += other.unknown;
+    missing = missing.empty() ? other.missing : missing;
     hasCutLists = hasCutLists || other.hasCutLists;
     if (otherKind.empty()) {
         otherKind = other.otherKind;
@@ -507,7 +549,12 @@ bool Evaluator::matches(const wire::RawRecord& record, int partition) {
     d->value.reset(record.value);
     if (!d->unseen.empty() && record.hasValue())
         d->lookForBareNames();
-    return d->ask(d->program.root());
+    const Verdict verdict = d->ask(d->program.root(), false);
+    if (verdict.missing == nullptr)
+        return verdict.holds;
+    if (d->aside.unknown++ == 0)
+        d->aside.missing = nameOf(*verdict.missing);
+    return false;
 }
 
 } // namespace models::search

@@ -15,11 +15,13 @@
 //     place      := field | "timestamp" | "partition" | "offset" | "size" | "keyHex"
 //
 // A field is named as serdes/field_name.h says. key and value alone are their bytes as text (a JSON string is not
-// unquoted). What is not there, and what cannot be decoded, is missing: it equals null, and is unequal to everything
-// else; other comparisons with it are false. Numbers compare by value and times as times, in quotes or not
-// (serdes/value_order.h). A name may stand more than once among headers: any of them counts. A place alone asks whether
-// it is there and neither null nor false. [*] is any element. timestamp against a text is a time as people write it
-// (base/moment.h): "2026-11-26 14:00", "yesterday 14:00", "2 h ago".
+// unquoted). As in SQL, a comparison with a field that is missing or null is unknown, and so is its negation. A message
+// matches only if the whole condition is true. Three kinds of term are never unknown: `x == null`; a place alone, which
+// asks whether it is there and neither null nor false; and [*], which asks whether any element fits.
+//
+// Numbers compare by value and times as times, in quotes or not (serdes/value_order.h). If a header's name is repeated,
+// any of them counts. timestamp is compared with a time as people write it (base/moment.h): "2026-11-26 14:00",
+// "yesterday 14:00", "2 h ago".
 
 #include "models/wire/record_cursor.h"
 
@@ -119,6 +121,8 @@ public:
         std::string unordered;    ///< A field with a text that was to be ordered against a number, and is none.
         std::string notATime;     ///< A literal that was ordered against a time, and is none.
         bool hasReadUtc = false;  ///< A time without an offset was read as UTC, which is not the user's time zone.
+        std::int64_t unknown = 0; ///< Messages that were left out only because a compared field is missing or null.
+        std::string missing;      ///< One of those fields.
         /// The fields that the condition names without `value.`, and whether any message had them.
         std::map<std::string, bool> bareNames;
 

@@ -37,7 +37,7 @@ public:
         case Kind::ExpectedLiteral:
             return tr("expected a list of values, for example [1, 2]");
         case Kind::UnknownName:
-            return tr("did you mean %1? A field of the value with such a name needs value. before it").arg(word);
+            return tr("did you mean %1? If you mean a field of the value, start its name with \"value.\"").arg(word);
         case Kind::UnquotedText:
             return tr("write \"%1\" for a string, or value.%1 for a field").arg(word);
         case Kind::NoSuchField: return tr("%1 has no fields").arg(word);
@@ -77,6 +77,14 @@ public:
             sentences << (aside.isNumber ? tr("%1 is a number: compare it with a number, without quotes.")
                                          : tr("%1 is a string: compare it with a string in quotes."))
                              .arg(place);
+        }
+        if (aside.unknown > 0) {
+            const QString field = QString::fromStdString(aside.missing).left(80);
+            sentences << (aside.unknown == 1
+                              ? tr("1 message was left out only because %1 is missing or null.").arg(field)
+                              : tr("%1 messages were left out only because a field such as %2 is missing or null.")
+                                    .arg(format::count(aside.unknown), field))
+                      << tr("To include such messages, ask for null too, as in (%1 != 5 || %1 == null).").arg(field);
         }
         if (aside.withoutFields > 0)
             sentences << (aside.withoutFields == 1

@@ -201,14 +201,13 @@ class QueryWriter:
         )  # fmt: skip
 
     def condition(self, depth=0):
-        """A condition of a search, and the same one in SQL. A condition is never unknown: a missing field is unequal
-        to everything, and `!` turns unknown into true."""
+        """A condition of a search, and the same one in SQL."""
         if depth < 2 and self.draw.random() < 0.3:
             (left, left_sql), (right, right_sql) = self.condition(depth + 1), self.condition(depth + 1)
             return self.pick([
                 (f"({left} && {right})", f"({left_sql} AND {right_sql})"),
                 (f"({left} || {right})", f"({left_sql} OR {right_sql})"),
-                (f"!({left})", f"(({left_sql}) IS NOT TRUE)"),
+                (f"!({left})", f"(NOT {left_sql})"),
             ])  # fmt: skip
         path = self.pick([*NUMBERS, *TIMES, *TIMES, *FLAGS, *TEXTS, "due", "timestamp", "mixed"])
         value = self.sample(path)
@@ -223,7 +222,6 @@ class QueryWriter:
         compare = self.pick(COMPARISONS[:2] if path in FLAGS else COMPARISONS)
         place = path if path == "timestamp" else self.pick([path, f"value.{path}"])
         literal = written.replace('"', "'")
-        return (
-            f"{place} {'==' if compare == '=' else compare} {written}",
-            f"{place} {'IS DISTINCT FROM' if compare == '!=' else compare} {literal}",
-        )
+        if path != "timestamp" and self.draw.random() < 0.1:
+            return self.pick([(f"{place} == null", f"{place} IS NULL"), (f"{place} != null", f"{place} IS NOT NULL")])
+        return f"{place} {'==' if compare == '=' else compare} {written}", f"{place} {compare} {literal}"

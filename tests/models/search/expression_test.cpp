@@ -71,7 +71,14 @@ private slots:
         row("value.gone == null", true);
         row("value.gone", false);
         row("value.missing == null", true);
-        row("value.missing != 5", true);
+        for (const char* unknown :
+             {"value.missing != 5", "gone != 5", "!(gone < 5)", "!(gone in [1])", "!(gone =~ 'a')",
+              "headers.absent != 'a'", "gone == value.missing", "count != value.gone", "5 != gone",
+              "!(gone > 1 || count == 4)", "!(gone > 1 && count == 3)", "!!(gone != 5)"})
+            row(unknown, false);
+        for (const char* known : {"gone != 5 || gone == null", "!(gone > 1 && count == 4)", "null == gone", "!gone",
+                                  "gone in [1, null]", "!(gone != null)", "value.missing[*] != 1", "count != 'x'"})
+            row(known, true);
         row("value.missing < 5", false);
         row("value.missing.deeper == null", true);
         row("value.order.deeper == null", true);
@@ -275,6 +282,23 @@ private slots:
         QVERIFY(Expression::readsAsCondition(u"total>2500"_qs));
         for (const auto& prose : {u"error"_qs, u"not found"_qs, u"cats and dogs"_qs, u"status=404"_qs})
             QVERIFY2(!Expression::readsAsCondition(prose), qPrintable(prose));
+    }
+
+    void messagesThatLackAFieldAreCounted() {
+        const auto note = [](const char* condition) {
+            Evaluator::SkipCounts all;
+            for (const char* json : {R"({"a":1,"b":1})", R"({"b":1})", R"({"a":null,"b":2})"}) {
+                Evaluator worker(Expression::parse(QString::fromUtf8(condition)).value());
+                worker.matches(tests::EncodedMessages({{.value = json}}, 0).first(), 0);
+                all.add(worker.aside());
+            }
+            return toText(all, 1);
+        };
+        QVERIFY(note("a != 5").startsWith(u"2 messages were left out only because a field such as value.a is"));
+        QVERIFY(note("!(a == 5) && b == 1").startsWith(u"1 message was left out"));
+        QVERIFY(note("headers.h != 'x' && (a != 5 || b > 0)").contains(u"headers.h == null"));
+        for (const char* complete : {"a > 0", "a != 5 || a == null", "a != 5 && b == 3"})
+            QCOMPARE(note(complete), QString());
     }
 
     void aListThatIsComparedInPartIsReported() {
