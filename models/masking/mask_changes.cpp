@@ -1,9 +1,16 @@
 #include "models/masking/mask_changes.h"
 
+#include "models/base/format.h"
+#include "models/base/stop_after.h"
+#include "models/client/route_settings.h"
+#include "models/masking/masker.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/text.h"
+#include "models/masking/topic_sample.h"
 #include "models/operations/operation.h"
+#include "models/registry/registry.h"
 #include "models/store/database.h"
+#include "models/wire/admin_client.h"
 
 namespace models::masking {
 
@@ -69,6 +76,50 @@ QString placesOf(const QList<Rule>& rules) {
                              : Text::tr("%n field(s)", nullptr, static_cast<int>(rules.size()));
 }
 
+/// Rules can be added while the cluster is down and without its secrets, so this gives up soon and never tries a login
+/// that lacks them. It is empty if nothing could be read.
+QList<client::Record> sampleIfReachable(const client::ClientConfig& config, const QString& topic) {
+    const bool lacksSecrets =
+        config.secrets.isEmpty() &&
+        (config.properties.contains(client::kRouteSetting) ||
+         config.properties.value(u"security.protocol"_s).startsWith(u"sasl", Qt::CaseInsensitive));
+    if (config.bootstrapServers.isEmpty() || lacksSecrets || topic.contains(u'*'))
+        return {};
+    wire::AdminClient admin(config);
+    const auto timer = stopAfter(std::chrono::seconds(2), [&admin] { admin.cancel(); });
+    const auto metadata = admin.metadata();
+    const bool exists = metadata && std::ranges::count(metadata->topics, topic, &client::TopicState::name) > 0;
+    return exists ? sampleTopic(config, topic).value_or(QList<client::Record>()) : QList<client::Record>();
+}
+
+/// A rule with a mistyped field masks nothing, so the plan says whether the newest messages have each field.
+void checkFields(const client::ClientConfig& config, const QList<Rule>& rules, operations::Plan& plan) {
+    QMap<QString, QList<client::Record>> samples;
+    for (const auto& rule : rules) {
+        if (!samples.contains(rule.topic))
+            samples.insert(rule.topic, sampleIfReachable(config, rule.topic));
+        const auto sample = samples.value(rule.topic);
+        qsizetype lacking = 0;
+        bool isFound = false;
+        if (!sample.isEmpty()) {
+            const auto decoder =
+                std::make_shared<serdes::Decoder>(serdes::Choice(), registry::Registry::of(config), rule.topic);
+            Masker masker(Masks{{Rule{rule.topic, rule.field, Method::Hide}}}, rule.topic, decoder, decoder);
+            isFound = std::ranges::any_of(sample, [&](const client::Record& record) {
+                lacking += masker.mask(record) ? 1 : 0;
+                return masker.hits().value(0) > 0;
+            });
+        }
+        if (!isFound && lacking > 0)
+            plan.warnings.append(Text::tr("No message in a sample of %1 has %2. If the name is mistyped, this rule "
+                                          "masks nothing.")
+                                     .arg(format::count(lacking), placesOf({rule})));
+        else if (!isFound)
+            plan.consequences.append(
+                Text::tr("Samsa could not check that messages have %1, so check its spelling.").arg(placesOf({rule})));
+    }
+}
+
 Result<operations::Plan> planRules(const operations::Context& context, const QList<Rule>& toAdd,
                                    const QList<Rule>& toRemove) {
     const auto own = TRY(currentRules(context));
@@ -126,6 +177,7 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
             Text::tr("Messages in which the field cannot be found for certain are withheld."),
             Text::tr("Dead-letter and retry topics that are named after the topic are masked, too. Those with other "
                      "names, and the keys of tombstones, need rules of their own.")};
+        checkFields(context.cluster().config, added, plan);
     }
     plan.consequences.append(Text::tr("The rules are kept on this computer. The cluster is not changed."));
     const bool shows = std::ranges::count(added, Method::Show, &Rule::method) > 0;

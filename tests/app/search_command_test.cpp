@@ -149,6 +149,9 @@ private slots:
         QCOMPARE(command(u"connection add prod --production --yes --servers "_s + servers).code, 0);
         QCOMPARE(command(u"connection add second --yes --servers localhost:%1"_s.arg(port)).code, 0);
         QVERIFY(command(u"mask suggest orders -c prod"_s).out.contains("samsa mask add orders value.email"));
+        const auto mistyped = command(u"mask add orders emial email -c prod --plan"_s);
+        QCOMPARE((mistyped.out + mistyped.err).count("No message in a sample"), 1);
+        QVERIFY((mistyped.out + mistyped.err).simplified().contains("has value.emial in orders"));
         QCOMPARE(command(u"mask add orders value.email -c prod --yes"_s).code, 0);
 
         QSet<QString> values;
