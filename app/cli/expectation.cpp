@@ -44,23 +44,11 @@ std::vector<std::string> wordsOfExpectation(std::string_view text) {
     return words;
 }
 
-/// "key", "value.customer.id", `value["first name"]`, "headers.trace", or a field of the value without "value.".
-std::string expressionOf(std::string field) {
-    if (field == "key" || field == "value")
-        return field;
-    for (const auto& [from, to] :
-         {std::pair<std::string_view, std::string_view>{"'", "''"}, {"[\"", ".\""}, {"\"]", "\""}})
-        for (auto at = field.find(from); at != std::string::npos; at = field.find(from, at + to.size()))
-            field.replace(at, from.size(), to);
-    const auto end = field.find_first_of(".[");
-    const std::string part = end == std::string::npos ? "" : field.substr(0, end);
-    if ((part == "header" || part == "headers") && field[end] == '.') { // The dots after it belong to the name.
-        const std::string name = field.substr(end + 1);
-        return fmt::format("headers->>'$.{0}{1}{0}'", name.starts_with('"') ? "" : "\"", name);
-    }
-    if (part == "key" || part == "value")
-        return fmt::format("{}->>'${}'", part, field.substr(end));
-    return fmt::format("value->>'${}{}'", end == 0 ? "" : ".", field);
+std::string sqlTextOf(const std::string& text) {
+    std::string literal = "'";
+    for (const char character : text)
+        literal.append(character == '\'' ? 2 : 1, character);
+    return literal + '\'';
 }
 
 /// The messages that have one ID. A result is kept as the number of its topic, its partition and its offset.
@@ -147,10 +135,11 @@ std::string queryOf(const Expectation& expectation, const std::set<std::string>&
     std::vector<std::string> parts;
     for (std::size_t side = 0; side <= expectation.outputs.size(); ++side) {
         const std::string& topic = side == 0 ? expectation.input : expectation.outputs[side - 1];
-        const std::string id = expressionOf(side == 0 ? expectation.inputField : expectation.outputField);
-        if (topics.contains(topic)) // A tombstone has no fields to be matched by.
-            parts.push_back(fmt::format(R"(SELECT {} AS side, partition AS p, "offset" AS o, {} AS id FROM "{}"{})",
-                                        side, id, topic, id.starts_with("value") ? " WHERE value IS NOT NULL" : ""));
+        const std::string field = sqlTextOf(side == 0 ? expectation.inputField : expectation.outputField);
+        if (topics.contains(topic)) // SQL reads the field's name, in the same way as for every other feature.
+            parts.push_back(fmt::format(R"(SELECT {0} AS side, partition AS p, "offset" AS o, samsa_field({1}) AS id )"
+                                        R"(FROM "{2}" WHERE samsa_may_have({1}))",
+                                        side, field, topic));
     }
     return fmt::format("{}", fmt::join(parts, " UNION ALL "));
 }

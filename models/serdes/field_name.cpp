@@ -1,5 +1,7 @@
 #include "models/serdes/field_name.h"
 
+#include "models/serdes/json_path.h"
+
 #include <QCoreApplication>
 #include <algorithm>
 #include <array>
@@ -30,12 +32,13 @@ bool differsByOneSlip(QStringView a, QStringView b) {
 
 class FieldNameReader {
 public:
-    FieldNameReader(QStringView text, qsizetype& at)
+    FieldNameReader(QStringView text, qsizetype& at, bool isLoose = false)
         : m_text(text)
-        , m_at(at) {}
+        , m_at(at)
+        , m_isLoose(isLoose) {}
 
     std::expected<FieldName, FieldNameProblem> read() {
-        const QStringView first = word();
+        const QStringView first = m_isLoose ? looseWord() : word();
         if (first.isEmpty())
             return problem(Problem::ExpectedName);
         const auto part = std::ranges::find(kPartNames, first);
@@ -67,6 +70,8 @@ private:
     using Problem = FieldNameProblem::Kind;
 
     std::expected<PathStep, FieldNameProblem> readStep(bool isBracket) {
+        if (m_isLoose && !isBracket)
+            return readLooseMember();
         if (take(u'*'))
             return PathStep{.kind = PathStep::Kind::Any};
         skipSpace();
@@ -77,17 +82,35 @@ private:
                 return std::unexpected(FieldNameProblem{Problem::UnclosedText, begin});
             return PathStep{.name = name.text.toStdString()};
         }
-        const QString written = word().toString();
-        PathStep step{.name = written.toStdString()};
-        if (step.name.empty() || (isBracket && step.name.find_first_not_of("0123456789") != std::string::npos))
+        m_at += m_isLoose && m_text.sliced(m_at).startsWith(u"#-") ? 1 : 0;
+        PathStep step{.name = word().toString().toStdString()};
+        const std::string digits = step.name.substr(m_isLoose && countsFromEnd(step) ? 1 : 0);
+        if (digits.empty() || (isBracket && digits.find_first_not_of("0123456789") != std::string::npos))
             return std::unexpected(FieldNameProblem{Problem::ExpectedName, begin});
         if (isBracket) {
             bool fits = false;
-            const int index = written.toInt(&fits);
+            const int index = QByteArrayView(digits).toInt(&fits);
             step.kind = PathStep::Kind::Index;
             step.index = static_cast<std::size_t>(fits ? index : INT_MAX);
         }
         return step;
+    }
+    /// In SQLite's paths, a name in quotes has no escapes.
+    std::expected<PathStep, FieldNameProblem> readLooseMember() {
+        if (!m_text.sliced(m_at).startsWith(u'"'))
+            return PathStep{.name = looseWord().toString().toStdString()};
+        const qsizetype end = m_text.indexOf(u'"', m_at + 1);
+        if (end < 0)
+            return problem(Problem::UnclosedText);
+        const qsizetype begin = std::exchange(m_at, end + 1) + 1;
+        return PathStep{.name = m_text.sliced(begin, end - begin).toString().toStdString()};
+    }
+    QStringView looseWord() {
+        const qsizetype begin = m_at;
+        const QStringView ends = m_name.part == FieldName::Part::Headers ? QStringView() : QStringView(u".[");
+        while (m_at < m_text.size() && !ends.contains(m_text[m_at]))
+            ++m_at;
+        return m_text.sliced(begin, m_at - begin);
     }
     /// Headers have no fields, so a dot belongs to the name.
     QStringView word() {
@@ -114,6 +137,7 @@ private:
 
     QStringView m_text;
     qsizetype& m_at;
+    const bool m_isLoose; ///< See json_path.h.
     FieldName m_name;
 };
 
@@ -121,6 +145,20 @@ private:
 
 std::expected<FieldName, FieldNameProblem> readFieldName(QStringView text, qsizetype& at) {
     return FieldNameReader(text, at).read();
+}
+
+std::optional<FieldName> parseLooseFieldName(QStringView text) {
+    qsizetype at = 0;
+    const auto name = FieldNameReader(text, at, true).read();
+    if (!name || at != text.size() || std::ranges::count(name->steps, PathStep::Kind::Any, &PathStep::kind) > 0)
+        return std::nullopt;
+    return *name;
+}
+
+std::optional<std::vector<PathStep>> parseJsonPath(QStringView path) {
+    const auto name =
+        path.startsWith(u'$') ? parseLooseFieldName(toText(FieldName()).append(path.sliced(1))) : std::nullopt;
+    return name && !name->isBare ? std::optional(name->steps) : std::nullopt;
 }
 
 Result<FieldName> parseFieldName(const QString& text) {

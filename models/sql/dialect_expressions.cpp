@@ -1,4 +1,6 @@
 // The dialect's operators, literals, casts and calls.
+#include "models/serdes/json_path.h"
+#include "models/sql/dialect_functions.h"
 #include "models/sql/dialect_parser.h"
 #include "models/sql/text.h"
 
@@ -18,6 +20,27 @@ constexpr std::array<QStringView, 4> kOperatorsByLevel{u"& | << >>", u"+ -", u"*
 bool spellsInterval(const Token& token) {
     const auto words = token.kind == Token::Kind::Text ? tokensOf(token.content()) : QList<Token>();
     return words.size() == 2 && words[0].kind == Token::Kind::Number && words[1].kind == Token::Kind::Word;
+}
+
+/// `samsa cluster run --expect` has no reader of names, so it writes samsa_field('customer.id') for a field's value,
+/// and samsa_may_have('customer.id') to skip tombstones. It also takes ["first name"] and header.id.
+QString sqlForField(QString text, bool wantsValue) {
+    using Part = serdes::FieldName::Part;
+    if (text.startsWith(u'['))
+        text.prepend(u"value"_s);
+    else if (const QLatin1String singular("header"); text.startsWith(singular + u'.'))
+        text.insert(singular.size(), u's');
+    auto name = serdes::parseLooseFieldName(text);
+    if (!name)
+        return {};
+    if (!wantsValue)
+        return name->part == Part::Value ? u"(value IS NOT NULL)"_s : u"1"_s;
+    QString path = u"$"_s;
+    for (const auto& step : name->steps)
+        path += step.kind == serdes::PathStep::Kind::Field ? serdes::memberStep(QString::fromStdString(step.name))
+                                                           : u"[%1]"_s.arg(QString::fromStdString(step.name));
+    const QString part = serdes::toText(serdes::FieldName{name->part});
+    return name->steps.empty() ? part : u"(%1->>%2)"_s.arg(part, quotedText(path));
 }
 
 /// The functions that are another spelling of an expression, by their name and the number of their arguments.
@@ -194,11 +217,11 @@ bool DialectParser::takeMember(Term& term) {
     QString path;
     if (at(u".") && peek(1).isName() && term.parts[0].kind != Token::Kind::Text) {
         take();
-        path = u"$."_s + quotedName(peek().content());
+        path = u"$"_s + serdes::memberStep(peek().content());
     } else if (first.kind != Token::Kind::QuotedName || first.text[0] != u'[' || first.position != peek(-1).end()) {
         return false;
     } else if (const auto name = tokensOf(inside); name.size() == 1 && name[0].content() != inside) {
-        path = u"$."_s + quotedName(name[0].content());
+        path = u"$"_s + serdes::memberStep(name[0].content());
     } else if (inside == u"*") {
         refuse(first,
                Text::tr("a list becomes rows with unnest, as in SELECT line.sku FROM orders, unnest(lines) AS line"));
@@ -238,10 +261,16 @@ DialectParser::Term DialectParser::primary() {
         return inner.shape == Shape::Name ? Term{inner.parts} : inner;
     }
     if (const auto length = interval()) {
-        if (at(u"preceding following"))
-            refuse(first, Text::tr("a window counts in numbers. Write ORDER BY epoch(created) RANGE BETWEEN 3600 "
-                                   "PRECEDING AND CURRENT ROW"));
-        return *length;
+        if (!at(u"preceding following"))
+            return *length;
+        // SQLite wants a constant in a frame. The cast tells the typer that it counts milliseconds.
+        QString spelled;
+        for (const auto& part : length->spelled)
+            spelled += part.kind == Token::Kind::Symbol && isOneOf(part.text, u"( ) ||") ? QString() : part.content();
+        const auto ms = fixedIntervalMs(spelled);
+        if (!ms || *ms < 0)
+            refuse(first, Text::tr("a window needs an interval of a fixed length, such as INTERVAL '30 days'"));
+        return {fill(first, u"CAST(%1 AS INTERVAL)"_s.arg(ms.value_or(0)))};
     }
     const qsizetype typeWords = at(u"with without", 1) && at(u"zone", 3) ? 4 : 1;
     if (const Part literal = peek(typeWords);
@@ -425,13 +454,21 @@ std::optional<DialectParser::Term> DialectParser::equivalentOf(const Part& name,
     };
     const qsizetype count = values.size();
 
+    if (count == 1 && isOneOf(function, u"samsa_field samsa_may_have") && !literal(0).isEmpty()) {
+        const QString field = values[0][0].content(), sql = sqlForField(field, function == u"samsa_field");
+        if (sql.isEmpty())
+            refuse(name, Text::tr("%1 does not name one field. Write a name like customer.id, lines[0].sku, key or "
+                                  "headers.trace-id")
+                             .arg(field));
+        return made(sql.isEmpty() ? u"NULL"_s : sql);
+    }
     if (count == 0 && isOneOf(function, u"now current_timestamp getdate"))
         return made(u"as_time(%1)"_s.arg(m_nowMs));
     if (count == 2 && isOneOf(function, u"date_part datepart")) {
         if (arguments[1].shape == Shape::Days)
             refuse(name, Text::tr("a date minus a date is a number of days, which has no parts. Use it as it is"));
-        if (literal(0) == u"epoch")
-            return made(arguments[1].isDuration() ? u"((?2) / 1000.0)"_s : u"epoch(?2)"_s);
+        if (literal(0) == u"epoch" && !arguments[1].isDuration())
+            return made(u"epoch(?2)"_s);
         return made(arguments[1].isDuration() ? u"duration_part(?1, ?2)"_s : u"date_part(?1, ?2)"_s);
     }
     if ((count == 2 || count == 3) && isOneOf(function, u"time_bucket date_bin")) {

@@ -48,6 +48,8 @@ struct ScalarFunction {
 };
 
 std::span<const ScalarFunction> timeFunctions();
+/// The length of an interval such as "1 day 6 hours". It is empty for other texts, and for months and years.
+std::optional<qint64> fixedIntervalMs(const QString& text);
 void addStatistics(const Connection& connection);
 /// Adds the table function "unnest NAME" for the name `element`.
 void addUnnest(const Connection& connection, const QString& element);

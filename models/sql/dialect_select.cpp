@@ -205,8 +205,17 @@ DialectParser::Parts DialectParser::filteredByWindow(const Part& where, const QL
         outer += fill(where, u"%1 AS %2 ?1"_s.arg(name, quotedName(each.name)), {each.comma});
     }
     for (qsizetype i = 0; i < order.size(); ++i) {
-        inner += fill(where, uR"(?1 AS "order %1",)"_s.arg(i), {order[i].first});
-        sorted += fill(where, (i == 0 ? u"ORDER BY"_s : u","_s) + uR"( "order %1" ?1)"_s.arg(i), {order[i].second});
+        // Notes quote the column's name, so it reads like the term. Trailing spaces keep it apart from other names.
+        const Parts& term = order[i].first;
+        const auto item = std::ranges::find_if(items, [&term](const Item& each) {
+            return std::ranges::equal(each.value, term, {}, &Part::text, &Part::text);
+        });
+        QString label;
+        for (qsizetype j = 0; j < term.size(); ++j)
+            label += (j > 0 && term[j].position > term[j - 1].end() ? u" "_s : QString()) + term[j].text;
+        const QString name = quotedName((item != items.end() ? item->name : label) + QString(i + 1, u' '));
+        inner += fill(where, u"?1 AS %1,"_s.arg(name), {term});
+        sorted += fill(where, (i == 0 ? u"ORDER BY %1 ?1"_s : u", %1 ?1"_s).arg(name), {order[i].second});
     }
     return fill(where, uR"(?1 FROM (SELECT ?2 (?3) AS "is kept" ?4) WHERE "is kept" ?5)"_s,
                 {outer, inner, condition, rest, sorted});

@@ -95,29 +95,40 @@ std::optional<TimeSpan> unitSpan(QStringView name) {
     return found == kUnits.end() ? std::nullopt : std::optional(found->second);
 }
 
-/// "1 day 6 hours", "hour" for one hour, or a number of milliseconds.
+std::optional<TimeSpan> checkedSpan(double months, double us) {
+    if (months != std::round(months) || !(std::abs(us) + std::abs(months) * 31 * kDayUs < kSpanUsMax))
+        return std::nullopt;
+    return TimeSpan{std::llround(months), std::llround(us)};
+}
+
+/// "1 day 6 hours", or "hour" for one hour.
+std::optional<TimeSpan> spanOfText(const QString& text) {
+    static const QRegularExpression part(uR"(\G\s*([+-]?\d+(?:\.\d+)?)?\s*([a-zA-Z]+)\s*)"_s);
+    double months = 0, us = 0;
+    for (const auto& match : part.globalMatch(text)) {
+        const auto unit = unitSpan(match.captured(2));
+        if (!unit)
+            break;
+        const double count = match.captured(1).isEmpty() ? 1 : match.captured(1).toDouble();
+        months += count * static_cast<double>(unit->months);
+        us += count * static_cast<double>(unit->us);
+        if (match.capturedEnd() == text.size())
+            return checkedSpan(months, us);
+    }
+    return std::nullopt;
+}
+
+/// Such a text, or a number of milliseconds.
 Result<TimeSpan> spanArgument(const FunctionCall& call, std::size_t i) {
     return *TRY(call.cached<TimeSpan>(i, [&]() -> Result<std::shared_ptr<TimeSpan>> {
-        static const QRegularExpression part(uR"(\G\s*([+-]?\d+(?:\.\d+)?)?\s*([a-zA-Z]+)\s*)"_s);
         const Value value = call.at(i);
-        const bool isText = value.kind == Value::Kind::Text;
-        const QString text = isText ? QString::fromUtf8(value.bytes) : QString();
-        double months = 0, us = isText ? 0 : doubleIn(value).value_or(NAN) * 1000;
-        bool isRead = !isText;
-        for (const auto& match : part.globalMatch(text)) {
-            const auto unit = unitSpan(match.captured(2));
-            if (!unit)
-                break;
-            const double count = match.captured(1).isEmpty() ? 1 : match.captured(1).toDouble();
-            months += count * static_cast<double>(unit->months);
-            us += count * static_cast<double>(unit->us);
-            isRead = match.capturedEnd() == text.size();
-        }
-        if (!isRead || months != std::round(months) || !(std::abs(us) + std::abs(months) * 31 * kDayUs < kSpanUsMax))
+        const auto span = value.kind == Value::Kind::Text ? spanOfText(QString::fromUtf8(value.bytes))
+                                                          : checkedSpan(0, doubleIn(value).value_or(NAN) * 1000);
+        if (!span)
             return badTime(Text::tr("'%1' is not an interval. Write one as '1 day 6 hours', with units from "
                                     "milliseconds to years")
                                .arg(call.shown(i)));
-        return std::make_shared<TimeSpan>(TimeSpan{std::llround(months), std::llround(us)});
+        return std::make_shared<TimeSpan>(*span);
     }));
 }
 
@@ -180,8 +191,10 @@ Result<void> countBoundaries(const FunctionCall& call) {
 }
 
 Result<void> partOfDuration(const FunctionCall& call) {
-    const qint64 unit = unitSpan(call.shown(0)).value_or(TimeSpan()).us;
     const double ms = doubleIn(call.at(1)).value_or(NAN);
+    if (QByteArrayView(call.at(0).bytes).compare("epoch", Qt::CaseInsensitive) == 0)
+        return call.answer(Value::ofReal(ms / 1000));
+    const qint64 unit = unitSpan(call.shown(0)).value_or(TimeSpan()).us;
     if (unit < kSecondUs || unit > kDayUs || !(std::abs(ms) * 1000 < kSpanUsMax))
         return badTime(Text::tr("a duration has the parts day, hour, minute and second. Its whole length in seconds is "
                                 "extract(epoch FROM shipped - created)"));
@@ -307,6 +320,11 @@ constexpr auto kTimeFunctions = std::to_array<ScalarFunction>({
 });
 
 } // namespace
+
+std::optional<qint64> fixedIntervalMs(const QString& text) {
+    const auto span = spanOfText(text);
+    return span && span->months == 0 ? std::optional(span->us / 1000) : std::nullopt;
+}
 
 std::span<const ScalarFunction> timeFunctions() {
     return kTimeFunctions;

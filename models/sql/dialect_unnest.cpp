@@ -101,7 +101,7 @@ sqlite3_module elementModule() {
         ElementCursor& cursor = ElementCursor::of(base);
         if (column == kListColumn)
             setResult(context, Value::ofText(cursor.list));
-        else if (const auto reached = cursor.json.at(cursor.element, {JsonStep{}}, false))
+        else if (const auto reached = cursor.json.at(cursor.element, firstElement(), false))
             setResult(context, reached->value);
         return SQLITE_OK;
     };

@@ -7,7 +7,7 @@
 
 namespace models::sql {
 
-/// A value that did not fit an operation. A query over mixed data goes on and adds a note, and a repair is refused.
+/// A value that did not fit an operation. A query continues and adds a note, but a repair is refused.
 struct Doubt {
     /// The last two are only ever notes.
     enum class Kind { NoNumber, NoTime, NoTruth, Unordered, Rounded, Unsampled, NullFirst } kind = Kind::NoNumber;

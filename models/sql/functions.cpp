@@ -30,18 +30,21 @@ void failWith(sqlite3_context* context, const QString& why) {
 }
 
 /// The first of these that leads somewhere counts. "a.b" may be one name or two.
-using JsonPaths = std::vector<std::vector<JsonStep>>;
+using JsonPaths = std::vector<std::vector<PathStep>>;
 
 JsonPaths pathsOf(const Value& selector) {
-    if (selector.kind == Value::Kind::Integer)
-        return {{JsonStep{.index = selector.integer}}};
-    const std::string text(selector.bytes);
+    if (selector.kind == Value::Kind::Integer) {
+        const auto count = static_cast<std::size_t>(selector.integer);
+        return {{PathStep{PathStep::Kind::Index, std::to_string(selector.integer),
+                          selector.integer < 0 ? 0 - count : count}}};
+    }
+    const std::string_view text = selector.bytes;
     JsonPaths paths;
     if (!text.starts_with('$'))
-        paths.push_back({JsonStep{text}});
-    const auto path = parseJsonPath(text.starts_with('$') ? text : (text.starts_with('[') ? "$" : "$.") + text);
-    if (path && (paths.empty() || text.find_first_of(".[") != std::string::npos))
-        paths.push_back(*path);
+        paths.push_back({PathStep{.name = std::string(text)}});
+    if (paths.empty() || text.find_first_of(".[") != std::string_view::npos)
+        if (auto path = stepsOfSelector(QString::fromUtf8(text)))
+            paths.push_back(std::move(*path));
     return paths;
 }
 
@@ -105,7 +108,7 @@ QString Doubt::note() const {
         return Text::tr("The rows in which %1 is NULL come first. To put them last, add NULLS LAST.")
             .arg(QString::fromStdString(expression));
     case Kind::Unordered:
-        return Text::tr("In some messages, the query compares a text with a number. It is neither less nor greater.");
+        return Text::tr("In some messages, the query compares text with a number. Such a comparison counts as false.");
     case Kind::Rounded:
         break;
     }
@@ -116,7 +119,7 @@ QString Doubt::refusal() const {
     switch (kind) {
     case Kind::NoNumber:
         return Text::tr("%1 has a value that is not a number. try_number(x) gives NULL for such a value, "
-                        "replace(x, ',', '.') mends a decimal comma, and moment(x) turns a time into milliseconds")
+                        "replace(x, ',', '.') fixes a decimal comma, and moment(x) turns a time into milliseconds")
             .arg(QString::fromStdString(expression));
     case Kind::NoTime:
         return Text::tr("%1 has a value that is not a time such as 2026-11-26 14:00. moment(x) reads other spellings")
@@ -128,7 +131,7 @@ QString Doubt::refusal() const {
     case Kind::NullFirst:
         return note();
     case Kind::Unordered:
-        return Text::tr("a text that is not a number is compared with one. try_number(x) gives NULL for such a text");
+        return Text::tr("a compared value is not a number. try_number(x) gives NULL for such a value");
     case Kind::Rounded:
         break;
     }

@@ -5,8 +5,6 @@
 #include "models/serdes/value_order.h"
 #include "models/serdes/wrapped_fields.h"
 
-#include <charconv>
-
 namespace models::sql {
 
 namespace ondemand = simdjson::ondemand;
@@ -60,26 +58,9 @@ void mergeFields(Field& field, const Field& other) {
             mergeFields(*child, each);
 }
 
-std::optional<std::vector<JsonStep>> parseJsonPath(std::string_view path) {
-    if (!path.starts_with('$'))
-        return std::nullopt;
-    std::vector<JsonStep> steps;
-    for (path.remove_prefix(1); !path.empty();) {
-        const bool isQuoted = path.starts_with(".\"");
-        const bool isIndex = path.starts_with('[');
-        const auto end = isQuoted ? path.find('"', 2) : isIndex ? path.find(']') : path.find_first_of(".[", 1);
-        if (isQuoted || isIndex ? end == std::string_view::npos : !path.starts_with('.'))
-            return std::nullopt;
-        const auto inner = path.substr(0, end).substr(isQuoted || path.starts_with("[#-") ? 2 : 1);
-        auto& step = steps.emplace_back();
-        if (!isIndex)
-            step.name = inner;
-        else if (const auto read = std::from_chars(inner.begin(), inner.end(), step.index);
-                 inner.empty() || read.ptr != inner.end() || read.ec != std::errc())
-            return std::nullopt;
-        path.remove_prefix(isQuoted || isIndex ? end + 1 : std::min(end, path.size()));
-    }
-    return steps;
+std::optional<std::vector<PathStep>> stepsOfSelector(const QString& selector) {
+    const QLatin1String root(selector.startsWith(u'$') ? "" : selector.startsWith(u'[') ? "$" : "$.");
+    return serdes::parseJsonPath(QString(root + selector));
 }
 
 struct JsonFields::Private {
@@ -164,8 +145,8 @@ struct JsonFields::Private {
         return true;
     }
 
-    static bool descend(ondemand::value& value, const JsonStep& step, bool isLast) {
-        if (step.name) {
+    static bool descend(ondemand::value& value, const PathStep& step, bool isLast) {
+        if (step.kind == PathStep::Kind::Field) {
             ondemand::object object;
             if (value.get_object().get(object) != SUCCESS)
                 return false;
@@ -174,8 +155,8 @@ struct JsonFields::Private {
                 if (std::move(member).get(field) != SUCCESS)
                     return false;
                 // A CloudEvent may have a null for its data beside data_base64.
-                if (search::answersTo(field, *step.name) &&
-                    (*step.name != "data" || !field.value().raw_json_token().starts_with('n') || isLast)) {
+                if (search::answersTo(field, step.name) &&
+                    (step.name != "data" || !field.value().raw_json_token().starts_with('n') || isLast)) {
                     value = field.value();
                     return true;
                 }
@@ -184,10 +165,12 @@ struct JsonFields::Private {
         }
         ondemand::array array;
         std::size_t count = 0;
-        if (value.get_array().get(array) != SUCCESS || (step.index < 0 && array.count_elements().get(count) != SUCCESS))
+        if (value.get_array().get(array) != SUCCESS)
             return false;
-        const std::int64_t index = static_cast<std::int64_t>(count) + step.index;
-        return index >= 0 && array.at(static_cast<std::size_t>(index)).get(value) == SUCCESS;
+        if (!serdes::countsFromEnd(step))
+            return array.at(step.index).get(value) == SUCCESS;
+        return array.count_elements().get(count) == SUCCESS && step.index <= count &&
+               array.at(count - step.index).get(value) == SUCCESS;
     }
 };
 
@@ -254,7 +237,7 @@ void JsonFields::describe(const Value& value, Field& field) {
         describeScalar(field, value);
 }
 
-std::optional<JsonFields::Reached> JsonFields::at(std::string_view json, const std::vector<JsonStep>& path,
+std::optional<JsonFields::Reached> JsonFields::at(std::string_view json, const std::vector<PathStep>& path,
                                                   bool wantsJson) {
     ondemand::value value;
     serdes::FieldOpener opener;

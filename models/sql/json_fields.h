@@ -2,6 +2,7 @@
 // Takes values out of a JSON object or array. An object belongs to one thread, and what it returns is valid until its
 // next call.
 
+#include "models/serdes/json_path.h"
 #include "models/sql/column_type.h"
 #include "models/sql/value.h"
 
@@ -11,12 +12,14 @@
 
 namespace models::sql {
 
-struct JsonStep {
-    std::optional<std::string> name = {}; ///< Without a name, the step is an index.
-    std::int64_t index = 0;               ///< A negative one counts from the end.
-};
-/// Reads a path of SQLite, such as $.lines[0]."unit price" or $[#-1].
-std::optional<std::vector<JsonStep>> parseJsonPath(std::string_view path);
+using serdes::PathStep;
+
+/// The steps that the right side of -> or ->> spells, with or without its $.
+std::optional<std::vector<PathStep>> stepsOfSelector(const QString& selector);
+/// The path to the first element of a list.
+inline std::vector<PathStep> firstElement() {
+    return {PathStep{.kind = PathStep::Kind::Index}};
+}
 
 /// Widens `field` so that it also describes the values of `other`.
 void mergeFields(Field& field, const Field& other);
@@ -45,7 +48,7 @@ public:
     };
     /// What is at the path, as an SQL value, or as JSON text if `wantsJson`. It is empty if nothing is there.
     /// The path also leads into JSON that a text holds.
-    std::optional<Reached> at(std::string_view json, const std::vector<JsonStep>& path, bool wantsJson);
+    std::optional<Reached> at(std::string_view json, const std::vector<PathStep>& path, bool wantsJson);
     /// Why at() could not open a wrapped field since the last call of this.
     QString takeProblem() { return std::exchange(m_problem, {}); }
 

@@ -231,7 +231,7 @@ bool MessageRows::setPayload(const serdes::Part& part, Rows& rows) {
     auto names = m_json.names(part.bytes);
     std::ranges::sort(names);
     const auto payload = names == std::vector<std::string>{"payload", "schema"}
-                             ? m_json.at(part.bytes, {JsonStep{"payload"}}, true)
+                             ? m_json.at(part.bytes, {PathStep{.name = "payload"}}, true)
                              : std::nullopt;
     return payload && setJson(m_text.assign(payload->value.bytes), part.isKey, false, rows);
 }
@@ -290,7 +290,7 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
     if (!out.doubt.isEmpty())
         rows.remark(RemarkKind::Undecoded, out.doubt);
     if (out.format == Format::Connect)
-        if (const auto payload = m_json.at(std::string_view(m_text).substr(1), {JsonStep{"payload"}}, true))
+        if (const auto payload = m_json.at(std::string_view(m_text).substr(1), {PathStep{.name = "payload"}}, true))
             m_text.replace(1, std::string::npos, payload->value.bytes);
     if (out.format == Format::Wrapped && serdes::mayBeEnvelope(std::string_view(m_text).substr(1))) {
         const std::string whole = m_text;
@@ -315,7 +315,7 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
         if (!out.isTold())
             m_text.replace(1, std::string::npos, text);
         m_text += ']';
-        const auto single = m_json.at(m_text, {JsonStep{}}, false);
+        const auto single = m_json.at(m_text, firstElement(), false);
         rows.set(column, single ? single->value : Value::ofBlob(part.bytes));
     }
     return isBroken && !part.isKey ? Text::tr("The value begins like JSON, but is not valid.") : QString();

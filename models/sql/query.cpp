@@ -236,7 +236,7 @@ struct Query::Private {
 
     /// It may refer to `text`, and is valid until the next call.
     Value parameterValue(const std::string& text) {
-        const auto read = spellsJson(text) ? json.at('[' + text + ']', {JsonStep{}}, false) : std::nullopt;
+        const auto read = spellsJson(text) ? json.at('[' + text + ']', firstElement(), false) : std::nullopt;
         return read ? read->value : Value::ofText(text);
     }
 

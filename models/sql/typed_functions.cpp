@@ -121,6 +121,22 @@ Value stepOfTimes(const Value& a, int step, const Value& b, std::string& room) {
     return Value::ofText(std::string_view(room).substr(0, addsDays ? room.find('T') : room.size()));
 }
 
+/// It is empty if the digits do not fit. A quotient is that of two whole numbers, so that 0.3 / 0.1 is 3.
+std::optional<double> stepByDigits(const Value& a, char sign, const Value& b) {
+    const auto x = ExactNumber::of(a), y = ExactNumber::of(b);
+    if (!x || !y)
+        return std::nullopt;
+    if (sign == '/') {
+        const auto left = x->plus({0, y->scale}), right = y->plus({0, x->scale});
+        return left && right ? std::optional(static_cast<double>(left->units) / static_cast<double>(right->units))
+                             : std::nullopt;
+    }
+    const auto result = sign == '*'   ? x->times(*y)
+                        : sign == '%' ? x->remainder(*y)
+                                      : x->plus(sign == '-' ? y->negated() : *y);
+    return result ? std::optional(nearestDouble(Value::ofText(result->text()))) : std::nullopt;
+}
+
 /// Null for a division by zero.
 Value stepOfNumbers(const Value& a, int step, const Value& b, std::string& room, Findings& findings) {
     const char sign = static_cast<char>(step);
@@ -150,6 +166,8 @@ Value stepOfNumbers(const Value& a, int step, const Value& b, std::string& room,
             return exactDecimal(room = result->text());
         findings.doubts.insert({Doubt::Kind::Rounded});
     }
+    if (const auto result = (step & kStepDigits) != 0 ? stepByDigits(a, sign, b) : std::nullopt)
+        return Value::ofReal(*result);
     return Value::ofReal(sign == '+'   ? left + right
                          : sign == '-' ? left - right
                          : sign == '*' ? left * right

@@ -25,7 +25,8 @@ inline constexpr int kStepFraction = 1 << 9; ///< Integers stand for doubles.
 inline constexpr int kStepTimes = 1 << 10;   ///< Both sides are times, even if they are numbers.
 inline constexpr int kStepShift = 1 << 11;   ///< A number beside a time is milliseconds.
 inline constexpr int kStepLenient = 1 << 12;
-inline constexpr int kStepDays = 1 << 13; ///< The difference of two times is in days, even if one is not a date.
+inline constexpr int kStepDays = 1 << 13;   ///< The difference of two times is in days, even if one is not a date.
+inline constexpr int kStepDigits = 1 << 14; ///< Doubles count as their shortest digits, and the result is a double.
 
 /// min() and max() leave out what is no Number or no Time. Digits are texts that are ordered by the number they spell.
 enum class SortAs { Anything, Number, Time, Digits };

@@ -151,7 +151,8 @@ QString Typer::written(const Term& term) const {
 
 QString Typer::shown(const Term& term) const {
     constexpr qsizetype kShownMax = 60;
-    const QString text = written(term).simplified();
+    // The dialect names a column after the term that it stands for, with trailing spaces.
+    const QString text = (term.name.endsWith(u' ') ? term.name : written(term)).simplified();
     return text.size() <= kShownMax ? text : text.first(kShownMax) + u'…';
 }
 

@@ -17,9 +17,10 @@ struct Meaning {
     const Field* shape = nullptr; ///< The sample, if they come unchanged from a message.
     bool isPlain = false;         ///< Every value has the type, in a form that SQLite orders and calculates rightly.
     bool isNull = false;
-    bool isJson = false;    ///< It comes from ->, so a text has its quotes.
-    bool isSeconds = false; ///< It counts seconds since 1970.
-    bool isDays = false;    ///< It is the difference of two dates.
+    bool isJson = false;     ///< It comes from ->, so a text has its quotes.
+    bool isSeconds = false;  ///< It counts seconds since 1970.
+    bool isDays = false;     ///< It is the difference of two dates.
+    bool isByDigits = false; ///< It was calculated from the digits of a constant such as 19.99, not from its double.
 
     static Meaning plain(ColumnType type) { return {.type = type, .isPlain = true}; }
     static Meaning of(const Field* shape) { return {shape != nullptr ? shape->type : ColumnType::Unknown, shape}; }
@@ -180,6 +181,9 @@ private:
     int m_depth = 0;
     bool m_isFormula = false, m_hasAggregate = false;
     bool m_addsRangeToWindow = false; ///< As in OVER (w RANGE 2 PRECEDING).
+    bool m_hasIntervalFrame = false;  ///< As in RANGE INTERVAL '1 hour' PRECEDING.
+    bool m_isInsideFloor = false;     ///< Or inside ceil() or trunc().
+    bool m_isInsideExtract = false;   ///< There a duration does not stay in milliseconds.
     std::deque<TypedTable> m_tables;  ///< Shapes point into them.
     std::vector<Source> m_commonTables;
     TypedQuery m_result;

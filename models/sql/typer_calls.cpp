@@ -6,6 +6,7 @@
 #include "models/sql/typer.h"
 
 #include <QRegularExpression>
+#include <QScopedValueRollback>
 
 namespace models::sql {
 
@@ -56,6 +57,10 @@ Term Typer::call(const Scope& scope) {
         expect(u")");
         return cast(termFrom(first), std::move(value), type, sizes);
     }
+    const QScopedValueRollback insideFloor(m_isInsideFloor,
+                                           m_isInsideFloor || isOneOf(name, u"floor ceil ceiling trunc"));
+    const QScopedValueRollback insideExtract(m_isInsideExtract,
+                                             m_isInsideExtract || isOneOf(name, u"duration_part epoch"));
     const bool isDistinct = accept(u"DISTINCT");
     accept(u"ALL");
     auto arguments = accept(u"*") || peek().is(u")") ? std::vector<Term>() : expressions(scope);

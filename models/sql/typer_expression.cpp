@@ -315,7 +315,7 @@ const Typer::Column* Typer::columnOf(const Source& source, const QString& name) 
     }
     if (isAmbiguous)
         refuse(termFrom(m_at - 1),
-               Text::tr("several fields are named like %1. Spell it as they do, such as %2").arg(name, found->name));
+               Text::tr("%1 matches several fields. Write it in the exact case, such as %2").arg(name, found->name));
     return found;
 }
 
@@ -398,7 +398,7 @@ void Typer::followPath(Term& term, const QString& base, QStringList names, bool 
             static_cast<Meaning&>(term) = {};
             return rewrite(term, quotedName(written(term))); // SQLite then reports it as any unknown column.
         }
-        path += u".\"%1\""_s.arg(member != nullptr ? member->name : name);
+        path += serdes::memberStep(member != nullptr ? member->name : name);
         shape = member;
     }
     static_cast<Meaning&>(term) = Meaning::of(shape);
@@ -411,16 +411,13 @@ void Typer::followPath(Term& term, const QString& base, QStringList names, bool 
 Term Typer::arrow(const Term& json, const Term& path, bool keepsJson) {
     const Field* shape = json.shape;
     const QString text = path.text.value_or(u"[%1]"_s.arg(path.number.value_or(QString())));
-    const auto steps = parseJsonPath(((text.startsWith(u'$')   ? u""_s
-                                       : text.startsWith(u'[') ? u"$"_s
-                                                               : u"$."_s) +
-                                      text)
-                                         .toStdString());
+    const auto steps = stepsOfSelector(text);
     if (const Field* member = memberNamed(shape, text, Qt::CaseSensitive); member != nullptr || !steps)
         shape = member;
     else
         for (const auto& step : *steps)
-            shape = step.name ? memberNamed(shape, QString::fromStdString(*step.name), Qt::CaseSensitive)
+            shape = step.kind == PathStep::Kind::Field
+                        ? memberNamed(shape, QString::fromStdString(step.name), Qt::CaseSensitive)
                     : shape != nullptr && shape->type == ColumnType::List && !shape->children.isEmpty()
                         ? &shape->children.first()
                         : nullptr;

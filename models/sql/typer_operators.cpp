@@ -110,7 +110,8 @@ void Typer::fitConstant(Term& term, const Term& other, bool isOrdering) {
             return refuse(term,
                           Text::tr("%1 is a time, and %2 is not: %3").arg(shown(other), shown(term), ms.error().why));
         if (iso && iso->epochMs() != *ms)
-            note(Text::tr("Beside timestamp, %1 is in your time zone: %2. Fields and date functions use UTC.")
+            note(Text::tr("When compared with timestamp, %1 is read in your time zone, as %2. Fields and date "
+                          "functions use UTC.")
                      .arg(shown(term), momentText(*ms)));
         return setConstant(term, QString::number(*ms), Meaning::plain(Timestamp));
     }
@@ -135,8 +136,8 @@ void Typer::fitConstant(Term& term, const Term& other, bool isOrdering) {
                                          : Text::tr("%1 is a number, and %2 is not"))
                              .arg(shown(other), shown(term)));
     } else if (other.isJson && !spellsNumber(term) && text != u"null" && !u"\"{["_s.contains(text.left(1))) {
-        refuse(other,
-               Text::tr("-> gives JSON, in which a text has quotes. Write ->> to compare it with %1").arg(shown(term)));
+        refuse(other, Text::tr("-> returns JSON, where strings keep their quotes. Write ->> to compare it with %1")
+                          .arg(shown(term)));
     }
 }
 
@@ -148,7 +149,7 @@ bool Typer::refusesGroup(const Term& term) {
     refuse(term, hasMembers
                      ? Text::tr("%1 is an object. Name one of its fields, such as %1.%2")
                            .arg(shown(term), hasNamesake ? term.name : term.shape->children.first().name)
-                     : Text::tr("%1 is a list or an object. Take it apart with unnest() or ->>").arg(shown(term)));
+                     : Text::tr("%1 is a list or an object. Use unnest() or ->> to read its parts").arg(shown(term)));
     return true;
 }
 
@@ -166,16 +167,19 @@ void Typer::fit(Term& a, Term& b, bool isOrdering) {
                                .arg(shown(*one), shown(*other)));
         if (isOrdering && other->isNumber() && one->type == ColumnType::Text && one->shape != nullptr &&
             one->shape->hasWords && !one->shape->hasQuotedNumbers)
-            refuse(*one, Text::tr("%1 is a text, so it is neither less nor greater than the number %2")
-                             .arg(shown(*one), shown(*other)));
+            refuse(
+                *one,
+                Text::tr("%1 is a text, so it cannot be compared with the number %2").arg(shown(*one), shown(*other)));
         if (one->isTimestamp() && other->type == ColumnType::Duration)
             refuse(*other, Text::tr("%1 is a time, so it cannot be compared with a length of time. Write it like "
                                     "now() - INTERVAL '1 hour'")
                                .arg(shown(*one)));
         if (isOrdering && one->isNumericKey() && other->type == ColumnType::Text)
-            note(Text::tr("Beside a text, %1 is compared as a text, so that '10' is less than '9'. To compare it by "
-                          "value, as ORDER BY does, write CAST(%1 AS DECIMAL).")
-                     .arg(shown(*one)));
+            note(
+                Text::tr(
+                    "%1 is compared as text because the other side is text, so '10' is less than '9'. To compare it by "
+                    "value, as ORDER BY does, write CAST(%1 AS DECIMAL).")
+                    .arg(shown(*one)));
         if (one->isDays && other->type == ColumnType::Duration)
             wrap(*one, u"((%1) * 86400000)"_s, Meaning::plain(ColumnType::Duration));
     }
@@ -192,7 +196,7 @@ QString Typer::comparison(Term& a, const QString& sign, Term& b) {
         if (isAlike || spellsTime(b.parts[i]))
             makeDistinct(a.parts[i]);
         else if (!comparesNatively({Meaning(a.parts[i])}, {Meaning(b.parts[i])}, false))
-            refuse(a, Text::tr("the parts of %1 have other types than those of %2. Compare them one by one")
+            refuse(a, Text::tr("the parts of %1 and %2 have different types. Compare them one by one")
                           .arg(shown(a), shown(b)));
     }
     if (!a.parts.empty() || !b.parts.empty())
@@ -271,13 +275,14 @@ Term Typer::calculate(Term a, QChar sign, Term b) {
                (isInstant(b) || b.isSeconds) && !(a.isTimestamp() && b.isTimestamp())) {
         step |= kStepTimes;
         whole.type = Duration;
-        note(Text::tr("The difference of two times is in milliseconds."));
+        if (!m_isInsideExtract)
+            note(Text::tr("The difference of two times is in milliseconds."));
     } else if (a.isTime() || b.isTime()) {
         const bool addsDays = beside.type == Integer && (a.type == Date || b.type == Date);
         const bool isShift = (beside.type == Duration || addsDays) && (sign == u'+' || a.isTime());
         if (!isSum || (!isShift && !beside.isOpen()))
             refuse(whole,
-                   Text::tr("%1 calculates with a time. Add an interval, as in + INTERVAL '2 hours', or turn the "
+                   Text::tr("%1 does arithmetic on a time. Add an interval, as in + INTERVAL '2 hours', or turn the "
                             "time into milliseconds with moment()")
                        .arg(shown(whole)));
         step |= beside.type == Duration ? kStepShift : 0;
@@ -286,10 +291,16 @@ Term Typer::calculate(Term a, QChar sign, Term b) {
         whole.type = typeOfCalculation(a, sign, b);
         whole.isSeconds = isSum && a.isSeconds && b.number;
         if (sign == u'/' && whole.type != Real && !b.number && a.type != Duration && a.type != Real && b.type != Real)
-            note(Text::tr("Whole numbers divide without a fraction. To keep it, write 1.0 * a / b."));
+            note(Text::tr("Dividing integers drops the fraction. To keep it, write 1.0 * a / b."));
         const auto isSure = [](const Term& term) { return term.isPlain && (term.isNumber() || term.isTimestamp()); };
         whole.isPlain = isSure(a) && isSure(b) && (sign != u'%' || whole.type != Real);
-        if (whole.isPlain)
+        // As in PostgreSQL and DuckDB, 19.99 * 100 is 1999. Inside floor(), the error of a double would cost a whole
+        // unit.
+        const auto hasDigits = [](const Term& term) { return term.type == Integer || term.number || term.isByDigits; };
+        whole.isByDigits = whole.type == Real && sign != u'/' && hasDigits(a) && hasDigits(b);
+        if (whole.isByDigits || (m_isInsideFloor && (whole.type == Real || whole.isOpen())))
+            step |= kStepDigits;
+        else if (whole.isPlain)
             return whole;
         if (whole.isDecimal()) {
             makeExact(a);
@@ -324,11 +335,13 @@ void Typer::makeMs(Term& term) {
              Meaning::plain(ColumnType::Timestamp));
 }
 
-/// RANGE adds its numbers to the term. They are days beside a date, and milliseconds beside timestamp.
+/// RANGE adds its numbers to the term. They count days for a date, and milliseconds for timestamp.
 void Typer::makeRangeTerm(Term& term) {
-    if (term.type == ColumnType::Time) {
-        refuse(term, Text::tr("%1 is a time, so the number in RANGE has no unit. Write ORDER BY epoch(%1) to count "
-                              "seconds, or ORDER BY date(%1) to count days")
+    if (m_hasIntervalFrame && term.type != ColumnType::Duration) {
+        makeMs(term);
+    } else if (term.type == ColumnType::Time) {
+        refuse(term, Text::tr("%1 is a time, so the number in RANGE has no unit. Write an interval, as in RANGE "
+                              "INTERVAL '1 hour' PRECEDING, or ORDER BY epoch(%1) to count seconds")
                          .arg(shown(term)));
     } else if (term.type == ColumnType::Date) {
         makeMs(term);

@@ -4,6 +4,8 @@
 #include "models/sql/text.h"
 #include "models/sql/typer.h"
 
+#include <QScopedValueRollback>
+
 namespace models::sql {
 
 using namespace Qt::StringLiterals;
@@ -230,8 +232,10 @@ void Typer::joinUsing(Scope& scope, const QStringList& names, const Term& place)
                     return !term.isPlain && (term.type == ColumnType::Mixed || term.type == ColumnType::Time);
                 };
                 if (varies(left->term) || varies(right.term))
-                    note(Text::tr("USING compares %1 as it is spelled. To compare its values, write ON a.%1 = b.%1.")
-                             .arg(right.name));
+                    note(
+                        Text::tr(
+                            "USING compares %1 exactly as it is written. To compare it by value, write ON a.%1 = b.%1.")
+                            .arg(right.name));
             }
 }
 
@@ -430,7 +434,13 @@ bool Typer::hasRangeOffset(qsizetype opening) const {
 
 void Typer::window(const Scope& scope) {
     const bool hasRange = hasRangeOffset(m_at) || (m_addsRangeToWindow && peek(-1).is(u"AS"));
+    const QScopedValueRollback intervalFrame(m_hasIntervalFrame, false);
+    const Term opening = termFrom(m_at);
     expect(u"(");
+    for (qsizetype i = 0, open = 1; open > 0 && !peek(i).text.isEmpty(); ++i) {
+        open += peek(i).is(u"(") ? 1 : peek(i).is(u")") ? -1 : 0;
+        m_hasIntervalFrame |= open == 2 && peek(i).is(u"INTERVAL") && isOneOf(peek(i + 2).text, u"PRECEDING FOLLOWING");
+    }
     if (peek().isName() && !atAny(u"PARTITION ORDER ROWS RANGE GROUPS"))
         take();
     if (accept(u"PARTITION")) {
@@ -438,6 +448,10 @@ void Typer::window(const Scope& scope) {
         for (auto& term : expressions(scope))
             makeDistinct(term);
     }
+    if (m_hasIntervalFrame && (!hasRange || !peek().is(u"ORDER")))
+        refuse(opening,
+               Text::tr("an interval needs ORDER BY and RANGE in the same window, as in OVER (ORDER BY created "
+                        "RANGE INTERVAL '1 hour' PRECEDING)"));
     if (accept(u"ORDER"))
         orderBy(scope, nullptr, false, hasRange);
     skipToClosing();

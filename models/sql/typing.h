@@ -4,7 +4,7 @@
 // types, it writes a function of typed_functions.h in its place, and it refuses what has no meaning:
 //
 //     WHERE created > '2026-12-31 10:00'    becomes    WHERE samsa_gt(created, '2026-12-31 10:00')
-//     SELECT customer.id                    becomes    SELECT (customer->>'$."id"') AS "id"
+//     SELECT customer.id                    becomes    SELECT (customer->>'$.id') AS "id"
 //
 // It reads only SQLite's own syntax, so dialect.h comes first.
 

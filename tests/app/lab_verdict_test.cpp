@@ -155,16 +155,6 @@ private slots:
         QVERIFY(problem("a -> b by key=id", gap).contains("could not be decoded"));
         QVERIFY(problem("a -> b", gap + "samsa: the result is incomplete: a is held back\n").ends_with("held back"));
     }
-
-    void fieldsHaveTheSpellingsOfOtherFeatures() {
-        const auto query = [](const std::string& field) {
-            return queryOf(app::cli::parseExpectation("a -> b by " + field).value(), {"a"});
-        };
-        QCOMPARE(query("total"), query("value.total"));
-        QCOMPARE(query("[\"a = b\"].c"), query("value.\"a = b\".c"));
-        QCOMPARE(query("headers[\"a.b\"]"), query("header.a.b"));
-        QVERIFY(query("key[0].id").contains("key->>'$[0].id'") && query("lines[0]").contains("value->>'$.lines[0]'"));
-    }
 };
 
 SAMSA_TEST(LabVerdictTest)

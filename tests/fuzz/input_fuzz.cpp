@@ -218,7 +218,7 @@ Seeds connectionSeeds() {
 /// The short values of options and fields.
 bool parseWords(std::string_view input) {
     const QString text = QString::fromUtf8(bytesOf(input));
-    const auto path = sql::parseJsonPath(input);
+    const auto path = serdes::parseJsonPath(text);
     if (path)
         (void)sql::JsonFields().at(R"({"lines":[{"unit price":1.10},[]]})", *path, false);
     (void)sql::exactNumber(input);

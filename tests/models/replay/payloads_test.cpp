@@ -147,7 +147,7 @@ private slots:
         if (!decoder->write(models::messages::PartOf(record, false).part(), json, false).hasTree)
             json = value.toStdString();
         models::sql::JsonFields fields;
-        const auto path = models::sql::parseJsonPath('$' + typed.mid(5).toStdString() + ".id");
+        const auto path = models::sql::stepsOfSelector(u'$' + typed.mid(5) + u".id"_s);
         QCOMPARE(fields.at(json, *path, false).value().value.bytes, "A-1042");
 
         const auto masked = models::masking::Masker(tests::masksOf(typed + u".email=hide"_s), u"orders"_s, {}, decoder)

@@ -145,7 +145,7 @@ private slots:
             {"SELECT * FROM generate_series(1, 3)", "WITH RECURSIVE"},
             {"SELECT 1::money", "after ::"},
             {"SELECT created::time FROM orders", "to_char"},
-            {"SELECT count(*) OVER (ORDER BY created RANGE INTERVAL 1 HOUR PRECEDING) FROM orders", "epoch(created)"},
+            {"SELECT count(*) OVER (ORDER BY created RANGE INTERVAL 1 MONTH PRECEDING) FROM orders", "fixed length"},
             {"SELECT INTERVAL '1 month'", "'30 days'"},
             {"SELECT now() - INTERVAL '1 fortnight'", "'1 day 6 hours'"},
             {"SELECT now() + INTERVAL '9000 years'", "9999"},

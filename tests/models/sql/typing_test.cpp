@@ -59,7 +59,7 @@ TypedTable typedOrders(const Connection& connection, const QString& id) {
 }
 
 /// Rows are separated by semicolons, and cells by bars. Notes about the data follow.
-QString typedAnswer(const QString& sql) {
+QString typedAnswer(const QString& sql, QStringList* notes = nullptr) {
     const std::atomic<bool> isStopped = false;
     Findings findings;
     const auto connection = Connection::open(isStopped).value();
@@ -83,6 +83,11 @@ QString typedAnswer(const QString& sql) {
         for (int i = 0; i < sqlite3_column_count(statement->get()); ++i)
             appendText(row += i > 0 ? "|" : "", columnOf(*statement, static_cast<std::size_t>(i)));
         rows.append(QString::fromStdString(row));
+    }
+    if (notes != nullptr) {
+        *notes = typed.notes;
+        for (const auto& doubt : findings.doubts)
+            notes->append(doubt.note());
     }
     if (!findings.doubts.empty() || typed.notes.join(u' ').contains(u"mixed types"))
         rows.append(u"note"_s);
@@ -151,6 +156,12 @@ private slots:
              "rank() OVER (ORDER BY created) FROM orders WHERE id < 3 ORDER BY id",
              "3|1;2|1"},
             {"SELECT sum(id) OVER (w RANGE 2 PRECEDING) FROM orders WHERE id < 3 WINDOW w AS (ORDER BY due)", "2;3"},
+            {"SELECT sum(id) OVER (ORDER BY timestamp RANGE INTERVAL 1 HOUR PRECEDING) FROM orders", "1;3;5"},
+            {"SELECT sum(id) OVER w FROM orders "
+             "WINDOW w AS (ORDER BY created RANGE BETWEEN CURRENT ROW AND INTERVAL '4 hours' FOLLOWING)",
+             "6;6;3"},
+            {"SELECT sum(id) OVER (ORDER BY due RANGE INTERVAL '47' HOUR PRECEDING) FROM orders WHERE id < 3", "2;1"},
+            {"SELECT sum(id) OVER (ORDER BY due ROWS INTERVAL 1 DAY PRECEDING) FROM orders", "error: the same window"},
             {"SELECT id FROM orders WHERE shipped > '' AND date(created) != ''", "1"},
             {"SELECT created + 1 FROM orders", "error: INTERVAL"},
             {"SELECT id FROM orders WHERE created > 2026", "error: is a time"},
@@ -171,6 +182,9 @@ private slots:
             {"SELECT CAST(19.99 * 100 AS INTEGER), CAST(-19.99 * id * 100 AS INT), CAST(2.99 AS INT) FROM orders LIMIT "
              "1",
              "1999|-1999|2"},
+            {"SELECT floor(19.99 * 100), ceil(0.07 * 100), 0.1 + 0.2 = 0.3, id * 3 * 0.1 = 0.3 FROM orders LIMIT 1",
+             "1999|7|1|1"},
+            {"SELECT floor(kg * 3.998 * 100), floor(0.3 / 0.1), floor(kg * 0.5) / 4 FROM orders LIMIT 1", "1999|3|0.5"},
             {"SELECT CAST(serial AS INTEGER) FROM orders", "error: too large"},
             {"SELECT sum(price) FROM orders", "error: price has a value that is not a number"},
             {"SELECT sum(try_number(price)) FROM orders", "109.5"},
@@ -214,6 +228,14 @@ private slots:
             {"SELECT length(lines) FROM orders LIMIT 1", "2"},
             {"SELECT lines[1] FROM orders", "error: ->>'$[0]'"},
             {"SELECT lines->>'$[0]', lines[0].n FROM orders LIMIT 1", R"({"n":9}|9)"},
+            {R"(SELECT value->>'$.lines[#-1].n', value->>'$["customer"]."age"', lines->-2->>'n' FROM orders LIMIT 1)",
+             "10|30|9"},
+            {R"(SELECT '{"a b":{"c.d":[1,2]}}'->>'$.a b."c.d"[1]', '[1]'->>'$[#-2]')", "2|"},
+            {"SELECT value->>'$.lines[*]' FROM orders", "error: is not a path"},
+            {R"(SELECT samsa_field('id'), samsa_field('value.id'), samsa_field('["customer"].age'), )"
+             "samsa_field('lines[1].n'), samsa_field('key') FROM orders WHERE samsa_may_have('id') LIMIT 1",
+             "1|1|30|10|2"},
+            {"SELECT samsa_field('lines[*].n') FROM orders", "error: does not name one field"},
             {"SELECT avg(value) FROM orders", "error: such as value.value"},
             {"SELECT customer.aeg FROM orders", "error: customer.aeg"},
             {"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 3) SELECT sum(i) FROM n", "6"},
@@ -222,6 +244,19 @@ private slots:
     void queries() {
         QFETCH(const QString, sql);
         check(typedAnswer(sql));
+    }
+
+    void notesFitWhatWasWritten() {
+        const auto notesOf = [](const QString& sql) {
+            QStringList notes;
+            typedAnswer(sql, &notes);
+            return notes.join(u' ');
+        };
+        const QString filtered = u"SELECT id, due AS day FROM orders QUALIFY rank() OVER (ORDER BY id) > 0 ORDER BY "_s;
+        QVERIFY(notesOf(filtered + u"shipped"_s).startsWith(u"The rows in which shipped is NULL"));
+        QVERIFY(notesOf(filtered + u"2, id"_s).startsWith(u"The rows in which day is NULL"));
+        QVERIFY(notesOf(u"SELECT shipped - created FROM orders"_s).contains(u"milliseconds"));
+        QCOMPARE(notesOf(u"SELECT extract(epoch FROM max(shipped - created)) FROM orders"_s), QString());
     }
 
     void aLongChainIsRefused() {
@@ -252,6 +287,7 @@ private slots:
             {"kg / 2", "2.5"},
             {"count * 2", "14"},
             {"CAST(price * 100 AS INTEGER)", "1999"},
+            {"floor(price * 100) / 100", "19.99"},
             {"id + 1", "18446744073709551615"},
             {"until - at", "1000"},
             {"CAST(at AS DATE)", R"("2026-12-31")"},
