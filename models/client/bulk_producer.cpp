@@ -5,6 +5,7 @@
 #include "models/client/producer.h"
 
 #include <algorithm>
+#include <atomic>
 #include <mutex>
 
 namespace models::client {
@@ -20,8 +21,12 @@ struct BulkProducer::Private {
     std::mutex mutex; ///< guards the two below: reports are served on whoever polls
     std::optional<Error> failure;
     Arrivals arrivals;
+    std::atomic<qint64> refused = 0;
 
     void noteReport(const rd_kafka_message_t& message) {
+        // The errors above zero are the brokers'.
+        if (message.err > 0 && rd_kafka_message_status(&message) == RD_KAFKA_MSG_STATUS_NOT_PERSISTED)
+            ++refused;
         if (message.err != RD_KAFKA_RESP_ERR_NO_ERROR)
             return failed(native::sendError(handle, message));
         const std::lock_guard lock(mutex);
@@ -105,6 +110,9 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     auto* report = new std::function<void(const rd_kafka_message_t*)>(
         [raw = d.get()](const rd_kafka_message_t* message) { raw->noteReport(*message); });
     rd_kafka_conf_set_dr_msg_cb(conf.get(), onReport);
+    if (!config.properties.contains(
+            QStringLiteral("debug"))) // What it would print also reaches the caller as an error.
+        rd_kafka_conf_set_log_cb(conf.get(), nullptr);
     conf.companion->owner = report;
     auto handle = native::makeHandle(RD_KAFKA_PRODUCER, std::move(conf));
     if (!handle) {
@@ -153,7 +161,8 @@ bool BulkProducer::idempotent() const {
 
 Result<void> BulkProducer::initTransactions(std::chrono::milliseconds timeout) {
     if (auto* error = rd_kafka_init_transactions(d->handle, static_cast<int>(timeout.count()))) {
-        return std::unexpected(native::takeStartError(Attempt::tr("start transactions"), error));
+        return std::unexpected(
+            native::withFatalReason(d->handle, native::takeStartError(Attempt::tr("start transactions"), error)));
     }
     return {};
 }
@@ -167,12 +176,17 @@ Arrivals BulkProducer::arrivals() const {
     return d->arrivals;
 }
 
+qint64 BulkProducer::refused() const {
+    return d->refused;
+}
+
 Result<void> BulkProducer::begin() {
     TRY(d->plan->checkUnlocked());
     {
         const std::lock_guard lock(d->mutex);
         d->failure.reset();
         d->arrivals.clear();
+        d->refused = 0;
     }
     if (d->transactional)
         if (auto* error = rd_kafka_begin_transaction(d->handle))

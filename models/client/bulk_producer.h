@@ -28,6 +28,8 @@ public:
     BulkProducer& operator=(const BulkProducer&) = delete;
 
     [[nodiscard]] bool transactional() const;
+    /// How many messages of the portion the brokers have refused so far. These were certainly not stored.
+    [[nodiscard]] qint64 refused() const;
     /// Why this message cannot be sent as it is; none = it can.
     static std::optional<Error> cannotSend(const Record& record);
 

@@ -1,30 +1,17 @@
 #pragma once
-// Sends messages: acks=all, idempotent where the login may be. Thread-safe; reports come on its own thread through
-// futures.
+// Sends a single message through a BulkProducer, and says when a producer can be idempotent.
 
 #include "models/base/error.h"
 #include "models/client/approved_plan.h"
 #include "models/client/client_config.h"
 #include "models/client/kafka_types.h"
 
-#include <QFuture>
-#include <chrono>
-#include <memory>
-
 namespace models::client {
 
-struct OutgoingMessage {
-    QString topic;
-    int partition = -1; ///< -1: by key, as Java's producer does
-    std::optional<QByteArray> key;
-    std::optional<QByteArray> value;
-    QList<Header> headers;
-    qint64 timestampMs = kUnknown; ///< kUnknown: now
-};
 struct Delivery {
     int partition = -1;
     qint64 offset = kUnknown;
-    qint64 timestampMs = kUnknown;
+    bool isIdempotent = true; ///< If not, a retry may have stored the message twice.
 };
 
 /// Whether the user's settings leave idempotence on. The cluster may still refuse it.
@@ -33,23 +20,8 @@ bool allowsIdempotence(const ClientConfig& config);
 /// and some services do not have it. Such a one has sent nothing, so another that is not idempotent repeats nothing.
 bool mayNotBeIdempotent(const Error& error);
 
-class Producer {
-public:
-    static Result<std::shared_ptr<Producer>> open(const ApprovedPlan& plan, const ClientConfig& config,
-                                                  bool idempotent = true);
-    ~Producer(); ///< what was not delivered answers Cancelled
-    Producer(const Producer&) = delete;
-    Producer& operator=(const Producer&) = delete;
-
-    /// Busy when librdkafka's queue is full: wait for an earlier delivery and send again.
-    QFuture<Result<Delivery>> send(const OutgoingMessage& message);
-    /// True when all that was sent is delivered or failed. Blocks: workers only.
-    bool flush(std::chrono::milliseconds timeout);
-
-private:
-    struct Private;
-    explicit Producer(std::shared_ptr<Private> d);
-    std::shared_ptr<Private> d;
-};
+/// Blocks until all in-sync replicas have the message. If its partition is -1, the key decides. Without a timestamp,
+/// it gets the current time.
+Result<Delivery> sendOne(const ApprovedPlan& plan, const ClientConfig& config, const QString& topic, Record record);
 
 } // namespace models::client

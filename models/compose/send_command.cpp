@@ -79,40 +79,6 @@ Result<QByteArrayList> valuesOfInput(const Arguments& arguments) {
     return lines;
 }
 
-/// Applies --format, --subject and their kin. If `isNew`, the part has no format yet and gets the topic's.
-Result<void> readFormat(const Arguments& arguments, const replay::TopicProfile& profile, bool ofKey, bool isNew,
-                        DraftPart& part) {
-    const QString prefix = ofKey ? u"key-"_s : QString();
-    const auto option = [&](QStringView name) { return QString(prefix).append(name); };
-    const bool namesSchema =
-        countGiven(arguments, {option(u"subject"), option(u"version"), option(u"message"), option(u"framing")}) > 0;
-    const QString format = arguments.text(option(u"format"));
-    if (namesSchema && !format.isEmpty() && format != u"schema")
-        return badOptions(
-            Text::tr("--%1 %2 cannot be combined with the options of a schema").arg(option(u"format"), format));
-    if (part.format == PartFormat::Null)
-        return {};
-    if (arguments.has(option(u"subject")))
-        part.schema = {arguments.text(option(u"subject"))};
-    part.schema.version =
-        static_cast<int>(TRY(wholeNumber(arguments, option(u"version"), part.schema.version, 1, INT32_MAX)));
-    if (arguments.has(option(u"message")))
-        part.schema.message = arguments.text(option(u"message"));
-    if (arguments.has(option(u"framing")))
-        part.schema.placement = serdes::idPlacementFromId(arguments.text(option(u"framing")));
-    if (namesSchema || !format.isEmpty())
-        part.format = format == u"text"     ? PartFormat::Text
-                      : format == u"base64" ? PartFormat::Base64
-                                            : PartFormat::Schema;
-    else if (isNew && profile.registryError)
-        return fail(profile.registryError->code, Text::tr("find out whether %1 has a schema").arg(profile.topic),
-                    Text::tr("%1 (to send plain text anyway, use --%2 text)")
-                        .arg(profile.registryError->why, option(u"format")));
-    else if (isNew)
-        part.format = profile.part(ofKey).subject.isEmpty() ? PartFormat::Text : PartFormat::Schema;
-    return {};
-}
-
 Result<void> readSendOptions(const Arguments& arguments, Draft& draft) {
     draft.count = TRY(wholeNumber(arguments, u"generate"_s, 1, 1, kCountMax));
     draft.rate = TRY(wholeNumber(arguments, u"rate"_s, draft.rate, 0, INT32_MAX));
@@ -123,14 +89,11 @@ Result<void> readSendOptions(const Arguments& arguments, Draft& draft) {
         draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
     if (arguments.has(u"timestamp"_s))
         draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
-    const auto headers = arguments.texts(u"header"_s) +
-                         arguments.fileText(u"headers-file"_s).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
+    const auto headers = TRY(headersOf(arguments));
     for (const auto& header : headers) {
-        const auto equals = header.indexOf(u'=');
-        if (equals <= 0)
-            return badOptions(Text::tr("write each header as NAME=VALUE"));
-        const QString text = header.mid(equals + 1);
-        draft.headers.append({header.left(equals), arguments.flag(u"literal"_s) ? escapePlaceholders(text) : text});
+        const QString text = QString::fromUtf8(*header.value);
+        draft.headers.append(
+            {QString::fromUtf8(header.name), arguments.flag(u"literal"_s) ? escapePlaceholders(text) : text});
     }
     return {};
 }
@@ -242,6 +205,8 @@ QStringList formatOptions(const Draft& draft, const Destination* destination, bo
     return choice == replay::SchemaChoice() ? QStringList{option, u"schema"_s} : replay::toOptions(choice, ofKey);
 }
 
+} // namespace
+
 QList<operations::Parameter> schemaParameters(bool ofKey) {
     using Parameter = operations::Parameter;
     const auto name = [ofKey](QStringView option) { return (ofKey ? u"key-"_s : QString()).append(option); };
@@ -271,7 +236,50 @@ QList<operations::Parameter> schemaParameters(bool ofKey) {
          .choices = {u"schema"_s, u"text"_s, u"base64"_s}}};
 }
 
-} // namespace
+Result<void> readFormat(const Arguments& arguments, const replay::TopicProfile& profile, bool ofKey, bool isNew,
+                        DraftPart& part) {
+    const QString prefix = ofKey ? u"key-"_s : QString();
+    const auto option = [&](QStringView name) { return QString(prefix).append(name); };
+    const bool namesSchema =
+        countGiven(arguments, {option(u"subject"), option(u"version"), option(u"message"), option(u"framing")}) > 0;
+    const QString format = arguments.text(option(u"format"));
+    if (namesSchema && !format.isEmpty() && format != u"schema")
+        return badOptions(
+            Text::tr("--%1 %2 cannot be combined with the options of a schema").arg(option(u"format"), format));
+    if (part.format == PartFormat::Null)
+        return {};
+    if (arguments.has(option(u"subject")))
+        part.schema = {arguments.text(option(u"subject"))};
+    part.schema.version =
+        static_cast<int>(TRY(wholeNumber(arguments, option(u"version"), part.schema.version, 1, INT32_MAX)));
+    if (arguments.has(option(u"message")))
+        part.schema.message = arguments.text(option(u"message"));
+    if (arguments.has(option(u"framing")))
+        part.schema.placement = serdes::idPlacementFromId(arguments.text(option(u"framing")));
+    if (namesSchema || !format.isEmpty())
+        part.format = format == u"text"     ? PartFormat::Text
+                      : format == u"base64" ? PartFormat::Base64
+                                            : PartFormat::Schema;
+    else if (isNew && profile.registryError)
+        return fail(profile.registryError->code, Text::tr("find out whether %1 has a schema").arg(profile.topic),
+                    Text::tr("%1 (to send plain text anyway, use --%2 text)")
+                        .arg(profile.registryError->why, option(u"format")));
+    else if (isNew)
+        part.format = profile.part(ofKey).subject.isEmpty() ? PartFormat::Text : PartFormat::Schema;
+    return {};
+}
+
+Result<QList<client::Header>> headersOf(const Arguments& arguments) {
+    QList<client::Header> headers;
+    for (const auto& text : arguments.texts(u"header"_s) +
+                                arguments.fileText(u"headers-file"_s).remove(u'\r').split(u'\n', Qt::SkipEmptyParts)) {
+        const auto equals = text.indexOf(text.contains(u'=') ? u'=' : u':'); // rpk has a colon.
+        if (equals <= 0)
+            return badOptions(Text::tr("write each header as NAME=VALUE"));
+        headers.append({text.left(equals).toUtf8(), text.mid(equals + 1).toUtf8()});
+    }
+    return headers;
+}
 
 bool usesPlaceholders(const Draft& draft) {
     const auto has = [](PartFormat format, const QString& text) {

@@ -5,6 +5,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/changes/masked_messages.h"
 #include "models/compose/library.h"
+#include "models/compose/line_feed.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
 #include "models/replay/consumer_check.h"
@@ -78,6 +79,18 @@ std::optional<client::Partitioner> partitionerFor(const SendMessages& change) {
     return change.draft.partitioner ? change.draft.partitioner : change.destination->partitioner;
 }
 
+void describeSchemas(const Destination& destination, operations::Plan& plan) {
+    for (const bool ofKey : {true, false}) {
+        const auto& writer = destination.part(ofKey);
+        if (writer.schema || writer.editable)
+            plan.lines.append({ofKey ? Text::tr("key schema") : Text::tr("value schema"),
+                               {},
+                               writer.schema ? writer.schema->description() : writer.title});
+        if (writer.schema)
+            plan.warnings += writer.schema->warnings;
+    }
+}
+
 void describeMessages(const SendMessages& change, const MessageSample& sample, operations::Plan& plan) {
     const Draft& draft = change.draft;
     const bool isSingle = draft.count == 1;
@@ -95,14 +108,7 @@ void describeMessages(const SendMessages& change, const MessageSample& sample, o
                                : sample.summary.keyed > 0 && partitioner
                                    ? Text::tr("by key (%1)").arg(client::nameOf(*partitioner))
                                    : Text::tr("any"));
-    for (const bool ofKey : {true, false}) {
-        const auto& writer = change.destination->part(ofKey);
-        if (writer.schema || writer.editable)
-            add(ofKey ? Text::tr("key schema") : Text::tr("value schema"),
-                writer.schema ? writer.schema->description() : writer.title);
-        if (writer.schema)
-            plan.warnings += writer.schema->warnings;
-    }
+    describeSchemas(*change.destination, plan);
     add(isSingle ? Text::tr("key") : Text::tr("first key"), sample.key.isEmpty() ? Text::tr("empty") : sample.key,
         true);
     add(isSingle ? Text::tr("value") : Text::tr("first value"),
@@ -136,15 +142,81 @@ void addTopicFindings(const SendMessages& change, const MessageSample& sample, c
         (finding.level == replay::Finding::Level::Note ? plan.consequences : plan.warnings).append(finding.text);
 }
 
+Result<void> planDraft(const SendMessages& change, const QString& what, operations::Context& context,
+                       operations::Plan& plan) {
+    const Draft& draft = change.draft;
+    for (const auto& problem : checkDraft(change.draft, *change.destination)) {
+        if (problem.place == Problem::Place::Value && problem.line > 0 && change.values.size() > 1)
+            continue; // sampleMessages() names the message.
+        if (!problem.isWarning)
+            return fail(ErrorCode::Invalid, what, placedSentence(problem, draft));
+        if (problem.line > 0) // It quotes no content. The other warnings are found again below.
+            plan.warnings.append(placedSentence(problem, draft));
+    }
+    const auto sample = TRY(sampleMessages(change, what));
+    const qint64 count = change.draft.count;
+    if (change.destination->profile.isCompacted && sample.summary.keyed < sample.summary.count)
+        return fail(ErrorCode::Invalid, what, Text::tr("the topic is compacted, so each message needs a key"));
+    if (const auto limit = messageBytesLimit(context, draft.topic); limit && sample.largestBytes > *limit)
+        return fail(ErrorCode::Refused, what,
+                    Text::tr("a message has %1, but the topic's max.message.bytes allows %2")
+                        .arg(format::bytes(sample.largestBytes), format::bytes(*limit)));
+
+    plan.title = count == 1 ? Text::tr("Send message to %1").arg(draft.topic)
+                            : Text::tr("Send %1 to %2").arg(topics::messagesText(count), draft.topic);
+    plan.action = count == 1 ? Text::tr("Send message") : Text::tr("Send %1").arg(topics::messagesText(count));
+    plan.doneText = (count == 1 ? Text::tr("Sent a message to %1") : Text::tr("Sent to %1")).arg(draft.topic);
+    describeMessages(change, sample, plan);
+    if (!change.basedOn.isEmpty())
+        plan.lines.append({Text::tr("based on"), {}, change.basedOn});
+    if (change.original)
+        replay::describeOriginal(*change.original, sample.first, context.cluster(), plan);
+    if (change.sentBefore)
+        plan.warnings.append(Text::tr("It has already been sent again. Sending it once more creates a duplicate."));
+    if (!sample.unchecked.isEmpty())
+        plan.warnings.append(sample.unchecked);
+    if (!sample.first.value)
+        plan.warnings.append(Text::tr("A null value is a tombstone: in a compacted topic it deletes its key."));
+    plan.consequences.append(count == 1 ? Text::tr("All consumers of the topic will receive it.")
+                                        : Text::tr("All consumers of the topic will receive them."));
+    addTopicFindings(change, sample, context.cluster().config, plan);
+    return {};
+}
+
+/// No line has been read yet, so the plan knows only where the lines go and how they are written.
+Result<void> planLines(const SendMessages& change, const QString& what, operations::Plan& plan) {
+    const Draft& draft = change.draft;
+    const auto& profile = change.destination->profile;
+    if (draft.partition >= profile.partitionCount)
+        return fail(ErrorCode::Invalid, what,
+                    Text::tr("%1 has no partition %2.").arg(draft.topic).arg(draft.partition));
+    if (profile.isCompacted && draft.key.format == PartFormat::Null)
+        return fail(ErrorCode::Invalid, what,
+                    Text::tr("the topic is compacted, so each message needs a key (--key-separator or --key)"));
+    plan.title = Text::tr("Send lines to %1").arg(draft.topic);
+    plan.action = Text::tr("Send lines");
+    plan.doneText = Text::tr("Sent to %1").arg(draft.topic);
+    plan.lines.append({Text::tr("messages"), {}, Text::tr("one for each line of the input")});
+    if (draft.partition >= 0)
+        plan.lines.append({Text::tr("partition"), {}, QString::number(draft.partition)});
+    describeSchemas(*change.destination, plan);
+    if (!change.destination->value.schema && !profile.value.subject.isEmpty())
+        plan.warnings.append(Text::tr("%1 has a schema, so its consumers may fail on plain text.").arg(draft.topic));
+    plan.consequences.append(Text::tr("All consumers of the topic will receive them."));
+    plan.hasSteps = true;
+    return {};
+}
+
 } // namespace
 
 operations::ChangeType SendMessages::type() {
-    return {{{u"SendMessages"_s, Text::tr("Send messages")}}, {.kafka = true}};
+    return {{{u"SendMessages"_s, Text::tr("Send messages")}, {u"ProduceMessage"_s, Text::tr("Send message")}},
+            {.kafka = true}};
 }
 
 QJsonObject SendMessages::toJson() const {
-    return {{u"kind"_s, u"SendMessages"_s}, {u"topic"_s, draft.topic}, {u"partition"_s, draft.partition},
-            {u"count"_s, draft.count},      {u"rate"_s, draft.rate},   {u"seed"_s, qint64{draft.seed}}};
+    return {{u"kind"_s, auditKind()},  {u"topic"_s, draft.topic}, {u"partition"_s, draft.partition},
+            {u"count"_s, draft.count}, {u"rate"_s, draft.rate},   {u"seed"_s, qint64{draft.seed}}};
 }
 
 Result<SendMessages> SendMessages::fromJson(const QJsonObject& json) {
@@ -152,6 +224,10 @@ Result<SendMessages> SendMessages::fromJson(const QJsonObject& json) {
 }
 
 QList<QStringList> SendMessages::commands() const {
+    if (isVerbatim)
+        return {topicSendWords(draft)};
+    if (lines)
+        return {QStringList{u"produce"_s, draft.topic} + lines->options().words};
     QStringList words = QStringList{u"message"_s, u"send"_s} + sendOptions(draft, destination.get(), false);
     if (!values.isEmpty()) {
         for (const auto& option : {u"--value-file"_s, u"--generate"_s})
@@ -186,42 +262,11 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
     operations::Plan plan;
     TRY(changes::admitMessages(context, plan,
                                {.topics = {draft.topic}, .areMasked = areValuesMasked, .isAllowed = allowsMasked}));
-    for (const auto& problem : checkDraft(decided.draft, *decided.destination)) {
-        if (problem.place == Problem::Place::Value && problem.line > 0 && values.size() > 1)
-            continue; // sampleMessages() names the message.
-        if (!problem.isWarning)
-            return fail(ErrorCode::Invalid, what, placedSentence(problem, draft));
-        if (problem.line > 0) // It quotes no content. The other warnings are found again below.
-            plan.warnings.append(placedSentence(problem, draft));
-    }
-    const auto sample = TRY(sampleMessages(decided, what));
-    const qint64 count = decided.draft.count;
-    if (decided.destination->profile.isCompacted && sample.summary.keyed < sample.summary.count)
-        return fail(ErrorCode::Invalid, what, Text::tr("the topic is compacted, so each message needs a key"));
-    if (const auto limit = messageBytesLimit(context, draft.topic); limit && sample.largestBytes > *limit)
-        return fail(ErrorCode::Refused, what,
-                    Text::tr("a message has %1, but the topic's max.message.bytes allows %2")
-                        .arg(format::bytes(sample.largestBytes), format::bytes(*limit)));
-
-    plan.title = count == 1 ? Text::tr("Send message to %1").arg(draft.topic)
-                            : Text::tr("Send %1 to %2").arg(topics::messagesText(count), draft.topic);
-    plan.action = count == 1 ? Text::tr("Send message") : Text::tr("Send %1").arg(topics::messagesText(count));
-    plan.doneText = (count == 1 ? Text::tr("Sent a message to %1") : Text::tr("Sent to %1")).arg(draft.topic);
     plan.target = plan.subject = draft.topic;
-    describeMessages(decided, sample, plan);
-    replay::describeOrigin({draft.topic, draft.partition, sample.first.key, sample.first.value, sample.first.headers,
-                            draft.timestampMs, basedOn, sentBefore, original},
-                           context.cluster(), plan);
-    if (!sample.unchecked.isEmpty())
-        plan.warnings.append(sample.unchecked);
-    if (!sample.first.value)
-        plan.warnings.append(Text::tr("A null value is a tombstone: in a compacted topic it deletes its key."));
+    TRY(lines ? planLines(decided, what, plan) : planDraft(decided, what, context, plan));
     if (state.internal || isInternalTopic(draft.topic))
         plan.warnings.append(
             Text::tr("Kafka or one of its services keeps its own data in this topic, and may fail on other messages."));
-    plan.consequences.append(count == 1 ? Text::tr("All consumers of the topic will receive it.")
-                                        : Text::tr("All consumers of the topic will receive them."));
-    addTopicFindings(decided, sample, config, plan);
     plan.warnings.removeDuplicates();
     plan.assumptions.append(changes::assumeSameTopic(state));
     plan.safety = operations::Safety::Disruptive;
@@ -232,9 +277,8 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
 }
 
 Result<QString> SendMessages::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
-    constexpr qint64 kUsualBytesMax = 1 << 20;
     const qint64 startedMs = QDateTime::currentMSecsSinceEpoch();
-    auto report = runSend(*this, messageBytesLimit(context, draft.topic).value_or(kUsualBytesMax), approved, context);
+    auto report = runSend(*this, messageBytesLimit(context, draft.topic), approved, context);
     auto progress = control->progress();
     progress.phase = replay::Progress::Phase::Over;
     control->tell(progress);

@@ -1,12 +1,15 @@
 #pragma once
 // Sends the messages of a draft. Their content is shown in the plan, but never reaches JSON or the audit log.
 
+#include "models/client/producer.h"
 #include "models/compose/destination.h"
-#include "models/operations/change.h"
-#include "models/replay/produce_message.h"
+#include "models/operations/operation.h"
+#include "models/replay/edited_original.h"
 #include "models/replay/replay_control.h"
 
 namespace models::compose {
+
+class LineFeed;
 
 /// Stopping is not a failure: apply() then reports how many messages arrived.
 struct SendMessages {
@@ -19,9 +22,9 @@ struct SendMessages {
     /// If set, the draft and its outcome are added to the history under this name, which may be empty.
     std::optional<QString> historyName = {};
 
-    // These describe a draft that started from a stored message, as in replay::ProduceMessage.
-    QString basedOn = {};
-    bool sentBefore = false;
+    // These describe a draft that started from a stored message.
+    QString basedOn = {};    ///< Names that message, for the plan and the audit log.
+    bool sentBefore = false; ///< It is a dead letter that has been sent back already.
     std::shared_ptr<const replay::EditedOriginal> original = {};
 
     /// If set, and the draft has a single message, apply() stores there where it arrived.
@@ -32,10 +35,26 @@ struct SendMessages {
     bool areValuesMasked = false;
     bool allowsMasked = false;
     bool lacksContent = false; ///< It was read from JSON, so it cannot be planned.
+    bool isVerbatim = false;   ///< It is that of `samsa topic send`, which has its own kind in the audit log.
+    /// If set, it supplies the messages as they come. The draft then gives only the topic, the partition and formats.
+    std::shared_ptr<LineFeed> lines = {};
 
     SAMSA_CHANGE(SendMessages);
+    [[nodiscard]] QString auditKind() const { return type().kinds.at(isVerbatim ? 1 : 0).name; }
     void stop() const { control->stop(); }
 };
+
+/// Sends exactly these bytes. With the partition -1, the key decides as in Java's producer.
+SendMessages verbatimMessage(const QString& topic, int partition, const std::optional<QByteArray>& key,
+                             const std::optional<QByteArray>& value, const QList<client::Header>& headers = {});
+
+/// The options --format, --subject and their kin, for the value or for the key.
+QList<operations::Parameter> schemaParameters(bool ofKey);
+/// Applies those options. If `isNew`, the part has no format yet and gets the topic's.
+Result<void> readFormat(const operations::Arguments& arguments, const replay::TopicProfile& profile, bool ofKey,
+                        bool isNew, DraftPart& part);
+/// Reads --header and --headers-file.
+Result<QList<client::Header>> headersOf(const operations::Arguments& arguments);
 
 /// The `samsa send` command that sends the same messages, with their content, for "Show as a command". It fails for
 /// what the command cannot say, such as an edited message in a format of its own.

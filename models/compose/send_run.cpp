@@ -1,8 +1,10 @@
 #include "models/compose/send_run.h"
 
 #include "models/base/format.h"
+#include "models/changes/masked_messages.h"
 #include "models/client/bulk_producer.h"
 #include "models/client/producer.h"
+#include "models/compose/line_feed.h"
 #include "models/compose/text.h"
 #include "models/topics/topic_plans.h"
 
@@ -14,8 +16,9 @@ using namespace std::chrono_literals;
 /// Sends in portions and waits for each one to arrive, so that the count is exact whenever it stops.
 class PortionSender {
 public:
-    PortionSender(const SendMessages& change, client::BulkProducer& producer)
+    PortionSender(const SendMessages& change, client::BulkProducer& producer, operations::Context& context)
         : m_change(change)
+        , m_context(context)
         , m_control(*change.control)
         , m_producer(producer)
         , m_composer(change.draft, *change.destination) {
@@ -23,7 +26,7 @@ public:
     }
 
     Result<void> run() {
-        while (m_progress.tally.sent < m_change.draft.count && !m_control.stopping()) {
+        while (hasMore() && !m_control.stopping()) {
             if (m_control.paused()) {
                 report(replay::Progress::Phase::Paused);
                 m_control.waitWhilePaused();
@@ -33,6 +36,8 @@ public:
             TRY(m_producer.begin());
             const auto queued = queuePortion();
             TRY(awaitPortion());
+            if (m_change.lines)
+                m_change.lines->confirm();
             report(replay::Progress::Phase::Sending);
             TRY(queued);
         }
@@ -40,7 +45,7 @@ public:
     }
 
     /// The messages that were handed over, but are not known to have arrived.
-    [[nodiscard]] qint64 uncertain() const { return m_queued; }
+    [[nodiscard]] qint64 uncertain() const { return m_queued - m_producer.refused(); }
 
 private:
     using Clock = std::chrono::steady_clock;
@@ -50,6 +55,10 @@ private:
     static constexpr auto kPortionTime = 250ms;
     static constexpr auto kArrivalTimeout = 60s;
     static constexpr auto kArrivalTimeoutAfterStop = 5s;
+
+    [[nodiscard]] bool hasMore() const {
+        return m_change.lines ? !m_change.lines->hasEnded() : m_progress.tally.sent + m_queued < m_change.draft.count;
+    }
 
     void report(replay::Progress::Phase phase) {
         m_progress.phase = phase;
@@ -70,23 +79,50 @@ private:
         return true;
     }
 
+    Result<bool> queueDrafted(qint64 number) {
+        // The reason is left out, because it quotes the message and this error goes into the audit log.
+        if (!composeMessage(m_change, m_composer, number, m_record))
+            return fail(ErrorCode::Refused, {},
+                        Text::tr("message %1 does not fit the schema (to see why, plan the same with --skip %2)")
+                            .arg(format::count(number + 1), QString::number(m_change.draft.skip + number)));
+        m_record.offset = number + 1; // The producer's errors name it.
+        TRY(m_producer.send(m_record, m_record.partition, {}));
+        return true;
+    }
+
+    /// Returns false if no line has come in time. A pause in the input thus sends what is queued.
+    Result<bool> queueLine() {
+        auto& lines = *m_change.lines;
+        if (!TRY(lines.next(m_record, m_queued > 0 ? 5ms : kPortionTime, m_control)))
+            return false;
+        auto queued = lines.hasMasks() && !m_hasAdmittedMasks ? admitMasks() : Result<void>();
+        if (queued)
+            queued = m_producer.send(m_record, m_change.draft.partition, {});
+        if (!queued)
+            return lines.refuse(queued.error().why, queued.error().code, queued.error().kafkaCode);
+        return true;
+    }
+
+    /// The plan has seen no line, so the rule for masked messages is applied when the first one comes.
+    Result<void> admitMasks() {
+        operations::Plan plan;
+        TRY(changes::admitMessages(
+            m_context, plan,
+            {.topics = {m_change.draft.topic}, .areMasked = true, .isAllowed = m_change.allowsMasked}));
+        changes::rememberMaskedTopics(m_context, plan);
+        m_hasAdmittedMasks = true;
+        return {};
+    }
+
     Result<void> queuePortion() {
-        const qint64 first = m_progress.tally.sent;
-        const qint64 size = std::min(kPortionMessages, m_change.draft.count - first);
         const qint64 rate = m_control.rate();
         const auto end = Clock::now() + kPortionTime;
-        while (m_queued < size && m_queuedBytes < kPortionBytes) {
+        while (hasMore() && m_queued < kPortionMessages && m_queuedBytes < kPortionBytes) {
             const bool looksUp = m_queued > 0 && (rate > 0 || m_queued % 64 == 0);
             if ((looksUp && (Clock::now() > end || m_control.stopping())) || (rate > 0 && !awaitTurn(rate, end)))
                 break;
-            // The reason is left out, because it quotes the message and this error goes into the audit log.
-            if (!composeMessage(m_change, m_composer, first + m_queued, m_record))
-                return fail(ErrorCode::Refused, {},
-                            Text::tr("message %1 does not fit the schema (to see why, plan the same with --skip %2)")
-                                .arg(format::count(first + m_queued + 1),
-                                     QString::number(m_change.draft.skip + first + m_queued)));
-            m_record.offset = first + m_queued + 1; // The producer's errors name it.
-            TRY(m_producer.send(m_record, m_record.partition, {}));
+            if (!TRY(m_change.lines ? queueLine() : queueDrafted(m_progress.tally.sent + m_queued)))
+                break;
             ++m_queued;
             m_queuedBytes += m_record.sizeBytes();
         }
@@ -117,6 +153,7 @@ private:
     }
 
     const SendMessages& m_change;
+    operations::Context& m_context;
     replay::ReplayControl& m_control;
     client::BulkProducer& m_producer;
     Composer m_composer;
@@ -125,24 +162,28 @@ private:
     replay::Progress m_progress;
     const Clock::time_point m_start = Clock::now();
     qint64 m_queued = 0, m_queuedBytes = 0;
+    bool m_hasAdmittedMasks = false;
 };
 
-/// A single message is sent as `samsa topic send` does, which reports its partition and offset.
+/// The report of a single message names its partition and offset.
 Result<QString> sendSingle(const SendMessages& change, const client::ApprovedPlan& approved,
                            operations::Context& context) {
     Composer composer(change.draft, *change.destination);
     client::Record record;
     if (!composeMessage(change, composer, 0, record))
         return fail(ErrorCode::Refused, {}, Text::tr("the message does not fit the schema"));
-    replay::ProduceMessage message{change.draft.topic, record.partition, record.key,
-                                   record.value,       record.headers,   record.timestampMs};
-    message.delivery = change.firstDelivery;
-    QString report = TRY(message.apply(approved, context));
+    const auto arrived = TRY(client::sendOne(approved, context.cluster().config, change.draft.topic, record));
+    if (change.firstDelivery)
+        *change.firstDelivery = arrived;
     replay::Progress progress;
     progress.tally = {1, record.sizeBytes()};
     progress.offsetsDone = progress.offsetsTotal = 1;
     change.control->tell(progress);
-    return report;
+    QString place = Text::tr("partition %1, offset %2").arg(arrived.partition).arg(arrived.offset);
+    if (!arrived.isIdempotent)
+        place = Text::tr("%1; without idempotence, a retry may have stored it twice").arg(place);
+    return place + u'\n' +
+           replay::messageLink(context.cluster(), change.draft.topic, arrived.partition, arrived.offset);
 }
 
 } // namespace
@@ -156,20 +197,34 @@ std::expected<void, QString> composeMessage(const SendMessages& change, Composer
     return {};
 }
 
-Result<QString> runSend(const SendMessages& change, qint64 messageBytesMax, const client::ApprovedPlan& approved,
-                        operations::Context& context) {
+Result<QString> runSend(const SendMessages& change, std::optional<qint64> messageBytesMax,
+                        const client::ApprovedPlan& approved, operations::Context& context) {
     const auto& draft = change.draft;
     auto& control = *change.control;
-    if (draft.count == 1 && !control.stopping())
+    if (!change.lines && draft.count == 1 && !control.stopping())
         return sendSingle(change, approved, context);
     control.setRate(draft.rate);
     qint64 uncertain = 0;
     bool wasIdempotent = true;
+    auto config = context.cluster().config;
+    if (change.lines) {
+        // The producer places the keys of lines, because the topic may get more partitions while they come.
+        if (const auto partitioner = draft.partitioner ? draft.partitioner : change.destination->partitioner)
+            config = client::withPartitioner(config, *partitioner);
+        if (const QString& compression = change.lines->options().compression; !compression.isEmpty())
+            config.properties.insert(QStringLiteral("compression.type"), compression);
+    }
     const auto send = [&](bool idempotent) -> Result<void> {
-        const auto producer = TRY(client::BulkProducer::open(approved, context.cluster().config,
-                                                             {draft.topic, {}, messageBytesMax, idempotent}));
+        const auto producer = TRY(client::BulkProducer::open(approved, config,
+                                                             {.topic = draft.topic,
+                                                              .transactionalId = {},
+                                                              .messageBytesMax = messageBytesMax.value_or(1 << 20),
+                                                              .idempotent = idempotent,
+                                                              .fillsBatches = change.lines && messageBytesMax}));
         wasIdempotent = producer->idempotent();
-        PortionSender sender(change, *producer);
+        if (change.lines)
+            change.lines->rewind();
+        PortionSender sender(change, *producer, context);
         auto done = sender.run();
         uncertain = sender.uncertain();
         return done;
@@ -178,10 +233,15 @@ Result<QString> runSend(const SendMessages& change, qint64 messageBytesMax, cons
     if (!done && control.progress().tally.sent == 0 && client::mayNotBeIdempotent(done.error()))
         done = send(false);
     const qint64 sent = control.progress().tally.sent;
-    const QString share = Text::tr("%1 of %2").arg(format::count(sent), topics::messagesText(draft.count));
+    const QString share = change.lines
+                              ? topics::messagesText(sent)
+                              : Text::tr("%1 of %2").arg(format::count(sent), topics::messagesText(draft.count));
+    if (change.lines)
+        change.lines->uncertain = uncertain;
     if (done) {
-        const QString outcome =
-            sent == draft.count ? topics::messagesText(sent) : Text::tr("stopped after %1 had arrived").arg(share);
+        const QString outcome = (change.lines ? change.lines->hasEnded() : sent == draft.count)
+                                    ? topics::messagesText(sent)
+                                    : Text::tr("stopped after %1 had arrived").arg(share);
         return wasIdempotent || sent == 0
                    ? outcome
                    : Text::tr("%1; without idempotence, a retry may have repeated or reordered some").arg(outcome);

@@ -11,12 +11,15 @@ std::expected<void, QString> composeMessage(const SendMessages& change, Composer
                                             client::Record& record);
 
 /// Sends a planned change, and tells its control how many messages have arrived. `messageBytesMax` is the topic's
-/// limit. The result is a text for the audit log.
-Result<QString> runSend(const SendMessages& change, qint64 messageBytesMax, const client::ApprovedPlan& approved,
-                        operations::Context& context);
+/// limit, if that is known. The result is a text for the audit log.
+Result<QString> runSend(const SendMessages& change, std::optional<qint64> messageBytesMax,
+                        const client::ApprovedPlan& approved, operations::Context& context);
 
 /// Whether the seed makes a difference.
 bool usesPlaceholders(const Draft& draft);
+
+/// The `samsa topic send` command for a verbatim message.
+QStringList topicSendWords(const Draft& draft);
 
 /// The options of `samsa send`. Without content, as for the audit log, texts are named as files.
 QStringList sendOptions(const Draft& draft, const Destination* destination, bool withContent);

@@ -137,18 +137,6 @@ Result<bool> planExistingLetterTopic(const SkipMessage& skip, const client::Reco
     return false;
 }
 
-Result<client::Delivery> sendLetter(const client::OutgoingMessage& letter, qint64 bytes,
-                                    const client::ApprovedPlan& approved, client::ClientConfig config) {
-    if (bytes > kDefaultMessageBytesMax)
-        config.properties.insert(u"message.max.bytes"_s, QString::number(bytes));
-    const auto send = [&](bool idempotent) -> Result<client::Delivery> {
-        return TRY(client::Producer::open(approved, config, idempotent))->send(letter).result();
-    };
-    const bool idempotent = client::allowsIdempotence(config);
-    auto arrived = send(idempotent);
-    return !arrived && idempotent && client::mayNotBeIdempotent(arrived.error()) ? send(false) : arrived;
-}
-
 } // namespace
 
 Result<void> planSkippedCopy(const SkipMessage& skip, const client::Record& message, operations::Context& context,
@@ -200,9 +188,12 @@ Result<QString> makeSkippedCopy(const SkipMessage& skip, const client::Record& m
         const auto creation = TRY(letterTopicFor(skip, message, metadata).plan(context));
         TRY(creation.change->apply(approved, context));
     }
-    const auto delivery = TRY(sendLetter({skip.deadLetterTopic, partition, message.key, message.value,
-                                          headersOfSkipped(message, skip.partition.topic, skip.group)},
-                                         letterBytes(message), approved, context.cluster().config));
+    const auto delivery =
+        TRY(client::sendOne(approved, context.cluster().config, skip.deadLetterTopic,
+                            {.partition = partition,
+                             .key = message.key,
+                             .value = message.value,
+                             .headers = headersOfSkipped(message, skip.partition.topic, skip.group)}));
     return letterPlace(skip, delivery.partition, delivery.offset);
 }
 

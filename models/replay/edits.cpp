@@ -36,12 +36,12 @@ const char* nameOf(Kind kind) {
     return kind == Kind::Set ? "set" : kind == Kind::Remove ? "remove" : "replace";
 }
 
-/// One of several addresses with commas between them may have a login, which no parser of a single one sees.
+/// An address with a login must not be stored. The text may list several addresses, so it is not parsed as a URL.
 bool mayBeKept(const QString& registry) {
     return !registry.contains(u'@');
 }
 
-/// A writer would otherwise reuse the bytes at these places of the message.
+/// Clears the positions in a computed value. Otherwise the writer would copy the old bytes from those positions.
 void forgetPlaces(JsonValue& value) {
     value.begin = value.end = value.nameBegin = value.nameEnd = -1;
     value.isDefault = false;
@@ -77,7 +77,7 @@ struct Literal {
             json = JsonValue::string(text.toStdString());
         }
     }
-    /// Where a text stands, 12 without quotes is one, too: a shell takes quotes away.
+    /// The value that replaces `was`. A string stays a string even if 12 is typed, because shells remove quotes.
     [[nodiscard]] JsonValue over(const JsonValue* was) const {
         // SQL has 1 and 0 for true and false.
         if (isComputed && was != nullptr && was->kind == Of::Bool && (raw == u"0" || raw == u"1"))
@@ -85,7 +85,7 @@ struct Literal {
         const bool word = !isComputed && !quoted && (json.kind == Of::Number || json.kind == Of::Bool);
         return word && was != nullptr && was->kind == Of::Text ? JsonValue::string(raw.trimmed().toStdString()) : json;
     }
-    /// As the bytes of a whole key, value or header; none = null.
+    /// The literal as a whole key, value or header. It returns nothing for null.
     [[nodiscard]] std::optional<QByteArray> bytes() const {
         if (json.kind == Of::Null)
             return std::nullopt;
@@ -105,7 +105,7 @@ struct Rule {
     [[nodiscard]] bool hasEffect() const { return !formula || literal.json.kind != Of::Null; }
     [[nodiscard]] bool appliesTo(EditedPart part) const { return field && field->part == part && hasEffect(); }
     [[nodiscard]] bool setsTimestamp() const { return !field && hasEffect(); }
-    /// Where the rule's field is in this key or value. A whole that was computed from Connect's payload replaces that.
+    /// The path of the rule's field. If a whole value is computed from Connect's payload, it replaces only the payload.
     [[nodiscard]] std::vector<PathStep> pathIn(const JsonValue& root) const {
         const auto isOwnPart = [this](const sql::Formula::Input& input) {
             return !input.isField && input.name.toLower() == serdes::toText(*field);
@@ -158,7 +158,7 @@ void put(JsonValue& where, JsonValue what) {
     where.isDefault = false;
 }
 
-/// Follows the path from `step` on.
+/// Applies one rule to a decoded key or value.
 class Change {
 public:
     Change(const Rule& rule, Editor::Use& use)
@@ -349,7 +349,7 @@ std::shared_ptr<const Edits> Edits::fromJson(const QByteArray& json) {
 }
 
 Result<Edit> parseSet(const QString& text, Kind kind) {
-    // The first `=` that stands in no quotes: a name may have one.
+    // A quoted name may contain `=`, so the place ends at the first one outside quotes.
     QChar quote;
     qsizetype at = 0;
     for (; at < text.size(); ++at) {
@@ -401,7 +401,7 @@ QStringList toOptions(const Edits& edits) {
     }
     if (edits.toOriginal)
         all << QStringLiteral("--to-original");
-    // Without them the command could not read what it changes.
+    // The command needs these options to decode the messages that it changes.
     const auto add = [&all](const char* option, const QString& value) {
         if (!value.isEmpty())
             all << QLatin1String(option) << value;
@@ -530,7 +530,7 @@ struct Editor::Private {
             value->replace(find, QByteArray::fromStdString(rule.with));
             return true;
         }
-        // A number that Java wrote in bytes stays one.
+        // If the header is a binary number, as Java writes it, the new number is written in the same form.
         if (value && !value->isEmpty() && rule.literal.json.kind == Of::Number) {
             const serdes::Decoder plain;
             const auto was = Editable::open(plain, {{value->constData(), static_cast<std::size_t>(value->size())}},

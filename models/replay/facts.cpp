@@ -10,6 +10,7 @@
 #include "models/replay/message_selection.h"
 #include "models/replay/plan_memory.h"
 #include "models/replay/replay_history.h"
+#include "models/replay/replay_position.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/resume.h"
 #include "models/replay/sampling.h"
@@ -17,6 +18,7 @@
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/fetch_reader.h"
+#include "models/wire/short_transaction.h"
 
 #include <QDateTime>
 #include <QFileInfo>
@@ -200,12 +202,14 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
     source.sample = {file.messages, file.bytes,   file.largestBytes, file.oldestMs,
                      file.newestMs, file.keyless, file.tombstones,   std::nullopt};
     auto taken = TRY(resumeEarlier(prepared, store, QString::fromLatin1(file.fingerprint)));
-    if (!taken) {
-        order.ranges = {{0, 1, file.lines + 1}};
-        prepared.transactional = !order.withoutTransactions && target.transactions.value_or(true);
-    }
     if (order.id.isEmpty())
         order.id = newReplayId();
+    if (!taken) {
+        order.ranges = {{0, 1, file.lines + 1}};
+        const bool wanted = !order.withoutTransactions && target.transactions.value_or(true);
+        prepared.target.deniesTransactions = wanted && wire::isTransactionalIdDenied(order.target, groupOf(order.id));
+        prepared.transactional = wanted && !prepared.target.deniesTransactions;
+    }
     planTargetTopic(prepared);
     prepared.findings = judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
     if (!prepared.blocked() && !prepared.done())

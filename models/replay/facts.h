@@ -50,6 +50,7 @@ struct TargetFacts {
     [[nodiscard]] bool transactionsMustWait() const { return transactionReplicas > brokers; }
     QString topicId = {};             ///< Empty if the brokers do not report it.
     providers::TopicRules rules = {}; ///< What the cluster's provider allows, if the topic is to be created.
+    bool deniesTransactions = false;  ///< The login may not use the transactional ID. Only an import asks.
 };
 
 struct Finding {

@@ -83,7 +83,7 @@ QStringList encodingOptions(const ImportOptions& options) {
 Result<std::shared_ptr<const ImportEncoder>>
 ImportEncoder::open(const ImportTarget& target, const ImportOptions& options, const ImportFormat& format) {
     const QString what = Text::tr("encode messages for %1").arg(target.topic);
-    const auto profile = TRY(profileTopic(target.config, target.topic));
+    const auto profile = TRY(profileTopic(target.config, target.topic, true)); // The plan reports a missing topic.
     if (options.encode && profile.registryError)
         return fail(profile.registryError->code, what, profile.registryError->why);
     const auto load = [&](bool ofKey) -> Result<std::optional<LoadedSchema>> {

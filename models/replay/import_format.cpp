@@ -159,14 +159,16 @@ Detection detect(const QString& path, std::string_view seen, const ImportOptions
         return options.valuesOnly ? plainLines() : std::move(*console);
     const auto count = countJsonLines(lines);
     const bool json = text.starts_with('{') || (text.starts_with('[') && !beginsWithLabel(text));
-    if (const QString why = whyKeyedJson(lines); !why.isEmpty())
+    if (const QString why = whyKeyedJson(lines); !why.isEmpty() && !options.hasHeader)
         return orLines(std::unexpected(why));
     static const QRegularExpression tableName(QStringLiteral(R"(\.[ct]sv(\.gz|\.zst)?$)"),
                                               QRegularExpression::CaseInsensitiveOption);
-    const bool named = tableName.match(path).hasMatch();
+    const bool named = options.hasHeader || tableName.match(path).hasMatch();
     if (json || (!named && count.mostAreWhole()))
         return detectJson(path, framingOf(count, text.front()), options);
-    auto table = detectTable(seen, named, options.valuesOnly);
+    auto table = detectTable(seen, named, options);
+    if (options.hasHeader)
+        return std::move(*table);
     // Any text passes for a table with one column, so that proves nothing.
     if (table && *table && ((named && (*table)->columns.size() > 1) || (*table)->content == Content::Own))
         return orLines(std::move(*table));

@@ -13,6 +13,7 @@ struct ImportOptions {
     bool encode = false;
     std::optional<SchemaChoice> valueSchema = {}; ///< If set, values are encoded, even without `encode`.
     std::optional<SchemaChoice> keySchema = {};
+    bool hasHeader = false; ///< The file is a table with a header row, even if that row could be data.
 
     [[nodiscard]] bool encodes() const { return encode || valueSchema || keySchema; }
     bool operator==(const ImportOptions&) const = default;

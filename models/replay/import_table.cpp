@@ -2,6 +2,7 @@
 
 #include "models/base/csv.h"
 #include "models/masking/mask_column.h"
+#include "models/replay/import_header.h"
 #include "models/replay/import_tools.h"
 #include "models/replay/text.h"
 
@@ -157,14 +158,6 @@ bool hasPlainNames(const QStringList& cells) {
     return std::ranges::all_of(cells, [](const QString& cell) { return plain.match(cell).hasMatch(); });
 }
 
-/// "name,1,2,3": a label, and then columns that are counted.
-bool countsColumns(const QStringList& cells) {
-    for (qsizetype i = 1; i < cells.size(); ++i)
-        if (cells[i].trimmed() != QString::number(i))
-            return false;
-    return cells.size() > 3 && !cells.first().isEmpty() && cells.first().front().isLetter();
-}
-
 /// "s,kg,°C" or "[s],[kg]", as instruments write below the names.
 bool namesUnits(const TableRow& row) {
     static const QRegularExpression unit(QStringLiteral(
@@ -172,34 +165,6 @@ bool namesUnits(const TableRow& row) {
     return row.filled() > 1 &&
            std::ranges::all_of(row.cells, [](const QString& cell) { return unit.match(cell).hasMatch(); }) &&
            std::ranges::any_of(row.cells, [](const QString& cell) { return cell.trimmed().size() > 1; });
-}
-
-/// Whether the cells name columns rather than hold data. `next` is the row below, if there is one.
-bool isHeader(const QStringList& cells, const TableRow* next) {
-    static const QRegularExpression name(
-        QStringLiteral(R"(^(?![{\[](?![\p{L}_][\p{L}\d_ ]*\]$))(?=.*\p{L}|[_$@#%]).{1,100}$)"),
-        QRegularExpression::DotMatchesEverythingOption);
-    static const QRegularExpression period(QStringLiteral(R"(^(?:19|20)\d\d(?:[-/]\d\d){0,2}$)")),
-        digits(QStringLiteral(R"(\d+)"));
-    const qsizetype index = cells.first().trimmed().isEmpty() ? 1 : 0;
-    bool numbered = true; // pandas calls columns 0, 1, 2 unless they have names
-    bool names = true;
-    for (qsizetype i = index; i < cells.size(); ++i) {
-        const QString cell = cells[i].trimmed();
-        numbered = numbered && cell == QString::number(i - index);
-        names = names && (cell.isEmpty() || name.match(cell).hasMatch() || period.match(cell).hasMatch());
-    }
-    if ((numbered && index == 1) || (countsColumns(cells) && (next == nullptr || !countsColumns(next->cells))))
-        return true;
-    // "k1,v1" above "k2,v2" is data.
-    const auto pattern = [](const QStringList& row) { return row.join(u'\n').replace(digits, QStringLiteral("0")); };
-    const auto isPeriod = [](const QString& cell) { return period.match(cell.trimmed()).hasMatch(); };
-    if (!names || next == nullptr)
-        return names;
-    for (qsizetype i = 0; i < cells.size(); ++i)
-        if (isPeriod(cells[i]) && isPeriod(next->cells.value(i)))
-            return false;
-    return !pattern(cells).contains(u'0') || pattern(cells) != pattern(next->cells);
 }
 
 /// How well one separator explains the beginning of the file.
@@ -245,14 +210,14 @@ std::optional<TableCandidate> tableCandidate(std::string_view seen, char separat
             found.split += rows[j].cells.size() > 1 ? 1 : 0;
             wider = wider || rows[j].filled() > 1;
         }
-        found.header = isHeader(row.cells, next ? &rows[*next] : nullptr);
+        found.header = mayBeHeader(row.cells, next ? &rows[*next].cells : nullptr);
         // Spreadsheets pad a title with separators. A title may also contain one, or be set off by a blank row.
         const bool padded = row.filled() == 1 && !row.cells.first().isEmpty() && wider;
         const bool sentence =
             !found.consistent() && (row.spaced() || !found.header || row.cells.first().startsWith(u'#'));
         const bool setOff = next && *next > i + 1 && rows[i + 1].filled() == 0 && *next + 1 < rows.size() &&
                             !rows[*next + 1].filler && !hasPlainNames(row.cells) &&
-                            isHeader(rows[*next].cells, &rows[*next + 1]);
+                            mayBeHeader(rows[*next].cells, &rows[*next + 1].cells);
         const auto columns = columnsOf(row.cells);
         found.messages = !padded && holdsMessages(columns);
         // A log with the columns "time" and "message" is no export. With a key, a bad timestamp is an error.
@@ -281,15 +246,26 @@ ImportFormat tableFormat(const TableRow& header, std::size_t index, char separat
     return format;
 }
 
-QString noHeader(std::size_t index) {
-    return Text::tr("this looks like a table, but row %1 does not name its columns. Add a header line, such as "
-                    "key,value with the "
-                    "file's separator")
-        .arg(index + 1);
+QString noHeader(std::size_t index, char separator) {
+    return Text::tr(
+               "this looks like a table, but row %1 could be data that does not name its columns. If it does name "
+               "them, read the file as a table with a header row (--header-row). If the lines are keys and values, "
+               "put the line key%2value above them (or use samsa produce --key-separator)")
+        .arg(QString::number(index + 1), separator == '\t' ? QStringLiteral("<Tab>") : QString(QLatin1Char(separator)));
+}
+
+/// Whether the row at `index` is certain enough to be taken for the header without the user's word.
+bool provesHeader(const std::vector<TableRow>& rows, std::size_t index, bool named) {
+    QList<QStringList> below;
+    for (std::size_t i = index + 1; i < rows.size(); ++i)
+        if (!rows[i].filler && rows[i].cells != rows[index].cells) // Joined files repeat their header.
+            below.append(rows[i].cells);
+    return mayBeHeader(rows[index].cells, below.isEmpty() ? nullptr : &below.first()) &&
+           differsFromData(rows[index].cells, below, named);
 }
 
 /// A file that is named as a table, but in which no separator divides the rows.
-Detection singleColumn(std::string_view seen, bool valuesOnly) {
+Detection singleColumn(std::string_view seen, const ImportOptions& options) {
     for (const char separator : kSeparators) {
         const auto rows = firstRows(seen, separator);
         const auto first = std::ranges::find(rows, false, &TableRow::filler);
@@ -299,9 +275,9 @@ Detection singleColumn(std::string_view seen, bool valuesOnly) {
         const auto index = static_cast<std::size_t>(first - rows.begin());
         if (first->cells.first().contains(QRegularExpression(QStringLiteral(R"([,;\t|])"))))
             break;
-        if (!isHeader(first->cells, first + 1 == rows.end() ? nullptr : &first[1]))
-            return std::unexpected(noHeader(index));
-        return tableFormat(*first, index, separator, valuesOnly);
+        if (!options.hasHeader && !provesHeader(rows, index, true))
+            return std::unexpected(noHeader(index, separator));
+        return tableFormat(*first, index, separator, options.valuesOnly);
     }
     return std::unexpected(
         Text::tr("no line names the columns of this table, or its rows do not have as many cells as that line"));
@@ -437,13 +413,14 @@ MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& 
 
 } // namespace
 
-std::optional<Detection> detectTable(std::string_view seen, bool named, bool valuesOnly) {
+std::optional<Detection> detectTable(std::string_view seen, bool named, const ImportOptions& options) {
+    const bool valuesOnly = options.valuesOnly;
     std::optional<TableCandidate> best;
     for (const char separator : kSeparators)
         if (auto found = tableCandidate(seen, separator); found && (!best || found->rank() > best->rank()))
             best = std::move(found);
     if (!best)
-        return named ? std::optional(singleColumn(seen, valuesOnly)) : std::nullopt;
+        return named ? std::optional(singleColumn(seen, options)) : std::nullopt;
     auto format = tableFormat(best->first, best->index, best->separator, valuesOnly || best->hasOtherTimes);
     if (const QString why = valuesOnly ? QString() : whyUnreadableExport(format.columns); !why.isEmpty())
         return Detection(std::unexpect, why);
@@ -459,10 +436,10 @@ std::optional<Detection> detectTable(std::string_view seen, bool named, bool val
         if (prose || !regular || (best->below == 0 && (punctuation || best->index > 0)))
             return std::nullopt;
         if (best->below == 0)
-            return Detection(std::unexpect, noHeader(best->index));
+            return Detection(std::unexpect, noHeader(best->index, best->separator));
     }
-    if (!best->header && !best->messages)
-        return Detection(std::unexpect, noHeader(best->index));
+    if (!options.hasHeader && !best->messages && !provesHeader(firstRows(seen, best->separator), best->index, named))
+        return Detection(std::unexpect, noHeader(best->index, best->separator));
     return format;
 }
 

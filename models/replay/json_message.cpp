@@ -223,6 +223,7 @@ enum class Role {
     Offset,
     Masked,
     Withheld,
+    OfTrace,
     PassedOver
 };
 
@@ -241,9 +242,13 @@ Role roleOf(const QString& name) {
                                           {QStringLiteral("masked"), Role::Masked},
                                           {masking::kMaskColumn, Role::Masked},
                                           {QStringLiteral("withheld"), Role::Withheld},
+                                          {QStringLiteral("keyDoubt"), Role::PassedOver},
+                                          {QStringLiteral("valueDoubt"), Role::PassedOver},
                                           {QStringLiteral("keyProblem"), Role::PassedOver},
                                           {QStringLiteral("valueProblem"), Role::PassedOver}};
-    return own.value(name, Role::Unknown);
+    static const QStringList ofTrace = QStringLiteral("matched step sentAt sentFrom inferred sentBackAt").split(u' ');
+    const Role role = own.value(name, Role::Unknown);
+    return role == Role::Unknown && ofTrace.contains(name) ? Role::OfTrace : role;
 }
 
 /// One field of the line into the message; empty = fine.
@@ -297,6 +302,7 @@ QString take(client::Record& record, QString& keyEncoding, QString& valueEncodin
     }
     case Role::Withheld:
         return Text::tr("This message was withheld by masking, so the file does not have its content.");
+    case Role::OfTrace:
     case Role::PassedOver:
         return {};
     case Role::Unknown:
@@ -378,7 +384,8 @@ bool hasOwnFields(const JsonFields& fields) {
         return std::ranges::any_of(
             fields, [role](const JsonField& each) { return roleOf(QString::fromUtf8(each.name)) == role; });
     };
-    return (has(Role::Value) || (has(Role::Withheld) && has(Role::Offset))) && !has(Role::Unknown);
+    return (has(Role::Value) || (has(Role::Withheld) && has(Role::Offset))) && !has(Role::Unknown) &&
+           (!has(Role::OfTrace) || (has(Role::Topic) && has(Role::Offset))); // Ordinary data has a "step", too.
 }
 
 std::expected<std::optional<QByteArray>, QString> bytesOfJson(std::string_view json) {

@@ -7,7 +7,7 @@
 //
 // "value" must be there; null is a tombstone. What is not a text is taken as it is written: {"n": 1}. "keyEncoding",
 // "valueEncoding" and, in a header, "keyEncoding" and "encoding" may say "base64". "topic", "offset" and what
-// `samsa search --decode` adds are ignored. Anything else is a mistake, so that a misspelt name is not one silently.
+// `samsa search --decode` and `samsa trace` add are ignored. Any other name is refused, because it may be misspelt.
 // import_tools.h reads the JSON of other tools.
 
 #include "models/client/kafka_types.h"

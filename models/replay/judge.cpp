@@ -139,6 +139,11 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
             Text::tr(
                 "Without transactions, as requested: after a crash up to %1 messages may arrive twice. None are lost.")
                 .arg(format::count(kPlainChunkMessages)));
+    else if (target.deniesTransactions)
+        add(Level::Warning,
+            Text::tr("This login may not use transactions: after a crash up to %1 messages may arrive twice. None are "
+                     "lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.")
+                .arg(format::count(kPlainChunkMessages), groupOf({})));
     else if (target.transactions.value_or(true))
         add(Level::Warning, Text::tr("Sending began without transactions and continues that way: after a crash up "
                                      "to %1 messages may arrive twice. None are lost.")

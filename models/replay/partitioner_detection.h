@@ -2,8 +2,8 @@
 // Finds the partitioner that placed a topic's keys, so that new messages land beside earlier ones with the same key.
 //
 //     const auto found = detectPartitioner(config, topic, partitionCount);
-//     Producer::open(plan, found && found->partitioner ? client::withPartitioner(config, *found->partitioner) :
-//     config);
+//     if (found && found->partitioner)
+//         config = client::withPartitioner(config, *found->partitioner);
 
 #include "models/base/error.h"
 #include "models/client/partitioner.h"

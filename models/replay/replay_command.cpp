@@ -106,6 +106,8 @@ QStringList replayWords(const Order& order, Literals literals) {
             words << u"--key-field"_s << order.reading.keyField;
         if (order.reading.lines || order.reading.valuesOnly)
             words << (order.reading.lines ? u"--lines"_s : u"--values"_s);
+        if (order.reading.hasHeader)
+            words << u"--header-row"_s;
         words += encodingOptions(order.reading);
     }
     if (options.createTopic)

@@ -204,7 +204,8 @@ private:
                 return ready;
             if (givesUp)
                 return fail(ready.error().code, ready.error().what,
-                            Text::tr("%1. If the target does not support transactions, send without them.")
+                            Text::tr("%1. If the target or this login cannot use transactions, send without them "
+                                     "(--without-transactions).")
                                 .arg(ready.error().why),
                             ready.error().kafkaCode);
         }

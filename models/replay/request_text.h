@@ -15,11 +15,12 @@ namespace models::replay {
 
 inline QString importRequest(const QString& digest, const QByteArray& fingerprint, const ImportOptions& reading) {
     const QString encoding = encodingWord(reading);
-    return QStringLiteral("%1 file=%2%3%4%5")
+    return QStringLiteral("%1 file=%2%3%4%5%6")
         .arg(digest, QString::fromLatin1(fingerprint),
              reading.lines        ? QStringLiteral(" lines")
              : reading.valuesOnly ? QStringLiteral(" values")
                                   : QString(),
+             reading.hasHeader ? QStringLiteral(" header") : QString(),
              encoding.isEmpty() ? QString() : QStringLiteral(" encode=") + encoding,
              reading.keyField.isEmpty() ? QString() : QStringLiteral(" key=") + reading.keyField);
 }
@@ -48,6 +49,7 @@ inline std::optional<ImportRequest> readImportRequest(const QString& request) {
     found.fingerprint = rest.section(u' ', 0, 0).toLatin1();
     found.reading.valuesOnly = rest.section(u' ', 1, 1) == QLatin1String("values");
     found.reading.lines = rest.section(u' ', 1, 1) == QLatin1String("lines");
+    found.reading.hasHeader = rest.contains(QLatin1String(" header"));
     return found;
 }
 

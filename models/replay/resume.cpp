@@ -32,6 +32,8 @@ QString requestOf(const Order& order, const QString& sourceCluster, const QStrin
         parts.append(QStringLiteral("%1 %2").arg(order.reading.valuesOnly).arg(order.reading.keyField));
     if (order.reading.lines)
         parts.append(QStringLiteral("lines"));
+    if (order.reading.hasHeader)
+        parts.append(QStringLiteral("header"));
     if (const QString word = encodingWord(order.reading); !word.isEmpty())
         parts.append(word);
     if (const QString options = order.options.identity(); !options.isEmpty())

@@ -111,14 +111,15 @@ QString languageOf(serdes::SchemaKind kind) {
 
 } // namespace
 
-Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QString& topic) {
+Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QString& topic, bool mayBeNew) {
     const auto admin = providers::openAdmin(config);
     const auto metadata = TRY(admin->metadata());
     const auto* state = changes::topicIn(metadata, topic);
-    if (state == nullptr || state->partitions.isEmpty())
+    const bool exists = state != nullptr && !state->partitions.isEmpty();
+    if (!exists && !mayBeNew)
         return fail(ErrorCode::NotFound, Text::tr("send to %1").arg(topic),
                     Text::tr("there is no such topic, or this login may not describe it"));
-    TopicProfile profile{.topic = topic, .partitionCount = static_cast<int>(state->partitions.size())};
+    TopicProfile profile{.topic = topic, .partitionCount = exists ? static_cast<int>(state->partitions.size()) : 0};
     const auto settings = admin->configs({client::ResourceKind::Topic, topic}).value_or(QList<client::ConfigEntry>());
     for (const auto& entry : settings)
         if (entry.name == u"cleanup.policy")
@@ -126,13 +127,14 @@ Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QStr
 
     PlacementTally keys{true}, values{false};
     KeySample placed{profile.partitionCount};
-    const auto read = sampleNewest(config, topic, profile.partitionCount, [&](const client::Record& record) {
+    const auto add = [&](const client::Record& record) {
         keys.add(record);
         values.add(record);
         placed.add(record);
-    });
-    if (!read)
-        profile.readError = read.error();
+    };
+    if (exists)
+        if (const auto read = sampleNewest(config, topic, profile.partitionCount, add); !read)
+            profile.readError = read.error();
     profile.partitioner = detectPartitioner(placed);
 
     registry::SubjectClient subjects(config, kProfileRegistryTimeout);

@@ -36,8 +36,9 @@ struct TopicProfile {
     [[nodiscard]] const PartProfile& part(bool ofKey) const { return ofKey ? key : value; }
 };
 
-/// Fails only if the brokers do not answer or have no such topic.
-Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QString& topic);
+/// Fails only if the brokers do not answer or have no such topic. A topic that `mayBeNew` can be missing, and its
+/// profile then has only the subjects.
+Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QString& topic, bool mayBeNew = false);
 
 /// The names of all subjects, sorted. The list is empty if the connection has no registry.
 Result<QStringList> listSubjects(const client::ClientConfig& config);

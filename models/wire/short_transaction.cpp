@@ -5,6 +5,8 @@
 #include "embedded-broker/protocol/messages/add_offsets_to_txn_response.h"
 #include "embedded-broker/protocol/messages/add_partitions_to_txn_request.h"
 #include "embedded-broker/protocol/messages/add_partitions_to_txn_response.h"
+#include "embedded-broker/protocol/messages/describe_transactions_request.h"
+#include "embedded-broker/protocol/messages/describe_transactions_response.h"
 #include "embedded-broker/protocol/messages/end_txn_request.h"
 #include "embedded-broker/protocol/messages/end_txn_response.h"
 #include "embedded-broker/protocol/messages/init_producer_id_request.h"
@@ -263,6 +265,23 @@ std::unique_ptr<client::PortionProducer> openShortTransaction(const client::Appr
         !WireClient::supportsConfig(config))
         return nullptr;
     return std::make_unique<ShortTransaction>(plan, config, topic, transactionalId);
+}
+
+bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& transactionalId) {
+    if (!WireClient::supportsConfig(config))
+        return false;
+    RequestRouter router(config);
+    const auto brokers = router.brokers();
+    if (!brokers || brokers->isEmpty())
+        return false;
+    // Any broker checks the right before it looks whether it is the coordinator.
+    protocol::DescribeTransactionsRequest request;
+    request.transactionalIds = {transactionalId.toStdString()};
+    const auto answer = router.at<protocol::DescribeTransactionsResponse>(
+        {brokers->first().host, brokers->first().port}, request, Attempt::tr("start transactions"));
+    return answer && !answer->transactionStates.empty() &&
+           answer->transactionStates.front().errorCode ==
+               protocol::code(protocol::KafkaError::TransactionalIdAuthorizationFailed);
 }
 
 } // namespace models::wire

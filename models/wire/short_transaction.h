@@ -16,4 +16,7 @@ std::unique_ptr<client::PortionProducer> openShortTransaction(const client::Appr
                                                               const client::ClientConfig& config, const QString& topic,
                                                               const QString& transactionalId);
 
+/// Whether a broker says that the login may not use this ID. It changes nothing, and cannot tell before Kafka 3.0.
+bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& transactionalId);
+
 } // namespace models::wire

@@ -166,7 +166,7 @@ private slots:
         QCOMPARE(command(u"cluster up dev --brokers 1 --port %1"_s.arg(ClusterHome::freePorts())).code, 0);
         QCOMPARE(command(u"topic create orders --partitions 1 -y -c dev"_s).code, 0);
         QCOMPARE(command(u"topic set orders message.timestamp.before.max.ms=1000 -y -c dev"_s).code, 0);
-        for (const int count : {1, 2}) { // One message and several take different producers.
+        for (const int count : {1, 2}) { // One message and several are reported in different ways.
             const auto refused =
                 command(u"send planted -t orders --timestamp 2020-01-01T00:00 -y -c dev --generate %1"_s.arg(count));
             const QByteArray failure = refused.err.trimmed().split('\n').last();

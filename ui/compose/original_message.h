@@ -2,7 +2,7 @@
 // The stored message that a draft started from. The functions block, so only workers call them.
 
 #include "models/compose/draft.h"
-#include "models/replay/produce_message.h"
+#include "models/replay/edited_original.h"
 
 namespace models::store {
 class Database;

@@ -114,7 +114,8 @@ void ImportPage::makeFileSection() {
 
     m_readAs = new QComboBox(owner);
     m_readAs->setAccessibleName(tr("Read as"));
-    m_readAs->addItems({tr("Detect the format"), tr("One value per JSON value or row"), tr("One value per line")});
+    m_readAs->addItems({tr("Detect the format"), tr("One value per JSON value or row"), tr("One value per line"),
+                        tr("A table with a header row")});
     limitWidth(m_readAs);
     m_keyField = new QLineEdit(owner);
     m_keyField->setAccessibleName(tr("Key from"));
@@ -202,7 +203,10 @@ void ImportPage::edited() {
 }
 
 models::replay::ImportOptions ImportPage::reading() const {
-    return {m_keyField->text().trimmed(), m_readAs->currentIndex() == 1, m_readAs->currentIndex() == 2};
+    return {.keyField = m_keyField->text().trimmed(),
+            .valuesOnly = m_readAs->currentIndex() == 1,
+            .lines = m_readAs->currentIndex() == 2,
+            .hasHeader = m_readAs->currentIndex() == 3};
 }
 
 std::optional<models::replay::SchemaChoice> ImportPage::choiceOf(const Encoding& encoding) {

@@ -1,13 +1,13 @@
 // The schema registry of a local cluster: switched on and off while it runs, alive after any kill, and changed from the
 // window's own plans.
 #include "models/client/cluster_handle.h"
+#include "models/compose/send_messages.h"
 #include "models/localcluster/local_cluster_service.h"
 #include "models/registry/add_schema.h"
 #include "models/registry/delete_schemas.h"
 #include "models/registry/registry.h"
 #include "models/registry/set_compatibility.h"
 #include "models/registry/subject_client.h"
-#include "models/replay/produce_message.h"
 #include "models/topics/create_topic.h"
 #include "models/topics/delete_topic.h"
 #include "tests/support/cluster_home.h"
@@ -29,7 +29,6 @@ using operations::Change;
 using registry::AddSchema;
 using registry::DeleteSchemas;
 using registry::SetCompatibility;
-using replay::ProduceMessage;
 using topics::CreateTopic;
 using topics::DeleteTopic;
 using namespace Qt::StringLiterals;
@@ -177,7 +176,7 @@ private slots:
         const QList<client::Header> origin{{"kafka_dlt-original-topic", "orders"},
                                            {"kafka_dlt-original-partition", QByteArray("\0\0\0\1", 4)},
                                            {"kafka_dlt-exception-fqcn", "shop.BadId"}};
-        QVERIFY(!changed(ProduceMessage{u"orders.DLT"_s, 0, "k", QByteArray("\0\0\0\0\1\1", 6), origin})
+        QVERIFY(!changed(compose::verbatimMessage(u"orders.DLT"_s, 0, "k", QByteArray("\0\0\0\0\1\1", 6), origin))
                      .startsWith(u"error"));
         const auto run = [this](const QString& words) {
             return samsa(words.split(u' ') << u"-b"_s << m_config.bootstrapServers);

@@ -75,7 +75,7 @@ private slots:
         row("times of day", "time,message\n14:00:05,up\n", csv, {"~|{`time`:`14:00:05`,`message`:`up`}"});
         row("a row of units", "length,mass\ncm,kg\n1,2\n", csv,
             {"~|{`length`:`cm`,`mass`:`kg`}", "~|{`length`:`1`,`mass`:`2`}"}, "units");
-        row("a repeated name", "n,n,n_2\na,b,c\n", csv, {"~|{`n`:`a`,`n_3`:`b`,`n_2`:`c`}"});
+        row("a repeated name", "id,id,id_2\na,b,c\n", csv, {"~|{`id`:`a`,`id_3`:`b`,`id_2`:`c`}"});
         row("pandas' index", ",id\n0,7\n", csv, {"~|{`1`:`0`,`id`:`7`}"});
         row("pandas' numbered columns", ",0,1\n0,a,b\n", csv, {"~|{`1_2`:`0`,`0`:`a`,`1`:`b`}"});
         row("pandas' index before messages", ",key,value\n0,k,v\n", csv, {"k|v"});
@@ -94,6 +94,11 @@ private slots:
         row("a series of readings", "timestamp,value\n1765000000123,21.5\n", csv, {"~|21.5||1765000000123"},
             "--values");
         row("two columns for the value", "message,content\na,b\n", csv, {"~|{`message`:`a`,`content`:`b`}"});
+        row("only words", "firstName,Ort\nAnna,Bern\n", csv, {"~|{`firstName`:`Anna`,`Ort`:`Bern`}"});
+        row("samsa trace",
+            "{`topic`:`t`,`partition`:0,`offset`:1,`key`:`k`,`value`:`v`,`matched`:[`key`],`step`:`retry`}",
+            "JSON messages, one per line", {"k|v"});
+        row("data with a step", "{`value`:1,`step`:2}", "JSON values, one per line", {"~|{`value`:1,`step`:2}"});
         row("samsa search --decode",
             "{`topic`:`t`,`partition`:0,`offset`:1,`key`:`k`,`value`:`/"
             "w==`,`valueEncoding`:`base64`,`decodedValue`:{`n`:1}}",
@@ -253,6 +258,20 @@ private slots:
         QVERIFY(forced && forced->problemCount == 0);
         QCOMPARE(forced->messages, bytes.trimmed().count('\n') + 1);
         QCOMPARE(summaryOf(forced->first.first()), "~|" + bytes.split('\n').first());
+    }
+
+    void aRowThatCouldBeDataIsNoHeaderUnlessTheUserSaysSo() {
+        for (const char separator : {'|', ',', ';', '\t'})
+            for (QByteArray text : {"sku-1|apple\nsku-2|pear\nsku-3|plum\n", "alice|admin\nbob|guest\ncarol|guest\n",
+                                    "a7f|apple|red\n9c1|pear|green\nb22|plum|blue\n", "7|2020\n8|15\n9|16\n",
+                                    "a|1|2|3\nb|4|5|6\nc|7|8|9\n", "name|Anna\ncity|Bern\ncountry|CH\n",
+                                    "anna@a.test|on\nben@b.test|off\nc@c.test|on\n"})
+                for (const auto& name : {u"piped"_s, u"saved.csv"_s}) {
+                    const auto guessed = inspect(text.replace('|', separator), name);
+                    QVERIFY2(!guessed && guessed.error().why.contains(u"--header-row"), text.constData());
+                    const auto stated = inspect(text, name, {.hasHeader = true});
+                    QVERIFY2(stated && stated->format.headerRow == 1 && stated->messages == 2, text.constData());
+                }
     }
 
     void ordinaryTextStaysText() {

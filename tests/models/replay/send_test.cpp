@@ -2,8 +2,8 @@
 // login that may not be idempotent can send as well.
 #include "models/changes/change_service.h"
 #include "models/client/cluster_handle.h"
+#include "models/compose/send_messages.h"
 #include "models/registry/subject_client.h"
-#include "models/replay/produce_message.h"
 #include "models/replay/replay_messages.h"
 #include "models/replay/resume.h"
 #include "models/store/database.h"
@@ -20,11 +20,14 @@
 
 using namespace models;
 using namespace models::changes;
+using compose::verbatimMessage;
 using operations::Plan;
-using replay::ProduceMessage;
 using replay::ReplayMessages;
 using namespace Qt::StringLiterals;
 
+namespace models::compose {
+void registerOperations(operations::Registry& registry);
+}
 namespace models::replay {
 void registerOperations(operations::Registry& registry);
 }
@@ -50,14 +53,13 @@ class SendTest : public QObject {
     QString sent(const QByteArray& key) {
         QString said;
         const auto tell = [&said](const Error& error) { said = error.toString(); };
-        m_service->plan(ProduceMessage{u"orders"_qs, -1, key, QByteArray("v"), {}}, this,
-                        [&](const Result<Plan>& plan) {
-                            if (!plan)
-                                return tell(plan.error());
-                            m_service->apply(*plan, this, [&](const Result<Applied>& applied) {
-                                applied ? void(said = applied->verified) : tell(applied.error());
-                            });
-                        });
+        m_service->plan(verbatimMessage(u"orders"_qs, -1, key, QByteArray("v")), this, [&](const Result<Plan>& plan) {
+            if (!plan)
+                return tell(plan.error());
+            m_service->apply(*plan, this, [&](const Result<Applied>& applied) {
+                applied ? void(said = applied->verified) : tell(applied.error());
+            });
+        });
         return QTest::qWaitFor([&] { return !said.isEmpty(); }, kWaitMs) ? said : u"no answer"_qs;
     }
 
@@ -71,6 +73,7 @@ private slots:
                        .value();
         m_rig = std::make_unique<tests::OperationRig>(m_handle->config());
         replay::registerOperations(m_rig->registry);
+        compose::registerOperations(m_rig->registry);
         m_service = std::make_unique<ChangeService>(m_rig->target(), m_rig->audit.get());
     }
     void cleanupTestCase() {
@@ -118,7 +121,7 @@ private slots:
 
         const auto warnings = [this](int partition, const QByteArray& value) {
             std::optional<Result<Plan>> plan;
-            m_service->plan(ProduceMessage{u"users"_qs, partition, QByteArray("abc"), value, {}}, this,
+            m_service->plan(verbatimMessage(u"users"_qs, partition, QByteArray("abc"), value), this,
                             [&](const Result<Plan>& made) { plan = made; });
             return QTest::qWaitFor([&] { return plan.has_value(); }, kWaitMs) && *plan ? (*plan)->warnings.join(u'\n')
                                                                                        : u"no plan"_qs;
@@ -197,11 +200,8 @@ private slots:
         original.record.offset = 17;
         original.record.key = "planted-key";
         original.record.value = R"({"total": -703.81, "iban": "planted-iban"})";
-        ProduceMessage message{u"orders"_s,
-                               2,
-                               original.record.key,
-                               R"({"total": 703.81, "iban": "planted-iban"})",
-                               {{"trace", "planted-header"}}};
+        auto message = verbatimMessage(u"orders"_s, 2, original.record.key,
+                                       R"({"total": 703.81, "iban": "planted-iban"})", {{"trace", "planted-header"}});
         message.original = std::make_shared<const replay::EditedOriginal>(original);
         const auto plan = m_rig->plan(message).value();
         QVERIFY(plan.lines.contains(operations::PlanLine{u"key"_s, {}, u"planted-key"_s, {}, true}));
@@ -222,6 +222,8 @@ private slots:
                 .value();
         QVERIFY(plan.warnings.join(QString()).contains(u"tombstone"));
         QCOMPARE(m_rig->apply(plan).value().verified, u"partition 1, offset 0"_s);
+        QCOMPARE(m_rig->lastEntry().kind, u"ProduceMessage"_s);
+        QVERIFY(m_rig->registry.changeFromJson({{u"kind"_s, u"ProduceMessage"_s}, {u"topic"_s, u"orders"_s}}));
     }
 
     void aCopyNamesBothClustersAndKeepsItsRate() {

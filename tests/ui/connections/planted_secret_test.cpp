@@ -1,9 +1,9 @@
 // A secret planted in every field that can hold one: after connecting, failing, testing and planning, no file under SAMSA_HOME and no line that was printed has it.
 #include "models/audit/audit_log.h"
 #include "models/changes/change_service.h"
+#include "models/compose/send_messages.h"
 #include "models/connections/connection_test_runner.h"
 #include "models/connections/step_description.h"
-#include "models/replay/produce_message.h"
 #include "tests/support/heard.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wire_broker.h"
@@ -138,10 +138,8 @@ private slots:
             // A plan, and what the audit trail has of it.
             auto* changes = desk.services->changes(key);
             std::optional<Result<models::operations::Plan>> plan;
-            changes->plan(
-                models::replay::ProduceMessage{
-                    u"orders"_qs, -1, QByteArray("k"), QByteArray("v"), {}, client::kUnknown},
-                this, [&](const Result<models::operations::Plan>& made) { plan = made; });
+            changes->plan(models::compose::verbatimMessage(u"orders"_qs, -1, QByteArray("k"), QByteArray("v")), this,
+                          [&](const Result<models::operations::Plan>& made) { plan = made; });
             QTRY_VERIFY_WITH_TIMEOUT(plan.has_value(), 60'000);
             if (*plan)
                 std::fprintf(stderr, "%s\n", qPrintable((*plan)->command));

@@ -1,0 +1,172 @@
+#include "app/commands/produce_command.h"
+
+#include "app/commands/change_command.h"
+#include "app/commands/option_groups.h"
+#include "app/commands/printing.h"
+#include "app/common/apply_plan.h"
+#include "app/common/exit_code.h"
+#include "app/common/interrupts.h"
+#include "app/common/open_cluster.h"
+#include "app/common/terminal.h"
+#include "app/common/text.h"
+#include "embedded-broker/platform/descriptor.h"
+#include "embedded-broker/platform/terminal.h"
+#include "models/changes/outcome_text.h"
+#include "models/compose/line_feed.h"
+#include "models/compose/send_messages.h"
+#include "models/operations/shell_text.h"
+
+namespace app::commands {
+namespace {
+
+using namespace Qt::StringLiterals;
+using models::compose::LineFeed;
+using models::compose::SendMessages;
+
+/// Reads the options about keys and nulls, in our spelling or as the --property of Kafka's console producer.
+models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed) {
+    const auto invalid = [](const QString& why) { return models::fail(models::ErrorCode::Invalid, {}, why); };
+    QMap<QString, QString> given;
+    for (const auto& property : parsed.texts("property")) {
+        const QString name = property.section(u'=', 0, 0);
+        if (!property.contains(u'=') ||
+            !QStringList{u"parse.key"_s, u"key.separator"_s, u"null.marker"_s}.contains(name))
+            return invalid(Text::tr("--property takes parse.key=true, key.separator=TEXT and null.marker=TEXT"));
+        given[name] = property.section(u'=', 1);
+    }
+    const bool parsesKey = given.value(u"parse.key"_s).toLower() == u"true";
+    if (given.contains(u"key.separator"_s) && !parsesKey)
+        return invalid(Text::tr("key.separator needs --property parse.key=true"));
+    LineFeed::Options options{.headers = TRY(models::compose::headersOf(parsed.own)),
+                              .compression = parsed.text("compression"),
+                              .takesExports = parsed.has("format")};
+    if (parsesKey || parsed.has("key-separator")) {
+        options.keySeparator = parsed.has("key-separator") ? parsed.own.bytes(u"key-separator"_s)
+                                                           : given.value(u"key.separator"_s, u"\t"_s).toUtf8();
+        if (options.keySeparator.isEmpty() || parsed.has("key"))
+            return invalid(Text::tr("give either --key or a key separator that is not empty"));
+        options.words << u"--key-separator"_s << QString::fromUtf8(options.keySeparator);
+        options.keySeparator.replace("\\t", "\t");
+    } else if (parsed.has("key")) {
+        options.key = parsed.own.bytes(u"key"_s);
+        options.words << u"--key"_s << u"<key>"_s;
+    }
+    if (parsed.has("tombstones")) {
+        options.nullMarkers.append(QByteArray());
+        options.words << u"--tombstones"_s;
+    }
+    if (parsed.has("null-marker") || given.contains(u"null.marker"_s)) {
+        const QString marker = given.value(u"null.marker"_s, parsed.text("null-marker"));
+        options.nullMarkers.append(marker.toUtf8());
+        options.words << u"--null-marker"_s << marker;
+    }
+    for (const auto& header : std::as_const(options.headers))
+        options.words << u"--header"_s << QString::fromUtf8(header.name + "=<value>");
+    for (const auto& name : parsed.own.names())
+        if (!QStringList{u"topic"_s, u"key"_s, u"key-separator"_s, u"tombstones"_s, u"null-marker"_s, u"header"_s,
+                         u"property"_s}
+                 .contains(name))
+            options.words << (name == u"allow-masked" ? u"--"_s + name : u"--%1=%2"_s.arg(name, parsed.own.text(name)));
+    return options;
+}
+
+models::Result<SendMessages> linesChange(const Parsed& parsed, LineFeed::Options options,
+                                         const models::operations::ClusterInfo& cluster) {
+    using namespace models::compose;
+    SendMessages change{
+        .draft = {.topic = parsed.text("topic"),
+                  .partition = static_cast<int>(std::min<qint64>(parsed.number("partition", -1), INT32_MAX)),
+                  .partitioner = models::client::partitionerFromId(parsed.text("partitioner"))},
+        .allowsMasked = parsed.has("allow-masked")};
+    Draft& draft = change.draft;
+    auto profile = models::replay::profileTopic(cluster.config, draft.topic);
+    if (!profile && profile.error().code == models::ErrorCode::NotFound)
+        profile.error().why +=
+            Text::tr("; to create it, run: %1")
+                .arg(models::operations::shellLine(QStringList{u"samsa"_s, u"topic"_s, u"create"_s, draft.topic} +
+                                                   cluster.commandOptions));
+    TRY(profile);
+    if (options.key || !options.keySeparator.isEmpty())
+        draft.key.format = PartFormat::Text;
+    for (const bool ofKey : {false, true})
+        TRY(readFormat(parsed.own, *profile, ofKey, true, draft.part(ofKey)));
+    change.destination = loadDestination(cluster.config, draft, *profile);
+    const auto read = [](char* into, std::size_t size) {
+        const std::int64_t count = platform::read(platform::kStandardInput, into, size);
+        if (count == 0)
+            common::handleInterrupts();
+        return count;
+    };
+    change.lines = std::make_shared<LineFeed>(std::move(options), read, draft, *change.destination);
+    return change;
+}
+
+} // namespace
+
+Syntax produceSyntax() {
+    Syntax syntax{.command = u"produce"_s,
+                  .summary = Text::tr("Send each line of standard input as a message, as soon as it comes. Values and "
+                                      "keys are encoded with the topic's schemas, if it has any. Empty lines are left "
+                                      "out. The command asks nothing, and stops at the first line that cannot be sent. "
+                                      "For a table, or for the output of samsa consume --json, use samsa import."),
+                  .examples = {{u"orders"_s}, {u"prices"_s, u"-K"_s, u":"_s, u"-Z"_s, u"-H"_s, u"source=web"_s}}};
+    addTopic(syntax, "The topic.");
+    syntax.add("-K,--key-separator TEXT", "Each line is a key, this text, and a value. Write a tab as \\t.");
+    syntax.add("-k,--key TEXT", "The key of all messages. Without a key or a separator, the key is null.");
+    syntax.add("-Z,--tombstones", "Send empty keys and values as null. With --key, an empty line is a tombstone.")
+        .alias("--tombstone");
+    syntax.add("--null-marker TEXT", "Send keys and values with this text as null.");
+    syntax.add("-H,--header NAME=VALUE...", "A header for all messages.");
+    syntax.add("-p,--partition NUMBER", "The partition. Without it, the key decides.");
+    syntax.add("--partitioner murmur2|crc32|fnv1a", "How a key decides. Without it, as the keys in the topic show.");
+    syntax.add("-z,--compression none|gzip|snappy|lz4|zstd", "How batches are compressed.")
+        .alias("--compression-codec");
+    syntax.add("--property NAME=VALUE...", "parse.key, key.separator or null.marker, as for Kafka's console producer.")
+        .alias("--reader-property");
+    for (const auto& parameter : models::compose::schemaParameters(false) + models::compose::schemaParameters(true))
+        syntax.addParameter(parameter);
+    syntax.add("--allow-masked", "Send masked input even if the cluster is marked production or read-only.");
+    syntax.addClusterOptions();
+    syntax.addOutputOptions(true);
+    return syntax;
+}
+
+models::Result<int> runProduce(const Parsed& parsed) {
+    auto options = TRY(lineOptionsOf(parsed));
+    models::workbench::Workbench workbench(common::commandLineOptions());
+    const auto cluster = TRY(common::openCluster(workbench, parsed.address()));
+    const auto pipeline = TRY(cluster->pipeline());
+    const auto change = TRY(linesChange(parsed, std::move(options), cluster->info()));
+    const auto plan = TRY(pipeline.plan(change));
+    if (parsed.builtIn.flag(u"plan"_s))
+        return confirmAndApply(*cluster, pipeline, plan, parsed);
+    const QStringList unlock = parsed.builtIn.texts(u"unlock"_s);
+    TRY(common::refuseIfLocked(*cluster, pipeline, plan, unlock));
+    for (const auto& warning : plan.warnings)
+        common::printToStderr(Text::tr("warning: %1").arg(warning));
+    if (platform::isTerminal(platform::kStandardInput))
+        common::printToStderr(
+            Text::tr("each line is sent to %1 on %2; end with Ctrl+D").arg(plan.target, cluster->info().name));
+
+    const auto applied = [&] {
+        const common::InterruptScope interrupts([&change] { change.stop(); });
+        return common::unlockAndApply(*cluster, plan, unlock);
+    }();
+    for (const auto& note : std::as_const(change.lines->notes))
+        common::printToStderr(note);
+    const qint64 acknowledged = change.control->progress().tally.sent;
+    const bool isComplete = applied && change.lines->hasEnded() && !change.control->stopping();
+    QJsonObject document{{u"acknowledged"_s, acknowledged},
+                         {u"uncertain"_s, change.lines->uncertain},
+                         {u"lines"_s, change.lines->confirmedLines()},
+                         {u"complete"_s, isComplete},
+                         {u"auditId"_s, applied ? QJsonValue(applied->auditRow) : QJsonValue()}};
+    if (!applied) {
+        const int code = printError(applied.error(), parsed.json(), document);
+        return change.control->stopping() ? kInterrupted : code;
+    }
+    return printOutput(parsed.json() ? jsonText(document) : models::changes::outcomeText(plan, *applied) + u'\n',
+                       isComplete ? kOk : kInterrupted);
+}
+
+} // namespace app::commands

@@ -1,0 +1,179 @@
+#include "models/compose/line_feed.h"
+
+#include "embedded-broker/platform/thread.h"
+#include "models/base/format.h"
+#include "models/compose/text.h"
+#include "models/masking/mask_column.h"
+#include "models/replay/import_tools.h"
+#include "models/replay/mask_mark.h"
+
+#include <QDateTime>
+#include <cstring>
+
+namespace models::compose {
+
+/// What the reading thread has received and the feed has not taken yet.
+struct LineFeed::Inbox {
+    static constexpr std::size_t kPieceBytes = 256 << 10, kBytesMax = 2 << 20;
+    std::mutex mutex;
+    std::condition_variable changed;
+    std::string bytes;
+    bool isClosed = false; ///< Either side can close it.
+    int error = 0;
+
+    void receive(const Read& read) {
+        std::vector<char> piece(kPieceBytes);
+        for (bool isOpen = true; isOpen;) {
+            const std::int64_t count = read(piece.data(), piece.size());
+            const int reason = count < 0 ? errno : 0;
+            std::unique_lock lock(mutex);
+            bytes.append(piece.data(), static_cast<std::size_t>(std::max<std::int64_t>(count, 0)));
+            error = reason;
+            isClosed = isClosed || count <= 0;
+            changed.notify_all();
+            changed.wait(lock, [this] { return isClosed || bytes.size() < kBytesMax; });
+            isOpen = !isClosed;
+        }
+    }
+};
+
+LineFeed::LineFeed(Options options, Read read, const Draft& draft, const Destination& destination)
+    : m_options(std::move(options))
+    , m_read(std::move(read))
+    , m_isKeyBase64(draft.key.format == PartFormat::Base64)
+    , m_isValueBase64(draft.value.format == PartFormat::Base64)
+    , m_inbox(std::make_shared<Inbox>()) {
+    if (destination.key.schema || destination.value.schema)
+        m_encoder.emplace(destination.key.schema, destination.value.schema, false);
+}
+
+LineFeed::~LineFeed() {
+    const std::scoped_lock lock(m_inbox->mutex);
+    m_inbox->isClosed = true;
+    m_inbox->changed.notify_all();
+}
+
+Result<bool> LineFeed::fill(std::chrono::milliseconds wait) {
+    if (m_read)
+        platform::startThread("lines", [inbox = m_inbox, read = std::exchange(m_read, {})] { inbox->receive(read); });
+    m_buffer.erase(0, m_confirmed);
+    m_at -= m_confirmed;
+    m_scanned -= std::exchange(m_confirmed, 0);
+    std::unique_lock lock(m_inbox->mutex);
+    if (!m_inbox->changed.wait_for(lock, wait, [this] { return m_inbox->isClosed || !m_inbox->bytes.empty(); }))
+        return false;
+    if (m_inbox->bytes.empty() && m_inbox->error != 0)
+        return fail(
+            ErrorCode::Storage, {},
+            Text::tr("the input cannot be read: %1").arg(QString::fromLocal8Bit(std::strerror(m_inbox->error))));
+    m_isClosed = m_inbox->bytes.empty();
+    m_buffer += m_inbox->bytes;
+    m_inbox->bytes.clear();
+    m_inbox->changed.notify_all();
+    return true;
+}
+
+Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control) {
+    constexpr int kStepsMax = 1000; // The caller gets its turn even if only empty lines come.
+    constexpr std::chrono::milliseconds kSignalDelay{50};
+    for (int step = 0; step < kStepsMax && !hasEnded(); ++step) {
+        m_scanned = std::min(m_buffer.find('\n', m_scanned), m_buffer.size());
+        m_lineStart = m_at;
+        const bool isWhole = m_scanned < m_buffer.size();
+        if (m_scanned - m_at > static_cast<std::size_t>(replay::kLineBytesMax)) {
+            ++m_line;
+            return refuse(Text::tr("it is longer than %1").arg(format::bytes(replay::kLineBytesMax)));
+        }
+        if (!isWhole && !m_isClosed) {
+            if (control.stopping() || !TRY(fill(wait)))
+                return false;
+            continue;
+        }
+        // Ctrl+C also ends the program that writes the input, perhaps in the middle of a line.
+        if (!isWhole && !control.waitFor(kSignalDelay))
+            return false;
+        std::string_view line(m_buffer.data() + m_at, m_scanned - m_at);
+        m_at = m_scanned += isWhole ? 1 : 0;
+        if (line.ends_with('\r'))
+            line.remove_suffix(1);
+        if (++m_line == 1) {
+            line.remove_prefix(line.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+            TRY(checkFirstLine(line));
+        }
+        if (line.empty() && !(m_options.key && m_options.nullMarkers.contains(QByteArray())))
+            continue;
+        TRY(parse(line, record));
+        return true;
+    }
+    return false;
+}
+
+Result<void> LineFeed::checkFirstLine(std::string_view line) {
+    // A table says in its header that it is masked.
+    m_hasMasks = line.contains(masking::kMaskColumn.data());
+    if (m_options.takesExports)
+        return {};
+    if (line.starts_with("\xFF\xFE") || line.starts_with("\xFE\xFF") || line.starts_with("\x1F\x8B") ||
+        line.starts_with("\x28\xB5\x2F\xFD"))
+        return refuse(Text::tr("the input is compressed or in UTF-16, which samsa import reads"));
+    if (line.contains("\"offset\"") && replay::isJson(line) && replay::shapeOf(line) != replay::JsonShape::Value)
+        return refuse(Text::tr("it is a whole exported message. To send such messages with their keys and headers, "
+                               "use 'samsa import -'. To send each line as a value, add --format text"));
+    return {};
+}
+
+Result<void> LineFeed::store(std::string_view text, bool isBase64, std::optional<QByteArray>& bytes) {
+    if (m_options.nullMarkers.contains(QByteArrayView(text))) {
+        bytes.reset();
+        return {};
+    }
+    if (!bytes)
+        bytes.emplace();
+    bytes->resize(std::ssize(text));
+    std::ranges::copy(text, bytes->data());
+    if (isBase64)
+        bytes = replay::bytesOfBase64(*bytes);
+    return bytes ? Result<void>() : refuse(Text::tr("it is not base64"));
+}
+
+Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
+    record.headers = m_options.headers;
+    record.timestampMs = QDateTime::currentMSecsSinceEpoch();
+    if (const auto separator = replay::viewOfBytes(m_options.keySeparator); !separator.empty()) {
+        const auto at = line.find(separator);
+        if (at == std::string_view::npos)
+            return refuse(Text::tr("it does not have the key separator"));
+        TRY(store(line.substr(0, at), m_isKeyBase64, record.key));
+        line.remove_prefix(at + separator.size());
+    } else if (m_options.key) {
+        TRY(store(replay::viewOfBytes(*m_options.key), m_isKeyBase64, record.key));
+    }
+    TRY(store(line, m_isValueBase64, record.value));
+    if (record.value && !replay::takeMaskMark(*record.value).isEmpty())
+        m_hasMasks = true;
+    if (!m_encoder)
+        return {};
+    const auto hadSchema = m_encoder->encode(record, notes);
+    if (hadSchema && !*hadSchema)
+        return {};
+    notes.append(hadSchema ? Text::tr("It names a schema already.") : hadSchema.error());
+    return refuse(Text::tr("it does not fit the schema"));
+}
+
+std::unexpected<Error> LineFeed::refuse(const QString& why, ErrorCode code, int kafkaCode) {
+    m_at = m_scanned = m_lineStart;
+    const QString clause = why.endsWith(u'.') ? why.chopped(1) : why;
+    return fail(code, {}, Text::tr("line %1 was not sent: %2").arg(QString::number(m_line--), clause), kafkaCode);
+}
+
+void LineFeed::confirm() {
+    m_confirmed = m_at;
+    m_confirmedLines = m_line;
+}
+
+void LineFeed::rewind() {
+    m_at = m_scanned = m_confirmed;
+    m_line = m_confirmedLines;
+}
+
+} // namespace models::compose

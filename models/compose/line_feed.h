@@ -1,0 +1,66 @@
+#pragma once
+// Turns the lines of a stream into messages as they come, for `samsa produce`. It holds the lines that are not yet
+// acknowledged, and a few megabytes beyond them. One thread uses it.
+
+#include "models/compose/destination.h"
+#include "models/replay/import_encoder.h"
+
+namespace models::compose {
+
+class LineFeed {
+public:
+    struct Options {
+        QByteArray keySeparator = {};       ///< If it is empty, the whole line is the value.
+        std::optional<QByteArray> key = {}; ///< The key of all messages.
+        /// Keys and values with one of these texts are null.
+        QByteArrayList nullMarkers = {};
+        QList<client::Header> headers = {};
+        QString compression = {};
+        bool takesExports = false; ///< Whether an exported message is sent as a value instead of being refused.
+        QStringList words = {};    ///< The same as options of the command, without the content of messages.
+    };
+    /// It blocks, and behaves like read(2). A thread of its own calls it, and may outlive the feed.
+    using Read = std::function<std::int64_t(char* into, std::size_t size)>;
+
+    /// Nothing is read before the first call of next().
+    LineFeed(Options options, Read read, const Draft& draft, const Destination& destination);
+    ~LineFeed();
+
+    /// Makes the next line's message, and reuses the memory of `record`. Returns false if none has come within `wait`.
+    Result<bool> next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control);
+    /// Puts back the line that was read last, and returns an error that names it.
+    std::unexpected<Error> refuse(const QString& why, ErrorCode code = ErrorCode::Invalid, int kafkaCode = 0);
+    /// Notes that the brokers have acknowledged the messages of all lines so far.
+    void confirm();
+    /// Goes back to the first line that is not confirmed.
+    void rewind();
+
+    [[nodiscard]] const Options& options() const { return m_options; }
+    [[nodiscard]] bool hasEnded() const { return m_isClosed && m_at == m_buffer.size(); }
+    /// Whether a line has said that it was exported with masks.
+    [[nodiscard]] bool hasMasks() const { return m_hasMasks; }
+    [[nodiscard]] qint64 confirmedLines() const { return m_confirmedLines; }
+
+    qint64 uncertain = 0; ///< After a failure: the messages that may have arrived without being acknowledged.
+    QStringList notes;    ///< Sentences for the user. They may quote a line, so no error contains them.
+
+private:
+    struct Inbox;
+    Result<bool> fill(std::chrono::milliseconds wait);
+    Result<void> checkFirstLine(std::string_view line);
+    Result<void> parse(std::string_view line, client::Record& record);
+    Result<void> store(std::string_view text, bool isBase64, std::optional<QByteArray>& bytes);
+
+    const Options m_options;
+    Read m_read;
+    const bool m_isKeyBase64, m_isValueBase64;
+    std::optional<replay::ImportEncoder> m_encoder;
+    std::shared_ptr<Inbox> m_inbox;
+    std::string m_buffer;
+    std::size_t m_confirmed = 0, m_lineStart = 0;
+    std::size_t m_at = 0, m_scanned = 0; ///< The next line begins at the first, and has no end before the second.
+    qint64 m_line = 0, m_confirmedLines = 0;
+    bool m_isClosed = false, m_hasMasks = false;
+};
+
+} // namespace models::compose

@@ -1,0 +1,104 @@
+// `samsa topic send`: a SendMessages for one message whose bytes are given.
+#include "models/base/moment.h"
+#include "models/compose/send_run.h"
+#include "models/compose/text.h"
+#include "models/topics/topic_plans.h"
+
+using namespace Qt::StringLiterals;
+
+namespace models::compose {
+namespace {
+
+Result<operations::Change> makeTopicSend(const operations::Arguments& arguments, operations::Context& context) {
+    const auto given = [&arguments](const QString& name) { return arguments.has(name) ? 1 : 0; };
+    const auto part = [&arguments](const QString& name) -> std::optional<QByteArray> {
+        for (const auto& parameter : {name, QString(name + u"-file"_s)})
+            if (arguments.has(parameter))
+                return arguments.bytes(parameter);
+        return std::nullopt;
+    };
+    const QString what = Text::tr("send a message");
+    if (given(u"value"_s) + given(u"value-file"_s) + (arguments.flag(u"tombstone"_s) ? 1 : 0) != 1)
+        return fail(ErrorCode::Invalid, what, Text::tr("give exactly one of VALUE, --value-file and --tombstone"));
+    if (given(u"key"_s) + given(u"key-file"_s) > 1)
+        return fail(ErrorCode::Invalid, what, Text::tr("give only one of --key and --key-file"));
+    if (arguments.integer(u"partition"_s, 0) < 0)
+        return fail(ErrorCode::Invalid, what, Text::tr("a partition cannot be negative"));
+    auto change = verbatimMessage(arguments.text(u"topic"_s), arguments.integer(u"partition"_s), part(u"key"_s),
+                                  part(u"value"_s), TRY(headersOf(arguments)));
+    change.draft.partitioner = client::partitionerOf(context.cluster().config);
+    if (arguments.has(u"timestamp"_s))
+        change.draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
+    return change;
+}
+
+} // namespace
+
+SendMessages verbatimMessage(const QString& topic, int partition, const std::optional<QByteArray>& key,
+                             const std::optional<QByteArray>& value, const QList<client::Header>& headers) {
+    const auto partOf = [](const std::optional<QByteArray>& bytes) {
+        return bytes ? DraftPart{PartFormat::Base64, QString::fromLatin1(bytes->toBase64())}
+                     : DraftPart{PartFormat::Null};
+    };
+    SendMessages change{.draft = {.topic = topic,
+                                  .partition = partition,
+                                  .partitioner = client::Partitioner::Murmur2,
+                                  .key = partOf(key),
+                                  .value = partOf(value)},
+                        .isVerbatim = true};
+    for (const auto& header : headers) {
+        const DraftPart content = partOf(header.value);
+        change.draft.headers.append({QString::fromUtf8(header.name), content.text, content.format});
+    }
+    return change;
+}
+
+QStringList topicSendWords(const Draft& draft) {
+    // The audit log keeps commands, so the content is named as files.
+    QStringList words{u"topic"_s, u"send"_s, draft.topic};
+    if (draft.key.format != PartFormat::Null)
+        words << u"--key-file"_s << u"<key.bin>"_s;
+    words += draft.value.format != PartFormat::Null ? QStringList{u"--value-file"_s, u"<value.bin>"_s}
+                                                    : QStringList{u"--tombstone"_s};
+    if (!draft.headers.isEmpty())
+        words << u"--headers-file"_s << u"<headers.txt>"_s;
+    if (draft.partition >= 0)
+        words << u"--partition"_s << QString::number(draft.partition);
+    if (draft.timestampMs >= 0)
+        words << u"--timestamp"_s << momentText(draft.timestampMs);
+    return words;
+}
+
+void declareTopicSend(operations::Registry& registry) {
+    using Type = operations::Parameter::Type;
+    registry.add(
+        {.id = u"topic send"_s,
+         .title = Text::tr("Send one message"),
+         .description = Text::tr("The key and the value are sent as they are given. To encode them with a schema or to "
+                                 "generate test data, use "
+                                 "samsa send. To send lines or a file, use samsa produce or samsa import."),
+         .parameters =
+             {topics::topicParameter(Text::tr("The topic.")),
+              {.name = u"value"_s, .help = Text::tr("The value, as text."), .positional = true},
+              {.name = u"value-file"_s, .type = Type::File, .help = Text::tr("A file whose bytes are the value.")},
+              {.name = u"tombstone"_s,
+               .type = Type::Flag,
+               .help = Text::tr("Send a null value, which deletes the key in a compacted topic.")},
+              {.name = u"key"_s, .help = Text::tr("The key, as text. Without one, the key is null.")},
+              {.name = u"key-file"_s, .type = Type::File, .help = Text::tr("A file whose bytes are the key.")},
+              {.name = u"header"_s, .help = Text::tr("A header as NAME=VALUE."), .repeated = true},
+              {.name = u"headers-file"_s,
+               .type = Type::File,
+               .help = Text::tr("A file with one header on each line, as NAME=VALUE.")},
+              {.name = u"partition"_s,
+               .type = Type::Integer,
+               .help = Text::tr("The partition. Without it, the key decides, as in Java's producer.")},
+              {.name = u"timestamp"_s,
+               .help = Text::tr("The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}},
+         .examples = {{u"payments"_s, uR"({"amount": 12.5})"_s, u"--key"_s, u"A-1042"_s, u"--header"_s,
+                       u"source=web"_s},
+                      {u"customers"_s, u"--key"_s, u"C-17"_s, u"--tombstone"_s}},
+         .change = makeTopicSend});
+}
+
+} // namespace models::compose

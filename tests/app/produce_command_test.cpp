@@ -1,0 +1,138 @@
+// `samsa produce` on a real cluster. kcat reads what has arrived.
+#include "tests/support/cluster_home.h"
+#include "tests/support/command.h"
+#include "tests/support/test_registry.h"
+
+#include <QFile>
+#include <QTest>
+#include <csignal>
+
+using namespace Qt::StringLiterals;
+
+class ProduceCommandTest : public QObject {
+    Q_OBJECT
+    std::optional<tests::ClusterHome> m_home;
+    QString m_servers;
+
+    static tests::Outcome command(const QString& line, const QByteArray& input = {}) {
+        return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' '), input);
+    }
+    static bool create(const QString& topic) {
+        return command(u"topic create %1 --partitions 1 -y -c dev"_s.arg(topic)).code == 0;
+    }
+    /// One line for each message. A null key or value is NULL, and its size is -1.
+    [[nodiscard]] QByteArray stored(const QString& topic, const QString& format = u"%k=%s"_s) const {
+        return tests::run(u"kcat"_s, u"-CqeZ -X fetch.wait.max.ms=10 -b %1 -t %2 -f"_s.arg(m_servers, topic).split(u' ')
+                                         << format + u'\n')
+            .out;
+    }
+
+private slots:
+    void initTestCase() {
+        m_home.emplace();
+        qunsetenv("SAMSA_BROKER");
+        const auto port = tests::ClusterHome::freePorts();
+        m_servers = u"127.0.0.1:%1"_s.arg(port);
+        const auto up = command(u"cluster up dev --brokers 1 --registry --port %1"_s.arg(port));
+        QVERIFY2(up.code == 0, up.err);
+    }
+    void cleanupTestCase() { m_home.reset(); }
+
+    void linesBecomeMessages_data() {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QByteArray>("input");
+        QTest::addColumn<QByteArray>("messages");
+        const auto row = [](const char* topic, const char* options, const char* input, const char* messages) {
+            QTest::newRow(topic) << QString::fromUtf8(options) << QByteArray(input) << QByteArray(messages);
+        };
+        row("windows", "-z zstd", "\xEF\xBB\xBFone\r\n\r\n{{two}}", "-1|3|one|\n-1|7|{{two}}|\n");
+        row("separator", "-K :: -H h=1 -p 0", "a::x::y\nb::\n", "1|4|x::y|h=1\n1|0|NULL|h=1\n");
+        row("tombstones", "-K \\t -Z", "a\t\n\tx\n", "1|-1|NULL|\n-1|1|x|\n");
+        row("fixed", "--key abc -Z", "x\n\n", "3|1|x|\n3|-1|NULL|\n");
+        row("console", "--property parse.key=true --property key.separator== --property null.marker=NIL",
+            "a=NIL\nbb=x\n", "1|-1|NULL|\n2|1|x|\n");
+        row("bytes", "--format base64", "YQpi\n", "-1|3|a\nb|\n");
+    }
+    void linesBecomeMessages() {
+        QFETCH(QString, options);
+        QFETCH(QByteArray, input);
+        QFETCH(QByteArray, messages);
+        const QString topic = QString::fromUtf8(QTest::currentDataTag());
+        QVERIFY(create(topic));
+        const auto sent = command(u"produce %1 -c dev --json %2"_s.arg(topic, options), input);
+        QVERIFY2(sent.code == 0 && sent.json()[u"complete"].toBool(), sent.out + sent.err);
+        QCOMPARE(sent.json()[u"acknowledged"].toInt(), messages.count('|') / 3);
+        QCOMPARE(stored(topic, u"%K|%S|%s|%h"_s), messages);
+    }
+
+    void manyLinesKeepTheirOrder() {
+        QVERIFY(create(u"many"_s));
+        QByteArray lines;
+        for (int i = 0; i < 170'000; ++i) // More than two portions, with one line that is longer than a read.
+            lines += (i == 90'000 ? QByteArray(700'000, 'x') : QByteArray::number(i)) + '\n';
+        QCOMPARE(command(u"produce many -c dev"_s, lines).out, "Sent to many: 170,000 messages\n");
+        QVERIFY(stored(u"many"_s, u"%s"_s) == lines);
+    }
+
+    void aLineIsSentAsItComesAndAnInterruptDropsHalfALine() {
+        QVERIFY(create(u"live"_s));
+        QProcess producer;
+        producer.start(QStringLiteral(SAMSA_TEST_PROGRAM), u"produce live -c dev --json"_s.split(u' '));
+        producer.write("first\nhal");
+        QVERIFY(producer.waitForBytesWritten());
+        QTRY_COMPARE_WITH_TIMEOUT(stored(u"live"_s), "NULL=first\n", 60'000);
+        QCOMPARE(::kill(static_cast<pid_t>(producer.processId()), SIGINT), 0);
+        QVERIFY(producer.waitForFinished(60'000));
+        QCOMPARE(producer.exitCode(), 130);
+        const auto said = QJsonDocument::fromJson(producer.readAllStandardOutput()).object();
+        QCOMPARE(said[u"acknowledged"].toInt(), 1);
+        QCOMPARE(said[u"complete"], QJsonValue(false));
+        QCOMPARE(stored(u"live"_s), "NULL=first\n");
+    }
+
+    void aBadLineIsNamedAndThoseBeforeItHaveArrived() {
+        QVERIFY(create(u"bad"_s));
+        for (const QByteArray& line : QByteArrayList{"no separator", "k:" + QByteArray(2 << 20, 'x')}) {
+            const auto sent = command(u"produce bad -K : -c dev --json"_s, "a:1\n\n" + line + "\nb:2\n");
+            QVERIFY2(sent.code != 0 && sent.err.contains("line 3 was not sent"), sent.err);
+            QCOMPARE(sent.json()[u"acknowledged"].toInt(), 1);
+            QCOMPARE(sent.json()[u"uncertain"].toInt(-1), 0);
+            QCOMPARE(sent.json()[u"lines"].toInt(), 2);
+        }
+        const auto exported = command(u"produce bad -c dev"_s, command(u"search -q -t bad --where value -c dev"_s).out);
+        QVERIFY2(exported.code == 2 && exported.err.contains("samsa import"), exported.err);
+        QCOMPARE(stored(u"bad"_s), "a=1\na=1\n");
+        QVERIFY(command(u"produce nowhere -c dev"_s).err.contains("samsa topic create nowhere -c dev"));
+    }
+
+    void valuesAreEncodedAndTheAuditLogHasNoContent() {
+        const QByteArray schema = R"({"type":"record","name":"P","fields":[{"name":"id","type":"long"}]})";
+        QCOMPARE(command(u"schema add people-value - -y -c dev"_s, schema).code, 0);
+        const auto imported = command(u"import - -t people --create-topics --encode -c dev"_s, "{\"id\":1}\n");
+        QVERIFY2(imported.code == 0, imported.err);
+        const auto sent =
+            command(u"produce people -k planted -H h=planted -c dev"_s, "{\"id\":2}\n{\"id\":\"planted\"}\n");
+        QVERIFY2(sent.code == 2 && sent.err.contains("id must be") &&
+                     sent.err.contains("line 2 was not sent: it does not fit the schema; 1 message arrived"),
+                 sent.err);
+        QCOMPARE(stored(u"people"_s, u"%S"_s), "6\n6\n");
+        const QByteArray log = command(u"audit list --json -c dev"_s).out;
+        QVERIFY2(log.contains("line 2 was not sent") && !log.contains("planted"), log);
+    }
+
+    /// It is the last test, because it locks the cluster.
+    void aProtectedClusterNeedsAnUnlockAndRefusesMaskedLines() {
+        QVERIFY(create(u"guarded"_s));
+        QCOMPARE(command(u"connection add shop --servers %1 --production -y"_s.arg(m_servers)).code, 0);
+        const QByteArray lines = "one\n{\"iban\":\"***\",\"maskedFields\":\"value.iban\"}\n";
+        QCOMPARE(command(u"produce guarded -c shop"_s, lines).code, 3);
+        const auto refused = command(u"produce guarded -c shop --unlock shop"_s, lines);
+        QVERIFY2(refused.code == 3 && refused.err.contains("line 2") && refused.err.contains("--allow-masked"),
+                 refused.err);
+        QCOMPARE(command(u"produce guarded -c shop --unlock shop --allow-masked"_s, lines).code, 0);
+        QCOMPARE(stored(u"guarded"_s, u"%s"_s), "one\none\n{\"iban\":\"***\"}\n");
+    }
+};
+
+SAMSA_TEST(ProduceCommandTest)
+#include "produce_command_test.moc"
