@@ -5,7 +5,7 @@ target_link_libraries(test_providers PUBLIC project_options models_providers Qt6
   PRIVATE project_warnings OpenSSL::Crypto Threads::Threads)
 target_compile_options(test_providers PRIVATE ${SAMSA_TEST_FLAGS})
 
-# tests/compatibility/providers runs it.
+# tests/compatibility/ecosystem/providers runs it.
 add_executable(fake_providers ../../support/fake_providers_main.cpp)
 target_link_libraries(fake_providers PRIVATE project_warnings test_providers)
 target_compile_options(fake_providers PRIVATE ${SAMSA_TEST_FLAGS})

@@ -181,7 +181,7 @@ class QueryWriter:
         return f"CAST({term} AS NUMERIC)" if self.plain else term
 
     def comparison(self, alias, compare):
-        """tests/compatibility/sql compares fields whose type varies."""
+        """tests/compatibility/workbench/sql compares fields whose type varies."""
         nested = [arrow(f"{alias}.value", path, self.plain) for path in ("$.customer.id", "$.total", "$.none", "$.customer.city")]
         return self.pick([
             f"{self.number(self.pick([f'{alias}.id', f'{alias}.total', *nested[:3]]))} {compare} {self.pick([3, 7, 30.25])}",

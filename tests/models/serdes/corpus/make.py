@@ -322,7 +322,7 @@ for place, framing in (("prefix", confluent.prefix_schema_id_serializer), ("head
         add(f"Confluent's {fmt} serializer, {place}", serializer(record, context), expect, fmt, headers=context.headers)
 
 # ---- written by Apache Kafka's own classes ------------------------------------------------------------------------------
-kafka = subprocess.check_output([here.parents[2] / "compatibility/kafka/home"], text=True).strip()
+kafka = subprocess.check_output([here.parents[2] / "compatibility/support/kafka/home"], text=True).strip()
 lines = subprocess.check_output(["java", "-cp", f"{kafka}/libs/*", here / "KafkaRecords.java"], text=True).splitlines()
 written = {name: base64.b64decode(data) for name, data in (line.split() for line in lines)}
 at = "2026-11-26T14:05:00.123Z"

@@ -1,4 +1,4 @@
-// Four applications that pay orders with franz-go. tests/compatibility/lab/mistakes.py runs them.
+// Four applications that pay orders with franz-go. tests/compatibility/engine/lab/mistakes.py runs them.
 // The arguments are the name of a mistake, and "planted" or "corrected".
 package main
 

@@ -1,4 +1,4 @@
-// The scriptable client for franz-go. tests/compatibility/lab/README.md describes its options and commands.
+// The scriptable client for franz-go. tests/compatibility/engine/lab/README.md describes its options and commands.
 package main
 
 import (

@@ -1,0 +1,290 @@
+"""Checks of the container image. `run` installs the clients, and starts this file beside Podman."""
+import json
+import pathlib
+import subprocess
+import tempfile
+import threading
+import time
+import unittest
+import urllib.request
+import uuid
+
+from confluent_kafka import Consumer, KafkaError, Producer
+from confluent_kafka.admin import AdminClient
+from testcontainers.community.kafka import KafkaContainer
+
+HERE = pathlib.Path(__file__).resolve().parent
+BUILD = HERE.parents[3] / "build"
+WORK = BUILD / "compatibility/containers"
+PATIENCE = 120
+HOST = {"bootstrap.servers": "127.0.0.1:9092", "broker.address.family": "v4", "log_level": 0}
+
+
+def run(*command, code=0):
+    result = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=3 * PATIENCE)
+    assert code in (None, result.returncode), f"{command} ended with {result.returncode}:\n{result.stdout}"
+    return result.stdout
+
+
+def podman(*words, code=0):
+    return run("podman", *words, code=code)
+
+
+def eventually(condition):
+    deadline = time.monotonic() + PATIENCE
+    while not condition():
+        assert time.monotonic() < deadline, "it never happened"
+        time.sleep(0.2)
+
+
+def setUpModule():
+    """Podman leaves health checks to systemd, so a thread runs those of containers that are starting."""
+    done = threading.Event()
+
+    def check_health():
+        while not done.wait(1):
+            for container in podman("ps", "--quiet", "--filter", "health=starting", code=None).split():
+                podman("healthcheck", "run", container, code=None)
+
+    thread = threading.Thread(target=check_health)
+    thread.start()
+    unittest.addModuleCleanup(thread.join)
+    unittest.addModuleCleanup(done.set)
+    # Testcontainers for Python and for Node read the tag as Confluent's version.
+    podman("tag", "samsa", "samsa:8.0.0")
+
+
+def send(client, topic, value):
+    """Returns the error, if there is one."""
+    errors = []
+    producer = Producer(client)
+    producer.produce(topic, value, partition=0, on_delivery=lambda error, _: errors.append(error))
+    producer.flush(PATIENCE)
+    return errors[0]
+
+
+def read(client, topic, count):
+    consumer = Consumer({**client, "group.id": str(uuid.uuid4()), "auto.offset.reset": "earliest"})
+    consumer.subscribe([topic])
+    messages = consumer.consume(count, PATIENCE)
+    consumer.close()
+    return [message.value() for message in messages]
+
+
+def exchange(client, topic="orders"):
+    """Makes a round trip, with an aborted and a committed transaction."""
+    assert send(client, topic, b"plain") is None
+    producer = Producer({**client, "transactional.id": topic})
+    producer.init_transactions(PATIENCE)
+    for value, end in [(b"aborted", producer.abort_transaction), (b"committed", producer.commit_transaction)]:
+        producer.begin_transaction()
+        producer.produce(topic, value, partition=0)
+        producer.flush(PATIENCE)
+        end(PATIENCE)
+    assert (seen := read(client, topic, 2)) == [b"plain", b"committed"], seen
+
+
+def partitions(client):
+    topics = AdminClient(client).list_topics(timeout=PATIENCE).topics
+    return {name: len(topic.partitions) for name, topic in topics.items() if not name.startswith("_")}
+
+
+class Alone(unittest.TestCase):
+    def start(self, *options, command=()):
+        name = podman("run", "--detach", "--publish", "9092:9092", *options, "samsa", *command).split()[-1]
+        self.addCleanup(podman, "rm", "--force", "--time", "0", "--ignore", name)
+        self.await_start(name, 1)
+        return name
+
+    def await_start(self, name, count):
+        def has_started():
+            log = podman("logs", name)
+            assert podman("inspect", "--format", "{{.State.Running}}", name).strip() == "true", podman("logs", name)
+            return log.count("Kafka Server started") == count
+        eventually(has_started)
+
+    def test_the_image_is_small_and_not_roots(self):
+        self.assertLessEqual((BUILD / "dist/samsa-image.tar").stat().st_size, 90_000_000)
+        user, version = podman("run", "--rm", "samsa", "sh", "-c", "id -u; samsa --version").splitlines()
+        self.assertEqual(user, "1000")
+        podman("image", "exists", version.replace(" ", ":"))
+
+    def test_data_survives_a_stop_a_kill_and_a_new_container(self):
+        name = self.start("--volume", "kept:/var/lib/kafka/data")
+        exchange(HOST)
+        podman("stop", "--time", str(PATIENCE), name)
+        self.assertEqual(podman("wait", name).strip(), "0")
+        podman("run", "--rm", "--volume", "kept:/kept", "samsa", "test", "-f", "/kept/.kafka_cleanshutdown")
+        podman("start", name)
+        self.await_start(name, 2)
+        self.assertIsNone(send(HOST, "orders", b"later"))
+        podman("rm", "--force", "--time", "0", name)
+        self.start("--volume", "kept:/var/lib/kafka/data")
+        self.assertEqual(read(HOST, "orders", 3), [b"plain", b"committed", b"later"])
+
+    def test_topics_and_registry(self):
+        name = self.start("--env", "SAMSA_TOPICS=orders:3,payments", "--env", "SAMSA_REGISTRY=true", "-p", "8081:8081")
+        self.assertEqual(partitions(HOST), {"orders": 3, "payments": 1})
+        podman("healthcheck", "run", name)
+        request = urllib.request.Request("http://127.0.0.1:8081/subjects/orders-value/versions",
+                                         json.dumps({"schema": '"string"'}).encode(), {"Content-Type": "application/json"})
+        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        self.assertEqual(json.load(direct.open(request))["id"], 1)
+
+    def test_the_lab(self):
+        name = self.start("--env", "SAMSA_TOPICS=orders")
+        lab = ("exec", name, "samsa", "cluster")
+        podman(*lab, "fault", "local", "error", "Produce", "MESSAGE_TOO_LARGE")
+        self.assertEqual(send(HOST, "orders", b"refused").code(), KafkaError.MSG_SIZE_TOO_LARGE)
+        podman(*lab, "heal", "local")
+        podman(*lab, "fault", "local", "kill", "1")
+        podman("healthcheck", "run", name, code=1)
+        podman(*lab, "heal", "local")
+        podman(*lab, "fault", "local", "disk", "1", "fail")
+        self.assertIsNotNone(send({**HOST, "message.timeout.ms": 2000}, "doomed", b"lost"))
+        eventually(lambda: podman("logs", name).count("the container keeps running") == 2)
+        podman(*lab, "heal", "local")
+        exchange(HOST)
+
+    def test_health_checks_and_refused_tools(self):
+        name = self.start()
+        for command in ["kafka-cluster.sh cluster-id -b :9092", "cub kafka-ready 1 5 -b localhost:9092",
+                        "kafka-metadata-quorum --bootstrap-server :9092 describe --status"]:
+            podman("exec", name, *command.split())
+        for command, advice in [
+                ("kafka-storage format -t x --add-scram 'SCRAM-SHA-256=[name=ann,password=secret]'", "samsa user"),
+                ("kafka-topics --bootstrap-server :9092 --create --topic one --topic two", "twice"),
+                ("echo security.protocol=SASL_PLAINTEXT >/tmp/client; KAFKA_OPTS=-Djava.security.auth.login.config=/jaas "
+                 "kafka-topics --bootstrap-server :9092 --command-config /tmp/client --list", "sasl.jaas.config")]:
+            self.assertIn(advice, podman("exec", name, "sh", "-c", command, code=2))
+
+    def test_a_crash_ends_the_container(self):
+        name = self.start()
+        podman("exec", name, "sh", "-c", "kill -9 $(pidof samsa-broker)", code=None)
+        self.assertEqual(podman("wait", name).strip(), "1")
+
+    def test_commands_without_a_window(self):
+        script = """set -e
+            samsa self-test
+            samsa cluster run --expect 'in -> out' -- sh -ec 'for topic in in out; do
+              samsa topic create $topic -c $SAMSA_CLUSTER --yes
+              samsa send v -t $topic --key k -c $SAMSA_CLUSTER --yes
+            done'
+            samsa cluster up dev --brokers 1
+            samsa topic create orders -c dev --yes
+            samsa send v -t orders -c dev --yes
+            samsa backup create /tmp/backup -c dev -t orders --yes
+            samsa watch -c dev --once"""
+        podman("run", "--rm", "samsa", "sh", "-c", script)
+
+    def test_any_user_and_scram_users_of_kafka_storage(self):
+        script = """kafka-storage format -t "$(kafka-storage random-uuid)" -c /etc/kafka/kafka.properties \
+            --add-scram 'SCRAM-SHA-512=[name="ann",password="ann-secret"]' && exec /etc/confluent/docker/run"""
+        self.start("--user", "4711:0", "--env", "KAFKA_ADVERTISED_LISTENERS=SASL_PLAINTEXT://localhost:9092",
+                   "--env", "KAFKA_SECURITY_INTER_BROKER_PROTOCOL=SASL_PLAINTEXT",
+                   "--env", "KAFKA_SASL_ENABLED_MECHANISMS=SCRAM-SHA-512", command=("sh", "-c", script))
+        exchange({**HOST, "security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "SCRAM-SHA-512",
+                  "sasl.username": "ann", "sasl.password": "ann-secret"})
+
+    def test_tls_with_a_pem_store(self):
+        secrets = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-subj", "/CN=localhost", "-passout", "pass:key-secret",
+            "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout", secrets / "key", "-out", secrets / "ca")
+        (secrets / "server.pem").write_text((secrets / "key").read_text() + (secrets / "ca").read_text())
+        (secrets / "password").write_text("key-secret\n")
+        run("chmod", "-R", "a+rX", secrets)
+        variables = ["ADVERTISED_LISTENERS=SSL://localhost:9092,PLAINTEXT://localhost:19092", "SSL_KEYSTORE_TYPE=PEM",
+                     "SSL_KEYSTORE_FILENAME=server.pem", "SSL_KEY_CREDENTIALS=password"]
+        name = self.start("--volume", f"{secrets}:/etc/kafka/secrets", *(f"--env=KAFKA_{each}" for each in variables))
+        exchange({**HOST, "security.protocol": "SSL", "ssl.ca.location": str(secrets / "ca")})
+        self.assertNotIn("key-secret", podman("logs", name))
+
+    def test_refusals_say_what_to_do(self):
+        for options, code, advice in [
+                (["--env", "KAFKA_ZOOKEEPER_CONNECT=zk:2181", "samsa"], 1, "KRaft"),
+                (["--env", "KAFKA_AUTHORIZER_CLASS_NAME=my.Authorizer", "samsa"], 1, "StandardAuthorizer"),
+                (["--env", "KAFKA_LOG_DIRS=/data", "samsa"], 1, "mount a volume"),
+                (["--env", "SAMSA_TOPICS=orders:many", "samsa"], 1, "SAMSA_TOPICS"),
+                (["samsa", "kafka-topics.sh", "--alter"], 2, "samsa topic"),
+                (["samsa", "kafka-console-consumer", "--topic", "orders"], 2, "samsa search")]:
+            with self.subTest(options):
+                self.assertIn(advice, podman("run", "--rm", *options, code=code))
+
+
+class Compose(unittest.TestCase):
+    def compose(self, *words, code=0):
+        return run(WORK / "compose/bin/docker-compose", "--file", HERE / f"compose/{self.layout}.yaml", *words, code=code)
+
+    def up(self, layout, *services):
+        self.layout = layout
+        self.addCleanup(self.compose, "down", "--volumes", "--timeout", "0")
+        try:
+            self.compose("up", "--detach", "--wait", *services)
+        except AssertionError as error:
+            self.fail(f"{error}\n{self.compose('logs')}")
+
+    def test_inner_and_outer_listener(self):
+        self.up("two-listeners", "kafka")
+        exchange(HOST)
+        self.assertIn("committed", self.compose("run", "--rm", "-T", "inside"))
+        self.assertEqual(self.compose("logs", "kafka").count("KAFKA_JMX_PORT"), 1)
+
+    def test_three_nodes(self):
+        self.up("three-nodes")
+        client = {**HOST, "bootstrap.servers": "127.0.0.1:19092,127.0.0.1:29092,127.0.0.1:39092"}
+        exchange(client)
+        partition = AdminClient(client).list_topics("orders", PATIENCE).topics["orders"].partitions[0]
+        self.assertEqual(sorted(partition.replicas), [1, 2, 3])
+        self.compose("kill", f"kafka-{partition.leader}")
+        self.assertIsNone(send(client, "orders", b"later"))
+        self.assertEqual(read(client, "orders", 3), [b"plain", b"committed", b"later"])
+        self.compose("up", "--detach", "--wait")
+
+    def test_separate_controller_with_an_authorizer(self):
+        self.up("separate-controller")
+        exchange(HOST)
+
+    def test_sasl(self):
+        self.up("sasl")
+        login = {**HOST, "security.protocol": "SASL_PLAINTEXT", "sasl.mechanism": "PLAIN"}
+        exchange({**login, "sasl.username": "admin", "sasl.password": "admin-secret"})
+        denied = send({**login, "sasl.username": "ann", "sasl.password": "ann-secret"}, "orders", b"denied")
+        self.assertEqual(denied.code(), KafkaError.TOPIC_AUTHORIZATION_FAILED)
+        errors = []
+        stranger = Producer({**login, "sasl.username": "admin", "sasl.password": "wrong-secret",
+                             "error_cb": lambda error: errors.append(error.code())})
+        eventually(lambda: stranger.poll(0) >= 0 and KafkaError._AUTHENTICATION in errors)
+        self.assertNotIn("-secret", self.compose("logs"))
+
+    def test_init_container(self):
+        self.up("init", "application")
+        self.assertEqual(partitions(HOST), {"orders": 3, "payments": 1})
+        self.assertRegex(self.compose("logs", "--no-log-prefix", "init"), r"\norders\npayments\n(?s:.*)compact")
+        exchange(HOST)
+
+
+class Testcontainers(unittest.TestCase):
+    def test_python(self):
+        with KafkaContainer("samsa:8.0.0").with_kraft() as kafka:
+            exchange({"bootstrap.servers": kafka.get_bootstrap_server()})
+
+    def test_python_is_told_to_use_kraft(self):
+        kafka = KafkaContainer("samsa:8.0.0")
+        self.addCleanup(kafka.stop)
+        with self.assertRaisesRegex(RuntimeError, "exited"):
+            kafka.start()
+        self.assertIn(b"with_kraft()", b"".join(kafka.get_logs()))
+
+    def test_java(self):
+        output = run("java", "-XX:TieredStopAtLevel=1", "-cp", f"{WORK}/java/*", HERE / "java/Check.java")
+        self.assertEqual(output.count("read [plain, committed]"), 2, output)
+
+    def test_go(self):
+        self.assertIn("read [plain committed]", run(WORK / "go-check"))
+
+    def test_node(self):
+        self.assertIn("read plain,committed", run("node", WORK / "node/check.js"))
+
+
+if __name__ == "__main__":
+    unittest.main()
