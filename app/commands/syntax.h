@@ -1,6 +1,6 @@
 #pragma once
-// The arguments of a generated command, and their parser. Unlike CLI11, it passes every value on byte for byte (to
-// CLI11, "[a,b]" is a list), never repeats a value in an error, and reads unfinished lines for completion.
+// The arguments of a command, and their parser. It passes every value on byte for byte, never repeats a value in an
+// error, and reads unfinished lines for completion.
 
 #include "models/workbench/workbench.h"
 
@@ -14,6 +14,20 @@ struct Option {
     QStringList spellings = {}; ///< {"-c", "--cluster"}; empty for a positional parameter.
     bool isBuiltIn = false;     ///< The command line adds it; the operation does not see it.
     bool isHidden = false;
+    QStringList aliases = {};  ///< Spellings that the help leaves out. A positional parameter can have them, too.
+    QString valueName = {};    ///< See Syntax::add().
+    bool isList = false;       ///< Commas separate its values.
+    bool takesMany = false;    ///< Its values can follow each other: -p 0 1 2.
+    QStringList excluded = {}; ///< The names of the options that cannot be given with this one.
+    QString needed = {};       ///< The name of an option that must be given with this one.
+
+    // These return the option, so that a declaration is one statement. Names and spellings are separated by commas.
+    Option& alias(const char* hiddenSpellings);
+    Option& excludes(const char* names);
+    Option& needs(const char* name);
+    Option& required();
+    Option& many();
+    Option& hidden();
 
     [[nodiscard]] bool takesValue() const { return parameter.type != Parameter::Type::Flag; }
     /// "--partitions" or "TOPIC"
@@ -26,8 +40,16 @@ struct Syntax {
     QList<QStringList> examples = {}; ///< The words after the command.
     bool needsCluster = true;
     bool startsWithCluster = false; ///< The cluster is named by NAME instead of -c.
+    bool printsLines = false;       ///< Its JSON is one object per line, and so is an error.
     QList<Option> options = {};
 
+    /// Declares an option as the help shows it: "-q,--quiet", "--limit COUNT", "--format table|json",
+    /// "--replace PLACE TEXT WITH", or the positional "QUERY". Its name is its first long spelling without the dashes,
+    /// or the positional in lowercase. After a value, "..." allows repeating the option, and ",..." also allows a list.
+    /// The parser checks a TIME, a SIZE, a COUNT (from 1), a NUMBER (from 0) and a PATH (a file that exists). The shell
+    /// completes a TOPIC, a GROUP and a CLUSTER. The result is valid until the next option is added.
+    Option& add(const QString& declaration, const QString& help);
+    Option& add(const char* declaration, const char* help);
     /// A Secret named "password" becomes --password-file.
     void addParameter(const Parameter& parameter);
     /// Adds -c, -b, -F and --registry.
@@ -67,6 +89,17 @@ struct Parsed {
     const Option* awaitingValue = nullptr;
     qsizetype positionalCount = 0;
     bool optionsEnded = false; ///< "--" was given.
+
+    // These read `own`.
+    [[nodiscard]] bool has(const char* name) const { return own.has(QLatin1String(name)); }
+    [[nodiscard]] QString text(const char* name) const { return own.text(QLatin1String(name)); }
+    [[nodiscard]] QStringList texts(const char* name) const { return own.texts(QLatin1String(name)); }
+    [[nodiscard]] std::string string(const char* name) const { return own.bytes(QLatin1String(name)).toStdString(); }
+    [[nodiscard]] std::vector<std::string> strings(const char* name) const;
+    /// A COUNT, a NUMBER, a SIZE in bytes, or a TIME in milliseconds since 1970.
+    [[nodiscard]] qint64 number(const char* name, qint64 otherwise = 0) const {
+        return has(name) ? text(name).toLongLong() : otherwise;
+    }
 
     [[nodiscard]] models::workbench::ClusterAddress address() const;
     [[nodiscard]] bool json() const { return builtIn.flag(QStringLiteral("json")); }

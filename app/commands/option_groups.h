@@ -1,0 +1,44 @@
+#pragma once
+// The options that several commands share, each group with the function that reads it.
+
+#include "app/commands/syntax.h"
+#include "app/common/decoding_options.h"
+#include "models/base/time_range.h"
+
+namespace app::replay {
+struct Request;
+}
+namespace app::search {
+struct Request;
+}
+
+namespace app::commands {
+
+/// Adds the required TOPIC, which can also be given with -t or --topic. Its name is "topic".
+Option& addTopic(Syntax& syntax, const char* help, bool allowsSeveral = false);
+
+/// Adds --from and --until.
+void addTimes(Syntax& syntax);
+models::TimeRange timesOf(const Parsed& parsed);
+
+/// Adds --schema, --key-schema, --message, --decoder and --key-decoder.
+void addDecoding(Syntax& syntax);
+common::DecodingOptions decodingOf(const Parsed& parsed);
+
+/// Adds --show-originals, --remote, --local-only, --bytes-max, --rate and --quiet.
+void addReading(Syntax& syntax, bool readsRemoteByDefault);
+
+/// Adds what `search` and `consume` share: the topics, --text, --regex, --where, --partition, --limit, --latest,
+/// --committed and --check-crc, and the three groups above.
+void addSearching(Syntax& syntax);
+search::Request searchRequestOf(const Parsed& parsed);
+
+/// Adds what the commands that send many messages share: --create-topics, --keep-schema-ids, --partitioner, --rate,
+/// --without-transactions, --allow-masked and --quiet.
+void addSending(Syntax& syntax);
+/// Adds --encode, and --subject, --version, --message and --framing for values and for keys.
+void addEncoding(Syntax& syntax);
+/// Reads both of these groups, the cluster (as `source`), --plan, --yes and --unlock.
+replay::Request sendingRequestOf(const Parsed& parsed);
+
+} // namespace app::commands
