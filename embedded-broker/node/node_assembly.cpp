@@ -83,7 +83,12 @@ Result<void> Node::Impl::buildQuorum() {
                          [this](const NamedListener& each) { return m_config.isControllerListener(each.name); });
     m_replacement = std::make_unique<VoterReplacement>(raft::ReplicaKey{options.nodeId, options.directoryId},
                                                        *m_controllerChannel, std::move(memory));
+    buildSessions();
+    buildMetadataFollower();
+    return {};
+}
 
+void Node::Impl::buildSessions() {
     m_context->image = m_loader.image();
     m_context->raft = m_raft.get();
     m_context->quorum = &m_wire;
@@ -99,7 +104,9 @@ Result<void> Node::Impl::buildQuorum() {
     if (m_config.isBroker)
         m_sessions->hold();
     m_sessions->onClosed([this](std::uint64_t connection) { connectionClosed(connection); });
+}
 
+void Node::Impl::buildMetadataFollower() {
     MetadataFollower::Callbacks callbacks;
     callbacks.beforeReplicas = [this](const metadata::MetadataImage& image) {
         if (m_links)
@@ -168,7 +175,6 @@ Result<void> Node::Impl::buildQuorum() {
     };
     m_follower = std::make_unique<MetadataFollower>(m_config.nodeId, *m_context, std::move(callbacks));
     m_loader.addPublisher(m_follower.get());
-    return {};
 }
 
 std::size_t Node::Impl::storedVoterCount() {

@@ -53,6 +53,8 @@ public:
 private:
     // --- assembling: node_assembly.cpp -------------------------------------------------------------------------------
     Result<void> buildQuorum();
+    void buildSessions();
+    void buildMetadataFollower();
     std::size_t storedVoterCount();
     Result<void> repairQuorum(storage::Log& log);
     void buildBroker();

@@ -39,7 +39,6 @@ public:
 
     [[nodiscard]] session::ClusterSession& clusterSession() const { return *m_session; }
     [[nodiscard]] AlertStore& alertStore() { return m_store; }
-    [[nodiscard]] ConnectChecks& connectChecks() { return m_connectChecks; }
     [[nodiscard]] History& history() { return m_history; }
     [[nodiscard]] const History& history() const { return m_history; }
     [[nodiscard]] WebhookSender& webhookSender() { return m_sender; }

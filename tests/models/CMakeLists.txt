@@ -1,6 +1,7 @@
 # per library under models/
 add_subdirectory(localcluster)
 add_subdirectory(base)
+add_subdirectory(yaml)
 add_subdirectory(network)
 add_subdirectory(http)
 add_subdirectory(operations)

@@ -95,10 +95,6 @@ void ConnectorFeed::release() {
     std::ranges::for_each(m_pollers, &Poller::release);
 }
 
-bool ConnectorFeed::hasAnswer() const {
-    return std::ranges::any_of(m_sources, [](const Source& source) { return source.answeredMs > 0; });
-}
-
 bool ConnectorFeed::isComplete() const {
     return std::ranges::all_of(m_sources, [](const Source& source) { return source.answeredMs > 0 && !source.error; });
 }

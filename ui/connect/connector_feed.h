@@ -33,7 +33,6 @@ public:
     void release();
 
     [[nodiscard]] const QList<Source>& sources() const { return m_sources; }
-    [[nodiscard]] bool hasAnswer() const;
     /// Whether every cluster has answered its last request.
     [[nodiscard]] bool isComplete() const;
     /// The connectors with a failure, among the clusters that answer.

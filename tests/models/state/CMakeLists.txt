@@ -1,5 +1,5 @@
 samsa_test(models_state_test LABEL unit
-  SOURCES yaml_test.cpp state_file_test.cpp strimzi_export_test.cpp terraform_export_test.cpp
+  SOURCES state_file_test.cpp strimzi_export_test.cpp terraform_export_test.cpp
   LIBS models_state models_yaml models_changes models_kubernetes models_providers models_registry models_wire)
 target_compile_definitions(models_state_test PRIVATE "SAMSA_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
 if(TARGET samsa-broker)

@@ -1,0 +1,1 @@
+samsa_test(models_yaml_test LABEL unit SOURCES yaml_test.cpp LIBS models_yaml)
