@@ -1,4 +1,4 @@
-"""Every check belongs to a tier of CI: .ci/run or a part of .ci/extended runs it. tests/bench only measures."""
+"""Every check belongs to a tier of CI: .ci/run, .ci/extended or .ci/hunt runs it. tests/bench only measures."""
 import os
 import pathlib
 import re
@@ -8,7 +8,6 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 FILES = [path for path in sorted((ROOT / "tests").rglob("*"))
          if path.is_file() and not {"bench", "__pycache__", "target"} & set(path.relative_to(ROOT).parts)]
-CORE = {"manual", "profiles"}  # The rest of what --core runs, .ci/extended runs on both engines.
 
 
 def output(*command):
@@ -30,6 +29,8 @@ def is_script(path):
 
 
 EXTENDED = output(".ci/extended", "--commands")
+FOREIGN = output("tests/compatibility/run", "--commands") + output("tests/compatibility/run", "--commands", "--core")
+STEPS = code(ROOT / "tests/compatibility/support/steps.sh")
 CMAKE = "\n".join(code(path) for path in [*FILES, *ROOT.glob("app/*/CMakeLists.txt"), ROOT / "translations/CMakeLists.txt"]
                   if path.name == "CMakeLists.txt")
 TESTS = "\n".join(re.findall(r"add_test\([^)]*\)", CMAKE))
@@ -37,7 +38,7 @@ TESTS = "\n".join(re.findall(r"add_test\([^)]*\)", CMAKE))
 
 def follow_scripts():
     """Returns the code of all scripts that CI reaches, and the scripts that it does not reach."""
-    reached = "\n".join([code(ROOT / ".ci/run"), EXTENDED, TESTS])
+    reached = "\n".join([code(ROOT / ".ci/run"), code(ROOT / ".ci/hunt"), EXTENDED, FOREIGN, STEPS, TESTS])
     if re.search(r"app/cross \S+ test", EXTENDED):
         reached += code(ROOT / "app/cross")
     scripts = set(filter(is_script, FILES))
@@ -45,8 +46,6 @@ def follow_scripts():
 
     def is_reached(path):
         if any(each.parent == path.parent and f"/{path.name}" in code(each) for each in scripts - left):
-            return True
-        if path.name == "check.py" and re.search(rf"(check_in|folder in)[\w ]* {path.parent.name}\b", reached):
             return True
         return names(reached, str(path.relative_to(ROOT))) or (path.name.endswith("_test.py") and path.name in TESTS)
 
@@ -58,13 +57,27 @@ def follow_scripts():
 
 class TiersTest(unittest.TestCase):
     def test_every_foreign_check_is_run(self):
-        listed = set(output("tests/compatibility/run", "--list").split())
-        self.assertEqual(listed - CORE, set(re.findall(r"compatibility/run --only (\S+)", EXTENDED)))
-        chosen_by_name = re.findall(r'"\$only" !?= ([\w-]+)', code(ROOT / "tests/compatibility/run"))
-        self.assertEqual(set(chosen_by_name) - listed, set(), "add these to the names of tests/compatibility/run")
+        core = re.findall(r"^\S+", output("tests/compatibility/run", "--commands", "--core"), re.MULTILINE)
+        extended = re.findall(r"compatibility/run --only (\S+)", EXTENDED)
+        self.assertEqual(set(output("tests/compatibility/run", "--list").split()), {*core, *extended})
+
+    def test_each_part_has_its_own_name(self):
+        parts = re.findall(r"^# (\S+)$", EXTENDED, re.MULTILINE)
+        self.assertCountEqual(parts, set(parts))
+
+    def test_the_table_names_what_exists(self):
+        paths = re.findall(r"tests/compatibility/[\w./-]+", FOREIGN + STEPS)
+        self.assertEqual([path for path in paths if not (ROOT / path).exists()], [])
+        known = {"-", "control", *re.findall(r"^install_([\w-]+)\(|^ +(\w+)\) start_cluster|\" (\w+) \"", STEPS, re.MULTILINE)}
+        known = {"".join(each) for each in known}
+        for name, engine, needs, command in (line.split(maxsplit=3) for line in FOREIGN.splitlines()):
+            self.assertIn(engine, ("samsa", "apache"), name)
+            self.assertLessEqual({need for need in needs.split(",") if not need.startswith("kafka=")}, known, name)
+            if command.isidentifier():
+                self.assertIn(f"\n{command}() ", STEPS, name)
 
     def test_every_script_is_run(self):
-        self.assertEqual(follow_scripts()[1], [], "add these to a part of .ci/extended")
+        self.assertEqual(follow_scripts()[1], [], "add these to tests/compatibility/checks.txt or to .ci/extended")
 
     def test_every_program_is_run(self):
         users = "\n".join([follow_scripts()[0], *re.findall(r"TARGET_FILE:([\w-]+)", CMAKE)])

@@ -5,7 +5,9 @@ import datetime
 import decimal
 import json
 import os
+import pathlib
 import subprocess
+import sys
 import tempfile
 import uuid
 
@@ -17,6 +19,9 @@ from confluent_kafka.schema_registry.json_schema import JSONDeserializer
 from confluent_kafka.schema_registry.protobuf import ProtobufDeserializer, ProtobufSerializer
 from confluent_kafka.serialization import MessageField, SerializationContext
 from google.protobuf import descriptor_pb2, descriptor_pool, json_format, message_factory
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import samsa
 
 SAMSA, SERVERS, REGISTRY = (os.environ[name] for name in ("SAMSA", "BOOTSTRAP_SERVERS", "SCHEMA_REGISTRY_URL"))
 RUN = uuid.uuid4().hex[:8]
@@ -30,11 +35,8 @@ def fact(text, holds, seen=None):
     print("ok  ", text, flush=True)
 
 
-def samsa(*words, stdin="", code=0):
-    done = subprocess.run([SAMSA, *words, "-b", SERVERS, "--registry", REGISTRY, "--yes"], input=stdin, text=True,
-                          capture_output=True, env={**os.environ, "SAMSA_HOME": HOME.name}, check=False)
-    assert done.returncode == code, f"samsa {words} exited with {done.returncode}: {done.stdout}{done.stderr}"
-    return done.stdout + done.stderr
+def change(*words, **options):
+    return samsa(*words, "-b", SERVERS, "--registry", REGISTRY, "--yes", env={"SAMSA_HOME": HOME.name}, with_errors=True, **options)
 
 
 def create(name, partitions=1):
@@ -121,10 +123,10 @@ def check_format(prepare, framing):
     title = f"{prepare.__name__}, {framing}"
     # Only the first message says how it is written. Those after it follow the topic.
     first = ["--framing", framing] + (["--message", "Order"] if prepare is protobuf else [])
-    samsa("send", "-t", topic, order_text(1), *first)
-    samsa("send", "-t", topic, stdin=f"{order_text(2)}\n{order_text(3)}\n")
-    samsa("import", "-", "-t", topic, "--encode", stdin=f"{order_text(4)}\n{order_text(5)}\n")
-    samsa("send", "-t", topic, "--generate", "200", "--seed", "7")
+    change("send", "-t", topic, order_text(1), *first)
+    change("send", "-t", topic, stdin=f"{order_text(2)}\n{order_text(3)}\n")
+    change("import", "-", "-t", topic, "--encode", stdin=f"{order_text(4)}\n{order_text(5)}\n")
+    change("send", "-t", topic, "--generate", "200", "--seed", "7")
     messages = read(topic)
     orders = [value_of(deserialize, message) for message in messages]
     fact(f"{title}: composed and imported messages are read",
@@ -138,11 +140,11 @@ def check_format(prepare, framing):
         framing == "header" or {message.value()[0] for message in messages} == {int(framing == "guid")}))
 
     bad = json.dumps({"orderId": "A-9", "customer": {"email": 9}})
-    said = samsa("import", "-", "-t", topic, "--encode", stdin=f"{order_text(6)}\n{bad}\n", code=3)
+    said = change("import", "-", "-t", topic, "--encode", stdin=f"{order_text(6)}\n{bad}\n", code=3)
     fact(f"{title}: the line that does not fit is named", "Line 2" in said and "customer.email" in said, said)
     exported = subprocess.run([SAMSA, "search", "-b", SERVERS, "-t", topic, "--where", "offset < 3", "-q"], text=True,
                               capture_output=True, check=True, env={**os.environ, "SAMSA_HOME": HOME.name}).stdout
-    samsa("import", "-", "-t", topic, "--encode", stdin=exported)
+    change("import", "-", "-t", topic, "--encode", stdin=exported)
     fact(f"{title}: messages that are encoded already pass unchanged",
          [(each.value(), each.headers()) for each in read(topic)[205:]] == [(each.value(), each.headers()) for each in messages[:3]])
 
@@ -151,10 +153,10 @@ def check_avro_types_and_keys():
     topic = create("types")
     deserialize = avro(topic)
     register(f"{topic}-key", "AVRO", "string")
-    samsa("send", "-t", topic, "--key-field", "orderId", json.dumps({
+    change("send", "-t", topic, "--key-field", "orderId", json.dumps({
         "orderId": "Zürich", "customer": {"email": "e"}, "total": -12.5, "at": "2026-11-26T14:00:00+01:00",
         "tags": {"plain": 1, "named": {"string": "x"}}}))
-    samsa("import", "-", "-t", create("cells"), "--subject", f"{topic}-value",
+    change("import", "-", "-t", create("cells"), "--subject", f"{topic}-value",
           stdin='orderId,customer,total,at\n007,"{""email"": ""e""}",1.5,\n')
     message = read(topic)[0]
     order = value_of(deserialize, message)
@@ -178,7 +180,7 @@ def check_following_a_producer():
         context = SerializationContext(topic, MessageField.VALUE, [])
         producer.produce(topic, serialize({"userId": "from Python"}, context), f"u-{number}", headers=context.headers)
     assert producer.flush(60) == 0
-    samsa("send", "-t", topic, '{"userId": "from Samsa"}', "--key", "u-{{sequence}}", "--generate", "40")
+    change("send", "-t", topic, '{"userId": "from Samsa"}', "--key", "u-{{sequence}}", "--generate", "40")
     places = {"from Samsa": {}, "from Python": {}}
     deserialize = AvroDeserializer(registry)
     for message in read(topic):

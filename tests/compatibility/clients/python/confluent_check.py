@@ -1,6 +1,7 @@
 """confluent-kafka-python: an idempotent producer with keys, headers and every codec, a group of two with a rebalance,
 commits that survive, offsets by timestamp, and the admin calls. Needs BOOTSTRAP_SERVERS; prints one line a fact."""
 import os
+import pathlib
 import sys
 import threading
 import time
@@ -9,17 +10,14 @@ import uuid
 from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition, ConsumerGroupTopicPartitions
 from confluent_kafka.admin import AdminClient, ConfigEntry, ConfigResource, NewPartitions, NewTopic, AlterConfigOpType, ResourceType
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import check
+
 servers = os.environ["BOOTSTRAP_SERVERS"]
 run = uuid.uuid4().hex[:8]
 topic = f"confluent-{run}"
 group = f"confluent-group-{run}"
 count = 3000
-
-
-def check(fact, condition, detail=""):
-    print(("ok   " if condition else "FAIL ") + fact + (f": {detail}" if detail and not condition else ""), flush=True)
-    if not condition:
-        sys.exit(1)
 
 
 def settled(fact, look, right, seconds=60):

@@ -25,20 +25,17 @@ from confluent_kafka.schema_registry.protobuf import ProtobufDeserializer, Proto
 from confluent_kafka.serialization import MessageField, SerializationContext
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import attempt, check
+
 SAMSA = os.environ["SAMSA"]
 COUNT = int(os.environ.get("COPY_MESSAGES", "9000"))
 SECRET = "planted"
 PARTITIONS = 3
 
 
-def check(fact, condition, detail=""):
-    print(("ok   " if condition else "FAIL ") + fact + (f": {detail}" if detail and not condition else ""), flush=True)
-    if not condition:
-        sys.exit(1)
-
-
 def samsa(*words):
-    done = subprocess.run([SAMSA, *words], stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=300)
+    done = attempt(SAMSA, *words)
     printed.append(done.stdout + done.stderr)
     return done
 

@@ -1,19 +1,17 @@
 """kafka-python: pure Python, its own protocol code. Produces with acks=all, consumes in a group, commits, seeks."""
 import os
+import pathlib
 import sys
 import uuid
 
 from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.admin import NewTopic
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import check
+
 servers = os.environ["BOOTSTRAP_SERVERS"].split(",")
 topic = f"kafka-python-{uuid.uuid4().hex[:8]}"
-
-
-def check(fact, condition, detail=""):
-    print(("ok   " if condition else "FAIL ") + fact + (f": {detail}" if detail and not condition else ""), flush=True)
-    if not condition:
-        sys.exit(1)
 
 
 admin = KafkaAdminClient(bootstrap_servers=servers)

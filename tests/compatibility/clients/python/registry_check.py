@@ -4,6 +4,7 @@ SCHEMA_REGISTRY_URL; prints one line a fact."""
 import decimal
 import json
 import os
+import pathlib
 import sys
 import uuid
 
@@ -16,18 +17,15 @@ from confluent_kafka.schema_registry.protobuf import ProtobufDeserializer, Proto
 from confluent_kafka.serialization import MessageField, SerializationContext
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import check
+
 servers = os.environ["BOOTSTRAP_SERVERS"]
 settings = {"url": os.environ["SCHEMA_REGISTRY_URL"]}
 if "SCHEMA_REGISTRY_USER_INFO" in os.environ:
     settings["basic.auth.user.info"] = os.environ["SCHEMA_REGISTRY_USER_INFO"]
     settings["ssl.ca.location"] = os.environ["SCHEMA_REGISTRY_CA"]
 run = uuid.uuid4().hex[:8]
-
-
-def check(fact, condition, detail=""):
-    print(("ok   " if condition else "FAIL ") + fact + (f": {detail}" if detail and not condition else ""), flush=True)
-    if not condition:
-        sys.exit(1)
 
 
 def refused(fact, call, status, code):

@@ -2,6 +2,7 @@
 byte for byte the same, each there once and in order: the cluster has transactions.
 Needs BOOTSTRAP_SERVERS and SAMSA (the program); prints one line a fact. REPLAY_MESSAGES: how many (60,000)."""
 import os
+import pathlib
 import random
 import signal
 import subprocess
@@ -14,6 +15,9 @@ from collections import Counter
 from confluent_kafka import Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import check
+
 servers = os.environ["BOOTSTRAP_SERVERS"]
 samsa = os.environ["SAMSA"]
 count = int(os.environ.get("REPLAY_MESSAGES", "60000"))
@@ -21,12 +25,6 @@ partitions = 4
 run = uuid.uuid4().hex[:8]
 source, target = f"replay-from-{run}", f"replay-to-{run}"
 kills = 5
-
-
-def check(fact, condition, detail=""):
-    print(("ok   " if condition else "FAIL ") + fact + (f": {detail}" if detail and not condition else ""), flush=True)
-    if not condition:
-        sys.exit(1)
 
 
 admin = AdminClient({"bootstrap.servers": servers})

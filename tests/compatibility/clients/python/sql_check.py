@@ -9,9 +9,11 @@ import gzip
 import io
 import json
 import os
+import pathlib
 import random
 import sqlite3
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
@@ -21,6 +23,9 @@ import fastavro
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 from confluent_kafka.schema_registry import Schema, SchemaRegistryClient
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import attempt
 
 SERVERS = os.environ["BOOTSTRAP_SERVERS"]
 REGISTRY = os.environ["SCHEMA_REGISTRY_URL"]
@@ -35,8 +40,7 @@ SCHEMAS = [{"type": "record", "name": "Payment", "fields": fields} for fields in
 
 
 def samsa(*words):
-    command = [os.environ["SAMSA"], *words, "-b", SERVERS]
-    return subprocess.run(command, capture_output=True, text=True, timeout=120, stdin=subprocess.DEVNULL, check=False)
+    return attempt(os.environ["SAMSA"], *words, "-b", SERVERS, timeout=120)
 
 
 def sql(query, *options, form="json"):

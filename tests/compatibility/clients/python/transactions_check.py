@@ -1,6 +1,7 @@
 """confluent-kafka-python: consume, transform, produce, exactly once. Offsets are committed in the transactions of what they lead to; every third transaction is
 aborted and done again; then fencing, what readers see, and a timeout. Needs BOOTSTRAP_SERVERS; prints one line a fact."""
 import os
+import pathlib
 import sys
 import time
 import uuid
@@ -9,16 +10,13 @@ from collections import Counter
 from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import check
+
 servers = os.environ["BOOTSTRAP_SERVERS"]
 run = uuid.uuid4().hex[:8]
 source, target, group = f"tx-from-{run}", f"tx-to-{run}", f"tx-group-{run}"
 partitions, count = 3, 1500
-
-
-def check(fact, condition, detail=""):
-    print(("ok   " if condition else "FAIL ") + fact + (f": {detail}" if detail and not condition else ""), flush=True)
-    if not condition:
-        sys.exit(1)
 
 
 def read(topic, isolation):

@@ -2,9 +2,9 @@
 import json
 import pathlib
 import subprocess
+import sys
 import tempfile
 import threading
-import time
 import unittest
 import urllib.request
 import uuid
@@ -12,6 +12,9 @@ import uuid
 from confluent_kafka import Consumer, KafkaError, Producer
 from confluent_kafka.admin import AdminClient
 from testcontainers.community.kafka import KafkaContainer
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import wait
 
 HERE = pathlib.Path(__file__).resolve().parent
 BUILD = HERE.parents[3] / "build"
@@ -28,13 +31,6 @@ def run(*command, code=0):
 
 def podman(*words, code=0):
     return run("podman", *words, code=code)
-
-
-def eventually(condition):
-    deadline = time.monotonic() + PATIENCE
-    while not condition():
-        assert time.monotonic() < deadline, "it never happened"
-        time.sleep(0.2)
 
 
 def setUpModule():
@@ -101,7 +97,7 @@ class Alone(unittest.TestCase):
             log = podman("logs", name)
             assert podman("inspect", "--format", "{{.State.Running}}", name).strip() == "true", podman("logs", name)
             return log.count("Kafka Server started") == count
-        eventually(has_started)
+        wait("the broker has started", has_started)
 
     def test_the_image_is_small_and_not_roots(self):
         self.assertLessEqual((BUILD / "dist/samsa-image.tar").stat().st_size, 90_000_000)
@@ -142,7 +138,7 @@ class Alone(unittest.TestCase):
         podman(*lab, "heal", "local")
         podman(*lab, "fault", "local", "disk", "1", "fail")
         self.assertIsNotNone(send({**HOST, "message.timeout.ms": 2000}, "doomed", b"lost"))
-        eventually(lambda: podman("logs", name).count("the container keeps running") == 2)
+        wait("the second notice", lambda: podman("logs", name).count("the container keeps running") == 2)
         podman(*lab, "heal", "local")
         exchange(HOST)
 
@@ -253,7 +249,7 @@ class Compose(unittest.TestCase):
         errors = []
         stranger = Producer({**login, "sasl.username": "admin", "sasl.password": "wrong-secret",
                              "error_cb": lambda error: errors.append(error.code())})
-        eventually(lambda: stranger.poll(0) >= 0 and KafkaError._AUTHENTICATION in errors)
+        wait("the stranger is refused", lambda: stranger.poll(0) >= 0 and KafkaError._AUTHENTICATION in errors)
         self.assertNotIn("-secret", self.compose("logs"))
 
     def test_init_container(self):

@@ -1,5 +1,6 @@
 """What the parts share: jars, a cluster of one broker, the samsa command and Java processes."""
 import contextlib
+import functools
 import json
 import os
 import pathlib
@@ -8,9 +9,11 @@ import socket
 import subprocess
 import sys
 import tempfile
-import time
 
 from confluent_kafka import Producer
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import equal, wait as wait_until
 
 HERE = pathlib.Path(__file__).resolve().parent
 WORK = HERE.parents[3] / "build/compatibility/applications"
@@ -40,17 +43,7 @@ def pyspark():
     return folder
 
 
-def wait(what, condition):
-    """Returns the first true result of the condition."""
-    deadline = time.monotonic() + PATIENCE
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"waited {PATIENCE} s in vain until {what}"
-        time.sleep(0.5)
-    return result
-
-
-def equal(what, actual, expected):
-    assert actual == expected, f"{what}:\nexpected {expected}\n     got {actual}"
+wait = functools.partial(wait_until, seconds=PATIENCE, pause=0.5)
 
 
 def free_ports():

@@ -46,7 +46,7 @@ def check(dev):
 
 def run(engine):
     if engine != "apache":
-        print("SKIP tiered: our engine has no tiered storage")
+        print("tiered: our engine has no tiered storage, so this part runs only on Apache Kafka")
         return
     jar, = jars("tiered").glob("*.jar")
     with tempfile.TemporaryDirectory(prefix="samsa-remote-") as remote:

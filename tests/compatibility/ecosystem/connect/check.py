@@ -2,19 +2,21 @@
 
 import argparse
 import contextlib
+import functools
 import json
 import os
 import subprocess
 import sys
 import tempfile
-import time
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import postgres
 from confluent_kafka import Producer
-from worker import JSON_CONVERTER, Worker, debezium, free_port, wait_for
+from worker import JSON_CONVERTER, Worker, debezium, free_port
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import samsa as run_samsa, timed, wait
 
 SAMSA = Path(os.environ["SAMSA"]).resolve()
 KAFKA_HOME = Path(os.environ["KAFKA_HOME"]).resolve()
@@ -22,17 +24,12 @@ SECRET = "correct-horse-battery"
 STRING_CONVERTER = "org.apache.kafka.connect.storage.StringConverter"
 
 
-def samsa(*words: str, exit_code: int = 0) -> str:
-    """Every command of this check also proves that it prints no secret."""
-    ended = subprocess.run([SAMSA, *words], capture_output=True, text=True, timeout=300, stdin=subprocess.DEVNULL)
-    output = f"samsa {' '.join(words)}\n{ended.stdout}{ended.stderr}"
-    assert ended.returncode == exit_code, f"exit code {ended.returncode}: {output}"
-    assert SECRET not in output and postgres.PASSWORD not in output, output
-    return ended.stdout
+# Every command of this check also proves that it prints no secret.
+samsa = functools.partial(run_samsa, secrets=(SECRET, postgres.PASSWORD))
 
 
-def connector(*words: str, exit_code: int = 0) -> Any:
-    return json.loads(samsa("connector", *words, "-c", "dev", "--json", "--yes", exit_code=exit_code))
+def connector(*words: str, code: int = 0) -> Any:
+    return json.loads(samsa("connector", *words, "-c", "dev", "--json", "--yes", code=code))
 
 
 def undo(change: Any) -> None:
@@ -62,11 +59,11 @@ class Checks:
         return [each["offset"] for each in self.worker.request("GET", f"/connectors/{name}/offsets")[1]["offsets"]]
 
     def wait_for_tasks(self, name: str, state: str) -> None:
-        wait_for(f"{name} to be {state}", lambda: self.worker.task_states(name) == [state])
+        wait(f"{name} to be {state}", lambda: self.worker.task_states(name) == [state])
 
     def deliver_earlier_and_skip(self, name: str, bad_offset: int) -> None:
         one_at_a_time = connector("edit", name, "--set", "consumer.override.max.poll.records=1")
-        wait_for("the good messages", lambda: self.offsets(name) == [{"kafka_offset": bad_offset}])
+        wait("the good messages", lambda: self.offsets(name) == [{"kafka_offset": bad_offset}])
         self.wait_for_tasks(name, "FAILED")
         assert connector("skip", name)["plan"]["losses"] == []
         self.wait_for_tasks(name, "RUNNING")
@@ -79,7 +76,7 @@ class Checks:
         settings = self.folder / "reader.properties"
         settings.write_text(f"connector.class=FileStreamSource\nfile={source}\nvalue.converter={STRING_CONVERTER}\n")
         connector("create", "reader", "--file", str(settings), "--set", "topic=lines")
-        wait_for("the source", lambda: self.offsets("reader") == [{"position": source.stat().st_size}])
+        wait("the source", lambda: self.offsets("reader") == [{"position": source.stat().st_size}])
         converter = {"value.converter": JSON_CONVERTER, "value.converter.schemas.enable": "false"}
         sink = {"connector.class": "FileStreamSink", "topics": "lines", "file": str(self.output)}
         self.create("writer", sink | converter | {"archive.password": SECRET})
@@ -87,12 +84,12 @@ class Checks:
 
         listed = json.loads(samsa("connector", "list", "--connect", self.worker.url, "--json"))["connectors"]
         assert [(each["name"], each["state"]) for each in listed] == [("writer", "failed"), ("reader", "running")]
-        assert '"firing"' in samsa("watch", "-c", "dev", "--once", "--only", "failed-tasks", exit_code=3)
-        [suspect] = connector("diagnose", "writer", exit_code=3)["suspects"]
+        assert '"firing"' in samsa("watch", "-c", "dev", "--once", "--only", "failed-tasks", code=3)
+        [suspect] = connector("diagnose", "writer", code=3)["suspects"]
         assert (suspect["offset"], suspect["earlier"], suspect["confidence"]) == (2, 2, "certain"), suspect
-        connector("skip", "writer", exit_code=3)  # The two good messages would be lost.
+        connector("skip", "writer", code=3)  # The two good messages would be lost.
         self.deliver_earlier_and_skip("writer", 2)
-        wait_for("every good message", lambda: lines(self.output) == ["{n=1}", "{n=2}", "{n=3}"])
+        wait("every good message", lambda: lines(self.output) == ["{n=1}", "{n=2}", "{n=3}"])
 
     def secrets_are_masked_and_survive_an_edit(self) -> None:
         before = self.config("writer")
@@ -106,14 +103,14 @@ class Checks:
 
         provided = self.folder / "provided.properties"
         provided.write_text(f"size={SECRET}\n")
-        assert connector("validate", "reader", "--set", f"batch.size=${{file:{provided}:size}}", exit_code=3)["errors"]
+        assert connector("validate", "reader", "--set", f"batch.size=${{file:{provided}:size}}", code=3)["errors"]
         stored = samsa("search", "-c", "dev", "-t", "connect-configs", "--regex", ".")
         assert "archive.password" in stored and "session-key" in stored
         assert all("********" in line for line in stored.splitlines() if "session-key" in line)
         samsa("audit", "describe", str(edit["auditId"]))
 
     def offsets_are_changed_and_restored(self) -> None:
-        wait_for("the sink's commit", lambda: self.offsets("writer") == [{"kafka_offset": 4}])
+        wait("the sink's commit", lambda: self.offsets("writer") == [{"kafka_offset": 4}])
         connector("stop", "writer")
         connector("stop", "reader")
         for name, change in (("writer", ["set-offsets", "--offset", "lines-0=1"]), ("reader", ["reset-offsets"])):
@@ -131,8 +128,8 @@ class Checks:
         connector("edit", "writer", *(word for each in settings for word in ("--set", each)))
         connector("reset-offsets", "writer")
         connector("resume", "writer")
-        wait_for("the sink to pass the bad message", lambda: self.offsets("writer") == [{"kafka_offset": 4}])
-        wait_for("the dead letter", lambda: connector("diagnose", "writer")["diagnosis"]["deadLetters"]["value"] == 1)
+        wait("the sink to pass the bad message", lambda: self.offsets("writer") == [{"kafka_offset": 4}])
+        wait("the dead letter", lambda: connector("diagnose", "writer")["diagnosis"]["deadLetters"]["value"] == 1)
         undo(connector("pause", "writer"))
         connector("restart", "writer", "--all")
         self.wait_for_tasks("writer", "RUNNING")
@@ -159,8 +156,8 @@ class Checks:
         output = self.folder / "stock.txt"
         self.create("shop", source)
         self.create("stock", {"connector.class": "FileStreamSink", "topics": "shop.public.stock", "file": str(output)})
-        wait_for("the snapshot", lambda: self.offsets("stock") == [{"kafka_offset": 1}])
-        connector("edit", "shop", "--set", "database.password=wrong", exit_code=2)
+        wait("the snapshot", lambda: self.offsets("stock") == [{"kafka_offset": 1}])
+        connector("edit", "shop", "--set", "database.password=wrong", code=2)
         connector("edit", "shop", "--set", "poll.interval.ms=100")
         assert self.config("shop")["database.password"] == postgres.PASSWORD
 
@@ -169,10 +166,10 @@ class Checks:
         assert producer.flush(60) == 0
         self.wait_for_tasks("stock", "FAILED")
         database.sql("insert into stock values (2, 'second')")
-        [suspect] = connector("diagnose", "stock", exit_code=3)["suspects"]
+        [suspect] = connector("diagnose", "stock", code=3)["suspects"]
         assert (suspect["offset"], suspect["earlier"]) == (1, 0) and "payload" in suspect["reason"], suspect
         connector("skip", "stock")
-        wait_for("the next row", lambda: any("item=second" in line for line in lines(output)))
+        wait("the next row", lambda: any("item=second" in line for line in lines(output)))
         assert connector("describe", "shop")["connector"]["topics"] == ["shop.public.stock"]
         assert not connector("delete", "shop", "stock")["plan"]["canUndo"]
 
@@ -191,12 +188,6 @@ class Checks:
             "LC_ALL": "C.UTF-8",
         }
         subprocess.run([SAMSA.parent / "ui_connect_story_test"], check=True, timeout=600, env=os.environ | environment)
-
-
-def run(check: Callable[..., None], *arguments: Any) -> None:
-    started = time.monotonic()
-    check(*arguments)
-    print(f"PASS {check.__name__.replace('_', ' ')} ({time.monotonic() - started:.0f} s)", flush=True)
 
 
 def main() -> None:
@@ -221,18 +212,18 @@ def main() -> None:
         samsa("connection", "set-services", "--connect-url", worker.url, "-c", "dev", "--yes")
         checks = Checks(worker, bootstrap, folder)
         try:
-            run(checks.a_bad_message_is_found_and_skipped)
-            run(checks.secrets_are_masked_and_survive_an_edit)
-            run(checks.offsets_are_changed_and_restored)
+            timed(checks.a_bad_message_is_found_and_skipped)
+            timed(checks.secrets_are_masked_and_survive_an_edit)
+            timed(checks.offsets_are_changed_and_restored)
             if options.core:
                 return
-            run(checks.dead_letters_plugins_and_loggers)
+            timed(checks.dead_letters_plugins_and_loggers)
             if programs is None:
                 print("SKIP Debezium and the window, because PostgreSQL is not installed")
                 return
             database = stack.enter_context(postgres.Postgres(programs, options.port + 21 if options.port else 0))
-            run(checks.debezium_feeds_a_sink, database)
-            run(checks.the_window_repairs_a_pipeline, database)
+            timed(checks.debezium_feeds_a_sink, database)
+            timed(checks.the_window_repairs_a_pipeline, database)
         except Exception:
             logged = [line for line in lines(worker.log) if not line.startswith("\t")]
             print("The end of the worker's log:", *logged[-20:], sep="\n", file=sys.stderr)

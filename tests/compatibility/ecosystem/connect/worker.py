@@ -2,35 +2,20 @@
 
 import json
 import os
-import socket
 import subprocess
+import sys
 import tarfile
-import time
 import urllib.error
 import urllib.request
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import free_port, wait
 
 DOWNLOADS = Path(__file__).resolve().parents[4] / "build" / "compatibility" / "connect"
 DEBEZIUM_VERSION = "3.7.1.Final"
 JSON_CONVERTER = "org.apache.kafka.connect.json.JsonConverter"
-
-
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
-
-
-def wait_for(what: str, condition: Callable[[], Any], seconds: float = 120) -> Any:
-    """Returns the first true value of `condition`."""
-    deadline = time.monotonic() + seconds
-    while not (value := condition()):
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"waited {seconds:.0f} s for {what}")
-        time.sleep(0.2)
-    return value
 
 
 def download(artifact: str, name: str) -> Path:
@@ -109,7 +94,7 @@ class Worker:
         with self.log.open("ab") as log:
             self._process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         try:
-            wait_for("the worker to start", self._is_healthy, 300)
+            wait("the worker to start", self._is_healthy, 300)
         except BaseException:
             self.stop()
             raise

@@ -15,6 +15,9 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "kubernetes"))
 
 from api_server import ADMIN_CONTEXT, DOWNLOADS, ApiServer, Unavailable  # noqa: E402
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import samsa
+
 SAMSA = Path(os.environ["SAMSA"]).resolve()
 GOLDEN = Path(__file__).resolve().parents[3] / "models/state/golden"
 PROVIDERS = ("kafka", "confluent", "aiven", "ovh")
@@ -35,12 +38,6 @@ STATE = {
     "quotas": [{"user": "alice", "limits": {"producer_byte_rate": 1024, "controller_mutation_rate": 0.5}}],
     "schemas": {"subjects": {"money": {"versions": [{"schema": '{"type": "fixed", "name": "Money", "size": 8}'}]}}},
 }
-
-
-def samsa(*words: str, text: str = "") -> str:
-    ended = subprocess.run([SAMSA, *words], capture_output=True, text=True, timeout=600, input=text, check=False)
-    assert ended.returncode == 0, f"samsa {' '.join(words)}: {ended.returncode}\n{ended.stdout}{ended.stderr}"
-    return ended.stdout
 
 
 def find_tofu() -> Path:
@@ -108,15 +105,15 @@ def write_settings(name: str, context: str) -> None:
 
 def plan(*words: str, settings: str = "admin", text: str = "") -> Any:
     file = str(Path(os.environ["SAMSA_HOME"], f"{settings}.properties"))
-    return json.loads(samsa(*words, "-F", file, "--json", "--plan", text=text))["plan"]
+    return json.loads(samsa(*words, "-F", file, "--json", "--plan", stdin=text))["plan"]
 
 
 def follow_advice(*words: str, text: str = "") -> None:
     """Runs the kubectl command of the plan. The same change must then have nothing left to warn of."""
-    advised = plan(*words, text=text)
+    advised = plan(*words, stdin=text)
     assert advised["kafkaCommand"].startswith("kubectl ") and "Operator" in advised["warnings"][0], advised
     subprocess.run(["bash", "-ec", advised["kafkaCommand"]], check=True, timeout=120, capture_output=True)
-    again = plan(*words, text=text)
+    again = plan(*words, stdin=text)
     assert not [each for each in again["warnings"] if "Strimzi" in each], again
     print(f"ok   the guard's resource settles: {' '.join(words)}")
 
@@ -161,7 +158,7 @@ def main() -> None:
         os.environ.update(server.env | {"SAMSA_HOME": home})
         try:
             samsa("cluster", "up", "dev", *shape)
-            samsa("state", "apply", "-", "-c", "dev", "--yes", text=json.dumps(STATE, ensure_ascii=False))
+            samsa("state", "apply", "-", "-c", "dev", "--yes", stdin=json.dumps(STATE, ensure_ascii=False))
             check_terraform(tofu, Path(home))
             with server:
                 check_strimzi(server)

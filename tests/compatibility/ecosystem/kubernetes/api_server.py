@@ -9,11 +9,14 @@ import json
 import os
 import secrets
 import shutil
-import socket
 import subprocess
+import sys
 import time
 from pathlib import Path
 from typing import Any, Self
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import free_port
 
 DOWNLOADS = Path(__file__).resolve().parents[4] / "build/compatibility"
 # An EKS name with an "@" added, so that every check meets the characters that a context may have.
@@ -24,11 +27,6 @@ STRIMZI_KINDS = ("Kafka", "KafkaTopic", "KafkaUser", "KafkaConnect", "KafkaConne
 
 class Unavailable(Exception):
     """This computer lacks something that the check needs. The check prints SKIP and the reason."""
-
-
-def free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as server:
-        return int(server.getsockname()[1])
 
 
 def programs() -> Path:

@@ -8,25 +8,21 @@ import os
 import signal
 import ssl
 import subprocess
+import sys
 import tempfile
 import threading
 import time
 import traceback
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 from api_server import ADMIN_CONTEXT, ApiServer, Unavailable, make_certificate
 from strimzi_cluster import (CLUSTER_ID, NODES, PASSWORD, StrimziCluster, build_kubelet, pod_of, pod_status, resource)
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import wait
+
 SAMSA = Path(os.environ["SAMSA"]).resolve()
-
-
-def wait_for(what: str, condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + 180
-    while not condition():
-        assert time.monotonic() < deadline, f"timed out waiting for {what}"
-        time.sleep(0.5)
 
 
 class Subjects(http.server.BaseHTTPRequestHandler):
@@ -112,7 +108,7 @@ class Checks:
         self.connect("app", "--user", "app")
         self.connect("support", "--user", "support")
         self.connect("plain", "--listener", "plain")
-        wait_for("all brokers", lambda: len(json.loads(
+        wait("all brokers", lambda: len(json.loads(
             self.run("broker", "list", "-c", "app", "--json").stdout).get("brokers", [])) == len(NODES))
         self.samsa("topic", "create", "orders", "--partitions", "6", "--replicas", "3", "-c", "app", "--yes")
         for sent, name in enumerate(("app", "support", "plain"), start=1):
@@ -123,7 +119,7 @@ class Checks:
             assert self.count(name, "orders") == sent * 100
         self.samsa("topic", "set", "orders", "retention.ms=86400000", "-c", "support", "--yes")
         self.samsa("undo", "-c", "support", "--yes")
-        wait_for("the port-forwards to end with Samsa", lambda: not self.running("port-forward"))
+        wait("the port-forwards to end with Samsa", lambda: not self.running("port-forward"))
 
     def a_service_is_reached_and_its_name_verified(self) -> None:
         folder = self.server.folder
@@ -149,7 +145,7 @@ class Checks:
         with subprocess.Popen([SAMSA, *words, "-c", "app", "--yes"], env=self.env, stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as sender:
             try:
-                wait_for("the first messages", lambda: self.count("plain", "slow") > 0)
+                wait("the first messages", lambda: self.count("plain", "slow") > 0)
                 killed = self.running(":9093")
                 assert killed and sender.poll() is None, "the sender ended before its port-forwards could be killed"
                 for pid in killed:
@@ -162,12 +158,12 @@ class Checks:
 
     def a_killed_broker_is_passed_over(self) -> None:
         self.cluster.kill_broker(0)  # Its pod still counts as ready.
-        wait_for("the broker to leave the in-sync sets", lambda: self.fewest_in_sync() == len(NODES) - 1)
+        wait("the broker to leave the in-sync sets", lambda: self.fewest_in_sync() == len(NODES) - 1)
         self.send("app", "orders", 100)
         assert self.count("support", "orders") == 400
         self.samsa("topic", "create", "later", "--partitions", "2", "--replicas", "2", "-c", "app", "--yes")
         self.cluster.start_broker(0)
-        wait_for("the broker to catch up", lambda: self.fewest_in_sync() == len(NODES))
+        wait("the broker to catch up", lambda: self.fewest_in_sync() == len(NODES))
         self.samsa("connection", "test", "app")
 
     def pods_that_are_not_ready_are_named(self) -> None:
@@ -223,7 +219,7 @@ class Checks:
             self.fails(over(name), "Log in again")
         self.server.add_context("waits", plugin("exec sleep 617"))
         self.fails(over("waits"), "may be waiting for you")
-        wait_for("the plug-in to end with Samsa", lambda: not self.running("617"))
+        wait("the plug-in to end with Samsa", lambda: not self.running("617"))
         self.fails(over("absent"), "no context named absent")
         self.fails(["topic", "list", "-c", "app"], "kubectl was not found", env={"PATH": "/nonexistent"})
 

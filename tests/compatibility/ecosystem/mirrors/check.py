@@ -7,6 +7,7 @@ Connect worker with the identity policy and another separator.
 """
 import argparse
 import contextlib
+import functools
 import json
 import os
 import pathlib
@@ -14,12 +15,15 @@ import re
 import shlex
 import socket
 import subprocess
+import sys
 import tempfile
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any, TypeVar
 
 from confluent_kafka import Consumer, Producer, TopicPartition
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import equal, samsa, wait as wait_until
 
 WORK = pathlib.Path(__file__).resolve().parents[4] / "build/compatibility"
 KAFKA = pathlib.Path(os.environ["KAFKA_HOME"])
@@ -32,26 +36,11 @@ READ = [443, 250, 0]  # What the group has read in each partition. It has no off
 T = TypeVar("T")
 
 
-def samsa(*words: str, code: int = 0) -> str:
-    done = subprocess.run([os.environ["SAMSA"], *words], capture_output=True, text=True, timeout=PATIENCE)
-    assert done.returncode == code, f"samsa {' '.join(words)} ended with {done.returncode}: {done.stdout}{done.stderr}"
-    return done.stdout
-
-
 def on_west(*words: str, code: int = 0) -> dict[str, Any]:
     return json.loads(samsa(*words, "-c", "west", "--json", code=code))
 
 
-def wait(what: str, condition: Callable[[], T]) -> T:
-    deadline = time.monotonic() + PATIENCE
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"waited {PATIENCE} s in vain until {what}"
-        time.sleep(1)
-    return result
-
-
-def equal(what: str, actual: object, expected: object) -> None:
-    assert actual == expected, f"{what}: expected {expected}, got {actual}"
+wait = functools.partial(wait_until, seconds=PATIENCE, pause=1)
 
 
 def class_path() -> str:

@@ -6,10 +6,11 @@ import json
 import os
 import re
 import subprocess
+import sys
 import tempfile
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,9 @@ import servers
 from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient
 from servers import Prometheus, job, wait_for
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import free_port, samsa, timed
 
 SAMSA = Path(os.environ["SAMSA"]).resolve()
 ODD_GROUP = 'odd "group" \\ (1)'
@@ -41,14 +45,8 @@ CAUSES = {
 }
 
 
-def samsa(*words: str, exit_code: int | None = 0) -> str:
-    ended = subprocess.run([SAMSA, *words], capture_output=True, text=True, timeout=300, stdin=subprocess.DEVNULL)
-    assert exit_code in (None, ended.returncode), f"samsa {words}: {ended.returncode}\n{ended.stdout}{ended.stderr}"
-    return ended.stdout
-
-
 def show(*words: str) -> Any:
-    return json.loads(samsa("metrics", "show", *words, "--since", "10min", "-c", "dev", "--json", exit_code=None))
+    return json.loads(samsa("metrics", "show", *words, "--since", "10min", "-c", "dev", "--json", code=None))
 
 
 def last_values(*words: str) -> dict[str, Any]:
@@ -67,7 +65,7 @@ def expect(expected: dict[str, float], *words: str, tolerance: float = 0.02) -> 
 
     try:
         wait_for(f"{words} to be {expected}", matches, 60)
-    except TimeoutError as error:
+    except AssertionError as error:
         raise AssertionError(f"{error}, but it is {seen}: {show(*words)}") from None
 
 
@@ -135,7 +133,7 @@ class Checks:
     def wait_for_values(self, query: str, values: list[float]) -> None:
         try:
             wait_for(f"{query} to be {values}", lambda: self.prometheus.values(query) == values, 90)
-        except TimeoutError as error:
+        except AssertionError as error:
             raise AssertionError(f"{error}, but samsa watch serves:\n{self.scrape()}") from None
 
     def scrape(self) -> str:
@@ -198,7 +196,7 @@ class Checks:
         self.select("job=strimzi")
         advice = 'strimzi_io_cluster="east"; strimzi_io_cluster="west"'
         wait_for("the refusal", lambda: advice in show("bytes-in").get("error", {}).get("message", ""))
-        samsa("metrics", "sources", "-c", "dev", exit_code=3)
+        samsa("metrics", "sources", "-c", "dev", code=3)
         self.select("strimzi_io_cluster=east")
         expect({"dev": 2000}, "bytes-in")
         expect({"orders": 2000}, "bytes-in", "--by", "topic")
@@ -268,12 +266,6 @@ class Checks:
         wait_for("the alerts", lambda: {"SamsaNotScraped", "SamsaMissing"} <= self.prometheus.active_alerts())
 
 
-def run(check: Callable[..., None], *arguments: Any) -> None:
-    started = time.monotonic()
-    check(*arguments)
-    print(f"PASS {check.__name__.replace('_', ' ')} ({time.monotonic() - started:.0f} s)", flush=True)
-
-
 def start_cluster(engine: str, port: int, folder: Path, jmx_port: int) -> tuple[str, int]:
     """Returns the bootstrap servers and the number of brokers. Apache Kafka has one, since the agent has one port."""
     brokers = 1 if engine == "apache" else 3
@@ -295,7 +287,7 @@ def main() -> None:
     if binaries is None:
         print("SKIP Prometheus, because apt-get cannot download its package")
         return
-    own, watched, jmx, other = (options.port + 20 + i if options.port else servers.free_port() for i in range(4))
+    own, watched, jmx, other = (options.port + 20 + i if options.port else free_port() for i in range(4))
     with contextlib.ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="samsa-prometheus-")))
         os.environ["SAMSA_HOME"] = str(folder / "home")
@@ -318,16 +310,16 @@ def main() -> None:
         stack.enter_context(servers.running(prometheus.command(binaries, folder, folder / "rules.yml", jobs), folder / "log"))
         checks = Checks(prometheus, binaries, folder, watched, brokers)
         with traffic(bootstrap):
-            run(checks.prometheus_scrapes_the_truth)
-            run(checks.every_panel_has_data_and_no_rule_fires)
-            run(checks.every_rule_can_fire)
-            run(checks.clusters_are_told_apart)
-            run(checks.lag_and_messages_come_back)
+            timed(checks.prometheus_scrapes_the_truth)
+            timed(checks.every_panel_has_data_and_no_rule_fires)
+            timed(checks.every_rule_can_fire)
+            timed(checks.clusters_are_told_apart)
+            timed(checks.lag_and_messages_come_back)
             if options.engine == "apache":
-                run(checks.the_brokers_metrics_arrive)
-                run(checks.the_page_charts_them)
-        run(checks.dead_brokers_raise_alerts_and_leave_gaps)
-        run(checks.a_dead_watch_is_noticed, watch)
+                timed(checks.the_brokers_metrics_arrive)
+                timed(checks.the_page_charts_them)
+        timed(checks.dead_brokers_raise_alerts_and_leave_gaps)
+        timed(checks.a_dead_watch_is_noticed, watch)
 
 
 if __name__ == "__main__":

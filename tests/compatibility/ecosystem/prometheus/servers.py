@@ -1,41 +1,30 @@
 """A real Prometheus, and targets that stand in for exporters which cannot be run here."""
 
 import contextlib
+import functools
 import http.server
 import json
 import shutil
-import socket
 import subprocess
+import sys
 import tempfile
 import threading
 import time
 import urllib.parse
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import wait
 
 DOWNLOADS = Path(__file__).resolve().parents[4] / "build" / "compatibility" / "prometheus"
 JMX_VERSION = "1.0.1"
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
-
-
-def wait_for(what: str, condition: Callable[[], Any], seconds: float = 180) -> Any:
-    """Returns the first true value of `condition`. A server that is not up yet counts as false."""
-    deadline = time.monotonic() + seconds
-    while True:
-        with contextlib.suppress(OSError):
-            if value := condition():
-                return value
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"waited {seconds:.0f} s for {what}")
-        time.sleep(0.5)
+wait_for = functools.partial(wait, pause=0.5, ignoring=OSError)  # A server may not be up yet.
 
 
 def programs() -> Path | None:

@@ -13,11 +13,13 @@ import subprocess
 import sys
 import tempfile
 import threading
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import samsa, wait
 
 HERE = Path(__file__).resolve().parent
 WORK = HERE.parents[3] / "build/compatibility/providers"
@@ -105,14 +107,6 @@ def fails(error: type[Exception], call: Callable[[], Any]) -> Any:
     raise AssertionError(f"{error.__name__} was not raised")
 
 
-def eventually(what: str, condition: Callable[[], Any]) -> Any:
-    deadline = time.monotonic() + 30
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"waited in vain for {what}"
-        time.sleep(0.1)
-    return result
-
-
 def check_aiven(fakes: Any) -> None:
     from aiven.client import client
 
@@ -131,12 +125,12 @@ def check_aiven(fakes: Any) -> None:
 
     limits = {"min_insync_replicas": 1, "retention_bytes": -1, "retention_hours": None}
     api.create_service_topic(*place, "audit", partitions=2, replication=2, cleanup_policy="compact", **limits)
-    eventually("the topic", lambda: "audit" in topics())
+    wait("the topic", lambda: "audit" in topics())
     api.update_service_topic(*place, "audit", partitions=3, retention_ms=7_200_000, **limits)
-    eventually("the partitions", lambda: len(api.get_service_topic(*place, "audit")["partitions"]) == 3)
+    wait("the partitions", lambda: len(api.get_service_topic(*place, "audit")["partitions"]) == 3)
     assert api.get_service_topic(*place, "audit")["config"]["retention_ms"]["value"] == 7_200_000
     api.delete_service_topic(*place, "audit")
-    eventually("the deletion", lambda: "audit" not in topics())
+    wait("the deletion", lambda: "audit" not in topics())
 
     assert api.create_service_user(*place, "billing")["username"] == "billing"
     api.reset_service_user_password(*place, "billing", "a-new-password")
@@ -177,14 +171,14 @@ def check_ovh(fakes: Any) -> None:
         ("topicAcl", {"username": "avnadmin", "topic": "audit", "permission": "read"}),
     ):
         created = api.post(f"{cluster}/{kind}", **body)["id"]
-        eventually(kind, lambda kind=kind, created=created: created in api.get(f"{cluster}/{kind}"))
+        wait(kind, lambda kind=kind, created=created: created in api.get(f"{cluster}/{kind}"))
         if kind == "topic":
             api.put(f"{cluster}/topic/{created}", partitions=3)
             assert api.get(f"{cluster}/topic/{created}")["partitions"] == 3
         if kind == "user":
             assert api.post(f"{cluster}/user/{created}/credentials/reset")["password"]
         api.delete(f"{cluster}/{kind}/{created}")
-        eventually("the deletion", lambda kind=kind, created=created: created not in api.get(f"{cluster}/{kind}"))
+        wait("the deletion", lambda kind=kind, created=created: created not in api.get(f"{cluster}/{kind}"))
     fails(ovh.ResourceNotFoundError, lambda: api.get(f"{cluster}/topic/missing"))
 
 
@@ -250,22 +244,17 @@ def check_heroku(fakes: Any, plugin: Path, shared: bool) -> None:
         assert "standard-0" in heroku("info")
 
 
-def samsa(line: str, **variables: str) -> Any:
+def ask(line: str, **variables: str) -> Any:
     """Every command also proves that it prints no secret."""
-    command = [SAMSA, *line.split(), "--json"]
-    ended = subprocess.run(command, env=os.environ | variables, capture_output=True, text=True, timeout=300, input="")
-    output = f"samsa {line}\n{ended.stdout}{ended.stderr}"
-    assert ended.returncode == 0, output
-    assert "fake-" not in output and "PRIVATE KEY" not in output, output
-    return json.loads(ended.stdout)
+    return json.loads(samsa(*line.split(), "--json", env=variables, secrets=("fake-", "PRIVATE KEY")))
 
 
 def check_commands(engine: list[str]) -> None:
-    cluster = samsa(" ".join(["cluster up secure --secure --brokers 1", *engine]))
+    cluster = ask(" ".join(["cluster up secure --secure --brokers 1", *engine]))
     try:
         password = Path.home() / "password"
         password.write_text(USER_PASSWORD)
-        samsa(f"user set avnadmin --mechanism SCRAM-SHA-256 --password-file {password} -c secure --yes")
+        ask(f"user set avnadmin --mechanism SCRAM-SHA-256 --password-file {password} -c secure --yes")
         authority = next(Path(cluster["dataDirectory"]).rglob("ca.pem"))
         with stand_ins(cluster["bootstrapServers"], str(authority)) as fakes:
             connect_to_each(fakes, password)
@@ -287,13 +276,13 @@ def connect_to_each(fakes: Any, password: Path) -> None:
         ("msk", "", {"AWS_REGION": "eu-west-1", "AWS_ACCESS_KEY_ID": key, "AWS_SECRET_ACCESS_KEY": secret}),
     ):
         address = f"--api-url {fakes[provider]['url']}"
-        listed = samsa(f"provider clusters {provider} {address}", **variables)
+        listed = ask(f"provider clusters {provider} {address}", **variables)
         assert [each["name"] for each in listed["clusters"]] == ["orders", "staging"], listed
-        samsa(f"provider connect {provider} orders --name {provider} {address} {options} --yes", **variables)
+        ask(f"provider connect {provider} orders --name {provider} {address} {options} --yes", **variables)
         if "sasl" in options:  # The CA and the login that the stand-in handed out must open the real cluster.
-            assert len(samsa(f"broker list -c {provider}")["brokers"]) == 1
-            assert samsa(f"provider clusters {provider} --like {provider}") == listed
-    samsa("audit list")
+            assert len(ask(f"broker list -c {provider}")["brokers"]) == 1
+            assert ask(f"provider clusters {provider} --like {provider}") == listed
+    ask("audit list")
 
 
 def main() -> None:

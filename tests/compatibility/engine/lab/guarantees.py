@@ -8,7 +8,7 @@ import signal
 from confluent_kafka import ElectionType, KafkaException, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 from pytest_samsa import SamsaError
-from rig import PATIENCE, Observer, equal, numbered, samsa, wait
+from rig import PATIENCE, Observer, equal, numbered, samsa_cluster, wait
 
 # With these options a slow follower stays in sync, sessions last as long as Kafka's, and leaders are not rebalanced.
 PATIENT = ("--set", "replica.lag.time.max.ms=600000", "--set", "broker.session.timeout.ms=9000",
@@ -16,7 +16,7 @@ PATIENT = ("--set", "replica.lag.time.max.ms=600000", "--set", "broker.session.t
 
 
 def act(rig, verb, broker):
-    samsa(verb, rig.cluster.name, str(broker))
+    samsa_cluster(verb, rig.cluster.name, str(broker))
 
 
 def node(rig, broker):
@@ -182,7 +182,7 @@ def leader_lacks_a_batch(rig):
     act(rig, "restart", 5)
     report = "leader 4 lacks the committed records from offset 1 to 2"
     wait("the follower reports both topics", lambda: all(f"{topic}-0: {report}" in log_of(rig, 5) for topic in topics))
-    wait("the status has the report", lambda: report in samsa("status", rig.cluster.name))
+    wait("the status has the report", lambda: report in samsa_cluster("status", rig.cluster.name))
     stop_cleanly(rig, 4)
     admin = AdminClient(rig.observer.settings)
     admin.elect_leaders(ElectionType.UNCLEAN, [TopicPartition(topic, 0) for topic in topics]).result(PATIENCE)
@@ -305,7 +305,7 @@ def transaction_across_a_jump(rig):
 def voters_after_a_rewind(rig):
     """Three controllers survive the death of one after a rewind to a snapshot in which a voter had no disk."""
     rig.start()
-    samsa("upgrade", rig.cluster.name, "--feature", "kraft.version=1")
+    samsa_cluster("upgrade", rig.cluster.name, "--feature", "kraft.version=1")
     act(rig, "kill", 3)
     shutil.rmtree(data_of(rig, 3))
     rig.cluster.snapshot("two-disks")

@@ -9,7 +9,7 @@ import subprocess
 import time
 
 from pytest_samsa import SamsaError
-from rig import Observer, equal, numbered, samsa, wait
+from rig import Observer, equal, numbered, samsa_cluster, wait
 
 KEYS = 7
 
@@ -65,7 +65,7 @@ def kafka_on_a_fork(rig):
     name = rig.new_name()
     rig.cluster.call("fork", tag="rewound", name=name)
     nodes = rig.start(name).call("status")["nodes"]
-    samsa("down", name)
+    samsa_cluster("down", name)
     patience = ("broker.session.timeout.ms=18000\nbroker.heartbeat.interval.ms=2000\n"
                 "initial.broker.registration.timeout.ms=240000\ncontroller.quorum.election.timeout.ms=5000\n"
                 "controller.quorum.fetch.timeout.ms=10000\ncontroller.quorum.request.timeout.ms=8000\n")
@@ -180,5 +180,5 @@ def clock(rig):
         rig.cluster.advance("1h")  # It runs the sweeps.
         equal(moment, (rig.observer.values("orders"), rig.observer.committed("old"), rig.observer.committed("new") > 0),
               (new, 0, True))
-        samsa("down", name)
+        samsa_cluster("down", name)
         rig.up(name)

@@ -4,7 +4,7 @@ import struct
 
 from confluent_kafka.schema_registry import Schema, SchemaRegistryClient
 from guarantees import data_of
-from rig import PATIENCE, equal, samsa, wait
+from rig import PATIENCE, equal, samsa_cluster, wait
 
 
 def stored_batches(rig):
@@ -39,8 +39,8 @@ def late_registry_writes(rig):
         client.delete_subject("deleted-value")
         client.set_compatibility(level="FULL")
     equal("the error codes of the late writes", [send_again(rig, batch) for batch in late], [0, 0])
-    samsa("down", name)  # The registry reads its topic only when it starts.
-    samsa("up", name)
+    samsa_cluster("down", name)  # The registry reads its topic only when it starts.
+    samsa_cluster("up", name)
     with SchemaRegistryClient({"url": url}) as client:
         equal("the subjects and the setting", (client.get_subjects(), client.get_compatibility()),
               (["kept-value"], "FULL"))

@@ -1,5 +1,6 @@
 """What the experiments share: clusters, the scriptable clients, and an independent look at what is stored."""
 import contextlib
+import functools
 import os
 import pathlib
 import queue
@@ -7,12 +8,14 @@ import subprocess
 import sys
 import tempfile
 import threading
-import time
 import uuid
 
 from confluent_kafka import Consumer, ConsumerGroupTopicPartitions, KafkaError, KafkaException, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 from pytest_samsa import Cluster
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import equal, samsa_cluster, wait as wait_until
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[3]
@@ -32,23 +35,7 @@ def client_command(kind):
             "franz-go": [str(WORK / "franz-go-lab")]}[kind]
 
 
-def samsa(*arguments):
-    done = subprocess.run([os.environ["SAMSA"], "cluster", *arguments], capture_output=True, text=True, timeout=400)
-    assert done.returncode == 0, f"samsa cluster {' '.join(arguments)} ended with {done.returncode}: {done.stderr}"
-    return done.stdout
-
-
-def wait(what, condition, patience=PATIENCE):
-    """Returns the first true result of the condition."""
-    deadline = time.monotonic() + patience
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"waited {patience} s in vain until {what}"
-        time.sleep(0.1)
-    return result
-
-
-def equal(what, actual, expected):
-    assert actual == expected, f"{what}: expected {expected}, got {actual}"
+wait = functools.partial(wait_until, seconds=PATIENCE, pause=0.1)
 
 
 class Client:
@@ -186,7 +173,7 @@ class Rig(contextlib.ExitStack):
         return name
 
     def up(self, name, *arguments):
-        samsa("up", name, *arguments)
+        samsa_cluster("up", name, *arguments)
         return self.start(name)
 
     def client(self, role, name, topic, **options):

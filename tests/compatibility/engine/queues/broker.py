@@ -3,7 +3,7 @@ import concurrent.futures
 import contextlib
 import time
 
-from rig import ACCEPT, REJECT, RELEASE, acknowledgements, equal, samsa, unique, wait
+from rig import ACCEPT, REJECT, RELEASE, acknowledgements, equal, samsa_cluster, unique, wait
 from wire import Connection
 
 NOT_LEADER, COORDINATOR_NOT_AVAILABLE, INVALID_RECORD_STATE, SESSION_LIMIT_REACHED = 6, 15, 121, 133
@@ -42,7 +42,7 @@ class Queue(contextlib.ExitStack):
         return answer["responses"][0]["partitions"][0]["errorCode"]
 
     def fault(self, *words):
-        samsa("fault", self.cluster.name, *words, "--group", self.group, "--times", "1")
+        samsa_cluster("fault", self.cluster.name, *words, "--group", self.group, "--times", "1")
 
 
 def waiting_fetches_wake(cluster):
@@ -107,13 +107,13 @@ def the_timeline_explains_archived_messages(cluster):
         equal("the second delivery", queue.fetch("a", maxWaitMs=10000), [(1, 1, 2)])
         queue.acknowledge("a", 1, 1, RELEASE)
         for text in (f"offset 1 of {queue.topic}-0 reached the delivery limit", "the topic dlq.missing does not exist"):
-            wait(f"the timeline says '{text}'", lambda text=text: text in samsa("timeline", cluster.name))
+            wait(f"the timeline says '{text}'", lambda text=text: text in samsa_cluster("timeline", cluster.name))
 
 
 def the_clock_ages_messages(cluster):
     with Queue(cluster, {"share.auto.offset.reset": "by_duration:PT1H"}) as queue:
         queue.produce(2)
-        samsa("clock", cluster.name, "advance", "2h")
+        samsa_cluster("clock", cluster.name, "advance", "2h")
         time.sleep(0.01)  # The next record must not have the jump's timestamp.
         queue.produce(3)
         equal("the last hour", queue.fetch("a", maxWaitMs=10000), [(2, 4, 1)])

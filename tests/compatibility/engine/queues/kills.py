@@ -6,7 +6,7 @@ import random
 import threading
 import time
 
-from rig import ACCEPT, RELEASE, Cluster, acknowledgements, samsa, unique, wait
+from rig import ACCEPT, RELEASE, Cluster, acknowledgements, samsa_cluster, unique, wait
 
 PARTITIONS = 3
 
@@ -81,9 +81,9 @@ def survive(cluster, faults, seed):
             run.progress()
             for _ in range(faults):
                 broker, pauses = str(choices.randint(1, 3)), choices.random() < 0.4
-                samsa("pause" if pauses else "kill", cluster.name, broker)
+                samsa_cluster("pause" if pauses else "kill", cluster.name, broker)
                 time.sleep(choices.choice([0.2, 3.5] if pauses else [0, 0.5]))
-                samsa("resume" if pauses else "restart", cluster.name, broker)
+                samsa_cluster("resume" if pauses else "restart", cluster.name, broker)
                 run.progress()
             run.stop_producing.set()
             tasks[0].result()

@@ -7,7 +7,7 @@ from clients import lag, output, worker
 from confluent_kafka import Producer, ShareConsumer
 from confluent_kafka.admin import AdminClient, NewTopic
 from relay import Relay
-from rig import PATIENCE, equal, java, samsa, started, wait
+from rig import PATIENCE, equal, java, samsa_cluster, started, wait
 
 TOPIC, GROUP, OFFSETS = "jobs", "workers", "__consumer_offsets"
 FENCED_STATE_EPOCH = 124
@@ -78,11 +78,11 @@ def latest_outlives_the_consumer():
 
 def latest_outlives_the_leader():
     with started("samsa", 3, *KAFKAS_SESSION) as cluster, idle_at_latest(cluster) as poll:
-        samsa("fault", cluster.name, "cut", "--client", "idle")  # The message must reach the new leader first.
-        samsa("kill", cluster.name, "3")
+        samsa_cluster("fault", cluster.name, "cut", "--client", "idle")  # The message must reach the new leader first.
+        samsa_cluster("kill", cluster.name, "3")
         wait_for_leader(cluster, TOPIC, 2)
         send(cluster, ["meanwhile"])
-        samsa("heal", cluster.name)
+        samsa_cluster("heal", cluster.name)
         equal("the deliveries", wait("the consumer gets a message", poll), ["meanwhile"])
 
 
@@ -92,7 +92,7 @@ def late_change(api, *command):
             "samsa", 3, *KAFKAS_SESSION, "--set", f"advertised.listeners=PLAINTEXT://127.0.0.1:{relay.first_port}",
             "--set", "offsets.topic.num.partitions=1",
             "--set", "share.coordinator.state.topic.num.partitions=1") as cluster:
-        relay.forward_to([node["port"] for node in json.loads(samsa("status", cluster.name, "--json"))["nodes"]])
+        relay.forward_to([node["port"] for node in json.loads(samsa_cluster("status", cluster.name, "--json"))["nodes"]])
         cluster.servers = cluster.servers.split(",")[0]  # Clients must not begin with the paused broker.
         for topic, brokers in {OFFSETS: [3, 1], "__share_group_state": [2], TOPIC: [2]}.items():
             create_on(cluster, topic, brokers)
@@ -108,7 +108,7 @@ def late_change(api, *command):
                 wait("the coordinator has sent its call", lambda: relay.held)
             finally:
                 process.kill()  # Its retry at the next coordinator would be a new change, which is allowed.
-        samsa("pause", cluster.name, "3")
+        samsa_cluster("pause", cluster.name, "3")
         wait_for_leader(cluster, OFFSETS, 1)
         relay.holding = False
         send(cluster, ["a", "b", "c"])
@@ -117,7 +117,7 @@ def late_change(api, *command):
 
         errors = {answer["results"][0]["partitions"][0]["errorCode"] for answer in relay.release()}
         equal("the late call's error and the lag", (errors, lag(cluster, GROUP)), ({FENCED_STATE_EPOCH}, [0]))
-        samsa("resume", cluster.name, "3")
+        samsa_cluster("resume", cluster.name, "3")
         wait("broker 3 is back", lambda: len(cluster.ask_any("metadata", 12, topics=[])["brokers"]) == 3)
         send(cluster, ["d"])
         work(cluster, ["d"])

@@ -1,13 +1,17 @@
 """What the checks of share groups have in common: clusters, topics, groups and Kafka's Java classes."""
 import contextlib
+import functools
 import json
 import os
 import pathlib
 import subprocess
-import time
+import sys
 import uuid
 
 from wire import Connection, record_batch
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import equal as equal, samsa_cluster, wait as wait_until
 
 HERE = pathlib.Path(__file__).resolve().parent
 WORK = HERE.parents[3] / "build/compatibility"
@@ -16,23 +20,7 @@ GAP, ACCEPT, RELEASE, REJECT, RENEW = range(5)
 COORDINATOR_NOT_READY = (14, 15, 16)
 
 
-def samsa(*arguments):
-    done = subprocess.run([os.environ["SAMSA"], "cluster", *arguments], capture_output=True, text=True, timeout=400)
-    assert done.returncode == 0, f"samsa cluster {' '.join(arguments)} ended with {done.returncode}: {done.stderr}"
-    return done.stdout
-
-
-def wait(what, condition):
-    """Returns the first true result of the condition."""
-    deadline = time.monotonic() + PATIENCE
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"waited {PATIENCE} s in vain until {what}"
-        time.sleep(0.05)
-    return result
-
-
-def equal(what, actual, expected):
-    assert actual == expected, f"{what}: expected {expected}, got {actual}"
+wait = functools.partial(wait_until, seconds=PATIENCE, pause=0.05)
 
 
 def java(*arguments, tuned=True):
@@ -55,8 +43,8 @@ def started(engine, brokers, *options):
     if port := os.environ.get("QUEUES_PORT"):
         options += ("--port", str(int(port) + (100 if engine == "apache" else 0)))
     try:
-        samsa("up", name, "--brokers", str(brokers), "--set", "share.coordinator.state.topic.num.partitions=3", *options)
-        with contextlib.closing(Cluster(json.loads(samsa("status", name, "--json"))["bootstrapServers"], name)) as cluster:
+        samsa_cluster("up", name, "--brokers", str(brokers), "--set", "share.coordinator.state.topic.num.partitions=3", *options)
+        with contextlib.closing(Cluster(json.loads(samsa_cluster("status", name, "--json"))["bootstrapServers"], name)) as cluster:
             yield cluster
     finally:
         subprocess.run([os.environ["SAMSA"], "cluster", "down", name, "--delete"], capture_output=True, timeout=120)

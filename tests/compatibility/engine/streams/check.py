@@ -12,10 +12,13 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 
 from confluent_kafka import Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import run, samsa_cluster, wait
 
 HERE = pathlib.Path(__file__).resolve().parent
 WORK = HERE.parents[3] / "build/compatibility"
@@ -24,23 +27,6 @@ JAVA = ["java", "-Xmx192m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
 QUICK = {"group.streams.min.heartbeat.interval.ms": 200, "group.streams.heartbeat.interval.ms": 200,
          "group.streams.initial.rebalance.delay.ms": 0, "group.streams.assignment.interval.ms": 0,
          "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1}
-
-
-def run(*command: object, timeout: int = 600) -> str:
-    done = subprocess.run(list(map(str, command)), capture_output=True, text=True, timeout=timeout)
-    assert done.returncode == 0, f"{command} ended with {done.returncode}: {done.stdout[-2000:]}{done.stderr[-2000:]}"
-    return done.stdout
-
-
-def samsa(*arguments: object) -> str:
-    return run(os.environ["SAMSA"], "cluster", *arguments)
-
-
-def wait(what: str, condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + PATIENCE
-    while not condition():
-        assert time.monotonic() < deadline, f"waited {PATIENCE} s in vain until {what}"
-        time.sleep(0.2)
 
 
 def kafka_version() -> str:
@@ -71,7 +57,7 @@ def cluster(engine: str, brokers: int, settings: dict[str, object]) -> Iterator[
     pairs = [word for key, value in settings.items() for word in ("--set", f"{key}={value}")]
     port = ["--port", os.environ["STREAMS_PORT"]] if "STREAMS_PORT" in os.environ else []
     try:
-        started = samsa("up", engine, "--json", "--brokers", brokers, *port, *engine_options(engine), *pairs)
+        started = samsa_cluster("up", engine, "--json", "--brokers", brokers, *port, *engine_options(engine), *pairs)
         yield json.loads(started)["bootstrapServers"]
     finally:
         subprocess.run([os.environ["SAMSA"], "cluster", "down", engine, "--delete"], capture_output=True, timeout=300)
@@ -226,12 +212,12 @@ def migration(options: argparse.Namespace) -> str:
 def lab(_: argparse.Namespace) -> str:
     """An application survives the lab's faults, and rejoins after a rewind to before or after its start."""
     with cluster("samsa", 1, QUICK) as servers, Counting(servers) as app:
-        samsa("snapshot", "samsa", "before")
+        samsa_cluster("snapshot", "samsa", "before")
         instance = app.start()
         until_state(instance, "RUNNING 4 0 1")
-        samsa("snapshot", "samsa", "running")
+        samsa_cluster("snapshot", "samsa", "running")
         for tag in ("running", "before"):
-            samsa("rewind", "samsa", tag)
+            samsa_cluster("rewind", "samsa", tag)
             wait("the application has rejoined", lambda: "Stable" in app.tool("--list", "--state"))
             until_state(instance, "RUNNING 4 0 1")
         instance.close()
@@ -241,12 +227,12 @@ def lab(_: argparse.Namespace) -> str:
         client = next(word for word in member if "StreamThread" in word)
         for fault in (["rebalance", "count"], ["evict", "count", client]):
             app.send()
-            samsa("fault", "samsa", *fault)
+            samsa_cluster("fault", "samsa", *fault)
             app.verify()
-        assert "a fault evicted" in samsa("timeline", "samsa")
+        assert "a fault evicted" in samsa_cluster("timeline", "samsa")
         instance.close()
         wait("the group is empty", lambda: "Empty" in app.tool("--list", "--state"))
-        samsa("clock", "samsa", "advance", "8d")
+        samsa_cluster("clock", "samsa", "advance", "8d")
         wait("the group has expired", lambda: "count" not in app.tool("--list"))
         return f"{app.sent.total()} words"
 
@@ -288,10 +274,10 @@ def kills(options: argparse.Namespace) -> str:
                 broker = coordinator if chance.random() < 0.8 else chance.randint(1, 3)
                 fault, cure = chance.choice([("kill", "restart"), ("kill", "restart"), ("pause", "resume")])
                 time.sleep(chance.random() / 10)
-                samsa(fault, name, broker)
+                samsa_cluster(fault, name, broker)
                 members.ask("settle")
                 members.ask("shuffle")
-                samsa(cure, name, broker)
+                samsa_cluster(cure, name, broker)
                 handovers = members.ask("settle")
                 wait("all replicas are in sync", is_whole)
     return f"{options.rounds} rounds, {handovers} handovers"
@@ -319,12 +305,12 @@ def move(_: argparse.Namespace) -> str:
         with Program([*java("TaskOwners"), servers, "1"]) as members:
             members.ask("settle")
             members.ask("shuffle")
-            samsa("down", "samsa")
+            samsa_cluster("down", "samsa")
             with kafka_on(pathlib.Path(os.environ["SAMSA_HOME"]) / "clusters/samsa/node-1"):
                 members.ask("shuffle")
                 members.ask("settle")
                 members.ask("shuffle")
-            samsa("up", "samsa")
+            samsa_cluster("up", "samsa")
             members.ask("shuffle")
             handovers = members.ask("settle")
     return f"{handovers} handovers"

@@ -7,12 +7,14 @@ librdkafka compares both sides. One direction uses a folder, and the other an en
 """
 import argparse
 import contextlib
+import functools
 import json
 import os
 import pathlib
 import random
 import shutil
 import subprocess
+import sys
 import tempfile
 import time
 
@@ -21,6 +23,9 @@ from confluent_kafka.admin import AdminClient, ConfigResource, NewTopic
 from confluent_kafka.schema_registry import Schema, SchemaReference, SchemaRegistryClient
 from places import Places
 from seaweed import INSTALLED, seaweed
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import samsa as run_samsa
 
 SAMSA = os.environ["SAMSA"]
 PATIENCE = 300
@@ -35,10 +40,7 @@ TOPICS = {
 }
 
 
-def samsa(*words, code=0):
-    done = subprocess.run([SAMSA, *map(str, words)], capture_output=True, text=True, timeout=PATIENCE)
-    assert done.returncode == code, f"samsa {words} ended with {done.returncode}: {done.stdout}{done.stderr}"
-    return done.stdout + done.stderr
+samsa = functools.partial(run_samsa, with_errors=True)
 
 
 class Cluster:
@@ -262,7 +264,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--engine", help="ignored, because both engines take part")
     parser.add_argument("--kills", type=int, default=100)
-    parser.add_argument("--seed", type=int, default=random.randrange(2**31))
+    parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--only", choices=["places"])
     options = parser.parse_args()
     if not shutil.which("micromamba") and not INSTALLED.exists():

@@ -1,9 +1,9 @@
 """A local cluster as confluent-kafka sees and changes it. Raw requests ask what that client cannot."""
 import contextlib
+import functools
 import json
 import pathlib
 import sys
-import time
 import urllib.error
 import urllib.request
 
@@ -17,6 +17,9 @@ from model import SHARE_GROUP, Memory, Message, Topic
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "engine/queues"))
 from wire import Connection  # noqa: E402
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))
+from support.rig import wait as wait_until
+
 PATIENCE = 120
 # Nothing is deleted or compacted unless a step asks for it. One broker alone coordinates the groups.
 BROKER_SETTINGS = {
@@ -29,17 +32,8 @@ BROKER_SETTINGS = {
 }
 
 
-def wait(what, attempt):
-    """Returns the first true result. An error of Kafka counts as a false one, because leaders may be moving."""
-    deadline, error = time.monotonic() + PATIENCE, None
-    while time.monotonic() < deadline:
-        try:
-            if result := attempt():
-                return result
-        except (KafkaException, OSError) as failure:
-            error = failure
-        time.sleep(0.02)
-    raise TimeoutError(f"waited {PATIENCE} s in vain until {what}: {error}")
+# An error of Kafka counts as a false result, because leaders may be moving.
+wait = functools.partial(wait_until, seconds=PATIENCE, pause=0.02, ignoring=(KafkaException, OSError))
 
 
 def only(futures):

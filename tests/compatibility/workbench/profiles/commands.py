@@ -2,21 +2,17 @@
 
 import json
 import os
-import subprocess
+import sys
 import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import samsa
+
 SAMSA = Path(os.environ["SAMSA"]).resolve()
 PATIENCE_SECONDS = 120
-
-
-def samsa(*words: object) -> str:
-    command = [str(word) for word in (SAMSA, *words)]
-    ended = subprocess.run(command, capture_output=True, encoding="utf-8", timeout=300, input="", check=False)
-    assert ended.returncode == 0, f"{' '.join(command)}: {ended.returncode}\n{ended.stdout}{ended.stderr}"
-    return ended.stdout
 
 
 def ask(command: str, cluster: str = "") -> Any:

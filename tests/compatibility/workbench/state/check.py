@@ -5,10 +5,13 @@ import argparse
 import difflib
 import json
 import os
-import subprocess
+import sys
 import tempfile
 import time
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.rig import samsa
 
 SAMSA = Path(os.environ["SAMSA"]).resolve()
 TOPICS = 1000
@@ -39,16 +42,10 @@ SET_UP = [
 PROTOBUF = 'syntax = "proto3";\npackage shop;\n\nmessage Order {\n\tstring id = 1;\n}\n'
 
 
-def samsa(*words: str, codes: tuple[int, ...] = (0,), text: str = "") -> str:
-    ended = subprocess.run([SAMSA, *words], capture_output=True, text=True, timeout=600, input=text, check=False)
-    assert ended.returncode in codes, f"samsa {' '.join(words)}: {ended.returncode}\n{ended.stdout}{ended.stderr}"
-    return ended.stdout
-
-
 def wait_until_applied(cluster: str, state: str) -> None:
     """Brokers hear of a change a moment after the controller."""
     deadline = time.monotonic() + SETTLE_SECONDS
-    while drift := json.loads(samsa("state", "plan", "-", "-c", cluster, "--json", codes=(0, 3), text=state))["drift"]:
+    while drift := json.loads(samsa("state", "plan", "-", "-c", cluster, "--json", code=(0, 3), stdin=state))["drift"]:
         assert time.monotonic() < deadline, drift[:5]
         time.sleep(0.2)
 
@@ -56,7 +53,7 @@ def wait_until_applied(cluster: str, state: str) -> None:
 def export_source() -> str:
     for line in SET_UP:
         samsa(*line.split(), "-c", "source", "--yes")
-    samsa("schema", "add", "orders-value", "-", "-c", "source", "--yes", text=PROTOBUF)
+    samsa("schema", "add", "orders-value", "-", "-c", "source", "--yes", stdin=PROTOBUF)
     state = samsa("state", "export", "-c", "source")
     for expected in ("log.retention.ms", "log.cleaner.threads", '"1e3":', "User:bob", "12.5", "10.0.0.7", "Order {"):
         assert expected in state, f"{expected} is missing:\n{state}"
@@ -65,8 +62,8 @@ def export_source() -> str:
 
 
 def check_round_trip(state: str) -> None:
-    samsa("state", "plan", "-", "-c", "target", codes=(3,), text=state)
-    samsa("state", "apply", "-", "-c", "target", "--yes", text=state)
+    samsa("state", "plan", "-", "-c", "target", code=3, stdin=state)
+    samsa("state", "apply", "-", "-c", "target", "--yes", stdin=state)
     wait_until_applied("target", state)
     again = samsa("state", "export", "-c", "target")
     assert again == state, "\n".join(difflib.unified_diff(state.splitlines(), again.splitlines(), lineterm=""))
@@ -78,7 +75,7 @@ def check_many_topics() -> None:
     for verb, section in (("created", f"\n{topics}"), ("pruned", " {}\n")):
         state = f"prefixes: [many.]\ntopics:{section}"
         started = time.monotonic()
-        samsa("state", "apply", "-", "-c", "target", "--prune", "--yes", text=state)
+        samsa("state", "apply", "-", "-c", "target", "--prune", "--yes", stdin=state)
         print(f"ok: {TOPICS} topics {verb} in {time.monotonic() - started:.1f} s")
         wait_until_applied("target", state)
 
