@@ -19,7 +19,7 @@ add_executable(samsa-cli cli/main.cpp)
 target_link_libraries(samsa-cli PRIVATE project_warnings app_cli fmt::fmt)
 add_dependencies(samsa samsa-cli samsa-supervisor)
 # CLI11 is header-only: GCC 12 sees null pointers in its moved strings that are not there.
-set_source_files_properties(cli/cluster_commands.cpp commands/streaming_commands.cpp demo/main.cpp registry/main.cpp
+set_source_files_properties(cli/cluster_commands.cpp demo/main.cpp registry/main.cpp
   PROPERTIES COMPILE_OPTIONS -Wno-null-dereference)
 
 # The demo load: a process of its own, never a thread of the window.
@@ -107,10 +107,9 @@ if(SAMSA_BUILD_DESKTOP)
   samsa_qt_library(app_commands
     SOURCES commands/change_command.cpp commands/completion.cpp commands/dispatch.cpp commands/help.cpp commands/inputs.cpp
             commands/operation_command.cpp commands/plan_text.cpp commands/printing.cpp commands/streaming_commands.cpp
+            commands/command_table.cpp commands/option_groups.cpp commands/parser.cpp commands/search_options.cpp
             commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp
-    LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench
-    PRIVATE_LINKS CLI11::CLI11)
-  set_source_files_properties(commands/streaming_commands.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench)
   add_executable(samsa-commands commands/main.cpp)
   target_link_libraries(samsa-commands PRIVATE project_warnings app_commands samsa_translations)
   # The loader looks for each symbol in one library after the other, so those that have most of them come first.

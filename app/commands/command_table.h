@@ -16,7 +16,16 @@ struct Command {
 const QList<Command>& commandTable();
 /// Returns null unless this program runs such a command.
 const Command* findCommand(const QString& name);
-/// Runs the command with the words that follow its name, and returns the exit code.
-int runCommand(const Command& command, const QByteArrayList& words);
+/// Answers --help and wrong usage, or else calls `run` and prints its error. Returns the exit code.
+int runWords(const Syntax& syntax, const QByteArrayList& words,
+             const std::function<models::Result<int>(const Parsed&)>& run);
+/// `words` follow the command's name.
+inline int runCommand(const Command& command, const QByteArrayList& words) {
+    return runWords(command.syntax(), words, command.run);
+}
+
+/// If the error is about a topic that the arguments name and the cluster lacks, it gets the sentence that all commands
+/// use for that, with a suggestion.
+models::Error explainMissingTopic(models::Error error, const Parsed& parsed);
 
 } // namespace app::commands

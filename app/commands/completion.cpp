@@ -1,6 +1,6 @@
 #include "app/commands/completion.h"
 
-#include "app/commands/syntax.h"
+#include "app/commands/command_table.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
 #include "embedded-broker/platform/program_end.h"
@@ -25,28 +25,12 @@ using namespace Qt::StringLiterals;
 
 constexpr unsigned kCompletionSeconds = 2;
 
-/// The options that take names, in the commands that are not operations.
-Syntax namesInOtherCommands(const QString& command) {
-    Syntax syntax{.command = command};
-    syntax.addClusterOptions();
-    const auto add = [&syntax](const QStringList& spellings, Names names) {
-        syntax.options.append({{.name = spellings.last(), .repeated = true, .completion = names}, spellings});
-    };
-    add({u"-t"_s, u"--topic"_s}, Names::Topics);
-    add({u"--to-topic"_s}, Names::Topics);
-    add({u"--to"_s}, Names::None);
-    add({u"--to-config"_s}, Names::None);
-    add({u"--to-cluster"_s}, Names::Connections);
-    add({u"--lag"_s, u"--stalled"_s, u"--stopped"_s}, Names::Groups);
-    return syntax;
-}
-
 models::workbench::ClusterAddress addressFor(const Option& option, const Parsed& parsed) {
     models::workbench::ClusterAddress address;
-    if (option.parameter.name == u"--to-topic")
-        address = {.name = parsed.own.text(u"--to-cluster"_s),
-                   .servers = parsed.own.text(u"--to"_s),
-                   .settingsFile = parsed.own.text(u"--to-config"_s)};
+    if (option.parameter.name == u"to-topic")
+        address = {.name = parsed.own.text(u"to-cluster"_s),
+                   .servers = parsed.own.text(u"to"_s),
+                   .settingsFile = parsed.own.text(u"to-config"_s)};
     if (address.isEmpty())
         address = parsed.address();
     if (option.parameter.completion == Names::Connectors || option.parameter.name == u"connect") {
@@ -111,11 +95,14 @@ QByteArrayList candidatesFor(models::workbench::Workbench& workbench, const QByt
     if (words.size() < 3)
         return {};
     const QString command = QString::fromUtf8(words[1]);
-    const bool isSend = command == u"send";
-    const QString id = isSend ? kSendOperation.toString() : QString(command + u' ' + QString::fromUtf8(words[2]));
-    const auto* operation = isSend || words.size() > 3 ? models::workbench::allOperations().find(id) : nullptr;
-    const Syntax syntax = operation != nullptr ? syntaxOf(*operation) : namesInOtherCommands(command);
-    const Parsed parsed = parse(syntax, words.first(words.size() - 1).sliced(operation != nullptr && !isSend ? 3 : 2));
+    const auto* single = findCommand(command);
+    const QString id = command + u' ' + QString::fromUtf8(words[2]);
+    const auto* operation =
+        single == nullptr && words.size() > 3 ? models::workbench::allOperations().find(id) : nullptr;
+    Syntax syntax = operation != nullptr ? syntaxOf(*operation) : single != nullptr ? single->syntax() : Syntax();
+    if (syntax.options.isEmpty()) // Another program runs the command.
+        syntax.addClusterOptions();
+    const Parsed parsed = parse(syntax, words.first(words.size() - 1).sliced(operation != nullptr ? 3 : 2));
 
     const QByteArray& typed = words.last();
     qsizetype nameStart = 0;

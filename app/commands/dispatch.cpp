@@ -1,15 +1,13 @@
 #include "app/commands/dispatch.h"
 
+#include "app/commands/command_table.h"
 #include "app/commands/completion.h"
 #include "app/commands/help.h"
 #include "app/commands/operation_command.h"
 #include "app/commands/printing.h"
-#include "app/commands/streaming_commands.h"
-#include "app/commands/undo_command.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
 #include "app/common/text.h"
-#include "app/mcp/server.h"
 #include "models/workbench/all_operations.h"
 
 namespace app::commands {
@@ -28,23 +26,6 @@ int usageError(const QByteArrayList& words, const QString& problem) {
 QString withSuggestion(const QString& problem, const QString& suggestion, const QString& otherwise) {
     return suggestion.isEmpty() ? u"%1; %2"_s.arg(problem, otherwise)
                                 : Text::tr("%1; did you mean '%2'? %3").arg(problem, suggestion, otherwise);
-}
-
-int runMcp(const QByteArrayList& words) {
-    Syntax syntax{.command = u"mcp"_s,
-                  .summary = Text::tr("Serve AI assistants over the Model Context Protocol, on standard input and "
-                                      "output. The server never unlocks a cluster and never returns a secret."),
-                  .examples = {{}, {u"--allow-changes"_s}}};
-    syntax.addParameter({.name = u"allow-changes"_s,
-                         .type = Parameter::Type::Flag,
-                         .help = Text::tr("Let the assistant plan changes and apply those plans.")});
-    syntax.addClusterOptions();
-    const Parsed parsed = parse(syntax, words);
-    if (const auto code = answerEarly(syntax, parsed))
-        return *code;
-    return mcp::serve({.address = parsed.address(),
-                       .allowChanges = parsed.own.flag(u"allow-changes"_s),
-                       .vaultPassword = common::vaultPasswordFromFile});
 }
 
 /// `samsa __lock CLUSTER UNLOCK` fails if the cluster is locked. It serves samsa-cli, which cannot read locks itself.
@@ -88,31 +69,14 @@ int runNoun(const models::operations::Registry& registry, const QByteArrayList& 
 int dispatch(int argc, char** argv) {
     QByteArrayList words(argv + 1, argv + argc);
     const QByteArray command = words.value(0);
-    // These commands do not need the registry, so they do not wait for it to be built.
-    if (command == "search")
-        return runSearch(argc - 1, argv + 1);
-    if (command == "sql")
-        return runSql(argc - 1, argv + 1);
-    if (command == "trace")
-        return runTrace(argc - 1, argv + 1);
-    if (command == "replay")
-        return runReplay(argc - 1, argv + 1);
-    if (command == "import")
-        return runImport(argc - 1, argv + 1);
-    if (command == "watch")
-        return runWatch(argc - 1, argv + 1);
-    if (command == "undo")
-        return runUndo(words.mid(1));
-    if (command == "mcp")
-        return runMcp(words.mid(1));
+    if (const auto* found = findCommand(QString::fromUtf8(command)))
+        return runCommand(*found, words.mid(1));
     if (command == "__lock")
         return runLockCheck(words.mid(1));
     if (command == "__complete")
         return runCompletion(words.mid(1));
 
     const auto& registry = models::workbench::allOperations();
-    if (command == "send")
-        return runSend(*registry.find(kSendOperation.toString()), words.mid(1));
     if (command == "help" && !verbsOf(registry, QString::fromUtf8(words.value(1))).isEmpty())
         return runNoun(registry, words.mid(1, 2) << "--help");
     if (words.isEmpty() || command == "help" || isHelpOption(command))

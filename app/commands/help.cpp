@@ -1,6 +1,6 @@
 #include "app/commands/help.h"
 
-#include "app/commands/printing.h"
+#include "app/commands/command_table.h"
 #include "app/common/text.h"
 #include "models/operations/shell_text.h"
 
@@ -11,23 +11,6 @@ using namespace Qt::StringLiterals;
 
 constexpr qsizetype kHelpIndent = 30;
 constexpr qsizetype kHelpWidth = 100;
-
-using HelpEntries = QList<std::pair<QString, QString>>;
-
-HelpEntries fixedCommands() {
-    return {{u"undo"_s, Text::tr("take back the last change, or one from the audit log")},
-            {u"search"_s, Text::tr("find messages in a topic")},
-            {u"sql"_s, Text::tr("query topics with SQL")},
-            {u"trace"_s, Text::tr("trace an ID through many topics")},
-            {u"replay"_s, Text::tr("send a topic's messages again, to any cluster")},
-            {u"send"_s, Text::tr("send a message or test data, with the topic's schema")},
-            {u"import"_s, Text::tr("send the messages in a file")},
-            {u"watch"_s, Text::tr("report a cluster's alerts without a window")},
-            {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol")},
-            {u"cluster"_s, Text::tr("run, break and rewind Kafka clusters on this machine")},
-            {u"demo"_s, Text::tr("produce and consume sample data on any cluster")},
-            {u"self-test"_s, Text::tr("check that a cluster works here, and print a report")}};
-}
 
 QStringList nounsOf(const models::operations::Registry& registry) {
     QStringList nouns;
@@ -62,7 +45,12 @@ QString helpEntry(const QString& name, const QString& text) {
            wrapped(text, kHelpIndent);
 }
 
-QString valueName(const Parameter& parameter) {
+QString valueName(const Option& option) {
+    const auto& parameter = option.parameter;
+    if (option.valueName == u"PATH" || option.valueName == u"FILE")
+        return u"FILE"_s;
+    if (!option.valueName.isEmpty() && !parameter.positional && parameter.choices.isEmpty())
+        return option.valueName;
     switch (parameter.type) {
     case Parameter::Type::Flag:
         return {};
@@ -83,7 +71,7 @@ QString optionEntry(const Option& option) {
     const auto& parameter = option.parameter;
     const bool isSecret = parameter.type == Parameter::Type::Secret;
     QStringList head{option.spellings.isEmpty() ? option.displayName() : option.spellings.join(u','),
-                     valueName(parameter)};
+                     valueName(option)};
     if (parameter.repeated)
         head << u"..."_s;
     if (parameter.required && !isSecret)
@@ -113,8 +101,8 @@ QStringList verbsOf(const models::operations::Registry& registry, const QString&
 
 QStringList commandNames(const models::operations::Registry& registry) {
     QStringList names = nounsOf(registry);
-    for (const auto& command : fixedCommands())
-        names.append(command.first);
+    for (const auto& command : commandTable())
+        names.append(command.name);
     return names;
 }
 
@@ -125,8 +113,8 @@ QString overviewHelp(const models::operations::Registry& registry) {
     for (const auto& noun : nounsOf(registry))
         text += helpEntry(u"samsa %1 VERB"_s.arg(noun), verbsOf(registry, noun).join(u", "_s));
     text += u'\n';
-    for (const auto& [name, summary] : fixedCommands())
-        text += helpEntry(u"samsa "_s + name, summary);
+    for (const auto& command : commandTable())
+        text += helpEntry(u"samsa "_s + command.name, command.summary);
     return text + u"  samsa --version\n\n"_s +
            wrapped(Text::tr("Name the cluster with -c NAME (a saved connection or a local cluster), -b HOST:PORT or -F "
                             "client.properties. A change shows its plan and asks first. Every command has --help."),
@@ -164,16 +152,6 @@ QString commandHelp(const Syntax& syntax) {
         text += u"  samsa %1\n"_s.arg(
             models::operations::shellLine(syntax.command.split(u' ') + syntax.withCluster(example, u"dev"_s)));
     return text;
-}
-
-std::optional<int> answerEarly(const Syntax& syntax, const Parsed& parsed) {
-    if (parsed.wantsHelp)
-        return printOutput(commandHelp(syntax));
-    if (parsed.problem.isEmpty())
-        return std::nullopt;
-    return printError(
-        {models::ErrorCode::Invalid, {}, Text::tr("%1; see 'samsa %2 --help'").arg(parsed.problem, syntax.command)},
-        parsed.json());
 }
 
 } // namespace app::commands

@@ -15,7 +15,4 @@ QString overviewHelp(const models::operations::Registry& registry);
 QString nounHelp(const models::operations::Registry& registry, const QString& noun);
 QString commandHelp(const Syntax& syntax);
 
-/// Prints the help or the usage error, if the arguments call for one, and returns the exit code for that.
-std::optional<int> answerEarly(const Syntax& syntax, const Parsed& parsed);
-
 } // namespace app::commands

@@ -1,7 +1,7 @@
 #include "app/commands/operation_command.h"
 
 #include "app/commands/change_command.h"
-#include "app/commands/help.h"
+#include "app/commands/command_table.h"
 #include "app/commands/inputs.h"
 #include "app/commands/printing.h"
 #include "app/commands/table_text.h"
@@ -11,6 +11,7 @@
 #include "app/common/text.h"
 #include "embedded-broker/platform/terminal.h"
 #include "models/serdes/decode.h"
+#include "models/workbench/all_operations.h"
 #include "models/workbench/local_settings.h"
 
 #include <QFileInfo>
@@ -53,15 +54,15 @@ models::workbench::ClusterAddress localAddress(const QString& given) {
     return {.name = cluster ? models::workbench::localKey(name) : name, .onlyIdentity = !cluster || !cluster->up};
 }
 
-models::Result<int> runParsed(const models::operations::Operation& operation, const Syntax& syntax,
-                              const Parsed& parsed) {
+models::Result<int> runParsed(const models::operations::Operation& operation, const Parsed& parsed) {
+    const Syntax syntax = syntaxOf(operation);
     const Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
     const QString output = parsed.builtIn.text(QStringLiteral("output"));
     if (parsed.builtIn.has(QStringLiteral("output")) && output.isEmpty())
         return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs a value"));
     if (const QString out = parsed.builtIn.text(QStringLiteral("out"));
         parsed.builtIn.has(QStringLiteral("out")) && (out.isEmpty() || out == u"-"))
-        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--out needs the name of a file"));
+        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs the name of a file"));
     for (const auto& name : arguments.names()) // A name with @ holds the path of an input.
         for (const auto& written : {output, parsed.builtIn.text(QStringLiteral("out"))})
             if (name.startsWith(u'@') && QFileInfo::exists(written) &&
@@ -137,29 +138,28 @@ Arguments withStandardInput(const Arguments& given) {
     return arguments;
 }
 
-int runOrAnswer(const models::operations::Operation& operation, const Syntax& syntax, const Parsed& parsed) {
-    if (const auto code = answerEarly(syntax, parsed))
-        return *code;
-    const auto code = runParsed(operation, syntax, parsed);
-    if (code)
-        return *code;
-    return printError(code.error(), parsed.json(), operation.change ? unappliedJson() : QJsonObject());
+const models::operations::Operation& sendOperation() {
+    return *models::workbench::allOperations().find(kSendOperation.toString());
 }
 
 } // namespace
 
 int runOperation(const models::operations::Operation& operation, const QByteArrayList& words) {
-    const Syntax syntax = syntaxOf(operation);
-    return runOrAnswer(operation, syntax, parse(syntax, words));
+    return runWords(syntaxOf(operation), words,
+                    [&operation](const Parsed& parsed) { return runParsed(operation, parsed); });
 }
 
-int runSend(const models::operations::Operation& operation, const QByteArrayList& words) {
-    Syntax syntax = syntaxOf(operation);
-    syntax.command = operation.verb();
-    Parsed parsed = parse(syntax, words);
-    if (!words.endsWith("-") || words.value(words.size() - 2) != "--") // "-- -" is a dash as the value.
-        parsed.own = withStandardInput(parsed.own);
-    return runOrAnswer(operation, syntax, parsed);
+Syntax sendSyntax() {
+    Syntax syntax = syntaxOf(sendOperation());
+    syntax.command = sendOperation().verb();
+    return syntax;
+}
+
+models::Result<int> runSend(const Parsed& parsed) {
+    Parsed withInput = parsed;
+    if (!parsed.optionsEnded || parsed.text("value") != u"-") // "-- -" is a dash as the value.
+        withInput.own = withStandardInput(parsed.own);
+    return runParsed(sendOperation(), withInput);
 }
 
 } // namespace app::commands

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/operations/operation.h"
+#include "app/commands/syntax.h"
 
 namespace app::commands {
 
@@ -8,6 +8,7 @@ namespace app::commands {
 int runOperation(const models::operations::Operation& operation, const QByteArrayList& words);
 
 /// Runs `samsa send`, which differs from its operation only in that it reads standard input if it is given no value.
-int runSend(const models::operations::Operation& operation, const QByteArrayList& words);
+models::Result<int> runSend(const Parsed& parsed);
+Syntax sendSyntax();
 
 } // namespace app::commands

@@ -5,6 +5,9 @@
 #include "app/common/decoding_options.h"
 #include "models/base/time_range.h"
 
+namespace models::replay {
+struct ImportOptions;
+}
 namespace app::replay {
 struct Request;
 }
@@ -13,6 +16,9 @@ struct Request;
 }
 
 namespace app::commands {
+
+/// Adds the options of the cluster and of the output, which come last.
+Syntax withCommonOptions(Syntax syntax, bool isChange);
 
 /// Adds the required TOPIC, which can also be given with -t or --topic. Its name is "topic".
 Option& addTopic(Syntax& syntax, const char* help, bool allowsSeveral = false);
@@ -25,6 +31,9 @@ models::TimeRange timesOf(const Parsed& parsed);
 void addDecoding(Syntax& syntax);
 common::DecodingOptions decodingOf(const Parsed& parsed);
 
+/// Adds --schema and --decoder for commands that read several topics; common::choicesByTopic() reads them.
+void addDecodingByTopic(Syntax& syntax);
+
 /// Adds --show-originals, --remote, --local-only, --bytes-max, --rate and --quiet.
 void addReading(Syntax& syntax, bool readsRemoteByDefault);
 
@@ -33,12 +42,13 @@ void addReading(Syntax& syntax, bool readsRemoteByDefault);
 void addSearching(Syntax& syntax);
 search::Request searchRequestOf(const Parsed& parsed);
 
-/// Adds what the commands that send many messages share: --create-topics, --keep-schema-ids, --partitioner, --rate,
-/// --without-transactions, --allow-masked and --quiet.
+/// Adds what `replay` and `import` share.
 void addSending(Syntax& syntax);
+/// It also reads the cluster (as `source`), --json, --plan, --yes and --unlock.
+replay::Request sendingRequestOf(const Parsed& parsed);
+
 /// Adds --encode, and --subject, --version, --message and --framing for values and for keys.
 void addEncoding(Syntax& syntax);
-/// Reads both of these groups, the cluster (as `source`), --plan, --yes and --unlock.
-replay::Request sendingRequestOf(const Parsed& parsed);
+models::replay::ImportOptions encodingOf(const Parsed& parsed);
 
 } // namespace app::commands

@@ -23,9 +23,10 @@ int printOutput(const QString& text, int code) {
     return kFailure;
 }
 
-QString jsonText(const QJsonObject& json) {
+QString jsonText(const QJsonObject& json, bool inOneLine) {
     // Qt escapes only the characters below a space. Those escaped here can occur only inside strings.
-    const QString plain = QString::fromUtf8(QJsonDocument(json).toJson());
+    const QString plain = QString::fromUtf8(inOneLine ? QJsonDocument(json).toJson(QJsonDocument::Compact) + '\n'
+                                                      : QJsonDocument(json).toJson());
     QString text;
     text.reserve(plain.size());
     for (const QChar character : plain) {
@@ -40,7 +41,7 @@ QString jsonText(const QJsonObject& json) {
     return text;
 }
 
-int printError(const models::Error& error, bool json, QJsonObject document) {
+int printError(const models::Error& error, bool json, QJsonObject document, bool inOneLine) {
     for (const auto& line : error.toString().split(u'\n'))
         common::printToStderr(line);
     const int code = common::exitCodeOf(error);
@@ -50,7 +51,7 @@ int printError(const models::Error& error, bool json, QJsonObject document) {
     if (error.kafkaCode != 0)
         described.insert(u"kafkaCode"_s, error.kafkaCode);
     document.insert(u"error"_s, described);
-    return printOutput(jsonText(document), code);
+    return printOutput(jsonText(document, inOneLine), code);
 }
 
 } // namespace app::commands

@@ -11,9 +11,9 @@ namespace app::commands {
 int printOutput(const QString& text, int code = 0);
 
 /// Indented JSON in which every character that could affect a terminal is escaped.
-QString jsonText(const QJsonObject& json);
+QString jsonText(const QJsonObject& json, bool inOneLine = false);
 
 /// Prints the error on standard error. With `json`, it also prints `document` with the error added under "error".
-int printError(const models::Error& error, bool json, QJsonObject document = {});
+int printError(const models::Error& error, bool json, QJsonObject document = {}, bool inOneLine = false);
 
 } // namespace app::commands

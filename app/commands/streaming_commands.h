@@ -1,14 +1,22 @@
 #pragma once
-// The options of the commands that stream their results instead of being operations. Each function takes the command's
-// name in argv[0], and returns its exit code.
+// The commands that stream their results instead of being operations.
+
+#include "app/commands/syntax.h"
 
 namespace app::commands {
 
-int runSearch(int argc, char** argv);
-int runSql(int argc, char** argv);
-int runTrace(int argc, char** argv);
-int runReplay(int argc, char** argv);
-int runImport(int argc, char** argv);
-int runWatch(int argc, char** argv);
+Syntax searchSyntax();
+Syntax sqlSyntax();
+Syntax traceSyntax();
+Syntax replaySyntax();
+Syntax importSyntax();
+Syntax watchSyntax();
+
+models::Result<int> runSearch(const Parsed& parsed);
+models::Result<int> runSql(const Parsed& parsed);
+models::Result<int> runTrace(const Parsed& parsed);
+models::Result<int> runReplay(const Parsed& parsed);
+models::Result<int> runImport(const Parsed& parsed);
+models::Result<int> runWatch(const Parsed& parsed);
 
 } // namespace app::commands

@@ -2,145 +2,66 @@
 
 #include "app/common/text.h"
 
-#include <numeric>
-
 namespace app::commands {
 namespace {
 
 using namespace Qt::StringLiterals;
 
-/// Counts the insertions, deletions, replacements and swaps of neighbors that turn one word into the other.
-qsizetype editDistance(const QString& from, const QString& to) {
-    QList<qsizetype> beforeLast(to.size() + 1);
-    QList<qsizetype> last(to.size() + 1);
-    std::iota(last.begin(), last.end(), 0);
-    for (qsizetype i = 1; i <= from.size(); ++i) {
-        QList<qsizetype> row(to.size() + 1, i);
-        for (qsizetype j = 1; j <= to.size(); ++j) {
-            row[j] = std::min({last[j] + 1, row[j - 1] + 1, last[j - 1] + (from[i - 1] == to[j - 1] ? 0 : 1)});
-            if (i > 1 && j > 1 && from[i - 1] == to[j - 2] && from[i - 2] == to[j - 1])
-                row[j] = std::min(row[j], beforeLast[j - 2] + 1);
-        }
-        beforeLast = std::exchange(last, row);
-    }
-    return last.last();
+/// The spellings that people know from Samsa's other commands, and from rpk, kcat and Kafka's scripts.
+void addHabits(Option& option, const models::operations::Operation& operation) {
+    static const QHash<QString, const char*> byName{
+        {u"topic"_s, "-t,--topics"},
+        {u"group"_s, "-g"},
+        {u"partition"_s, "-p,--partitions"},
+        {u"partitions"_s, "-p"},
+        {u"total"_s, "-p,--partitions"},
+        {u"replicas"_s, "-r,--replication-factor"},
+        {u"setting"_s, "--set"},
+        {u"key"_s, "-k"},
+        {u"header"_s, "-H"},
+        {u"file"_s, "-f"},
+        {u"limit"_s, "-n"},
+        {u"until"_s, "--before"},
+        {u"before"_s, "--until"},
+        {u"since"_s, "--from"},
+        {u"to-time"_s, "--to-datetime,--to-timestamp"},
+        {u"principal"_s, "--allow-principal"},
+        {u"host"_s, "--allow-host"},
+    };
+    const QString name = option.parameter.name;
+    const bool isTopic = name == u"topic" || (operation.noun() == u"topic" && (name == u"name" || name == u"pattern"));
+    if (option.parameter.positional)
+        option.aliases << u"--"_s + name;
+    if (option.parameter.type == Parameter::Type::Secret || operation.noun() == kClusterNoun)
+        return;
+    if (name == u"setting" && operation.verb() == u"unset")
+        option.alias("--delete-config,--delete");
+    else if (byName.contains(name))
+        option.alias(byName.value(name));
+    if ((name == u"setting" && operation.verb() == u"set") || (name == u"set" && operation.verb() == u"create"))
+        option.alias("--add-config,--topic-config");
+    if (name == u"from" && operation.noun() == u"topic")
+        option.alias("--since");
+    if (name == u"since" && operation.query && operation.noun() != u"mirror")
+        std::swap(option.spellings, option.aliases);
+    if (isTopic && option.spellings.isEmpty())
+        option.alias("-t,--topic");
+    else if (isTopic)
+        option.spellings.prepend(u"-t"_s);
+    option.isList = option.parameter.repeated && name == u"partition";
 }
-
-/// A lone dash means standard input, and "-1" is a number.
-bool looksLikeOption(const QByteArray& word) {
-    return word.size() > 1 && word[0] == '-' && (word[1] < '0' || word[1] > '9');
-}
-
-class WordParser {
-public:
-    explicit WordParser(const Syntax& syntax)
-        : m_syntax(syntax) {}
-
-    void read(const QByteArray& word) {
-        if (m_parsed.awaitingValue != nullptr && !isKnownOption(word)) {
-            store(*std::exchange(m_parsed.awaitingValue, nullptr), word);
-            return;
-        }
-        // A forgotten value must not swallow the next option, which may be --plan.
-        reportMissingValue();
-        m_parsed.awaitingValue = nullptr;
-        if (m_parsed.optionsEnded || !looksLikeOption(word))
-            readPositional(word);
-        else if (word == "--")
-            m_parsed.optionsEnded = true;
-        else if (word == "-h" || word == "--help")
-            m_parsed.wantsHelp = true;
-        else
-            readOption(word);
-    }
-
-    Parsed finish() {
-        reportMissingValue();
-        for (const auto& option : m_syntax.options) {
-            const auto& parameter = option.parameter;
-            if (parameter.required && parameter.type != Parameter::Type::Secret && parameter.defaultValue.isEmpty() &&
-                !(option.isBuiltIn ? m_parsed.builtIn : m_parsed.own).has(parameter.name))
-                report(Text::tr("%1 is required").arg(option.displayName()));
-        }
-        return m_parsed;
-    }
-
-private:
-    [[nodiscard]] bool isKnownOption(const QByteArray& word) const {
-        return word == "--help" || m_syntax.named(QString::fromUtf8(word)) != nullptr;
-    }
-
-    void report(const QString& problem) {
-        if (m_parsed.problem.isEmpty())
-            m_parsed.problem = problem;
-    }
-
-    void reportMissingValue() {
-        if (m_parsed.awaitingValue != nullptr)
-            report(Text::tr("%1 needs a value").arg(m_parsed.awaitingValue->displayName()));
-    }
-
-    void store(const Option& option, const QByteArray& value) {
-        auto& arguments = option.isBuiltIn ? m_parsed.builtIn : m_parsed.own;
-        if (option.isBuiltIn && value.isEmpty())
-            report(Text::tr("%1 needs a value").arg(option.displayName()));
-        else if (option.parameter.repeated || !arguments.has(option.parameter.name))
-            arguments.addBytes(option.parameter.name, value);
-        else if (option.takesValue())
-            report(Text::tr("%1 can be given only once").arg(option.displayName()));
-    }
-
-    void readPositional(const QByteArray& word) {
-        const auto* option = m_syntax.positional(m_parsed.positionalCount++);
-        if (option == nullptr)
-            return report(Text::tr("there are too many arguments"));
-        const auto* tag = option->isBuiltIn ? m_syntax.named(u"--tag"_s) : nullptr;
-        const qsizetype at = tag != nullptr ? word.indexOf('@') : -1; // NAME@TAG
-        store(*option, at < 0 ? word : word.first(at));
-        if (at >= 0)
-            store(*tag, word.sliced(at + 1));
-    }
-
-    /// "--name", "--name=value", "-c" or "-cvalue"
-    void readOption(const QByteArray& word) {
-        const bool isLong = word.startsWith("--");
-        const qsizetype nameEnd = isLong ? word.indexOf('=') : 2;
-        const bool hasValue = nameEnd > 0 && nameEnd < word.size();
-        const QString name = QString::fromUtf8(hasValue ? word.left(nameEnd) : word);
-        const auto* option = m_syntax.named(name);
-        if (option == nullptr)
-            reportUnknown(name);
-        else if (!option->takesValue() && hasValue)
-            report(Text::tr("%1 takes no value").arg(name));
-        else if (!option->takesValue())
-            store(*option, "true");
-        else if (hasValue)
-            store(*option, word.mid(isLong ? nameEnd + 1 : nameEnd));
-        else
-            m_parsed.awaitingValue = option;
-    }
-
-    void reportUnknown(const QString& name) {
-        if (const auto* file = m_syntax.named(name + u"-file"_s);
-            file != nullptr && file->parameter.type == Parameter::Type::Secret) {
-            report(Text::tr("other users can see arguments, so they never hold secrets; use %1-file PATH, or %1-file - "
-                            "for standard input")
-                       .arg(name));
-            return;
-        }
-        QStringList known;
-        for (const auto& option : m_syntax.options)
-            known += option.spellings;
-        const QString similar = name.startsWith(u"--") ? closest(name, known) : QString();
-        report(similar.isEmpty() ? Text::tr("unknown option %1").arg(name)
-                                 : Text::tr("unknown option %1 (did you mean %2?)").arg(name, similar));
-    }
-
-    const Syntax& m_syntax;
-    Parsed m_parsed;
-};
 
 } // namespace
+
+Option& Option::alias(const char* hiddenSpellings) {
+    aliases += QString::fromLatin1(hiddenSpellings).split(u',');
+    return *this;
+}
+
+Option& Option::excludes(const char* names) {
+    excluded += QString::fromLatin1(names).split(u',');
+    return *this;
+}
 
 QString Option::displayName() const {
     if (spellings.isEmpty())
@@ -154,27 +75,46 @@ void Syntax::addParameter(const Parameter& parameter) {
         option.spellings = QStringList{u"--%1-file"_s.arg(parameter.name)};
     else if (!parameter.positional)
         option.spellings = QStringList{u"--"_s + parameter.name};
+    option.takesMany = parameter.positional && parameter.repeated;
     options.append(option);
 }
 
+Option& Syntax::add(const QString& declaration, const QString& help) {
+    using Names = Parameter::Names;
+    static const QHash<QString, Names> completions{
+        {u"TOPIC"_s, Names::Topics}, {u"GROUP"_s, Names::Groups}, {u"CLUSTER"_s, Names::Connections}};
+    const bool isPositional = !declaration.startsWith(u'-');
+    const QString value = isPositional ? declaration : declaration.section(u' ', 1);
+    Option option{.parameter = {.help = help, .positional = isPositional, .repeated = value.endsWith(u"...")},
+                  .spellings = isPositional ? QStringList() : declaration.section(u' ', 0, 0).split(u','),
+                  .isList = value.endsWith(u",...")};
+    option.valueName = value.chopped(option.isList ? 4 : option.parameter.repeated ? 3 : 0);
+    auto& parameter = option.parameter;
+    parameter.name = isPositional ? option.valueName.toLower() : option.displayName().sliced(2);
+    parameter.type = value.isEmpty() ? Parameter::Type::Flag : Parameter::Type::Text;
+    parameter.completion = completions.value(option.valueName.section(u'=', 0, 0), Names::None);
+    if (!value.isEmpty() && value[0].isLower())
+        parameter.choices = option.valueName.split(u'|');
+    return options.emplace_back(option);
+}
+
 void Syntax::addClusterOptions() {
-    options.append({{.name = u"cluster"_s,
-                     .help = Text::tr("A saved connection or a local cluster."),
-                     .completion = Parameter::Names::Connections},
-                    {u"-c"_s, u"--cluster"_s},
-                    true});
-    options.append({{.name = u"servers"_s, .help = Text::tr("The brokers to connect to: HOST:PORT,...")},
-                    {u"-b"_s, u"--bootstrap-server"_s},
-                    true});
-    options.append({{.name = u"settings"_s,
-                     .type = Parameter::Type::File,
-                     .help = Text::tr("A client.properties file, for Java or librdkafka.")},
-                    {u"-F"_s, u"--config"_s, u"--command-config"_s, u"--settings"_s},
-                    true});
-    options.append(
-        {{.name = u"registry"_s, .help = Text::tr("The URL of the schema registry, instead of the cluster's own.")},
-         {u"--registry"_s},
-         true});
+    const auto addBuiltIn = [this](const char* declaration, const QString& name, const QString& help) -> Option& {
+        auto& option = add(QString::fromLatin1(declaration), help);
+        option.parameter.name = name;
+        option.isBuiltIn = true;
+        return option;
+    };
+    addBuiltIn("-c,--cluster CLUSTER", u"cluster"_s, Text::tr("A saved connection or a local cluster."));
+    addBuiltIn("-b,--bootstrap-server HOST:PORT", u"servers"_s, Text::tr("The brokers to connect to: HOST:PORT,..."))
+        .alias("--bootstrap-servers,--brokers,--broker-list");
+    // The commands that stream have always called a missing file wrong usage.
+    addBuiltIn(printsLines || sendsMany ? "-F,--config PATH" : "-F,--config FILE", u"settings"_s,
+               Text::tr("A client.properties file, for Java or librdkafka."))
+        .alias("--command-config,--settings,--consumer.config,--producer.config");
+    addBuiltIn("--registry URL", u"registry"_s,
+               Text::tr("The URL of the schema registry, instead of the cluster's own."))
+        .alias("--schema-registry");
 }
 
 void Syntax::addClusterName(bool required) {
@@ -187,6 +127,7 @@ void Syntax::addClusterName(bool required) {
           .completion = Parameter::Names::Connections},
          {},
          true});
+    options.first().alias("-c,--cluster");
 }
 
 QStringList Syntax::withCluster(QStringList example, const QString& cluster) const {
@@ -205,12 +146,12 @@ QStringList Syntax::withCluster(QStringList example, const QString& cluster) con
 void Syntax::addOutputOptions(bool isChange) {
     constexpr auto flag = Parameter::Type::Flag;
     options.append({{u"json"_s, flag, Text::tr("Print JSON, also for errors.")}, {u"--json"_s}, true});
-    options.append({{u"plan"_s, flag, Text::tr("Print the plan and change nothing.")},
-                    {u"--plan"_s, u"--dry-run"_s},
-                    true,
-                    !isChange});
+    options.last().alias("-J");
+    options.append({{u"plan"_s, flag, Text::tr("Print the plan and change nothing.")}, {u"--plan"_s}, true, !isChange});
+    options.last().alias("--dry-run");
     options.append(
         {{u"yes"_s, flag, Text::tr("Apply the plan without asking.")}, {u"-y"_s, u"--yes"_s}, true, !isChange});
+    options.last().alias("--execute,--no-confirm");
     options.append({{.name = u"unlock"_s,
                      .help = Text::tr("The connection's name, if the cluster is marked production or read-only."),
                      .repeated = true},
@@ -223,12 +164,15 @@ const Option* Syntax::named(const QString& spelling) const {
     for (const auto& option : options)
         if (option.spellings.contains(spelling))
             return &option;
+    for (const auto& option : options)
+        if (option.aliases.contains(spelling))
+            return &option;
     return nullptr;
 }
 
 const Option* Syntax::positional(qsizetype index) const {
     for (const auto& option : options)
-        if (option.spellings.isEmpty() && (index-- == 0 || option.parameter.repeated))
+        if (option.spellings.isEmpty() && (index-- == 0 || option.takesMany))
             return &option;
     return nullptr;
 }
@@ -240,20 +184,22 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
                   .needsCluster = operation.needs.cluster()};
     for (const auto& parameter : operation.parameters) {
         syntax.addParameter(parameter);
-        // As in search, replay and import.
-        if ((operation.id == kSendOperation || operation.noun() == u"backup") && parameter.name == u"topic")
-            syntax.options.last().spellings.prepend(u"-t"_s);
+        addHabits(syntax.options.last(), operation);
     }
+    if (syntax.named(u"--remote"_s) != nullptr)
+        syntax.add("--local-only", "").excludes("remote").hidden().isBuiltIn = true;
     if (operation.id == kExportOperation)
-        syntax.options.append(
-            {{.name = u"output"_s, .help = Text::tr("Write to this file instead of standard output.")},
-             {u"-o"_s, u"--output"_s},
-             true});
-    if (operation.id == u"state plan")
-        syntax.options.append(
-            {{.name = u"out"_s, .help = Text::tr("Save the plan in this file, for state apply --saved.")},
-             {u"--out"_s},
-             true});
+        syntax.add("-o,--output FILE", "Write to this file instead of standard output.").alias("--out").isBuiltIn =
+            true;
+    if (operation.id == u"state plan") {
+        auto& output = syntax.add("-o,--output FILE", "Save the plan in this file, for state apply --saved.");
+        output.alias("--out").isBuiltIn = true;
+        output.parameter.name = u"out"_s;
+    }
+    for (auto& example : syntax.examples) // The help shows no alias.
+        for (auto& word : example)
+            if (const auto* option = syntax.named(word); option != nullptr && !option->spellings.contains(word))
+                word = option->displayName();
     if (operation.noun() == kClusterNoun)
         syntax.addClusterName(operation.change || std::ranges::any_of(operation.parameters, &Parameter::positional));
     else
@@ -269,25 +215,11 @@ models::workbench::ClusterAddress Parsed::address() const {
             .registryUrl = builtIn.text(u"registry"_s)};
 }
 
-Parsed parse(const Syntax& syntax, const QByteArrayList& words) {
-    WordParser parser(syntax);
-    for (const auto& word : words)
-        parser.read(word);
-    return parser.finish();
-}
-
-QString closest(const QString& typed, const QStringList& candidates) {
-    const QString word = typed.toLower();
-    QString best;
-    qsizetype bestDistance = word.size() <= 4 ? 2 : 3;
-    for (const auto& candidate : candidates) {
-        const bool isAbbreviation = word.size() >= 3 && candidate.startsWith(word);
-        if (const qsizetype distance = isAbbreviation ? 1 : editDistance(word, candidate); distance < bestDistance) {
-            best = candidate;
-            bestDistance = distance;
-        }
-    }
-    return best;
+std::vector<std::string> Parsed::strings(const char* name) const {
+    std::vector<std::string> all;
+    for (const auto& each : texts(name))
+        all.push_back(each.toStdString());
+    return all;
 }
 
 } // namespace app::commands

@@ -24,10 +24,15 @@ struct Option {
     // These return the option, so that a declaration is one statement. Names and spellings are separated by commas.
     Option& alias(const char* hiddenSpellings);
     Option& excludes(const char* names);
-    Option& needs(const char* name);
-    Option& required();
-    Option& many();
-    Option& hidden();
+    Option& needs(const char* name) { return set(needed, QString::fromLatin1(name)); }
+    Option& required() { return set(parameter.required, true); }
+    Option& many() { return set(takesMany, true); }
+    Option& hidden() { return set(isHidden, true); }
+    template <class T>
+    Option& set(T& member, T value) {
+        member = std::move(value);
+        return *this;
+    }
 
     [[nodiscard]] bool takesValue() const { return parameter.type != Parameter::Type::Flag; }
     /// "--partitions" or "TOPIC"
@@ -41,6 +46,7 @@ struct Syntax {
     bool needsCluster = true;
     bool startsWithCluster = false; ///< The cluster is named by NAME instead of -c.
     bool printsLines = false;       ///< Its JSON is one object per line, and so is an error.
+    bool sendsMany = false;         ///< addSending() sets it.
     QList<Option> options = {};
 
     /// Declares an option as the help shows it: "-q,--quiet", "--limit COUNT", "--format table|json",
@@ -49,7 +55,9 @@ struct Syntax {
     /// The parser checks a TIME, a SIZE, a COUNT (from 1), a NUMBER (from 0) and a PATH (a file that exists). The shell
     /// completes a TOPIC, a GROUP and a CLUSTER. The result is valid until the next option is added.
     Option& add(const QString& declaration, const QString& help);
-    Option& add(const char* declaration, const char* help);
+    Option& add(const char* declaration, const char* help) {
+        return add(QString::fromLatin1(declaration), QString::fromUtf8(help));
+    }
     /// A Secret named "password" becomes --password-file.
     void addParameter(const Parameter& parameter);
     /// Adds -c, -b, -F and --registry.
@@ -87,8 +95,8 @@ struct Parsed {
     bool wantsHelp = false;
     // For completion: what the next word would be.
     const Option* awaitingValue = nullptr;
-    qsizetype positionalCount = 0;
-    bool optionsEnded = false; ///< "--" was given.
+    qsizetype positionalCount = 0; ///< The index of the positional that it would be.
+    bool optionsEnded = false;     ///< "--" was given.
 
     // These read `own`.
     [[nodiscard]] bool has(const char* name) const { return own.has(QLatin1String(name)); }

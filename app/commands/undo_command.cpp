@@ -1,8 +1,6 @@
 #include "app/commands/undo_command.h"
 
 #include "app/commands/change_command.h"
-#include "app/commands/help.h"
-#include "app/commands/printing.h"
 #include "app/common/open_cluster.h"
 #include "app/common/text.h"
 #include "models/changes/undo_entry.h"
@@ -46,7 +44,9 @@ models::operations::Change peekUndo(models::workbench::Workbench& workbench, Clu
     return undo.value_or(models::operations::Change());
 }
 
-models::Result<int> undoEntry(const Parsed& parsed) {
+} // namespace
+
+models::Result<int> runUndo(const Parsed& parsed) {
     const qint64 id = parsed.own.text(u"id"_s).toLongLong();
     if (parsed.own.has(u"id"_s) && id <= 0)
         return models::fail(models::ErrorCode::Invalid, u"ID"_s,
@@ -71,9 +71,7 @@ models::Result<int> undoEntry(const Parsed& parsed) {
     return confirmAndApply(*cluster, pipeline, TRY(pipeline.planUndo(entry)), parsed);
 }
 
-} // namespace
-
-int runUndo(const QByteArrayList& words) {
+Syntax undoSyntax() {
     Syntax syntax{.command = u"undo"_s,
                   .summary = Text::tr("Take back a change. Samsa refuses if what it changed has been changed again."),
                   .examples = {{u"-c"_s, u"dev"_s}, {u"12"_s, u"--plan"_s}},
@@ -85,11 +83,7 @@ int runUndo(const QByteArrayList& words) {
                          .positional = true});
     syntax.addClusterOptions();
     syntax.addOutputOptions(true);
-    const Parsed parsed = parse(syntax, words);
-    if (const auto code = answerEarly(syntax, parsed))
-        return *code;
-    const auto code = undoEntry(parsed);
-    return code ? *code : printError(code.error(), parsed.json(), unappliedJson());
+    return syntax;
 }
 
 } // namespace app::commands

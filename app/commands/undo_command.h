@@ -1,10 +1,10 @@
 #pragma once
 
-#include <QByteArrayList>
+#include "app/commands/syntax.h"
 
 namespace app::commands {
 
-/// Runs `samsa undo` with the words that follow it, and returns the exit code.
-int runUndo(const QByteArrayList& words);
+Syntax undoSyntax();
+models::Result<int> runUndo(const Parsed& parsed);
 
 } // namespace app::commands

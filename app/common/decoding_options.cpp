@@ -4,6 +4,7 @@
 #include "models/serdes/decoder_program.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 
 namespace app::common {
 namespace {
@@ -31,24 +32,27 @@ models::Result<std::pair<Choice, Choice>> choicesOf(const DecodingOptions& optio
 
 models::Result<QMap<QString, Choice>> choicesByTopic(models::operations::Context& context, const QStringList& schemas,
                                                      const QStringList& programs) {
-    QMap<QString, DecodingOptions> options;
+    static const QRegularExpression withTopic(QStringLiteral(R"(^([\w.-]+)=)"));
+    QMap<QString, DecodingOptions> options; // The empty name stands for every topic, and comes first.
     for (const auto* texts : {&schemas, &programs})
         for (const QString& text : *texts) {
-            if (text.indexOf(u'=') < 1)
-                return models::fail(models::ErrorCode::Invalid, text,
-                                    QStringLiteral("put the topic's name and = before it"));
-            auto& ofTopic = options[text.section(u'=', 0, 0)];
-            (texts == &schemas ? ofTopic.schema : ofTopic.program) = text.section(u'=', 1);
+            const auto match = withTopic.match(text);
+            auto& ofTopic = options[match.captured(1)];
+            (texts == &schemas ? ofTopic.schema : ofTopic.program) = text.sliced(match.capturedLength());
         }
     QMap<QString, Choice> choices;
     if (options.isEmpty())
         return choices;
     const auto metadata = TRY(models::changes::metadataOf(context));
     for (const auto& [topic, ofTopic] : options.asKeyValueRange()) {
-        if (std::ranges::none_of(metadata.topics, [name = topic](const auto& each) { return each.name == name; }))
-            return models::fail(models::ErrorCode::Invalid, topic,
-                                QStringLiteral("no topic that this login can see has this name"));
-        choices.insert(topic, TRY(choicesOf(ofTopic)).second);
+        if (!topic.isEmpty() &&
+            std::ranges::none_of(metadata.topics, [name = topic](const auto& each) { return each.name == name; }))
+            return models::fail(models::ErrorCode::Invalid, {},
+                                QStringLiteral("there is no topic %1, or this login may not see it").arg(topic));
+        const Choice choice = TRY(choicesOf(ofTopic)).second;
+        for (const auto& each : metadata.topics)
+            if (topic.isEmpty() || each.name == topic)
+                choices.insert(each.name, choice);
     }
     return choices;
 }

@@ -15,8 +15,8 @@ struct DecodingOptions {
 /// For the keys and for the values. It fails if a file cannot be used or a program does not exist.
 models::Result<std::pair<models::serdes::Choice, models::serdes::Choice>> choicesOf(const DecodingOptions& options);
 
-/// Reads options of the form TOPIC=FILE and TOPIC=COMMAND into the choices for each topic's values. The topics
-/// must exist, or a mistyped one would silently go without its decoder.
+/// Reads options of the form [TOPIC=]FILE and [TOPIC=]COMMAND into the choices for each topic's values. One without a
+/// topic is for all other topics. The topics must exist, or a mistyped one would silently go without its decoder.
 models::Result<QMap<QString, models::serdes::Choice>>
 choicesByTopic(models::operations::Context& context, const QStringList& schemas, const QStringList& programs);
 

@@ -32,11 +32,6 @@ void printLines(const QString& text) {
         common::printToStderr(line);
 }
 
-int failed(const Error& error) {
-    printLines(error.toString());
-    return common::exitCodeOf(error);
-}
-
 Result<models::replay::CopyOptions> optionsOf(const Request& request) {
     auto options = request.options;
     std::ranges::sort(options.partitions);
@@ -95,7 +90,7 @@ Result<models::replay::Order> orderOf(const Request& request) {
     if (request.toOriginal && (!request.target.isEmpty() || !request.targetTopic.empty() || request.keepPartition))
         return fail(ErrorCode::Invalid, u"--to-original"_qs,
                     u"each message has its own destination: omit --to, --to-cluster, --to-topic, --to-config and "
-                    "--partition"_qs);
+                    "--keep-partitions"_qs);
     order.chosen = !request.offsets.isNull() || !request.offsetsFile.isEmpty();
     if (request.topics.size() > 1 && (request.target.isEmpty() || !request.targetTopic.empty() || order.chosen))
         return fail(ErrorCode::Invalid, u"--topic"_s,
@@ -214,7 +209,9 @@ public:
         : m_request(std::move(request))
         , m_workbench(common::commandLineOptions()) {}
 
-    /// Returns the exit code, or the error that ended it before anything was sent.
+    [[nodiscard]] const QJsonObject& outcome() const { return m_outcome; }
+
+    /// Returns the exit code, or the error that ended it.
     Result<int> run() {
         auto order = TRY(orderOf(m_request));
         m_source = TRY(common::openCluster(m_workbench, m_request.source));
@@ -244,13 +241,16 @@ public:
                 sent += part.earlier->tally.sent;
                 repeatedMax += part.earlier->tally.repeatedMax;
             }
-            printLines(u"%1 is done: %2 %3 arrived, and nothing is sent again"_qs.arg(
-                order.id, format::count(sent), sent == 1 ? u"message"_qs : u"messages"_qs));
+            const QString done = u"%1 is done: %2 %3 arrived, and nothing is sent again"_qs.arg(
+                order.id, format::count(sent), sent == 1 ? u"message"_qs : u"messages"_qs);
+            printLines(done);
+            m_outcome = {{u"nothingToDo"_s, done}, {u"sent"_s, sent}, {u"repeatedMax"_s, repeatedMax}};
             if (repeatedMax > 0)
                 printLines(u"up to %1 may have arrived twice"_qs.arg(format::count(repeatedMax)));
             return kOk;
         }
         printPlan(plan);
+        m_outcome.insert(u"plan"_s, operations::toJson(plan));
         if (m_request.planOnly)
             return kOk;
         QStringList unlock;
@@ -259,7 +259,7 @@ public:
                 unlock.append(QString::fromStdString(name));
         TRY(common::refuseIfLocked(*m_target, pipeline, plan, unlock));
         if (!agreed(m_request, plan))
-            return kRefused;
+            return fail(ErrorCode::Refused, {}, u"not confirmed; nothing was sent"_s);
         return send(plan, unlock);
     }
 
@@ -294,7 +294,7 @@ private:
         return change;
     }
 
-    int send(const operations::Plan& plan, const QStringList& unlock) {
+    Result<int> send(const operations::Plan& plan, const QStringList& unlock) {
         const auto applied = [&] {
             // A second signal ends the program at once, which loses nothing either.
             const common::InterruptScope interrupts([this] {
@@ -304,15 +304,29 @@ private:
             const ProgressLines lines(m_request, m_context->control, ProgressLines::Stage::Sending);
             return common::unlockAndApply(*m_target, plan, unlock);
         }();
-        if (applied)
-            return printReport(*m_context->report);
-        const int code = failed(applied.error());
-        const bool wouldFailAgain = applied.error().code == ErrorCode::Corrupt;
-        if (!m_context->control.progress().replayId.isEmpty() && code == kFailure && !wouldFailAgain)
-            printLines(u"nothing is lost: run the same command to continue"_qs);
-        return code;
+        if (!applied) {
+            Error error = applied.error();
+            const bool hasBegun = !m_context->control.progress().replayId.isEmpty();
+            if (hasBegun)
+                m_outcome.insert(u"maybeApplied"_s, true);
+            if (hasBegun && common::exitCodeOf(error) == kFailure && error.code != ErrorCode::Corrupt)
+                error.why += u"\nnothing is lost: run the same command to continue"_s;
+            return std::unexpected(error);
+        }
+        const auto& report = *m_context->report;
+        m_outcome = {{u"plan"_s, m_outcome.value(u"plan")},
+                     {u"applied"_s, true},
+                     {u"auditId"_s, applied->auditRow},
+                     {u"verified"_s, applied->verified},
+                     {u"seen"_s, applied->seen},
+                     {u"finished"_s, report.finished},
+                     {u"sent"_s, report.tally.sent},
+                     {u"sentNow"_s, report.sentNow},
+                     {u"repeatedMax"_s, report.tally.repeatedMax}};
+        return printReport(report);
     }
 
+    QJsonObject m_outcome;
     const Request m_request;
     workbench::Workbench m_workbench;
     std::shared_ptr<workbench::Cluster> m_source;
@@ -325,16 +339,14 @@ private:
 int run(Request request) {
     if (request.file == "-") {
         const auto input = keepStandardInput();
-        if (!input.problem.isEmpty()) {
-            printLines(u"cannot store standard input: "_qs + input.problem);
-            return kFailure;
-        }
+        if (!input.problem.isEmpty())
+            return request.conclude(fail(ErrorCode::Storage, u"cannot store standard input"_s, input.problem), {});
         request.file = input.path.toStdString();
         request.topics = {"standard input"};
     }
-    Replay replay(std::move(request));
+    Replay replay(request);
     const auto ended = replay.run();
-    const int code = ended ? *ended : failed(ended.error());
+    const int code = request.conclude(ended, replay.outcome());
     // Everything is on disk by now. Closing the connections would take another second, and a caller that killed the
     // program during that second would not learn that all messages had arrived.
     platform::ProgramEnd::exit(code);

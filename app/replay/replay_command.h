@@ -7,6 +7,7 @@
 #include "models/replay/import_options.h"
 #include "models/workbench/workbench.h"
 
+#include <QJsonObject>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -39,6 +40,8 @@ struct Request {
     std::vector<std::tuple<std::string, std::string, std::string>> replace; ///< place, text, what it becomes
     bool toOriginal = false;
     common::DecodingOptions decoding;
+    /// Prints the error, if there is one, and the outcome if JSON was asked for. It returns the exit code.
+    std::function<int(const models::Result<int>& ended, const QJsonObject& outcome)> conclude;
 };
 
 /// Returns kRefused if nothing was sent because of the plan, the lock or the user, and kInterrupted if a signal stopped

@@ -65,7 +65,9 @@ std::string lineOfStep(const models::trace::Step& step, bool decode, QStringList
     return line + ']' + membersOfStep(step) + "}\n";
 }
 
-models::Result<int> printTrace(const TraceRequest& request) {
+} // namespace
+
+models::Result<int> runTrace(const TraceRequest& request) {
     models::workbench::Workbench workbench(common::commandLineOptions());
     const auto cluster = TRY(common::openCluster(workbench, request.cluster));
     auto context = cluster->context();
@@ -106,17 +108,6 @@ models::Result<int> printTrace(const TraceRequest& request) {
                                                        models::trace::summary(result, nowMs)));
     }
     return isInterrupted ? kInterrupted : result.gaps.isEmpty() ? kOk : kIncomplete;
-}
-
-} // namespace
-
-int runTrace(const TraceRequest& request) {
-    const auto code = printTrace(request);
-    if (code)
-        return *code;
-    common::printToStderr(code.error().toString());
-    const auto why = code.error().code;
-    return why == models::ErrorCode::Cancelled ? kInterrupted : why == models::ErrorCode::Invalid ? kUsage : kFailure;
 }
 
 } // namespace app::search

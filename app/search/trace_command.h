@@ -9,13 +9,13 @@ namespace app::search {
 struct TraceRequest {
     models::workbench::ClusterAddress cluster;
     models::search::TraceOrder order;
-    QStringList schemas;  ///< TOPIC=FILE
-    QStringList programs; ///< TOPIC=COMMAND
+    QStringList schemas;  ///< [TOPIC=]FILE
+    QStringList programs; ///< [TOPIC=]COMMAND
     bool decode = false;
     bool quiet = false;
 };
 
 /// Returns kIncomplete if some messages were not searched. What was found is printed all the same.
-int runTrace(const TraceRequest& request);
+models::Result<int> runTrace(const TraceRequest& request);
 
 } // namespace app::search

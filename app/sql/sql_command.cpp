@@ -31,11 +31,12 @@ Result<QString> queryOf(const Request& request) {
     return file.fileText({});
 }
 
-void printPlace(const QString& sql, qsizetype position) {
+/// Two more lines for an error: the query around the position, and a caret under it.
+QString placeText(const QString& sql, qsizetype position) {
     constexpr qsizetype kContext = 60;
     const qsizetype begin = std::max(sql.first(position).lastIndexOf(u'\n') + 1, position - kContext);
-    printToStderr(u"  "_s + sql.mid(begin, 2 * kContext).section(u'\n', 0, 0).replace(u'\t', u' ').remove(u'\r'));
-    printToStderr(QString(position - begin + 2, u' ') + u'^');
+    return u"\n  "_s + sql.mid(begin, 2 * kContext).section(u'\n', 0, 0).replace(u'\t', u' ').remove(u'\r') + u'\n' +
+           QString(position - begin + 2, u' ') + u'^';
 }
 
 QString progressText(const models::sql::Progress& progress) {
@@ -70,8 +71,10 @@ Result<std::optional<qint64>> printRows(models::sql::Query& query, const QString
     return rows;
 }
 
-Result<int> answer(const Request& request, qsizetype& errorPosition, QString& sql) {
-    sql = TRY(queryOf(request));
+} // namespace
+
+Result<int> run(const Request& request) {
+    const QString sql = TRY(queryOf(request));
     auto options = request.options;
     options.parameters = TRY(models::sql::parametersOf(request.parameters));
     models::workbench::Workbench workbench(common::commandLineOptions());
@@ -83,8 +86,9 @@ Result<int> answer(const Request& request, qsizetype& errorPosition, QString& sq
         query.stop();
         cluster->cancel();
     });
-    const auto columns = query.prepare(sql);
-    errorPosition = query.errorPosition();
+    auto columns = query.prepare(sql);
+    if (!columns && query.errorPosition() >= 0)
+        columns.error().why += placeText(sql, query.errorPosition());
     const auto rows = columns ? printRows(query, *columns, request) : std::unexpected(columns.error());
     const auto report = query.report();
     for (const auto& note : report.notes)
@@ -98,22 +102,6 @@ Result<int> answer(const Request& request, qsizetype& errorPosition, QString& sq
             (u"%1 %2. "_s.arg(QString::number(**rows), **rows == 1 ? u"row"_s : u"rows"_s) + report.readText())
                 .trimmed());
     return report.gaps.isEmpty() ? kOk : kIncomplete;
-}
-
-} // namespace
-
-int run(const Request& request) {
-    qsizetype errorPosition = -1;
-    QString sql;
-    const auto code = answer(request, errorPosition, sql);
-    if (code)
-        return *code;
-    printToStderr(code.error().toString());
-    if (errorPosition >= 0)
-        printPlace(sql, errorPosition);
-    return code.error().code == ErrorCode::Cancelled ? kInterrupted
-           : code.error().code == ErrorCode::Invalid ? kUsage
-                                                     : kFailure;
 }
 
 } // namespace app::sql

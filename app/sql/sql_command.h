@@ -12,13 +12,13 @@ struct Request {
     QString file;
     std::string format = "table";
     QStringList parameters;
-    QStringList schemas;  ///< TOPIC=FILE
-    QStringList programs; ///< TOPIC=COMMAND
+    QStringList schemas;  ///< [TOPIC=]FILE
+    QStringList programs; ///< [TOPIC=]COMMAND
     models::sql::Options options;
     bool quiet = false;
 };
 
 /// Returns kIncomplete if the query could not see everything. Its rows are printed all the same.
-int run(const Request& request);
+models::Result<int> run(const Request& request);
 
 } // namespace app::sql

@@ -169,37 +169,33 @@ void feed(MetricsServer& server, const Monitor& monitor, QTimer& timer) {
 
 } // namespace
 
-int run(const Options& options) {
+Result<int> run(const Options& options) {
     common::setMessagePrefix("samsa watch");
+    // The exit code of a failure depends on the step that failed.
+    const auto failed = [](const Error& error, ErrorCode code = ErrorCode::Invalid) {
+        return fail(code, error.what, error.why);
+    };
     auto settings = settingsOf(options);
-    if (!settings) {
-        common::printToStderr(settings.error().toString());
-        return kUsage;
-    }
+    if (!settings)
+        return failed(settings.error());
     workbench::Workbench workbench(common::commandLineOptions());
     std::shared_ptr<workbench::Cluster> opened;
     if (!options.cluster.isEmpty() || !options.testWebhook) {
         const auto found = common::openCluster(workbench, options.cluster);
-        if (!found) {
-            common::printToStderr(found.error().toString());
-            return options.cluster.name.isEmpty() ? kUsage : common::exitCodeOf(found.error());
-        }
+        if (!found)
+            return failed(found.error(), options.cluster.name.isEmpty() ? ErrorCode::Invalid : found.error().code);
         opened = *found;
     }
     if (const auto chosen = chooseRules(*settings, options, opened ? opened->info() : operations::ClusterInfo());
-        !chosen) {
-        common::printToStderr(chosen.error().toString());
-        return kUsage;
-    }
+        !chosen)
+        return failed(chosen.error());
     if (options.testWebhook)
         return testWebhook(*settings);
 
     MetricsServer metricsServer;
     if (const auto listening = settings->metrics ? metricsServer.listen(*settings->metrics) : Result<void>();
-        !listening) {
-        common::printToStderr(listening.error().toString());
-        return kFailure;
-    }
+        !listening)
+        return failed(listening.error(), ErrorCode::Unreachable);
     session::ClusterSession cluster({.key = opened ? opened->info().key : u"watch"_s,
                                      .name = settings->name,
                                      .client = settings->client,
@@ -208,10 +204,8 @@ int run(const Options& options) {
     QObject::connect(cluster.metrics(), &metrics::MetricsStore::sampled, cluster.metrics(),
                      &metrics::MetricsStore::clear);
     cluster.connectToCluster();
-    if (cluster.state() == session::SessionState::Failed) { // unusable settings: it will not try again
-        common::printToStderr(cluster.stateError().toString());
-        return kFailure;
-    }
+    if (cluster.state() == session::SessionState::Failed) // unusable settings: it will not try again
+        return failed(cluster.stateError(), ErrorCode::Unreachable);
     Monitor monitor(&cluster, nullptr);
     for (const auto& rule : settings->rules) {
         monitor.set(rule);

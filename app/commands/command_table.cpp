@@ -1,0 +1,119 @@
+#include "app/commands/command_table.h"
+
+#include "app/commands/change_command.h"
+#include "app/commands/help.h"
+#include "app/commands/operation_command.h"
+#include "app/commands/printing.h"
+#include "app/commands/streaming_commands.h"
+#include "app/commands/undo_command.h"
+#include "app/common/exit_code.h"
+#include "app/common/open_cluster.h"
+#include "app/common/text.h"
+#include "app/mcp/server.h"
+#include "models/changes/cluster_reads.h"
+
+namespace app::commands {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+Syntax mcpSyntax() {
+    Syntax syntax{.command = u"mcp"_s,
+                  .summary = Text::tr("Serve AI assistants over the Model Context Protocol, on standard input and "
+                                      "output. The server never unlocks a cluster and never returns a secret."),
+                  .examples = {{}, {u"--allow-changes"_s}}};
+    syntax.addParameter({.name = u"allow-changes"_s,
+                         .type = Parameter::Type::Flag,
+                         .help = Text::tr("Let the assistant plan changes and apply those plans.")});
+    syntax.addClusterOptions();
+    syntax.add("--json", "").hidden().isBuiltIn = true; // The protocol is JSON already.
+    return syntax;
+}
+
+models::Result<int> runMcp(const Parsed& parsed) {
+    return mcp::serve({.address = parsed.address(),
+                       .allowChanges = parsed.own.flag(u"allow-changes"_s),
+                       .vaultPassword = common::vaultPasswordFromFile});
+}
+
+} // namespace
+
+const QList<Command>& commandTable() {
+    static const QList<Command> table{
+        {u"undo"_s, Text::tr("take back the last change, or one from the audit log"), undoSyntax, runUndo},
+        {u"search"_s, Text::tr("find messages in a topic"), searchSyntax, runSearch},
+        {u"sql"_s, Text::tr("query topics with SQL"), sqlSyntax, runSql},
+        {u"trace"_s, Text::tr("trace an ID through many topics"), traceSyntax, runTrace},
+        {u"replay"_s, Text::tr("send a topic's messages again, to any cluster"), replaySyntax, runReplay},
+        {u"send"_s, Text::tr("send a message or test data, with the topic's schema"), sendSyntax, runSend},
+        {u"import"_s, Text::tr("send the messages in a file"), importSyntax, runImport},
+        {u"watch"_s, Text::tr("report a cluster's alerts without a window"), watchSyntax, runWatch},
+        {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol"), mcpSyntax, runMcp},
+        {u"cluster"_s, Text::tr("run, break and rewind Kafka clusters on this machine")},
+        {u"demo"_s, Text::tr("produce and consume sample data on any cluster")},
+        {u"self-test"_s, Text::tr("check that a cluster works here, and print a report")},
+    };
+    return table;
+}
+
+const Command* findCommand(const QString& name) {
+    const auto found = std::ranges::find(commandTable(), name, &Command::name);
+    return found != commandTable().end() && found->syntax != nullptr ? &*found : nullptr;
+}
+
+int runWords(const Syntax& syntax, const QByteArrayList& words,
+             const std::function<models::Result<int>(const Parsed&)>& run) {
+    using models::ErrorCode;
+    const Parsed parsed = parse(syntax, words);
+    if (parsed.wantsHelp)
+        return printOutput(commandHelp(syntax));
+    const auto print = [&](const models::Error& error, const QJsonObject& document) {
+        return printError(error, parsed.json(), document, syntax.printsLines);
+    };
+    if (!parsed.problem.isEmpty())
+        return print(
+            {ErrorCode::Invalid, {}, Text::tr("%1; see 'samsa %2 --help'").arg(parsed.problem, syntax.command)}, {});
+    const auto ended = run(parsed);
+    if (ended)
+        return *ended;
+    const auto* plan = syntax.named(u"--plan"_s);
+    // The topics of a backup are not those of the cluster.
+    const bool namesClusterTopics = syntax.needsCluster && !syntax.command.startsWith(u"backup");
+    const int code = print(namesClusterTopics ? explainMissingTopic(ended.error(), parsed) : ended.error(),
+                           plan != nullptr && !plan->isHidden ? unappliedJson() : QJsonObject());
+    if (!syntax.printsLines)
+        return code;
+    // Where results stream, code 3 means that they were printed and are incomplete.
+    return ended.error().code == ErrorCode::Cancelled ? kInterrupted : code == kRefused ? kFailure : code;
+}
+
+models::Error explainMissingTopic(models::Error error, const Parsed& parsed) {
+    const QStringList named = parsed.texts("topic") + parsed.texts("like");
+    if (error.code != models::ErrorCode::NotFound || named.isEmpty() ||
+        !error.why.contains(u"topic", Qt::CaseInsensitive))
+        return error;
+    models::workbench::Workbench workbench(
+        {.via = u"command line"_s, .vaultPassword = common::vaultPasswordFromFile, .interactive = false});
+    const auto metadata = [&]() -> models::Result<models::client::ClusterMetadata> {
+        const auto cluster = TRY(common::openCluster(workbench, parsed.address()));
+        auto context = cluster->context();
+        return models::changes::metadataOf(context);
+    }();
+    if (!metadata)
+        return error;
+    QStringList topics;
+    for (const auto& topic : metadata->topics)
+        topics << topic.name;
+    for (const auto& argument : named)
+        if (const QString name = argument.section(u':', 0, 0);
+            !topics.contains(name) && !name.contains(u'*') && !name.contains(u'?')) {
+            const QString similar = closest(name, topics);
+            error.what.clear();
+            error.why = Text::tr("there is no topic %1, or this login may not see it").arg(name) +
+                        (similar.isEmpty() ? QString() : Text::tr("; did you mean %1?").arg(similar));
+            break;
+        }
+    return error;
+}
+
+} // namespace app::commands

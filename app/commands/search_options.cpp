@@ -1,0 +1,73 @@
+#include "app/commands/option_groups.h"
+#include "app/commands/streaming_commands.h"
+#include "app/search/search_command.h"
+
+namespace app::commands {
+
+using namespace Qt::StringLiterals;
+
+void addSearching(Syntax& syntax) {
+    addTopic(syntax, "The topic, or several to read in turn.", true);
+    syntax.add("--text TEXT", "Only messages with this text in the key, the value or a header.")
+        .excludes("regex,where");
+    syntax.add("--regex TEXT", "The same with a regular expression (RE2).").excludes("where");
+    syntax.add("--where CONDITION",
+               "Only messages that meet a condition: value.amount > 990 && headers.source == \"web\"");
+    syntax.add("-p,--partition NUMBER,...", "Only these partitions.").alias("--partitions").many();
+    addTimes(syntax);
+    syntax.add("-n,--limit COUNT", "Stop after this many messages.").alias("--max-messages");
+    syntax.add("--latest", "Only the newest committed message of each key, and no deleted keys.");
+    syntax.add("--committed", "Skip aborted and uncommitted messages.");
+    syntax.add("--check-crc", "Verify the checksum of every batch, not only of those with a match.");
+    addDecoding(syntax);
+    addReading(syntax, true);
+}
+
+search::Request searchRequestOf(const Parsed& parsed) {
+    const auto pattern = [&parsed](const char* name) {
+        return parsed.has(name) ? std::optional(parsed.string(name)) : std::nullopt;
+    };
+    const QList<int> partitions = parsed.own.integers(u"partition"_s);
+    return {.cluster = parsed.address(),
+            .topics = parsed.strings("topic"),
+            .text = pattern("text"),
+            .regex = pattern("regex"),
+            .where = pattern("where"),
+            .partitions = {partitions.begin(), partitions.end()},
+            .times = timesOf(parsed),
+            .decoding = decodingOf(parsed),
+            .decode = parsed.has("decode"),
+            .count = parsed.has("count"),
+            .limit = parsed.number("limit"),
+            .bytesMax = static_cast<std::uint64_t>(parsed.number("bytes-max")),
+            .bytesPerSecond = static_cast<std::uint64_t>(parsed.number("rate")),
+            .committed = parsed.has("committed"),
+            .latest = parsed.has("latest"),
+            .localOnly = parsed.has("local-only"),
+            .checkCrc = parsed.has("check-crc"),
+            .quiet = parsed.has("quiet"),
+            .showOriginals = parsed.has("show-originals")};
+}
+
+Syntax searchSyntax() {
+    Syntax syntax{
+        .command = u"search"_s,
+        .summary = u"Find messages in a topic and print them as JSON, one object per line. Progress goes to "
+                   "standard error."_s,
+        .examples = {{u"orders"_s, u"--text"_s, u"A-1042"_s},
+                     {u"orders"_s, u"--where"_s, u"value.total > 500"_s, u"--from"_s, u"yesterday"_s, u"--count"_s}},
+        .printsLines = true};
+    addSearching(syntax);
+    syntax.add("--decode", "Also print decodedKey and decodedValue: Avro, Protobuf and others as JSON.");
+    syntax.add("--count", "Print only the number of matches.");
+    return withCommonOptions(syntax, false);
+}
+
+models::Result<int> runSearch(const Parsed& parsed) {
+    if (!parsed.has("text") && !parsed.has("regex") && !parsed.has("where") && !parsed.has("latest"))
+        return models::fail(models::ErrorCode::Invalid, {},
+                            u"say what to find with --text, --regex or --where; 'samsa consume' prints all messages"_s);
+    return search::run(searchRequestOf(parsed));
+}
+
+} // namespace app::commands
