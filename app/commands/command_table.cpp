@@ -4,6 +4,7 @@
 #include "app/commands/help.h"
 #include "app/commands/operation_command.h"
 #include "app/commands/printing.h"
+#include "app/commands/produce_command.h"
 #include "app/commands/streaming_commands.h"
 #include "app/commands/undo_command.h"
 #include "app/common/exit_code.h"
@@ -11,6 +12,7 @@
 #include "app/common/text.h"
 #include "app/mcp/server.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/shell_text.h"
 
 namespace app::commands {
 namespace {
@@ -46,6 +48,7 @@ const QList<Command>& commandTable() {
         {u"trace"_s, Text::tr("trace an ID through many topics"), traceSyntax, runTrace},
         {u"replay"_s, Text::tr("send a topic's messages again, to any cluster"), replaySyntax, runReplay},
         {u"send"_s, Text::tr("send a message or test data, with the topic's schema"), sendSyntax, runSend},
+        {u"produce"_s, Text::tr("send the lines of standard input to a topic"), produceSyntax, runProduce},
         {u"import"_s, Text::tr("send the messages in a file"), importSyntax, runImport},
         {u"watch"_s, Text::tr("report a cluster's alerts without a window"), watchSyntax, runWatch},
         {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol"), mcpSyntax, runMcp},
@@ -79,7 +82,8 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
     const auto* plan = syntax.named(u"--plan"_s);
     // The topics of a backup are not those of the cluster.
     const bool namesClusterTopics = syntax.needsCluster && !syntax.command.startsWith(u"backup");
-    const int code = print(namesClusterTopics ? explainMissingTopic(ended.error(), parsed) : ended.error(),
+    const bool sends = syntax.command == u"produce" || syntax.command.endsWith(u"send");
+    const int code = print(namesClusterTopics ? explainMissingTopic(ended.error(), parsed, sends) : ended.error(),
                            plan != nullptr && !plan->isHidden ? unappliedJson() : QJsonObject());
     if (!syntax.printsLines)
         return code;
@@ -87,15 +91,17 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
     return ended.error().code == ErrorCode::Cancelled ? kInterrupted : code == kRefused ? kFailure : code;
 }
 
-models::Error explainMissingTopic(models::Error error, const Parsed& parsed) {
+models::Error explainMissingTopic(models::Error error, const Parsed& parsed, bool isTarget) {
     const QStringList named = parsed.texts("topic") + parsed.texts("like");
     if (error.code != models::ErrorCode::NotFound || named.isEmpty() ||
         !error.why.contains(u"topic", Qt::CaseInsensitive))
         return error;
     models::workbench::Workbench workbench(
         {.via = u"command line"_s, .vaultPassword = common::vaultPasswordFromFile, .interactive = false});
+    QStringList clusterOptions;
     const auto metadata = [&]() -> models::Result<models::client::ClusterMetadata> {
         const auto cluster = TRY(common::openCluster(workbench, parsed.address()));
+        clusterOptions = cluster->info().commandOptions;
         auto context = cluster->context();
         return models::changes::metadataOf(context);
     }();
@@ -111,6 +117,11 @@ models::Error explainMissingTopic(models::Error error, const Parsed& parsed) {
             error.what.clear();
             error.why = Text::tr("there is no topic %1, or this login may not see it").arg(name) +
                         (similar.isEmpty() ? QString() : Text::tr("; did you mean %1?").arg(similar));
+            if (isTarget)
+                error.why +=
+                    (similar.isEmpty() ? Text::tr("; to create it, run: %1") : Text::tr(" To create it, run: %1"))
+                        .arg(models::operations::shellLine(QStringList{u"samsa"_s, u"topic"_s, u"create"_s, name} +
+                                                           clusterOptions));
             break;
         }
     return error;

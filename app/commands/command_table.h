@@ -26,6 +26,6 @@ inline int runCommand(const Command& command, const QByteArrayList& words) {
 
 /// If the error is about a topic that the arguments name and the cluster lacks, it gets the sentence that all commands
 /// use for that, with a suggestion.
-models::Error explainMissingTopic(models::Error error, const Parsed& parsed);
+models::Error explainMissingTopic(models::Error error, const Parsed& parsed, bool isTarget = false);
 
 } // namespace app::commands

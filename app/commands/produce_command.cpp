@@ -14,7 +14,6 @@
 #include "models/changes/outcome_text.h"
 #include "models/compose/line_feed.h"
 #include "models/compose/send_messages.h"
-#include "models/operations/shell_text.h"
 
 namespace app::commands {
 namespace {
@@ -79,18 +78,12 @@ models::Result<SendMessages> linesChange(const Parsed& parsed, LineFeed::Options
                   .partitioner = models::client::partitionerFromId(parsed.text("partitioner"))},
         .allowsMasked = parsed.has("allow-masked")};
     Draft& draft = change.draft;
-    auto profile = models::replay::profileTopic(cluster.config, draft.topic);
-    if (!profile && profile.error().code == models::ErrorCode::NotFound)
-        profile.error().why +=
-            Text::tr("; to create it, run: %1")
-                .arg(models::operations::shellLine(QStringList{u"samsa"_s, u"topic"_s, u"create"_s, draft.topic} +
-                                                   cluster.commandOptions));
-    TRY(profile);
+    const auto profile = TRY(models::replay::profileTopic(cluster.config, draft.topic));
     if (options.key || !options.keySeparator.isEmpty())
         draft.key.format = PartFormat::Text;
     for (const bool ofKey : {false, true})
-        TRY(readFormat(parsed.own, *profile, ofKey, true, draft.part(ofKey)));
-    change.destination = loadDestination(cluster.config, draft, *profile);
+        TRY(readFormat(parsed.own, profile, ofKey, true, draft.part(ofKey)));
+    change.destination = loadDestination(cluster.config, draft, profile);
     const auto read = [](char* into, std::size_t size) {
         const std::int64_t count = platform::read(platform::kStandardInput, into, size);
         if (count == 0)
@@ -126,9 +119,7 @@ Syntax produceSyntax() {
     for (const auto& parameter : models::compose::schemaParameters(false) + models::compose::schemaParameters(true))
         syntax.addParameter(parameter);
     syntax.add("--allow-masked", "Send masked input even if the cluster is marked production or read-only.");
-    syntax.addClusterOptions();
-    syntax.addOutputOptions(true);
-    return syntax;
+    return withCommonOptions(syntax, true);
 }
 
 models::Result<int> runProduce(const Parsed& parsed) {

@@ -189,6 +189,8 @@ Syntax importSyntax() {
                                     "the value, such as customer.id.");
     syntax.add("--values", "Treat each JSON value or row as a message value, even if it looks like a whole message.");
     syntax.add("--lines", "Send each line as a message value, whatever the file looks like.").excludes("values");
+    syntax.add("--header-row", "The file is a table with a header row, even if that row could be data.")
+        .excludes("lines");
     addSending(syntax);
     addEncoding(syntax);
     return withCommonOptions(syntax, true);
@@ -202,6 +204,7 @@ models::Result<int> runImport(const Parsed& parsed) {
     request.reading.keyField = parsed.text("key-field");
     request.reading.valuesOnly = parsed.has("values");
     request.reading.lines = parsed.has("lines");
+    request.reading.hasHeader = parsed.has("header-row");
     return replay::run(request);
 }
 
