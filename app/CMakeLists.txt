@@ -96,7 +96,7 @@ if(SAMSA_BUILD_DESKTOP)
 
   # samsa-commands: every command that needs Qt Core but no window.
   samsa_qt_library(app_search
-    SOURCES search/search_command.cpp search/trace_command.cpp
+    SOURCES search/match_printer.cpp search/search_command.cpp search/trace_command.cpp
     LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_trace models_wire)
   samsa_qt_library(app_sql SOURCES sql/row_printer.cpp sql/sql_command.cpp LINKS app_common models_sql)
   samsa_qt_library(app_replay SOURCES replay/replay_command.cpp replay/standard_input.cpp LINKS app_common models_replay)

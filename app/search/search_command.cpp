@@ -5,156 +5,32 @@
 #include "app/common/open_cluster.h"
 #include "app/common/progress_line.h"
 #include "app/common/terminal.h"
+#include "app/search/match_printer.h"
 #include "embedded-broker/platform/descriptor.h"
+#include "embedded-broker/platform/terminal.h"
 #include "models/base/format.h"
+#include "models/base/names.h"
 #include "models/client/cluster_handle.h"
-#include "models/masking/masker.h"
 #include "models/masking/saved_masks.h"
-#include "models/messages/json_lines.h"
 #include "models/registry/registry.h"
-#include "models/search/search_run.h"
-#include "models/serdes/decode.h"
+#include "models/search/trace.h"
 #include "models/sql/topic_source.h"
 
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
-#include <mutex>
+#include <filesystem>
+#include <list>
 
 namespace app::search {
 namespace {
 
 using namespace models;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 using common::printToStderr;
+using models::search::Pattern;
 using models::search::SearchEnd;
 using models::search::SearchProgress;
-using models::search::SearchRun;
-using Clock = std::chrono::steady_clock;
-using namespace std::chrono_literals;
-
-constexpr std::size_t kWriteBytes = 64 << 10;
-constexpr auto kWriteWait = 20ms; ///< a match is not kept back for longer
-
-/// Gathers lines of all workers and writes them in large pieces, the first ones at once.
-class Printer : public models::search::MatchSink {
-public:
-    /// `decoders`: what keys and values say is printed, too.
-    Printer(std::string topic, bool count, const models::search::Decoders& decoders)
-        : m_topic(std::move(topic))
-        , m_count(count)
-        , m_decoders(decoders)
-        , m_lines(wire::TopicScan::kWorkersMax) {}
-
-    /// Call it before the search starts.
-    void maskWith(const masking::Masks& masks, const QString& topic, const models::search::Decoders& decoders) {
-        m_maskers.resize(m_lines.size());
-        for (auto& masker : m_maskers)
-            masker = std::make_unique<masking::Masker>(masks, topic, decoders.key, decoders.value);
-    }
-
-    void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& record) override {
-        if (m_count)
-            return;
-        auto& lines = m_lines[static_cast<std::size_t>(worker)];
-        if (m_maskers.empty()) {
-            models::messages::appendJsonLine(lines, m_topic, batch, record);
-            appendDecoded(lines, record);
-        } else {
-            const auto masked =
-                m_maskers[static_cast<std::size_t>(worker)]->maskOrWithhold(wire::recordOf(batch, record));
-            if (masked.mask && !masked.mask->withheld.isEmpty())
-                m_withheld.add(masked.mask->withheld);
-            models::messages::appendJsonLine(lines, m_topic, masked);
-            appendDecoded(lines, masked);
-        }
-        if (lines.size() > kWriteBytes)
-            flush(worker);
-    }
-    void flush(int worker) override {
-        auto& lines = m_lines[static_cast<std::size_t>(worker)];
-        const std::lock_guard lock(m_mutex);
-        m_pending += lines;
-        lines.clear();
-        if (m_pending.size() > kWriteBytes || Clock::now() - m_lastWrite > kWriteWait)
-            write();
-    }
-    void problem(const wire::ScanProblem& problem) override {
-        const std::lock_guard lock(m_mutex);
-        ++(models::search::isOpenTransaction(problem) ? m_heldBack : m_problems);
-        if (m_problems + m_heldBack > 20)
-            return;
-        QString where;
-        if (problem.from >= 0)
-            where = problem.to < 0 ? QStringLiteral(" from offset %1 on").arg(problem.from) : QStringLiteral(", offsets %1 to %2,").arg(problem.from).arg(problem.to - 1);
-        printToStderr(
-            QStringLiteral("partition %1%2 not read: %3").arg(problem.partition).arg(where, problem.error.toString()));
-    }
-    void remoteData(qint64 offsets) override {
-        printToStderr(
-            (skipsRemoteData
-                 ? QStringLiteral("%1: skipping the oldest %2 offsets, which are in remote storage")
-                 : QStringLiteral("%1: warning: the oldest %2 offsets are in remote storage, which is slow to "
-                                  "read and may be billed; --local-only skips them"))
-                .arg(QString::fromStdString(m_topic), QString::number(offsets)));
-    }
-    /// What stands there for longer than kWriteWait.
-    void tick() {
-        const std::lock_guard lock(m_mutex);
-        write();
-    }
-    /// At once.
-    void text(const std::string& text) {
-        const std::lock_guard lock(m_mutex);
-        m_pending += text;
-        write();
-    }
-    [[nodiscard]] bool closed() const { return m_closed; }
-    /// errno of what standard output refused: matches are lost then; 0 = nothing.
-    [[nodiscard]] int failure() const { return m_failure; }
-    [[nodiscard]] int problems() const { return m_problems; }
-    /// The number of partitions in which the search ended at an open transaction.
-    [[nodiscard]] int heldBack() const { return m_heldBack; }
-    /// The matches that were printed without their decoded key or value.
-    [[nodiscard]] const serdes::Unread& undecoded() const { return m_undecoded; }
-    /// The matches that could not be masked.
-    [[nodiscard]] const serdes::Unread& withheld() const { return m_withheld; }
-    std::function<void()> onClosed;
-    bool skipsRemoteData = false;
-
-private:
-    template <class Record>
-    void appendDecoded(std::string& lines, const Record& record) {
-        if (m_decoders)
-            if (const QString why = models::messages::appendDecoded(lines, record, *m_decoders.key, *m_decoders.value);
-                !why.isEmpty())
-                m_undecoded.add(why);
-    }
-    void write() {
-        if (!m_closed && !platform::writeAll(platform::kStandardOutput, m_pending)) {
-            if (errno != EPIPE) // `| head` has seen enough
-                m_failure = errno;
-            m_closed = true;
-            if (onClosed)
-                onClosed();
-        }
-        m_pending.clear();
-        m_lastWrite = Clock::now();
-    }
-    const std::string m_topic;
-    const bool m_count;
-    const models::search::Decoders m_decoders;
-    serdes::Unread m_undecoded;
-    serdes::Unread m_withheld;
-    std::vector<std::unique_ptr<masking::Masker>> m_maskers; ///< by worker; empty if the topic has no rules
-    std::vector<std::string> m_lines; ///< by worker
-    std::mutex m_mutex;               ///< guards the two below
-    std::string m_pending;
-    Clock::time_point m_lastWrite;
-    std::atomic<bool> m_closed{false};
-    std::atomic<int> m_failure{0};
-    std::atomic<int> m_problems{0};
-    std::atomic<int> m_heldBack{0};
-};
 
 QString progressLine(const SearchProgress& progress) {
     QString line = QStringLiteral("%1 scanned, %2 matched, %3 left, %4 messages/s, %5/s")
@@ -168,37 +44,19 @@ QString progressLine(const SearchProgress& progress) {
     return line;
 }
 
-/// What is not JSON is read by these.
-Result<models::search::Decoders> decodersOf(const Request& request, const QString& topic,
-                                            const client::ClientConfig& config) {
-    const auto [key, value] = TRY(common::choicesOf(request.decoding));
-    const auto schemas = registry::Registry::of(config);
-    return models::search::Decoders{std::make_shared<serdes::Decoder>(key, schemas, topic),
-                                    std::make_shared<serdes::Decoder>(value, schemas, topic),
-                                    std::make_shared<serdes::Unread>()};
-}
-
 /// "1 match", "2 matches"
 QString many(qint64 count, const char* one, const char* more) {
     return QStringLiteral("%1 %2").arg(count).arg(QLatin1String(count == 1 ? one : more));
 }
 
-void printReasons(const serdes::Unread& unread) {
+/// Prints the headline and the reasons, if there are any. Returns whether there were.
+bool printUnread(const serdes::Unread& unread, const QString& headline) {
+    if (unread.count() == 0)
+        return false;
+    printToStderr(headline);
     for (const auto& [why, count] : unread.reasons())
-        printToStderr(QStringLiteral("  %1: %2").arg(count).arg(why));
-}
-
-/// Messages that the condition could not be asked of, and why.
-void printUnread(const serdes::Unread& unread) {
-    printToStderr(QStringLiteral("%1 could not be decoded, so the condition was not checked for %2:")
-                      .arg(many(unread.count(), "message", "messages"),
-                           unread.count() == 1 ? QStringLiteral("it") : QStringLiteral("them")));
-    printReasons(unread);
-}
-
-int failed(const Error& error) {
-    printToStderr(error.toString());
-    return error.code == ErrorCode::Invalid ? kUsage : kFailure;
+        printToStderr(u"  %1: %2"_s.arg(count).arg(why));
+    return true;
 }
 
 /// Where a condition is wrong, shown under it.
@@ -212,213 +70,321 @@ int wrongPattern(const QString& text, const models::search::ExpressionProblem& p
     return kUsage;
 }
 
-/// Of the topics that were searched so far.
-struct Totals {
-    qint64 matched = 0, bytes = 0;
-    int searched = 0;
-    models::search::Evaluator::SkipCounts skipped;
-    bool over = false;                           ///< the other topics are not searched
-    std::shared_ptr<workbench::Cluster> cluster; ///< Opened for the first topic.
-};
-
-int outputRefused(const Printer& printer) {
-    printToStderr(QStringLiteral("cannot write to standard output (%1): not all matches were written")
-                      .arg(QString::fromLocal8Bit(std::strerror(printer.failure()))));
-    return kFailure;
+std::unexpected<Error> outputRefused(int error) {
+    return fail(ErrorCode::Storage, {},
+                u"cannot write to standard output (%1): not all matches were written"_s.arg(
+                    QString::fromLocal8Bit(std::strerror(error))));
 }
 
-/// Reads all keys of the topic, and limits the search to their newest messages. Returns an exit code.
-int keepLatest(workbench::Cluster& cluster, const QString& topic, models::search::SearchOptions& options) {
+/// Reads all keys of the topic, and limits the search to their newest messages. Returns whether it read them all.
+Result<bool> keepLatest(workbench::Cluster& cluster, const QString& topic, models::search::SearchOptions& options) {
     auto context = cluster.context();
     models::sql::Reads reads(context, {.bytesMax = options.scan.bytesMax,
                                        .bytesPerSecond = options.scan.bytesPerSecond,
                                        .readsRemote = options.remote == models::search::RemoteData::Read});
-    const auto source = models::sql::TopicSource::open(reads, topic);
-    const auto latest = source ? (*source)->latest() : std::unexpected(source.error());
-    if (!latest)
-        return failed(latest.error());
-    options.accepts = [all = std::make_shared<const models::sql::OffsetLists>(**latest)](int partition, qint64 offset) {
+    const auto source = TRY(models::sql::TopicSource::open(reads, topic));
+    const auto* latest = TRY(source->latest());
+    options.accepts = [all = std::make_shared<const models::sql::OffsetLists>(*latest)](int partition, qint64 offset) {
         return all->contains(partition) && std::ranges::binary_search(all->at(partition), offset);
     };
     for (const auto& note : reads.account.notes)
         printToStderr(note);
     for (const auto& gap : reads.account.gaps)
         printToStderr(QStringLiteral("a key may have a newer message: ") + gap);
-    return reads.account.gaps.isEmpty() ? kOk : kIncomplete;
+    return reads.account.gaps.isEmpty();
 }
 
-int searchTopic(workbench::Workbench& workbench, const Request& request, const QString& topic, Totals& totals) {
-    totals.over = true;
-    using models::search::Pattern;
-    using models::search::PatternKind;
-    const auto kind = request.where ? PatternKind::Condition : request.regex ? PatternKind::Regex : PatternKind::Text;
-    const QString text = QString::fromStdString(request.where ? *request.where : request.regex ? *request.regex : request.text.value_or(std::string()));
-    auto pattern = Pattern::make(kind, text);
-    if (!pattern)
-        return wrongPattern(text, pattern.error());
-    if (!totals.cluster) {
-        const auto opened = common::openCluster(workbench, request.cluster);
-        if (!opened)
-            return failed(opened.error());
-        totals.cluster = *opened;
-    }
-    const client::ClientConfig config = totals.cluster->info().config;
-    const auto decoders = decodersOf(request, topic, config);
-    if (!decoders)
-        return failed(decoders.error());
-    pattern->setDecoders(*decoders);
-    const auto masks = request.count
-                           ? masking::Masks()
-                           : masking::masksForReading(totals.cluster->context(), topic, request.showOriginals);
-    if (!masks)
-        return failed(masks.error());
-    auto scan = wire::TopicScan::open(config);
-    if (!scan)
-        return failed(scan.error());
-    if ((*scan)->route() == wire::TopicScan::Route::Librdkafka && !request.quiet)
-        printToStderr(QStringLiteral("reading through librdkafka, which is slower: %1").arg((*scan)->routeReason()));
-
-    models::search::SearchOptions options;
-    options.times = request.times;
-    options.partitions = QSet<int>(request.partitions.begin(), request.partitions.end());
-    options.scan.readCommitted =
-        request.committed || request.latest ||
-        config.properties.value(QStringLiteral("isolation.level")) == QLatin1String("read_committed");
-    options.remote = request.localOnly ? models::search::RemoteData::Skip : models::search::RemoteData::Read;
-    options.scan.checkCrc = request.checkCrc;
-    options.scan.bytesMax =
-        request.bytesMax == 0 ? 0 : std::max<qint64>(1, static_cast<qint64>(request.bytesMax) - totals.bytes);
-    options.scan.bytesPerSecond = static_cast<qint64>(request.bytesPerSecond);
-    options.matchesMax = request.limit == 0 ? 0 : request.limit - totals.matched;
-
-    const auto latest = request.latest ? keepLatest(*totals.cluster, topic, options) : kOk;
-    if (latest != kOk && latest != kIncomplete)
-        return latest;
-
-    const auto route = (*scan)->route();
-    Printer printer(topic.toStdString(), request.count, request.decode ? *decoders : models::search::Decoders());
-    printer.skipsRemoteData = request.localOnly;
-    if (masks->appliesTo(topic))
-        printer.maskWith(*masks, topic, *decoders);
-    SearchRun search(std::move(*scan), std::move(*pattern), printer);
-    printer.onClosed = [&] { search.stop(); };
+/// Of all topics so far.
+struct Totals {
+    qint64 matched = 0, bytes = 0;
+    int searched = 0;
+    models::search::Evaluator::SkipCounts skipped;
+    bool over = false; ///< Nothing more is read.
     std::atomic<bool> interrupted{false};
-    const common::InterruptScope interrupts([&] {
-        interrupted = true;
-        search.stop();
-    });
-    const auto end = [&] {
-        const std::function<QString()> line = [&search] {
-            const auto now = search.progress();
-            return now.total == 0 && now.scanned == 0 ? QStringLiteral("looking for messages to read")
-                                                      : progressLine(now);
+};
+
+/// The search of one topic, from its stored messages to its report.
+class TopicSearch {
+public:
+    TopicSearch(const Request& request, QString topic, Totals& totals)
+        : m_request(request)
+        , m_topic(std::move(topic))
+        , m_totals(totals) {}
+
+    Result<void> readStored(workbench::Cluster& cluster, const Pattern& pattern) {
+        TRY(open(cluster, pattern));
+        const common::InterruptScope interrupts([this] {
+            m_totals.interrupted = true;
+            stop();
+        });
+        const std::function<QString()> line = [this] {
+            const auto now = m_run->progress();
+            return now.total == 0 && now.scanned == 0 ? u"looking for messages to read"_s : progressLine(now);
         };
-        const common::ProgressLine progress(request.quiet ? nullptr : line, [&printer] { printer.tick(); });
-        return search.run(topic, options);
-    }();
-    printer.tick();
-    if (route == wire::TopicScan::Route::Librdkafka)
-        (void)client::waitForDestroyed(2s);
-    totals.over = interrupted || printer.closed() ||
-                  (end ? *end != SearchEnd::Finished
-                       : end.error().code != ErrorCode::NotFound && end.error().code != ErrorCode::NotAuthorized);
-    if (!end && interrupted) { // The signal came before the first message was read.
-        printToStderr(QStringLiteral("interrupted"));
-        return kInterrupted;
+        const auto end =
+            withProgress(isTalkative() ? line : nullptr, [this] { return m_run->run(m_topic, m_options); });
+        m_printer->finishStored();
+        return conclude(end);
     }
-    if (!end)
-        return failed(end.error());
-    const auto progress = search.progress();
-    ++totals.searched;
-    totals.matched += progress.matched;
-    totals.bytes += progress.bytes;
-    if (printer.failure() != 0)
-        return outputRefused(printer);
-    QString why;
-    int code = latest;
-    switch (*end) {
-    case SearchEnd::Finished: why = QStringLiteral("done"); break;
-    case SearchEnd::Enough:
-        why = QStringLiteral("stopped after %1 (--limit)").arg(many(request.limit, "match", "matches"));
-        break;
-    case SearchEnd::Budget:
-        why = QStringLiteral("stopped after reading %1 (--bytes-max)").arg(format::bytes(totals.bytes));
-        code = kIncomplete;
-        break;
-    case SearchEnd::Stopped:
-        why = interrupted ? QStringLiteral("interrupted") : QStringLiteral("stopped: standard output was closed");
-        code = interrupted ? kInterrupted : kOk;
-        break;
+
+    Result<void> readNew() {
+        auto end = withProgress(nullptr, [this] { return m_run->readNew(m_topic, m_options); });
+        m_printer->tick();
+        if (!end && !m_totals.interrupted && end.error().code != ErrorCode::NotFound &&
+            isWorthWaitingFor(end.error())) {
+            m_printer->problem({-1, 0, -1, end.error()});
+            end = SearchEnd::Finished;
+        }
+        TRY(conclude(end));
+        m_hasWarned = m_hasWarned || (!m_totals.over && printAllUnread()); // The report may be hours away.
+        return {};
     }
-    if (printer.heldBack() > 0 && code == kOk) {
-        why = QStringLiteral("incomplete: stopped at an open transaction in %1")
-                  .arg(many(printer.heldBack(), "partition", "partitions"));
-        if (printer.problems() > 0)
-            why += QStringLiteral(", and %1 could not be read").arg(many(printer.problems(), "part", "parts"));
-        code = kIncomplete;
+
+    void stop() { m_run->stop(); }
+    /// librdkafka logs in again for each look at the topic.
+    [[nodiscard]] bool isSlowToAsk() const { return m_run->scan().route() == wire::TopicScan::Route::Librdkafka; }
+
+    /// Says how the search ended and what it missed, and returns its exit code.
+    int report(bool namesTopic) {
+        if (isSlowToAsk())
+            (void)client::waitForDestroyed(2s);
+        const auto progress = m_run->progress();
+        const auto skipped = m_run->aside();
+        const auto [why, hasGaps] = ending();
+        const bool isIncomplete = printAllUnread() || hasGaps;
+        const QString prefix = namesTopic ? m_topic + u": "_s : QString();
+        if (isTalkative())
+            printToStderr(prefix + why + u": "_s + progressLine(progress));
+        else if (hasGaps && !m_request.reportsProgress)
+            printToStderr(prefix + why);
+        if (const QString aside = toText(skipped, progress.matched);
+            !aside.isEmpty() &&
+            (!m_request.quiet || progress.matched == 0 || skipped.hasCutLists || !skipped.mistake().isEmpty()))
+            printToStderr(aside);
+        ++m_totals.searched;
+        m_totals.skipped.add(skipped);
+        return isIncomplete || !m_hasAllKeys ? kIncomplete : kOk;
     }
-    if (printer.problems() > 0 && code == kOk) {
-        why += QStringLiteral(", incomplete: %1 could not be read").arg(many(printer.problems(), "part", "parts"));
-        code = kIncomplete;
+
+private:
+    [[nodiscard]] bool isTalkative() const { return m_request.reportsProgress && !m_request.quiet; }
+
+    Result<void> open(workbench::Cluster& cluster, Pattern pattern) {
+        const client::ClientConfig config = cluster.info().config;
+        const auto [key, value] = TRY(common::choicesOf(m_request.decoding));
+        const auto schemas = registry::Registry::of(config);
+        m_decoders = {std::make_shared<serdes::Decoder>(key, schemas, m_topic),
+                      std::make_shared<serdes::Decoder>(value, schemas, m_topic), std::make_shared<serdes::Unread>()};
+        pattern.setDecoders(m_decoders);
+        masking::Masks masks;
+        if (!m_request.count)
+            masks = TRY(masking::masksForReading(cluster.context(), m_topic, m_request.showOriginals));
+        if (masks.appliesTo(m_topic) && m_request.format && !m_request.quiet) // Only JSON marks each line.
+            printToStderr(u"%1 has masking rules, so these are not the original messages"_s.arg(m_topic));
+        auto scan = TRY(wire::TopicScan::open(config));
+        if (scan->route() == wire::TopicScan::Route::Librdkafka && !m_request.quiet)
+            printToStderr(u"reading through librdkafka, which is slower: %1"_s.arg(scan->routeReason()));
+        chooseOptions(config);
+        if (m_request.latest)
+            m_hasAllKeys = TRY(keepLatest(cluster, m_topic, m_options));
+        m_printer.emplace(m_request, m_topic, m_decoders, masks);
+        m_printer->onClosed = [this] { stop(); };
+        m_run.emplace(std::move(scan), std::move(pattern), *m_printer);
+        return {};
     }
-    if (search.aside().hasCutLists && code == kOk) {
-        why += QStringLiteral(", incomplete");
-        code = kIncomplete;
+
+    void chooseOptions(const client::ClientConfig& config) {
+        using models::search::RemoteData;
+        m_options.times = m_request.times;
+        m_options.partitions = QSet<int>(m_request.partitions.begin(), m_request.partitions.end());
+        m_options.tail = m_request.tail;
+        m_options.fromOffset = m_request.fromOffset;
+        m_options.remote = m_request.localOnly ? RemoteData::Skip : RemoteData::Read;
+        m_options.scan.readCommitted =
+            !m_request.uncommitted && (m_request.committed || m_request.latest ||
+                                       config.properties.value(u"isolation.level"_s) == u"read_committed");
+        m_options.scan.checkCrc = m_request.checkCrc;
+        m_options.scan.bytesPerSecond = static_cast<qint64>(m_request.bytesPerSecond);
+        m_options.scan.keepsConnections = m_request.follow;
+        shareLimits();
     }
-    if (decoders->unread->count() > 0) {
-        printUnread(*decoders->unread);
-        code = code == kOk ? kIncomplete : code;
+
+    /// This topic may use what the others have left of the limits.
+    void shareLimits() {
+        const auto bytesMax = static_cast<qint64>(m_request.bytesMax);
+        m_options.scan.bytesMax = bytesMax == 0 ? 0 : std::max<qint64>(1, bytesMax - m_totals.bytes + m_counted.bytes);
+        m_options.matchesMax = m_request.limit == 0 ? 0 : m_request.limit - m_totals.matched + m_counted.matched;
     }
-    if (printer.undecoded().count() > 0) {
-        printToStderr(
-            QStringLiteral("%1 could not be decoded:").arg(many(printer.undecoded().count(), "match", "matches")));
-        printReasons(printer.undecoded());
-        code = code == kOk ? kIncomplete : code;
+
+    Result<SearchEnd> withProgress(std::function<QString()> line, const std::function<Result<SearchEnd>()>& read) {
+        shareLimits();
+        const common::ProgressLine progress(std::move(line), [this] { m_printer->tick(); });
+        return read();
     }
-    if (printer.withheld().count() > 0) {
-        printToStderr(QStringLiteral("%1 could not be masked and %2 withheld:")
-                          .arg(many(printer.withheld().count(), "match", "matches"),
-                               printer.withheld().count() == 1 ? QStringLiteral("was") : QStringLiteral("were")));
-        printReasons(printer.withheld());
-        code = code == kOk ? kIncomplete : code;
+
+    /// Adds a read to the totals, and decides whether it was the last.
+    Result<void> conclude(const Result<SearchEnd>& end) {
+        const auto before = std::exchange(m_counted, m_run->progress());
+        m_totals.matched += m_counted.matched - before.matched;
+        m_totals.bytes += m_counted.bytes - before.bytes;
+        if (const int error = m_printer->outputError; error != 0 && error != EPIPE) // `| head` has seen enough.
+            return outputRefused(error);
+        if (!end && end.error().kafkaCode == 3)
+            return fail(ErrorCode::NotFound, m_topic, u"no topic that this login can see has this name"_s, 3);
+        if (!end && !m_totals.interrupted)
+            return std::unexpected(end.error());
+        m_end = end.value_or(SearchEnd::Stopped);
+        m_totals.over =
+            m_end != SearchEnd::Finished || m_totals.interrupted || m_printer->outputError != 0 || m_printer->isStuck;
+        return {};
     }
-    if (!request.quiet)
-        printToStderr((request.topics.size() > 1 ? topic + QStringLiteral(": ") : QString()) + why +
-                      QStringLiteral(": ") + progressLine(progress));
-    const auto skipped = search.aside();
-    if (const QString aside = toText(skipped, progress.matched);
-        !aside.isEmpty() &&
-        (!request.quiet || progress.matched == 0 || skipped.hasCutLists || !skipped.mistake().isEmpty()))
-        printToStderr(aside);
-    totals.skipped.add(skipped);
-    return interrupted ? kInterrupted : code;
+
+    /// The words for how it ended, and whether messages were left out.
+    [[nodiscard]] std::pair<QString, bool> ending() const {
+        if (m_end == SearchEnd::Budget)
+            return {u"stopped after reading %1 (--bytes-max)"_s.arg(format::bytes(m_totals.bytes)), true};
+        if (m_totals.interrupted)
+            return {u"interrupted"_s, false};
+        const QString why = m_end == SearchEnd::Enough
+                                ? u"stopped after %1 (--limit)"_s.arg(many(m_request.limit, "match", "matches"))
+                            : m_end == SearchEnd::Stopped ? u"stopped: standard output was closed"_s
+                                                          : u"done"_s;
+        const int problems = m_printer->problems, heldBack = m_printer->heldBack;
+        const QString unread = u"%1 could not be read"_s.arg(many(problems, "part", "parts"));
+        if (heldBack > 0)
+            return {
+                u"incomplete: stopped at an open transaction in %1%2"_s.arg(
+                    many(heldBack, "partition", "partitions"), problems > 0 ? u", and %1"_s.arg(unread) : QString()),
+                true};
+        if (problems > 0)
+            return {u"%1, incomplete: %2"_s.arg(why, unread), true};
+        return m_run->aside().hasCutLists ? std::pair(u"%1, incomplete"_s.arg(why), true) : std::pair(why, false);
+    }
+
+    /// Returns whether any message could not be decoded or masked.
+    [[nodiscard]] bool printAllUnread() const {
+        const auto &unchecked = *m_decoders.unread, &undecoded = m_printer->undecoded, &withheld = m_printer->withheld;
+        const auto matches = [this](const serdes::Unread& some) {
+            return m_request.reportsProgress ? many(some.count(), "match", "matches")
+                                             : many(some.count(), "message", "messages");
+        };
+        return QList{printUnread(unchecked, u"%1 could not be decoded, so the condition was not checked for %2:"_s.arg(
+                                                many(unchecked.count(), "message", "messages"),
+                                                unchecked.count() == 1 ? u"it" : u"them")),
+                     printUnread(undecoded, u"%1 could not be decoded%2:"_s.arg(
+                                                matches(undecoded), m_request.decode ? u"" : u" (--raw does not try)")),
+                     printUnread(withheld, u"%1 could not be masked and %2 withheld:"_s.arg(
+                                               matches(withheld), withheld.count() == 1 ? u"was" : u"were"))}
+            .contains(true);
+    }
+
+    const Request& m_request;
+    const QString m_topic;
+    Totals& m_totals;
+    models::search::Decoders m_decoders;
+    models::search::SearchOptions m_options;
+    std::optional<MatchPrinter> m_printer;
+    std::optional<models::search::SearchRun> m_run;
+    SearchProgress m_counted; ///< What the totals have of this topic.
+    SearchEnd m_end = SearchEnd::Finished;
+    bool m_hasAllKeys = true;
+    bool m_hasWarned = false;
+};
+
+/// Asks for new messages until something ends it: at once while they keep coming, and twice a second when they do not.
+Result<void> followTopics(std::list<TopicSearch>& searches, Totals& totals) {
+    const platform::Flag interrupted;
+    const common::InterruptScope interrupts([&] {
+        totals.interrupted = true;
+        std::ranges::for_each(searches, &TopicSearch::stop);
+        interrupted.raise();
+    });
+    // The writing end of a pipe is ready only when its reader has gone, which no write would notice on a quiet topic.
+    std::error_code unknown;
+    const int pipe = std::filesystem::is_fifo("/dev/stdout", unknown) ? platform::kStandardOutput : -1;
+    const int pauseMsMax = searches.front().isSlowToAsk() ? 3000 : 500;
+    for (int pauseMs = 0; !totals.over;) {
+        const qint64 before = totals.bytes;
+        for (auto& search : searches)
+            if (!totals.over)
+                TRY(search.readNew());
+        pauseMs = totals.bytes > before ? 20 : std::min(pauseMs * 2 + 20, pauseMsMax);
+        std::array awaited{platform::Awaited{interrupted.get()}, platform::Awaited{pipe}};
+        totals.over = totals.over || platform::waitFor(awaited, pauseMs) > 0;
+    }
+    return {};
+}
+
+/// Names are kept as they are, so that a missing topic does not keep the others from being read.
+Result<QStringList> topicsOf(const Request& request, workbench::Cluster& cluster, QStringList& gaps) {
+    auto context = cluster.context();
+    QStringList topics;
+    for (const auto& given : request.topics)
+        if (const QString name = QString::fromStdString(given); hasWildcards(name))
+            topics += TRY(models::search::topicsMatching({name}, context, gaps));
+        else
+            topics += name;
+    topics.removeDuplicates();
+    gaps.removeDuplicates();
+    return topics;
+}
+
+Result<int> searchTopics(const Request& request, const Pattern& pattern, workbench::Cluster& cluster, Totals& totals) {
+    QStringList gaps;
+    const QStringList topics = TRY(topicsOf(request, cluster, gaps));
+    for (const auto& gap : std::as_const(gaps))
+        printToStderr(u"a pattern may match more topics: "_s + gap);
+    int code = gaps.isEmpty() ? kOk : kIncomplete;
+    std::list<TopicSearch> searches;
+    const auto reportAll = [&] {
+        for (auto& search : std::exchange(searches, {}))
+            if (const int one = search.report(topics.size() > 1); code == kOk)
+                code = one;
+    };
+    for (qsizetype i = 0; i < topics.size() && !totals.over && !totals.interrupted; ++i) {
+        if (const auto read = searches.emplace_back(request, topics[i], totals).readStored(cluster, pattern); !read) {
+            const auto why = read.error().code;
+            if (topics.size() == 1 || (why != ErrorCode::NotFound && why != ErrorCode::NotAuthorized))
+                return std::unexpected(read.error());
+            printToStderr(read.error().toString());
+            searches.pop_back();
+            code = kFailure;
+        }
+        if (!request.follow)
+            reportAll();
+    }
+    const bool advises = !request.quiet && platform::isTerminal(platform::kStandardError) && !totals.over;
+    if (advises && request.follow && !searches.empty())
+        printToStderr(u"waiting for new messages; Ctrl+C ends it"_s);
+    else if (advises && !request.reportsProgress && !request.count && totals.matched == 0 && code == kOk)
+        printToStderr(u"there is no such message; --follow waits for new ones"_s);
+    if (!searches.empty())
+        TRY(followTopics(searches, totals));
+    reportAll();
+    return totals.interrupted ? kInterrupted : code;
 }
 
 } // namespace
 
-int run(const Request& request) {
-    QStringList topics;
-    for (const auto& topic : request.topics)
-        topics.append(QString::fromStdString(topic));
-    topics.removeDuplicates();
+Result<int> run(const Request& request) {
+    using models::search::PatternKind;
+    const auto kind = request.where ? PatternKind::Condition : request.regex ? PatternKind::Regex : PatternKind::Text;
+    const QString text =
+        QString::fromStdString(request.where.value_or(request.regex.value_or(request.text.value_or(""))));
+    const auto pattern = Pattern::make(kind, text);
+    if (!pattern)
+        return wrongPattern(text, pattern.error());
     workbench::Workbench workbench(common::commandLineOptions());
+    const auto cluster = TRY(common::openCluster(workbench, request.cluster));
     Totals totals;
-    int code = kOk;
-    for (const auto& topic : std::as_const(topics)) {
-        if (const int one = searchTopic(workbench, request, topic, totals);
-            code == kOk || (one != kOk && one != kIncomplete))
-            code = one;
-        if (totals.over)
-            break;
-    }
+    const int code = TRY(searchTopics(request, *pattern, *cluster, totals));
     // Only a look at all of the messages shows that none of them has a field.
     if (code == kOk && !totals.over && !totals.skipped.mistake().isEmpty())
         return kUsage;
-    if (!request.count || totals.searched == 0)
-        return code;
-    Printer printer({}, true, {});
-    printer.text(std::to_string(totals.matched) + '\n');
-    return printer.failure() != 0 ? outputRefused(printer) : code;
+    if (request.count && totals.searched > 0 &&
+        !platform::writeAll(platform::kStandardOutput, std::to_string(totals.matched) + '\n') && errno != EPIPE)
+        return outputRefused(errno);
+    return code;
 }
 
 } // namespace app::search

@@ -1,8 +1,10 @@
 #pragma once
-// `samsa search`: matches on standard output, progress on standard error.
+// What `samsa search` and `samsa consume` both run: messages go to standard output, and everything else to standard
+// error.
 
 #include "app/common/decoding_options.h"
-#include "models/base/time_range.h"
+#include "models/messages/message_format.h"
+#include "models/wire/topic_tail.h"
 #include "models/workbench/workbench.h"
 
 #include <optional>
@@ -14,7 +16,7 @@ namespace app::search {
 /// What the command line said.
 struct Request {
     models::workbench::ClusterAddress cluster;
-    std::vector<std::string> topics;
+    std::vector<std::string> topics;               ///< Names or patterns.
     std::optional<std::string> text, regex, where; ///< one of them
     std::vector<int> partitions;
     models::TimeRange times;
@@ -30,10 +32,17 @@ struct Request {
     bool checkCrc = false;
     bool quiet = false;
     bool showOriginals = false; ///< Masked fields are printed as they are, and the audit log records that.
+    std::optional<models::wire::Tail> tail = {}; ///< It applies to each topic.
+    qint64 fromOffset = 0;
+    bool follow = false;
+    bool uncommitted = false;    ///< It overrides the isolation.level of a settings file.
+    bool decodesBinary = false;  ///< Like `decode`, but plain text is left as it is.
+    bool reportsProgress = true; ///< Otherwise a read that went well ends without a summary.
+    std::optional<models::messages::MessageFormat> format = {}; ///< Without one, it prints JSON.
 };
 
 /// Returns kIncomplete if some messages were not looked at, or were withheld. The matches that were found are printed
 /// all the same.
-int run(const Request& request);
+models::Result<int> run(const Request& request);
 
 } // namespace app::search

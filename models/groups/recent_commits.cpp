@@ -5,7 +5,7 @@
 #include "models/groups/text.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/record_copy.h"
-#include "models/wire/topic_scan.h"
+#include "models/wire/topic_tail.h"
 
 #include <QDateTime>
 #include <QtEndian>
@@ -25,20 +25,6 @@ struct CommitHistory {
     bool isComplete = false; ///< It covers all of kCommitHistoryMs.
 };
 
-/// The scan reads one partition, so its calls never overlap.
-struct CommitSink : wire::ScanSink {
-    Result<void> take(int /*worker*/, const wire::ScanBatch& batch) override {
-        wire::RecordCursor cursor(batch);
-        for (wire::RawRecord raw; cursor.next(raw);)
-            records.append(wire::recordOf(batch, raw));
-        return {};
-    }
-    void problem(const wire::ScanProblem& /*problem*/) override { failed = true; }
-
-    QList<client::Record> records;
-    std::atomic<bool> failed{false};
-};
-
 CommitHistory readCommitHistory(const client::ClientConfig& config, const QString& topic, int partition) {
     const auto scan = wire::TopicScan::open(config);
     if (!scan)
@@ -48,12 +34,12 @@ CommitHistory readCommitHistory(const client::ClientConfig& config, const QStrin
         return {};
     const auto span = spans->value(partition);
     const qint64 from = std::max(span.begin, span.end - kCommitRecordsMax);
-    if (from == span.end)
-        return {{}, true};
-    CommitSink sink;
-    const auto end = (*scan)->run(topic, {{partition, from, span.end}},
-                                  {.bytesMax = kCommitBytesMax, .patience = std::chrono::seconds(3)}, sink);
-    return {sink.records, end == wire::ScanEnd::Finished && !sink.failed && from == span.begin};
+    QList<client::Record> records;
+    const auto read = wire::visitRecords(
+        **scan, topic, {{partition, from, span.end}},
+        {.bytesMax = kCommitBytesMax, .patience = std::chrono::seconds(3)},
+        [&](const wire::ScanBatch& batch, const wire::RawRecord& raw) { records.append(wire::recordOf(batch, raw)); });
+    return {records, read && read->end == wire::ScanEnd::Finished && read->problems.isEmpty() && from == span.begin};
 }
 
 /// Whether the group was created by a commit and has never had a member.

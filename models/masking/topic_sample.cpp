@@ -2,37 +2,13 @@
 
 #include "models/registry/registry.h"
 #include "models/wire/record_copy.h"
-#include "models/wire/topic_scan.h"
+#include "models/wire/topic_tail.h"
 
 namespace models::masking {
 namespace {
 
 constexpr qint64 kSampleSize = 2000;
 constexpr qint64 kSampleBytesMax = 32 << 20;
-
-class TopicSampleSink : public wire::ScanSink {
-public:
-    Result<void> take(int /*worker*/, const wire::ScanBatch& batch) override {
-        const std::lock_guard lock(m_mutex);
-        wire::RecordCursor cursor(batch);
-        for (wire::RawRecord raw; records.size() < kSampleSize && m_bytes < kSampleBytesMax && cursor.next(raw);) {
-            records.append(wire::recordOf(batch, raw));
-            m_bytes += records.last().sizeBytes();
-        }
-        return {};
-    }
-    void problem(const wire::ScanProblem& problem) override {
-        const std::lock_guard lock(m_mutex);
-        error = problem.error;
-    }
-
-    QList<client::Record> records;
-    std::optional<Error> error;
-
-private:
-    std::mutex m_mutex;
-    qint64 m_bytes = 0;
-};
 
 } // namespace
 
@@ -41,19 +17,25 @@ Result<QList<client::Record>> sampleTopic(const client::ClientConfig& config, co
     const auto spans = TRY(scan->spans(topic, {}));
     const auto filled = std::ranges::count_if(spans, [](const auto& span) { return span.end > span.begin; });
     const qint64 each = std::max<qint64>(2, kSampleSize / std::max<qint64>(1, filled));
-    TopicSampleSink sink;
+    std::optional<Error> error;
     QList<wire::ScanRange> ranges;
     for (auto span = spans.cbegin(); span != spans.cend(); ++span) {
         if (span->error)
-            sink.error = span->error;
+            error = span->error;
         else if (span->end > span->begin)
             ranges.append({span.key(), std::max(span->begin, span->end - each), span->end});
     }
-    if (!ranges.isEmpty())
-        TRY(scan->run(topic, ranges, {.bytesMax = kSampleBytesMax, .patience = std::chrono::seconds(10)}, sink));
-    if (sink.records.isEmpty() && sink.error)
-        return std::unexpected(*sink.error);
-    return sink.records;
+    QList<client::Record> records;
+    qint64 bytes = 0;
+    const auto keep = [&](const wire::ScanBatch& batch, const wire::RawRecord& raw) {
+        if (records.size() < kSampleSize && bytes < kSampleBytesMax)
+            bytes += records.emplace_back(wire::recordOf(batch, raw)).sizeBytes();
+    };
+    const auto read = TRY(wire::visitRecords(
+        *scan, topic, ranges, {.bytesMax = kSampleBytesMax, .patience = std::chrono::seconds(10)}, keep));
+    if (records.isEmpty() && (error || !read.problems.isEmpty()))
+        return std::unexpected(error ? *error : read.problems.last().error);
+    return records;
 }
 
 Result<TopicSuggestions> suggestForTopic(const client::ClientConfig& config, const Masks& masks, const QString& topic,

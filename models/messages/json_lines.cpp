@@ -1,9 +1,9 @@
 #include "models/messages/json_lines.h"
 
-#include "models/messages/topic_decoding.h"
 #include "models/serdes/json_reader.h"
 
-#include <QByteArray>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <charconv>
 #include <simdjson.h>
 
@@ -13,7 +13,7 @@ namespace {
 void appendNumber(std::string& to, std::int64_t number) {
     char digits[24];
     const auto end = std::to_chars(digits, digits + sizeof digits, number).ptr;
-    to.append(digits, end);
+    to.append(digits, static_cast<std::size_t>(end - digits));
 }
 
 /// "name":value, and "nameEncoding" where it is needed.
@@ -35,43 +35,6 @@ void appendBytes(std::string& to, std::string_view name, std::string_view encodi
     }
 }
 
-} // namespace
-
-namespace {
-
-void appendPosition(std::string& to, std::string_view topic, qint64 partition, qint64 offset, qint64 timestampMs) {
-    to += "{\"topic\":";
-    appendJsonText(to, topic);
-    to += ",\"partition\":";
-    appendNumber(to, partition);
-    to += ",\"offset\":";
-    appendNumber(to, offset);
-    to += ",\"timestamp\":";
-    appendNumber(to, timestampMs);
-}
-
-/// Up to the headers, which `headers` appends, each by giving name and value to its argument.
-template <class Headers>
-void appendLine(std::string& to, std::string_view topic, qint64 partition, qint64 offset, qint64 timestampMs,
-                std::string_view key, std::string_view value, Headers&& headers) {
-    appendPosition(to, topic, partition, offset, timestampMs);
-    to += ',';
-    appendBytes(to, "key", "keyEncoding", key);
-    to += ",\"headers\":[";
-    bool first = true;
-    headers([&](std::string_view name, std::string_view content) {
-        to += first ? "{" : ",{";
-        first = false;
-        appendBytes(to, "key", "keyEncoding", name);
-        to += ',';
-        appendBytes(to, "value", "encoding", content);
-        to += '}';
-    });
-    to += "],";
-    appendBytes(to, "value", "valueEncoding", value);
-    to += "}\n";
-}
-
 /// Null has no data; an empty one has.
 std::string_view viewOf(const std::optional<QByteArray>& bytes) {
     return bytes ? std::string_view(bytes->constData(), static_cast<std::size_t>(bytes->size())) : std::string_view();
@@ -79,37 +42,53 @@ std::string_view viewOf(const std::optional<QByteArray>& bytes) {
 
 } // namespace
 
-void appendJsonLine(std::string& to, std::string_view topic, const wire::ScanBatch& batch, const wire::RawRecord& record) {
-    appendLine(to, topic, batch.partition, record.offset, record.timestampMs, record.key, record.value, [&record](auto&& put) {
-        wire::HeaderCursor headers(record);
-        std::string_view name, value;
-        while (headers.next(name, value))
-            put(name, value);
-    });
+const MessageView& MessageView::assign(const wire::ScanBatch& batch, const wire::RawRecord& record) {
+    headers.clear();
+    *this = {topic, batch.partition, record.offset, record.timestampMs, record.key, record.value, std::move(headers)};
+    wire::HeaderCursor cursor(record);
+    for (serdes::HeaderView header; cursor.next(header.name, header.value);)
+        headers.push_back(header);
+    return *this;
 }
 
-void appendJsonLine(std::string& to, std::string_view topic, const client::Record& record) {
-    if (record.mask && !record.mask->withheld.isEmpty()) { // A null value would read as a tombstone.
-        appendPosition(to, topic, record.partition, record.offset, record.timestampMs);
-        to += ",\"withheld\":";
-        appendJsonText(to, record.mask->withheld.toStdString());
+const MessageView& MessageView::assign(const client::Record& record) {
+    *this = {topic, record.partition, record.offset, record.timestampMs, viewOf(record.key), viewOf(record.value)};
+    mask = record.mask.get();
+    for (const auto& header : record.headers)
+        headers.push_back(
+            {{header.name.constData(), static_cast<std::size_t>(header.name.size())}, viewOf(header.value)});
+    return *this;
+}
+
+void appendJsonLine(std::string& to, const MessageView& message) {
+    appendJsonText(to += "{\"topic\":", message.topic);
+    appendNumber(to += ",\"partition\":", message.partition);
+    appendNumber(to += ",\"offset\":", message.offset);
+    appendNumber(to += ",\"timestamp\":", message.timestampMs);
+    if (message.isWithheld()) { // A null value would read as a tombstone.
+        appendJsonText(to += ",\"withheld\":", message.mask->withheld.toStdString());
         to += "}\n";
         return;
     }
-    appendLine(to, topic, record.partition, record.offset, record.timestampMs, viewOf(record.key), viewOf(record.value), [&record](auto&& put) {
-        for (const auto& header : record.headers)
-            put({header.name.constData(), static_cast<std::size_t>(header.name.size())}, viewOf(header.value));
-    });
-    if (!record.mask || record.mask->fields.isEmpty())
-        return;
-    to.resize(to.size() - 2); // the end of the object and of the line
-    to += ",\"masked\":[";
-    for (const auto& field : record.mask->fields) {
-        appendJsonText(to, field.toStdString());
-        to += ',';
+    appendBytes(to += ',', "key", "keyEncoding", message.key);
+    to += ",\"headers\":[";
+    for (const auto& header : message.headers) {
+        appendBytes(to += to.back() == '[' ? "{" : ",{", "key", "keyEncoding", header.name);
+        appendBytes(to += ',', "value", "encoding", header.value);
+        to += '}';
     }
-    to.pop_back();
-    to += "]}\n";
+    appendBytes(to += "],", "value", "valueEncoding", message.value);
+    if (message.mask != nullptr && !message.mask->fields.isEmpty()) {
+        to += ",\"masked\":[";
+        for (const auto& field : message.mask->fields)
+            appendJsonText(to += to.back() == '[' ? "" : ",", field.toStdString());
+        to += ']';
+    }
+    to += "}\n";
+}
+
+void appendJsonLine(std::string& to, std::string_view topic, const client::Record& record) {
+    appendJsonLine(to, MessageView{topic}.assign(record));
 }
 
 namespace {
@@ -133,14 +112,32 @@ void appendJson(std::string& to, std::string_view json) {
     }
 }
 
-QString appendPart(std::string& to, std::string_view name, const serdes::Part& part, const serdes::Decoder& decoder) {
-    if (part.bytes.data() == nullptr)
+/// Returns null if the part is left as it is.
+const serdes::Decoder* decoderOfPart(const serdes::Part& part, const Decoding& decoding) {
+    constexpr std::size_t kTellingBytes = 16; // Binary formats have a control character among their first bytes.
+    const auto* decoder = part.isKey ? decoding.key : decoding.value;
+    if (decoder == nullptr || part.bytes.data() == nullptr)
+        return nullptr;
+    const auto isControl = [](unsigned char c) { return c < ' ' && c != '\n' && c != '\r' && c != '\t'; };
+    const bool isKept = decoding.keepsText && decoder->choice().isAutomatic() && !part.bytes.contains('\0') &&
+                        std::ranges::none_of(part.bytes.substr(0, kTellingBytes), isControl) &&
+                        simdjson::validate_utf8(part.bytes.data(), part.bytes.size()) && !serdes::framingOf(part).id;
+    return isKept ? nullptr : decoder;
+}
+
+QString whyUndecoded(const serdes::Reading& reading) {
+    return reading.problem.isEmpty() ? QStringLiteral("The format is not known") : reading.problem;
+}
+
+QString appendPart(std::string& to, std::string_view name, const serdes::Part& part, const Decoding& decoding) {
+    const auto* decoder = decoderOfPart(part, decoding);
+    if (decoder == nullptr)
         return {};
     const std::size_t before = to.size();
     to += ",\"decoded";
     to += name;
     to += "\":";
-    const auto reading = decoder.write(part, to, false, serdes::SchemaSource::Wait::Yes);
+    const auto reading = decoder->write(part, to, false, serdes::SchemaSource::Wait::Yes);
     const auto rest = part.bytes.substr(static_cast<std::size_t>(reading.begin));
     if (reading.hasTree && !reading.doubt.isEmpty())
         appendJsonText(to += name == "Key" ? ",\"keyDoubt\":" : ",\"valueDoubt\":", reading.doubt.toStdString());
@@ -157,35 +154,40 @@ QString appendPart(std::string& to, std::string_view name, const serdes::Part& p
     }
     to.resize(before);
     to += name == "Key" ? ",\"keyProblem\":" : ",\"valueProblem\":";
-    QString problem = reading.problem.isEmpty() ? QStringLiteral("The format is not known") : reading.problem;
+    QString problem = whyUndecoded(reading);
     appendJsonText(to, problem.toStdString());
     return problem;
 }
 
-QString appendParts(std::string& to, const serdes::Part& key, const serdes::Part& value,
-                    const serdes::Decoder& keyDecoder, const serdes::Decoder& valueDecoder) {
+} // namespace
+
+QString appendDecoded(std::string& to, const MessageView& message, const Decoding& decoding) {
     to.resize(to.size() - 2); // the end of the object and of the line
-    const QString keyProblem = appendPart(to, "Key", key, keyDecoder);
-    const QString valueProblem = appendPart(to, "Value", value, valueDecoder);
+    const QString keyProblem = appendPart(to, "Key", message.part(true), decoding);
+    const QString valueProblem = appendPart(to, "Value", message.part(false), decoding);
     to += "}\n";
     return valueProblem.isEmpty() ? keyProblem : valueProblem;
 }
 
-} // namespace
-
-QString appendDecoded(std::string& to, const wire::RawRecord& record, const serdes::Decoder& key,
-                      const serdes::Decoder& value) {
-    std::vector<serdes::HeaderView> headers;
-    wire::HeaderCursor cursor(record);
-    for (serdes::HeaderView header; cursor.next(header.name, header.value);)
-        headers.push_back(header);
-    return appendParts(to, {record.key, true, headers}, {record.value, false, headers, record.key}, key, value);
-}
-
 QString appendDecoded(std::string& to, const client::Record& record, const serdes::Decoder& key,
                       const serdes::Decoder& value) {
-    const PartOf keyPart(record, true), valuePart(record, false); // they own what the parts refer to
-    return appendParts(to, keyPart.part(), valuePart.part(), key, value);
+    return appendDecoded(to, MessageView().assign(record), {&key, &value});
+}
+
+std::string_view decodedText(const serdes::Part& part, const Decoding& decoding, std::string& buffer,
+                             QString& problem) {
+    const auto* decoder = decoderOfPart(part, decoding);
+    if (decoder == nullptr)
+        return part.bytes;
+    const auto reading = decoder->write(part, buffer, false, serdes::SchemaSource::Wait::Yes);
+    if (reading.hasTree && buffer.starts_with('"')) // A text alone needs no quotes.
+        buffer = QJsonDocument::fromJson('[' + QByteArray::fromStdString(buffer) + ']')[0].toString().toStdString();
+    if (reading.hasTree)
+        return buffer;
+    if (reading.format != serdes::Format::Hex)
+        return part.bytes.substr(static_cast<std::size_t>(reading.begin));
+    problem = whyUndecoded(reading);
+    return part.bytes;
 }
 
 } // namespace models::messages

@@ -1,37 +1,10 @@
 #include "models/mirrors/topic_reader.h"
 
 #include "models/mirrors/text.h"
-#include "models/wire/topic_scan.h"
+#include "models/wire/topic_tail.h"
 
 namespace models::mirrors {
 namespace {
-
-class VisitingSink final : public wire::ScanSink {
-public:
-    explicit VisitingSink(const TopicReader::VisitRecord& visit)
-        : m_visit(visit) {}
-
-    Result<void> take(int, const wire::ScanBatch& batch) override {
-        const std::lock_guard lock(m_mutex);
-        wire::RecordCursor cursor(batch);
-        for (wire::RawRecord record; cursor.next(record);)
-            m_visit(batch.partition, record);
-        if (cursor.broken())
-            return fail(ErrorCode::Corrupt, {}, Text::tr("the batch at offset %1 is damaged").arg(batch.baseOffset));
-        return {};
-    }
-    void problem(const wire::ScanProblem& problem) override {
-        const std::lock_guard lock(m_mutex);
-        m_error = m_error.value_or(problem.error);
-    }
-    /// Call it after the scan has ended.
-    [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
-
-private:
-    const TopicReader::VisitRecord& m_visit;
-    std::mutex m_mutex;
-    std::optional<Error> m_error;
-};
 
 std::unexpected<Error> unreadableTopic(const QString& topic, const Error& error) {
     return fail(error.code, Text::tr("read %1").arg(topic), error.why, error.kafkaCode);
@@ -75,15 +48,13 @@ Result<QList<wire::ScanRange>> TopicReader::ranges(const QString& topic, std::op
 Result<void> TopicReader::read(const QString& topic, QList<wire::ScanRange> ranges, bool readCommitted,
                                const VisitRecord& visit) {
     ranges.removeIf([](const wire::ScanRange& range) { return range.from >= range.to; });
-    if (ranges.isEmpty())
-        return {};
     const std::lock_guard lock(m_mutex);
-    VisitingSink sink(visit);
-    const auto end =
-        m_scan->run(topic, ranges, {.readCommitted = readCommitted, .patience = std::chrono::seconds(10)}, sink);
-    if (!end || sink.error())
-        return unreadableTopic(topic, end ? *sink.error() : end.error());
-    if (*end != wire::ScanEnd::Finished)
+    const auto read = wire::visitRecords(
+        *m_scan, topic, ranges, {.readCommitted = readCommitted, .patience = std::chrono::seconds(10)},
+        [&visit](const wire::ScanBatch& batch, const wire::RawRecord& record) { visit(batch.partition, record); });
+    if (!read || !read->problems.isEmpty())
+        return unreadableTopic(topic, read ? read->problems.first().error : read.error());
+    if (read->end != wire::ScanEnd::Finished)
         return unreadableTopic(topic, {ErrorCode::Cancelled, {}, Text::tr("it was cancelled")});
     return {};
 }

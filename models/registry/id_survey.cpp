@@ -1,7 +1,7 @@
 #include "models/registry/id_survey.h"
 
 #include "models/base/task.h"
-#include "models/wire/topic_scan.h"
+#include "models/wire/topic_tail.h"
 
 namespace models::registry {
 namespace {
@@ -23,39 +23,13 @@ bool mayPass(const Error& error) {
            error.code == ErrorCode::Cancelled;
 }
 
-struct EvidenceSink final : wire::ScanSink {
-    EvidenceSink(const serdes::SchemaId& of, serdes::SchemaPointer with, bool inKeys, IdEvidence& into)
-        : id(of)
-        , schema(std::move(with))
-        , ofKey(inKeys)
-        , evidence(into) {}
-
-    Result<void> take(int /*worker*/, const wire::ScanBatch& batch) override {
-        const std::lock_guard lock(mutex);
-        wire::RecordCursor cursor(batch);
-        for (wire::RawRecord record; cursor.next(record);) {
-            const serdes::Part part{ofKey ? record.key : record.value, ofKey};
-            if (const auto framing = serdes::framingOf(part); framing.id == id)
-                evidence.add(serdes::fitsSchema(part, schema), serdes::mayBeNumber(part, framing));
-        }
-        return {};
-    }
-    void problem(const wire::ScanProblem& /*problem*/) override {}
-
-    const serdes::SchemaId id;
-    const serdes::SchemaPointer schema;
-    const bool ofKey;
-    IdEvidence& evidence;
-    std::mutex mutex;
-};
-
-Result<void> survey(const client::ClientConfig& connection, const QString& topic, EvidenceSink& sink) {
+Result<void> survey(const client::ClientConfig& connection, const QString& topic, const serdes::SchemaId& id,
+                    const serdes::SchemaPointer& schema, bool ofKey, IdEvidence& evidence) {
     SubjectClient registry(connection, kSurveyPatience);
-    auto version =
-        TRY(registry.schemaWithId(sink.id.text(), false, topic + QLatin1String(sink.ofKey ? "-key" : "-value")));
-    version.id = static_cast<int>(sink.id.number);
-    sink.evidence.tie = TRY(findClosestSubject(registry, version, topic, sink.ofKey));
-    if (sink.evidence.tie == SubjectTie::Own || connection.bootstrapServers.isEmpty())
+    auto version = TRY(registry.schemaWithId(id.text(), false, topic + QLatin1String(ofKey ? "-key" : "-value")));
+    version.id = static_cast<int>(id.number);
+    evidence.tie = TRY(findClosestSubject(registry, version, topic, ofKey));
+    if (evidence.tie == SubjectTie::Own || connection.bootstrapServers.isEmpty())
         return {};
     const auto scan = TRY(wire::TopicScan::open(connection));
     const auto spans = TRY(scan->spans(topic, {.fromMs = {}, .partitions = {}, .findsLocalBegin = true}));
@@ -66,8 +40,14 @@ Result<void> survey(const client::ClientConfig& connection, const QString& topic
             newest.append({partition, std::max(begin, span.end - kSurveyedOffsets), span.end});
             oldest.append({partition, begin, std::min(begin + kSurveyedOffsets, newest.last().from)});
         }
+    const auto weigh = [&](const wire::ScanBatch&, const wire::RawRecord& record) {
+        const serdes::Part part{ofKey ? record.key : record.value, ofKey};
+        if (const auto framing = serdes::framingOf(part); framing.id == id)
+            evidence.add(serdes::fitsSchema(part, schema), serdes::mayBeNumber(part, framing));
+    };
     for (const auto& ranges : {newest, oldest})
-        TRY(scan->run(topic, ranges, {.bytesMax = kSurveyedBytesMax, .patience = kSurveyPatience}, sink));
+        TRY(wire::visitRecords(*scan, topic, ranges, {.bytesMax = kSurveyedBytesMax, .patience = kSurveyPatience},
+                               weigh));
     return {};
 }
 
@@ -105,8 +85,7 @@ std::optional<IdEvidence> IdSurveys::evidenceOf(const serdes::SchemaId& id, cons
         known.repeat = QDeadlineTimer(QDeadlineTimer::Forever);
         task::startThread("id-survey", [self = shared_from_this(), &known, id, schema, topic, ofKey] {
             IdEvidence evidence;
-            EvidenceSink sink(id, schema, ofKey, evidence);
-            const auto surveyed = survey(self->m_connection, topic, sink);
+            const auto surveyed = survey(self->m_connection, topic, id, schema, ofKey, evidence);
             evidence.problem = surveyed ? QString() : surveyed.error().why;
             const std::lock_guard guard(self->m_mutex);
             if (surveyed || !known.evidence)

@@ -1,4 +1,4 @@
-// `topic search`: a search with a bounded answer. `samsa search` streams all matches instead.
+// `topic search`: a search with a bounded answer. `samsa search` and `samsa consume` stream all matches instead.
 #include "models/base/moment.h"
 #include "models/base/stop_after.h"
 #include "models/masking/masker.h"
@@ -170,9 +170,8 @@ Result<Pattern> samplePattern(const Arguments& arguments) {
     return *pattern;
 }
 
-Result<SearchOptions> sampleOptions(const Arguments& arguments, wire::TopicScan& scan) {
+Result<SearchOptions> sampleOptions(const Arguments& arguments) {
     SearchOptions options;
-    options.matchesMax = TRY(operations::countUpTo(arguments, u"limit"_s, kSampleRowsMax));
     options.scan.readCommitted = arguments.flag(u"committed"_s);
     options.remote = arguments.flag(u"remote"_s) ? RemoteData::Unchecked : RemoteData::Skip;
     if (arguments.has(u"from"_s))
@@ -181,13 +180,13 @@ Result<SearchOptions> sampleOptions(const Arguments& arguments, wire::TopicScan&
         options.times.untilMs = TRY(parseMoment(arguments.text(u"until"_s)));
     for (const int partition : arguments.integers(u"partition"_s))
         options.partitions.insert(partition);
-    if (arguments.has(u"tail"_s)) {
-        const int tail = TRY(operations::countUpTo(arguments, u"tail"_s, std::numeric_limits<int>::max()));
-        const auto spans = TRY(scan.spans(arguments.text(u"topic"_s), {{}, options.partitions, false}));
-        for (auto span = spans.cbegin(); span != spans.cend(); ++span)
-            if (!span->error)
-                options.from.insert(span.key(), std::max(span->begin, span->end - tail));
-    }
+    if (arguments.has(u"tail"_s))
+        options.tail = wire::Tail{TRY(operations::countUpTo(arguments, u"tail"_s, std::numeric_limits<int>::max()))};
+    options.matchesMax = 10;
+    if (arguments.has(u"limit"_s))
+        options.matchesMax = TRY(operations::countUpTo(arguments, u"limit"_s, kSampleRowsMax));
+    else if (options.tail && !arguments.has(u"text"_s) && !arguments.has(u"where"_s))
+        options.matchesMax = std::min<qint64>(options.tail->count + 1, kSampleRowsMax);
     return options;
 }
 
@@ -206,7 +205,7 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
                             std::make_shared<serdes::Unread>()};
     pattern.setDecoders(decoders);
     auto scan = TRY(wire::TopicScan::open(context.cluster().config));
-    auto options = TRY(sampleOptions(arguments, *scan));
+    auto options = TRY(sampleOptions(arguments));
     const qint64 limit = options.matchesMax;
     const auto masks = TRY(masking::masksForReading(context, topic, arguments.flag(masking::kShowOriginals)));
     const bool isMasked = masks.appliesTo(topic);
@@ -219,7 +218,8 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     const auto end = TRY(runForAtMost(search, topic, options, seconds));
 
     QStringList gaps;
-    if (end == SearchEnd::Enough || sink.isFull())
+    const bool isAtLimit = end == SearchEnd::Enough || sink.isFull();
+    if (isAtLimit)
         gaps.append(SampleText::tr("the search stopped at its limit of %1").arg(limit));
     else if (end != SearchEnd::Finished)
         gaps.append(SampleText::tr("the search stopped after %1 s").arg(seconds));
@@ -260,6 +260,7 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     const auto progress = search.progress();
     operations::Answer answer{{section},
                               {SampleText::tr("Messages searched: %1.").arg(format::count(progress.scanned))}};
+    answer.ok = gaps.size() == (isAtLimit ? 1 : 0); // The limit was asked for.
     if (const QString skipped = toText(aside, progress.matched); !skipped.isEmpty())
         answer.notes.append(skipped);
     if (matchesMasked)
@@ -291,14 +292,12 @@ void declareSearchMessages(operations::Registry& registry) {
                         .help = SampleText::tr("Read only this partition."),
                         .repeated = true},
                        {u"tail"_s, Type::Integer,
-                        SampleText::tr("Read only the last so many offsets of each partition.")},
+                        SampleText::tr("Read only the newest so many messages of the topic.")},
                        {u"committed"_s, Type::Flag, SampleText::tr("Leave out aborted and open transactions.")},
                        {u"remote"_s, Type::Flag,
                         SampleText::tr("With tiered storage, also read what is only in remote storage.")},
-                       {.name = u"limit"_s,
-                        .type = Type::Integer,
-                        .help = SampleText::tr("Stop after so many matches."),
-                        .defaultValue = u"10"_s},
+                       {u"limit"_s, Type::Integer,
+                        SampleText::tr("Stop after so many matches. The default is 10, or the whole of a tail.")},
                        {.name = u"seconds"_s,
                         .type = Type::Integer,
                         .help = SampleText::tr("Stop after so many seconds."),

@@ -114,7 +114,6 @@ void SearchRun::reportHeldBack(const QList<wire::ScanRange>& searched,
 }
 
 Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& options) {
-    m_matchesMax = options.matchesMax;
     m_times = options.times;
     m_accepts = options.accepts;
     for (const auto& tally : m_tallies)
@@ -124,83 +123,120 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
         m_began = Clock::now();
         m_ended = Clock::time_point::min();
     }
-    const auto leave = [this] {
-        const std::lock_guard lock(m_mutex);
-        m_ended = Clock::now();
-    };
-    if (m_times.fromMs && m_times.untilMs && *m_times.untilMs < *m_times.fromMs) {
-        leave();
+    auto end = readStored(topic, options);
+    const std::lock_guard lock(m_mutex);
+    m_ended = Clock::now();
+    return end;
+}
+
+Result<QList<wire::ScanRange>> SearchRun::rangesIn(const Spans& spans, const QString& topic,
+                                                   const SearchOptions& options) {
+    QList<wire::ScanRange> ranges;
+    std::optional<Error> first;
+    for (const int partition : options.partitions) {
+        if (spans.contains(partition))
+            continue;
+        first = Error{ErrorCode::NotFound, topic, Reason::tr("the topic has no partition %1").arg(partition)};
+        if (!spans.isEmpty())
+            problem({partition, -1, -1, *first});
+    }
+    for (const auto& [partition, span] : spans.asKeyValueRange()) {
+        if (span.error) {
+            problem({partition, -1, -1, *span.error});
+            first = first.value_or(*span.error);
+            if (options.tail)
+                m_next.insert(partition, -1);
+            continue;
+        }
+        const qint64 from = std::max(span.begin, options.from.value(partition, options.fromOffset));
+        ranges.append({partition, std::min(from, span.end), span.end});
+    }
+    if (ranges.isEmpty() && first)
+        return std::unexpected(*first);
+    return ranges;
+}
+
+Result<SearchEnd> SearchRun::readStored(const QString& topic, const SearchOptions& options) {
+    if (m_times.fromMs && m_times.untilMs && *m_times.untilMs < *m_times.fromMs)
         return fail(ErrorCode::Invalid, topic,
                     Reason::tr("the time range ends (%1) before it begins (%2)")
                         .arg(format::dateTime(*m_times.untilMs), format::dateTime(*m_times.fromMs)));
-    }
     // The ends of all messages are read before those of committed ones, so that a message that arrives between the two
     // requests does not look like one that is held back.
-    Result<QMap<int, wire::TopicScan::Span>> written;
+    Spans written;
     if (options.scan.readCommitted)
-        written = m_scan->spans(topic, {m_times.fromMs, options.partitions, false});
-    const auto spans = !written ? written
-                                : m_scan->spans(topic, {m_times.fromMs, options.partitions, options.scan.readCommitted,
-                                                        options.remote != RemoteData::Unchecked});
-    if (!spans) {
-        leave();
-        return std::unexpected(spans.error());
+        written = TRY(m_scan->spans(topic, {m_times.fromMs, options.partitions, false}));
+    const Spans spans = TRY(m_scan->spans(topic, {m_times.fromMs, options.partitions, options.scan.readCommitted,
+                                                  options.remote != RemoteData::Unchecked}));
+    const auto wanted = TRY(rangesIn(spans, topic, options));
+    auto ranges = wanted;
+    if (options.remote == RemoteData::Skip)
+        for (auto& range : ranges)
+            range.from = std::max(range.from, spans[range.partition].localBegin);
+    const auto readable = ranges;
+    if (options.tail) {
+        const auto found = TRY(wire::narrowToTail(*m_scan, topic, ranges, *options.tail, m_times, options.scan));
+        for (const auto& each : found.problems)
+            problem(each);
+        if (found.end != wire::ScanEnd::Finished)
+            return found.end == wire::ScanEnd::Budget ? SearchEnd::Budget : SearchEnd::Stopped;
     }
-    QList<wire::ScanRange> ranges;
-    std::optional<Error> first;
     qint64 remoteOffsets = 0;
-    for (const int partition : options.partitions) {
-        if (spans->contains(partition))
-            continue;
-        first = Error{ErrorCode::NotFound, topic, Reason::tr("the topic has no partition %1").arg(partition)};
-        if (!spans->isEmpty())
-            problem({partition, -1, -1, *first});
-    }
-    for (auto it = spans->begin(); it != spans->end(); ++it) {
-        if (it->error) {
-            problem({it.key(), -1, -1, *it->error});
-            if (!first)
-                first = it->error;
-            continue;
-        }
-        // Gone on with: where it was; a partition that could not be read before begins where the first search would have begun.
-        qint64 from = std::max(it->begin, options.from.value(it.key(), it->begin));
-        remoteOffsets += std::max<qint64>(0, it->localBegin - from);
-        if (options.remote == RemoteData::Skip)
-            from = std::max(from, it->localBegin);
-        ranges.append({it.key(), std::min(from, it->end), it->end});
-    }
-    if (ranges.isEmpty() && first) {
-        leave();
-        return std::unexpected(*first);
+    for (qsizetype i = 0; i < ranges.size(); ++i) { // A tail that begins later needs nothing of what was skipped.
+        const qint64 from = ranges[i].from == readable[i].from ? wanted[i].from : ranges[i].from;
+        remoteOffsets += std::max<qint64>(0, spans[ranges[i].partition].localBegin - from);
     }
     if (remoteOffsets > 0)
         m_sink.remoteData(remoteOffsets);
-    if (remoteOffsets > 0 && options.remote == RemoteData::Ask) {
-        leave();
+    if (remoteOffsets > 0 && options.remote == RemoteData::Ask)
         return SearchEnd::Stopped;
+    const SearchEnd end = TRY(read(topic, ranges, options));
+    if (end == SearchEnd::Finished)
+        reportHeldBack(ranges, written);
+    return end;
+}
+
+Result<SearchEnd> SearchRun::readNew(const QString& topic, const SearchOptions& options) {
+    const Spans spans = TRY(m_scan->spans(topic, {{}, options.partitions, options.scan.readCommitted}));
+    QList<wire::ScanRange> ranges;
+    for (const auto& [partition, span] : spans.asKeyValueRange()) {
+        const qint64 next = m_next.value(partition, span.begin);
+        if (span.error)
+            problem({partition, std::max<qint64>(0, next), -1, *span.error});
+        else if (next > span.end)
+            return fail(ErrorCode::ChangedMeanwhile, topic,
+                        QCoreApplication::translate("Search", "partition %1 now ends before offset %2, so the topic "
+                                                              "was created again or has lost messages")
+                            .arg(partition)
+                            .arg(next));
+        else if (next < 0 || options.fromOffset >= span.end)
+            m_next.insert(partition, span.end);
+        else if (next < span.end)
+            ranges.append({partition, std::max(next, options.fromOffset), span.end});
     }
+    return ranges.isEmpty() ? SearchEnd::Finished : read(topic, ranges, options);
+}
+
+Result<SearchEnd> SearchRun::read(const QString& topic, const QList<wire::ScanRange>& ranges,
+                                  const SearchOptions& options) {
+    m_matchesMax = options.matchesMax;
     {
         const std::lock_guard lock(m_mutex);
         for (const auto& range : ranges) {
             m_ends.insert(range.partition, range.to);
             m_total += range.to - range.from;
         }
+        m_ended = Clock::time_point::min();
     }
     const auto end = m_scan->run(topic, ranges, options.scan, *this);
-    leave();
+    m_next.insert(m_scan->positions());
     if (!end)
         return std::unexpected(end.error());
     if (m_enough)
         return SearchEnd::Enough;
-    switch (*end) {
-    case wire::ScanEnd::Finished:
-        reportHeldBack(ranges, *written);
-        return SearchEnd::Finished;
-    case wire::ScanEnd::Cancelled: return SearchEnd::Stopped;
-    case wire::ScanEnd::Budget: return SearchEnd::Budget;
-    }
-    return SearchEnd::Finished;
+    return *end == wire::ScanEnd::Finished ? SearchEnd::Finished
+           : *end == wire::ScanEnd::Budget ? SearchEnd::Budget
+                                           : SearchEnd::Stopped;
 }
 
 SearchProgress SearchRun::progress() const {

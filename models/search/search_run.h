@@ -6,7 +6,7 @@
 #include "models/search/pattern.h"
 #include "models/search/time_histogram.h"
 #include "models/wire/record_copy.h"
-#include "models/wire/topic_scan.h"
+#include "models/wire/topic_tail.h"
 
 #include <atomic>
 #include <chrono>
@@ -28,7 +28,9 @@ struct SearchOptions {
     TimeRange times;      ///< only messages with these timestamps are searched, wherever they are in their partition
     QSet<int> partitions; ///< empty = all
     wire::ScanOptions scan;
-    QMap<int, qint64> from; ///< next offset of each partition: the search continues there
+    QMap<int, qint64> from;         ///< next offset of each partition: the search continues there
+    qint64 fromOffset = 0;          ///< Where the partitions begin that `from` does not have.
+    std::optional<wire::Tail> tail; ///< Only the newest messages are searched.
     qint64 matchesMax = 0;  ///< 0 = no end
     RemoteData remote = RemoteData::Unchecked;
     /// If it is set, only the messages that it accepts can match. The scan's threads call it.
@@ -78,6 +80,9 @@ public:
 
     /// Once. Partitions that cannot be read are problems; an error is what keeps all of it from starting.
     Result<SearchEnd> run(const QString& topic, const SearchOptions& options);
+    /// After run(), any number of times: searches what has been written since, also in new partitions. A partition that
+    /// cannot be read is a problem, and the next call continues it where it was.
+    Result<SearchEnd> readNew(const QString& topic, const SearchOptions& options);
     void stop();
     [[nodiscard]] SearchProgress progress() const;
     [[nodiscard]] TimeHistogram histogram() const;
@@ -90,6 +95,10 @@ private:
     struct Tally;
     Result<void> take(int worker, const wire::ScanBatch& batch) override;
     void problem(const wire::ScanProblem& problem) override;
+    using Spans = QMap<int, wire::TopicScan::Span>;
+    Result<SearchEnd> readStored(const QString& topic, const SearchOptions& options);
+    Result<QList<wire::ScanRange>> rangesIn(const Spans& spans, const QString& topic, const SearchOptions& options);
+    Result<SearchEnd> read(const QString& topic, const QList<wire::ScanRange>& ranges, const SearchOptions& options);
     void reportHeldBack(const QList<wire::ScanRange>& searched, const QMap<int, wire::TopicScan::Span>& written);
 
     const std::shared_ptr<wire::TopicScan> m_scan;
@@ -97,6 +106,7 @@ private:
     MatchSink& m_sink;
     TimeRange m_times;
     std::function<bool(int, qint64)> m_accepts;
+    QMap<int, qint64> m_next;                      ///< Where readNew() continues each partition; -1 means at its end.
     std::vector<std::unique_ptr<Tally>> m_tallies; ///< by worker
     std::atomic<qint64> m_matchesMax{0};
     std::atomic<qint64> m_matched{0};

@@ -101,7 +101,9 @@ QStringList placesOfId(const client::Record& record, std::string_view id, const 
     return places;
 }
 
-Result<QStringList> topicsToTrace(const QStringList& patterns, operations::Context& context, QStringList& gaps) {
+} // namespace
+
+Result<QStringList> topicsMatching(const QStringList& patterns, operations::Context& context, QStringList& gaps) {
     const auto metadata = TRY(changes::metadataOf(context));
     QStringList topics;
     const QStringList wanted = patterns.isEmpty() ? QStringList{u"*"_s} : patterns;
@@ -120,8 +122,6 @@ Result<QStringList> topicsToTrace(const QStringList& patterns, operations::Conte
     topics.removeDuplicates();
     return topics;
 }
-
-} // namespace
 
 struct Trace::Private {
     struct Topic {
@@ -260,7 +260,7 @@ Result<TraceResult> Trace::run(operations::Context& context) {
         return fail(ErrorCode::Invalid, u"ID"_s, pattern ? TraceText::tr("it is empty") : toText(pattern.error()));
     d.pattern = *pattern;
     QStringList gaps;
-    for (const auto& topic : TRY(topicsToTrace(d.order.topics, context, gaps)))
+    for (const auto& topic : TRY(topicsMatching(d.order.topics, context, gaps)))
         d.topics.append({topic, TRY(masking::masksForReading(context, topic, d.order.showsOriginals))});
     d.topicCount = d.topics.size();
     // A single scan can keep to a limit on bytes exactly, however they are spread over the topics.

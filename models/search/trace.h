@@ -39,6 +39,10 @@ struct TraceProgress {
     qint64 messages = 0;
 };
 
+/// The topics that names and patterns stand for. Patterns leave out internal topics, and none at all means "*". It
+/// fails if one of them matches nothing. `gaps` is told if the login may not see all topics.
+Result<QStringList> topicsMatching(const QStringList& patterns, operations::Context& context, QStringList& gaps);
+
 class Trace {
 public:
     explicit Trace(TraceOrder order);

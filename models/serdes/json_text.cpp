@@ -4,6 +4,8 @@
 
 #include <QByteArray>
 #include <QString>
+#include <algorithm>
+#include <array>
 #include <charconv>
 #include <cmath>
 
@@ -11,43 +13,32 @@ namespace models::serdes {
 
 void appendJsonText(std::string& to, std::string_view utf8) {
     static constexpr char kHex[] = "0123456789abcdef";
+    // JSON inside a text has a quote every few bytes, so quotes are escaped without a branch, in a small buffer.
+    constexpr std::size_t kPieceBytes = 512;
+    char buffer[kPieceBytes * 6];
     to += '"';
-    std::size_t begin = 0;
-    const auto escape = [&](std::size_t at, std::size_t length, unsigned code) {
-        to.append(utf8.data() + begin, at - begin);
-        switch (code) {
-        case '"':
-            to += "\\\"";
-            break;
-        case '\\':
-            to += "\\\\";
-            break;
-        case '\n':
-            to += "\\n";
-            break;
-        case '\r':
-            to += "\\r";
-            break;
-        case '\t':
-            to += "\\t";
-            break;
-        default:
-            to += "\\u00";
-            to += kHex[code >> 4];
-            to += kHex[code & 15];
+    for (std::size_t i = 0; i < utf8.size();) {
+        char* out = buffer;
+        for (const std::size_t end = std::min(utf8.size(), i + kPieceBytes); i < end; ++i) {
+            auto c = static_cast<unsigned char>(utf8[i]);
+            *out = '\\';
+            if (c >= 0x20 && c < 0x7F) [[likely]] {
+                out += static_cast<int>(c == '"') + static_cast<int>(c == '\\');
+                *out++ = static_cast<char>(c);
+            } else if (c == '\n' || c == '\r' || c == '\t') {
+                out[1] = c == '\n' ? 'n' : c == '\r' ? 'r' : 't';
+                out += 2;
+            } else if (c < 0x80 ||
+                       (c == 0xC2 && i + 1 < utf8.size() && static_cast<unsigned char>(utf8[i + 1]) < 0xA0)) {
+                c = c < 0x80 ? c
+                             : static_cast<unsigned char>(utf8[++i]); // U+0080 to U+009F are control characters, too.
+                out = std::ranges::copy(std::array{'u', '0', '0', kHex[c >> 4], kHex[c & 15]}, out + 1).out;
+            } else {
+                *out++ = static_cast<char>(c);
+            }
         }
-        begin = at + length;
-    };
-    for (std::size_t i = 0; i < utf8.size(); ++i) {
-        const auto c = static_cast<unsigned char>(utf8[i]);
-        if (c < 0x20 || c == '"' || c == '\\' || c == 0x7F)
-            escape(i, 1, c);
-        else if (c == 0xC2 && i + 1 < utf8.size() &&
-                 static_cast<unsigned char>(utf8[i + 1]) < 0xA0) // the other control characters, U+0080 to U+009F
-            escape(i, 2, static_cast<unsigned char>(utf8[i + 1]));
+        to.append(buffer, static_cast<std::size_t>(out - buffer));
     }
-    if (begin < utf8.size())
-        to.append(utf8.data() + begin, utf8.size() - begin);
     to += '"';
 }
 

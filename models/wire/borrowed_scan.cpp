@@ -231,8 +231,12 @@ Result<ScanEnd> BorrowedScan::run(const QString& topic, const QList<ScanRange>& 
             close(it.key());
         }
         for (const int partition : polled->endReached)
-            if (open.contains(partition)) // compacted or aborted up to the end
+            if (open.contains(partition)) { // compacted or aborted up to the end
+                const qint64 end = open[partition].to;
                 close(partition);
+                const std::lock_guard lock(m_mutex);
+                m_positions[partition] = end;
+            }
         if (!polled->records.isEmpty() || !polled->endReached.isEmpty() || polled->throttled.count() > 0)
             lastProgress = Clock::now() + polled->throttled;
         if (Clock::now() - lastProgress > options.patience) {

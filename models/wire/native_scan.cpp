@@ -308,14 +308,17 @@ std::size_t NativeScan::inFlightOf(int leader) const {
     return static_cast<std::size_t>(std::clamp(share, 1, kInFlightMax));
 }
 
+bool NativeScan::isOverdue(const PartitionScan* part) const {
+    return Clock::now() - std::max(part->lastProgress, m_resumedAt.load()) > m_options.patience;
+}
+
 /// Lanes that nobody leads for longer than there is patience.
 void NativeScan::giveUpSilent() {
     std::vector<PartitionScan*> silent;
     {
         const std::lock_guard lock(m_mutex);
-        const auto now = Clock::now();
         std::erase_if(m_unassigned, [&](PartitionScan* part) {
-            const bool over = now - part->lastProgress > m_options.patience || isFinal(part->lastError);
+            const bool over = isOverdue(part) || isFinal(part->lastError);
             if (over)
                 silent.push_back(part);
             return over;

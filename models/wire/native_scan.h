@@ -93,6 +93,7 @@ private:
     void scanBatch(Worker& worker, PartitionScan* part, const protocol::RecordBatchView& batch);
     /// Fits the size and number of fetches to how long the last one took.
     void adapt(Worker& worker, PartitionScan* part) const;
+    [[nodiscard]] bool isOverdue(const PartitionScan* part) const;
     void strike(PartitionScan* part, const Error& error);
     /// An answer without the partition because of a quota: the same again when the broker listens again.
     void throttled(Worker& worker, PartitionScan* part, std::chrono::milliseconds quiet);
@@ -117,6 +118,8 @@ private:
     std::atomic<bool> m_stopping{false};
     std::atomic<bool> m_cancelled{false};
     std::atomic<qint64> m_bytesRead{0};
+    /// When the sink last returned after holding a worker up, as a pager does. That wait is no silence of a broker.
+    std::atomic<Clock::time_point> m_resumedAt{Clock::time_point()};
     std::atomic<Clock::duration> m_roundTrip{Clock::duration::max()}; ///< The quickest request for metadata so far.
 
     mutable std::mutex m_mutex; ///< guards what follows

@@ -258,7 +258,10 @@ Result<std::chrono::milliseconds> NativeScan::Fetch::answer(const broker::Slice&
 
 void NativeScan::Fetch::afterwards() {
     if (m_readable) {
+        const auto began = Clock::now();
         m_scan.scanBatches(m_worker, m_partitionScan);
+        if (const auto now = Clock::now(); now - began > 1s)
+            m_scan.m_resumedAt = now;
         m_worker.scanning = nullptr;
         const auto lost = std::exchange(m_worker.lost, std::nullopt);
         if (!m_more)
@@ -384,7 +387,7 @@ bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<pro
     }
     if (next == part->fetchNext) {
         part->waitMs = std::min(part->waitMs * 2, kWaitMsMax);
-        if (Clock::now() - part->lastProgress > m_options.patience) {
+        if (isOverdue(part)) {
             giveUp(part, -1,
                    Error{ErrorCode::TimedOut, what,
                          Reason::tr("the broker returns no more messages, although it reported offsets up to %1")

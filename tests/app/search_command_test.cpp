@@ -217,7 +217,8 @@ private slots:
     void linesAreSafe() {
         const tests::EncodedMessages messages({{.offset = 5, .timestampMs = 7, .value = std::string("a\"\\\n\x1b[31m\x7f\xc2\x9b\xc3\xa9"), .headers = {{"h", std::string("\xff\x00", 2)}, {"n", std::nullopt}}}}, 3);
         std::string line;
-        models::messages::appendJsonLine(line, "top\"ic", messages.batch(), messages.first());
+        models::messages::appendJsonLine(
+            line, models::messages::MessageView{"top\"ic"}.assign(messages.batch(), messages.first()));
         QCOMPARE(QByteArray::fromStdString(line),
             QByteArray("{\"topic\":\"top\\\"ic\",\"partition\":3,\"offset\":5,\"timestamp\":7,\"key\":null,\"headers\":[{\"key\":\"h\",\"value\":\"/wA=\",\"encoding\":\"base64\"},"
                        "{\"key\":\"n\",\"value\":null}],\"value\":\"a\\\"\\\\\\n\\u001b[31m\\u007f\\u009b\xc3\xa9\"}\n"));

@@ -1,9 +1,13 @@
 """`shop` is reset beside `shop-eu`, whose group is gone, and then counts again from the start."""
+import json
+
 from rig import cluster, equal, java, wait
 
 
 def counts(dev, topic):
-    found = dev.json("topic", "search", topic, "--committed", "--limit", 100)["messages"]
+    # An open transaction makes the search incomplete, so the exit code may be 3.
+    done = dev.run("topic", "search", topic, "--committed", "--limit", 100, "-c", "dev", "--json", code=None)
+    found = json.loads(done.stdout)["messages"]
     return [message["value"] for message in found if message["key"] == "tea"]
 
 

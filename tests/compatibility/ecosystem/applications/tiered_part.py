@@ -1,4 +1,5 @@
 """Samsa shows which offsets of a tiered topic are remote, and warns before it reads them."""
+import json
 import tempfile
 
 from rig import cluster, equal, jars, wait
@@ -19,7 +20,7 @@ def check(dev):
     assert "Local size" in dev.run("topic", "describe", "archive", "-c", "dev").stdout
     assert "tiers" not in dev.json("topic", "describe", "plain")
 
-    held = dev.json("topic", "search", "archive", "--text", "0000 ")
+    held = json.loads(dev.run("topic", "search", "archive", "--text", "0000 ", "-c", "dev", "--json", code=3).stdout)
     equal("the matches without --remote", held["messages"], [])
     assert "--remote" in held["certainty"]["messages"]["reason"], held
     found = dev.json("topic", "search", "archive", "--text", "0000 ", "--remote")
