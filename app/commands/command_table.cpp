@@ -1,6 +1,7 @@
 #include "app/commands/command_table.h"
 
 #include "app/commands/change_command.h"
+#include "app/commands/consume_command.h"
 #include "app/commands/help.h"
 #include "app/commands/operation_command.h"
 #include "app/commands/printing.h"
@@ -41,6 +42,7 @@ models::Result<int> runMcp(const Parsed& parsed) {
 const QList<Command>& commandTable() {
     static const QList<Command> table{
         {u"undo"_s, Text::tr("take back the last change, or one from the audit log"), undoSyntax, runUndo},
+        {u"consume"_s, Text::tr("print or follow a topic's messages"), consumeSyntax, runConsume},
         {u"search"_s, Text::tr("find messages in a topic"), searchSyntax, runSearch},
         {u"sql"_s, Text::tr("query topics with SQL"), sqlSyntax, runSql},
         {u"trace"_s, Text::tr("trace an ID through many topics"), traceSyntax, runTrace},

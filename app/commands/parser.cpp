@@ -168,6 +168,8 @@ private:
     }
 
     void reportMissingValue() {
+        if (m_parsed.awaitingValue != nullptr && m_spelling == u"-f" && m_syntax.named(u"--follow"_s) != nullptr)
+            report(Text::tr("-f needs a template; to follow the topic, use --follow"));
         if (const auto* option = m_parsed.awaitingValue)
             report(option->valueName.contains(u' ')
                        ? Text::tr("%1 needs %2").arg(option->displayName(), option->valueName)

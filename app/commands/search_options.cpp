@@ -7,7 +7,7 @@ namespace app::commands {
 using namespace Qt::StringLiterals;
 
 void addSearching(Syntax& syntax) {
-    addTopic(syntax, "The topic, or several to read in turn.", true);
+    addTopic(syntax, "The topic, or several to read in turn. A pattern such as 'shop.*' works, too.", true);
     syntax.add("--text TEXT", "Only messages with this text in the key, the value or a header.")
         .excludes("regex,where");
     syntax.add("--regex TEXT", "The same with a regular expression (RE2).").excludes("where");
@@ -15,10 +15,16 @@ void addSearching(Syntax& syntax) {
                "Only messages that meet a condition: value.amount > 990 && headers.source == \"web\"");
     syntax.add("-p,--partition NUMBER,...", "Only these partitions.").alias("--partitions").many();
     addTimes(syntax);
-    syntax.add("-n,--limit COUNT", "Stop after this many messages.").alias("--max-messages");
+    syntax.add("--tail NUMBER", "Read only the newest so many messages of the topic, and print them in time order.")
+        .excludes("latest");
+    syntax.add("--follow", "Go on with new messages, also in new partitions, until Ctrl+C.")
+        .excludes("until,latest,count");
+    syntax.add("-n,--limit COUNT", "Stop after this many messages.").alias("--max-messages,--num");
     syntax.add("--latest", "Only the newest committed message of each key, and no deleted keys.");
-    syntax.add("--committed", "Skip aborted and uncommitted messages.");
+    syntax.add("--committed", "Skip aborted and uncommitted messages.").alias("--read-committed").isHidden =
+        syntax.command == u"consume";
     syntax.add("--check-crc", "Verify the checksum of every batch, not only of those with a match.");
+    syntax.add("--decode", "Add decodedKey and decodedValue to every line of JSON, whatever the message's format.");
     addDecoding(syntax);
     addReading(syntax, true);
 }
@@ -46,7 +52,9 @@ search::Request searchRequestOf(const Parsed& parsed) {
             .localOnly = parsed.has("local-only"),
             .checkCrc = parsed.has("check-crc"),
             .quiet = parsed.has("quiet"),
-            .showOriginals = parsed.has("show-originals")};
+            .showOriginals = parsed.has("show-originals"),
+            .tail = parsed.has("tail") ? std::optional(models::wire::Tail{parsed.number("tail")}) : std::nullopt,
+            .follow = parsed.has("follow")};
 }
 
 Syntax searchSyntax() {
@@ -58,13 +66,13 @@ Syntax searchSyntax() {
                      {u"orders"_s, u"--where"_s, u"value.total > 500"_s, u"--from"_s, u"yesterday"_s, u"--count"_s}},
         .printsLines = true};
     addSearching(syntax);
-    syntax.add("--decode", "Also print decodedKey and decodedValue: Avro, Protobuf and others as JSON.");
     syntax.add("--count", "Print only the number of matches.");
     return withCommonOptions(syntax, false);
 }
 
 models::Result<int> runSearch(const Parsed& parsed) {
-    if (!parsed.has("text") && !parsed.has("regex") && !parsed.has("where") && !parsed.has("latest"))
+    if (std::ranges::none_of(std::array{"text", "regex", "where", "latest", "tail", "follow"},
+                             [&parsed](const char* name) { return parsed.has(name); }))
         return models::fail(models::ErrorCode::Invalid, {},
                             u"say what to find with --text, --regex or --where; 'samsa consume' prints all messages"_s);
     return search::run(searchRequestOf(parsed));
