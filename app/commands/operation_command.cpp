@@ -3,6 +3,7 @@
 #include "app/commands/change_command.h"
 #include "app/commands/command_table.h"
 #include "app/commands/inputs.h"
+#include "app/commands/option_groups.h"
 #include "app/commands/printing.h"
 #include "app/commands/table_text.h"
 #include "app/common/exit_code.h"
@@ -15,6 +16,8 @@
 #include "models/workbench/local_settings.h"
 
 #include <QFileInfo>
+#include <QJsonDocument>
+#include <QRegularExpression>
 #include <QSaveFile>
 
 namespace app::commands {
@@ -54,9 +57,28 @@ models::workbench::ClusterAddress localAddress(const QString& given) {
     return {.name = cluster ? models::workbench::localKey(name) : name, .onlyIdentity = !cluster || !cluster->up};
 }
 
+/// These lists lack rows when a server does not answer. What a login may not see is no failure: for that login, the
+/// list is right.
+bool lacksRows(const models::operations::Operation& operation, const models::operations::Answer& answer) {
+    static const QStringList lists =
+        QStringLiteral("group list,transaction list,broker disks,connector list").split(u',');
+    static const QRegularExpression byRights(QStringLiteral("this login|authoriz"),
+                                             QRegularExpression::CaseInsensitiveOption);
+    return lists.contains(operation.id) && std::ranges::any_of(answer.sections, [](const auto& section) {
+               return !section.certainty.isUpperBound() && !section.certainty.reason.contains(byRights);
+           });
+}
+
 models::Result<int> runParsed(const models::operations::Operation& operation, const Parsed& parsed) {
     const Syntax syntax = syntaxOf(operation);
-    const Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
+    Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
+    if (operation.id == kProfileOperation) {
+        Parsed decoding{.own = parsed.builtIn};
+        decoding.own.add(QStringLiteral("topic"), parsed.text("topic"));
+        const auto [key, value] = TRY(common::choicesOf(decodingOf(decoding)));
+        arguments.addBytes(QStringLiteral("@key"), QJsonDocument(key.toJson()).toJson());
+        arguments.addBytes(QStringLiteral("@value"), QJsonDocument(value.toJson()).toJson());
+    }
     const QString output = parsed.builtIn.text(QStringLiteral("output"));
     if (parsed.builtIn.has(QStringLiteral("output")) && output.isEmpty())
         return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs a value"));
@@ -102,7 +124,8 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     if (address.onlyIdentity && address.name.isEmpty() && !address.isEmpty())
         (void)cluster->lock();
     auto context = cluster->context();
-    const auto answer = TRY(operation.query(arguments, context));
+    auto answer = TRY(operation.query(arguments, context));
+    answer.ok = answer.ok && !lacksRows(operation, answer);
     if (parsed.builtIn.has(QStringLiteral("out"))) {
         const auto saved = answer.saved(context);
         if (!saved && !parsed.json()) // The drift says why there is no plan.

@@ -27,6 +27,9 @@ Option& addTopic(Syntax& syntax, const char* help, bool allowsSeveral = false);
 void addTimes(Syntax& syntax);
 models::TimeRange timesOf(const Parsed& parsed);
 
+/// The command line gives this operation its decoders. They are no parameters, because assistants can run it.
+inline constexpr QStringView kProfileOperation = u"topic profile";
+
 /// Adds --schema, --key-schema, --message, --decoder and --key-decoder.
 void addDecoding(Syntax& syntax);
 common::DecodingOptions decodingOf(const Parsed& parsed);

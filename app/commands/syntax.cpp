@@ -1,5 +1,6 @@
 #include "app/commands/syntax.h"
 
+#include "app/commands/option_groups.h"
 #include "app/common/text.h"
 
 namespace app::commands {
@@ -188,6 +189,11 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
     }
     if (syntax.named(u"--remote"_s) != nullptr)
         syntax.add("--local-only", "").excludes("remote").hidden().isBuiltIn = true;
+    if (operation.id == kProfileOperation) {
+        addDecoding(syntax);
+        for (qsizetype i = operation.parameters.size(); i < syntax.options.size(); ++i)
+            syntax.options[i].isBuiltIn = true;
+    }
     if (operation.id == kExportOperation)
         syntax.add("-o,--output FILE", "Write to this file instead of standard output.").alias("--out").isBuiltIn =
             true;

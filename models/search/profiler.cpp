@@ -311,8 +311,14 @@ void declareProfiler(operations::Registry& registry) {
         const auto wanted =
             TRY(serdes::parseFieldName(arguments.has(u"field"_s) ? arguments.text(u"field"_s) : u"key"_s));
         const QString field = talliedName(wanted);
-        Profiler profiler(
-            {.topic = arguments.text(u"topic"_s), .sampleSize = arguments.flag(u"all"_s) ? 0 : sample, .field = field});
+        const auto choice = [&arguments](const QString& name) { // Only the command line passes these.
+            return serdes::Choice::fromJson(QJsonDocument::fromJson(arguments.bytes(name)).object());
+        };
+        Profiler profiler({.topic = arguments.text(u"topic"_s),
+                           .sampleSize = arguments.flag(u"all"_s) ? 0 : sample,
+                           .key = choice(u"@key"_s),
+                           .value = choice(u"@value"_s),
+                           .field = field});
         const auto timer =
             stopAfter(std::chrono::seconds(TRY(operations::countUpTo(arguments, u"seconds"_s, kSecondsMax))),
                       [&profiler] { profiler.stop(); });

@@ -93,6 +93,8 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   target_compile_definitions(app_commands_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\""
     "SAMSA_TEST_PYTHON=\"${SAMSA_PYTHON}\"" "SAMSA_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
   add_dependencies(app_commands_test samsa samsa-broker)
+  add_test(NAME app_grammar_test COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py" "$<TARGET_FILE:samsa>")
+  set_tests_properties(app_grammar_test PROPERTIES LABELS cluster TIMEOUT 240)
 endif()
 
 # The real program on a screen of its own with a window manager, by keyboard alone.

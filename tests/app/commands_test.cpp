@@ -78,7 +78,7 @@ private slots:
         QTest::newRow("no topic") << u"topic create -c dev"_s << QByteArray("is required");
         QTest::newRow("no number") << u"topic create a --partitions x -c dev"_s << QByteArray("partitions");
         QTest::newRow("no value") << u"topic create a --set --plan -y -c dev"_s << QByteArray("--set needs a value");
-        QTest::newRow("yes=no") << u"topic create a --yes=no -c dev"_s << QByteArray("takes no value");
+        QTest::newRow("yes=maybe") << u"topic create a --yes=maybe -c dev"_s << QByteArray("takes no value");
         QTest::newRow("secret") << u"user set bob --password s3cret -c dev"_s << QByteArray("--password-file");
         QTest::newRow("secret as path") << u"user set bob --password-file s3cret -c dev"_s << QByteArray("opened");
         QTest::newRow("endless secret") << u"user set bob --password-file /dev/zero -c dev"_s << QByteArray("larger");

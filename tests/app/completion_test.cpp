@@ -55,7 +55,7 @@ private slots:
             QCOMPARE(options.contains(u"--plan"_s), operation.change != nullptr);
             for (const auto& parameter : operation.parameters) {
                 const bool isSecret = parameter.type == models::operations::Parameter::Type::Secret;
-                QVERIFY2(parameter.positional ||
+                QVERIFY2(parameter.positional || (parameter.name == u"since" && options.contains(u"--from"_s)) ||
                              options.contains((isSecret ? u"--%1-file"_s : u"--%1"_s).arg(parameter.name)),
                          qPrintable(operation.id + u' ' + parameter.name));
             }

@@ -1,0 +1,189 @@
+"""Holds every command to one grammar, and to the spellings that were released.
+
+usage: grammar_test.py SAMSA
+"""
+import json
+import os
+import pathlib
+import socket
+import subprocess
+import sys
+import tempfile
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent.parent / "app/install"))
+import help_pages  # noqa: E402
+
+SAMSA = os.path.abspath(sys.argv.pop(1))
+OTHER_PROGRAMS = ("cluster", "demo", "self-test")
+COMMANDS = {}
+
+
+def samsa(words, stdin=""):
+    words = words.split() if isinstance(words, str) else words
+    return subprocess.run([SAMSA, *words], input=stdin, capture_output=True, text=True, timeout=100, check=False)
+
+
+def setUpModule():
+    home = tempfile.TemporaryDirectory()
+    unittest.addModuleCleanup(home.cleanup)
+    os.chdir(home.name)
+    pathlib.Path("1").touch()  # "1" is a valid number, size, time and file.
+    os.environ.pop("SAMSA_CLUSTER", None)
+    os.environ.update(SAMSA_HOME=home.name, XDG_CONFIG_HOME=home.name, XDG_DATA_HOME=home.name)
+    commands = help_pages.flattened(help_pages.read_all(SAMSA)[1])
+    COMMANDS.update({" ".join(each.path): each for each in commands if not each.subcommands})
+
+
+def spellings(command):
+    return {name for option in command.options for name in option.names}
+
+
+def tries(options):
+    """Returns command lines that together use every spelling and every value once."""
+    parts = [(names.split(","), values.split("|")) for names, _, values in (each.partition("=") for each in options)]
+    for index in range(max([1, *(len(each) for part in parts for each in part)])):
+        yield [word for names, values in parts if index < max(len(names), len(values))
+               for word in [names[index % len(names)], *filter(None, values[index % len(values)].split("+"))]]
+
+
+class GrammarTest(unittest.TestCase):
+    def assert_accepted(self, lines):
+        """The parser reports the first mistake, so it must get as far as a last, unknown option. Nothing runs."""
+        with ThreadPoolExecutor(4) as pool:
+            outcomes = list(pool.map(lambda line: samsa([*line[0].split(), *line[1], "--zzzzzz"]), lines))
+        for (name, words), outcome in zip(lines, outcomes):
+            with self.subTest(command=name, words=words):
+                message = f"unknown option --zzzzzz; see 'samsa {name} --help'"
+                self.assertEqual((outcome.returncode, outcome.stderr), (2, f"samsa: {message}\n"))
+                if "--json" in words:
+                    self.assertEqual(json.loads(outcome.stdout), {"error": {"code": "Invalid", "message": message}})
+
+    def test_every_command_follows_the_grammar(self):
+        lines = []
+        for name, command in COMMANDS.items():
+            if command.path[0] in OTHER_PROGRAMS:
+                continue
+            listed = spellings(command)
+            with self.subTest(command=name):
+                self.assertTrue(command.examples)
+                self.assertFalse(listed & {"--dry-run", "--out", "--settings"}, "The help lists an alias.")
+                self.assertFalse({"--since", "--until"} <= listed, "A range of time begins with --from.")
+            options = ["--json"]
+            if "-b" in listed:
+                options.append("--brokers=1")
+            if "--topic" in listed or "TOPIC" in dict(command.positionals):
+                options.append("-t,--topic=1")
+            if {"--from", "--until"} <= listed:
+                options += ["--from,--since=1", "--until,--before=1"]
+            if listed & {"--partition", "--partitions"}:
+                options.append("-p=1")
+            if listed & {"--remote", "--local-only"}:
+                options.append("--remote,--local-only")
+            if "--output" in listed:
+                options.append("-o,--out=1")
+            lines += [(name, words) for words in tries(options)]
+        self.assertGreater(len(lines), 150)
+        self.assert_accepted(lines)
+
+    def test_released_spellings_are_accepted(self):
+        rows = [line.split(":", 1) for line in (HERE / "released_spellings.txt").read_text().splitlines()
+                if not line.startswith("#")]
+        released = {name: options.split() for name, options in rows}
+        common = list(tries(released.pop("*")))
+        lines = []
+        for index, (name, options) in enumerate(released.items()):
+            if name.startswith(OTHER_PROGRAMS):  # These have another parser, and list all of their spellings.
+                names = {each for option in options for each in option.partition("=")[0].split(",")}
+                self.assertLessEqual(names - {"--dry-run"}, spellings(COMMANDS[name]), name)
+            else:  # One function declares the common options, so the commands take turns with their spellings.
+                lines += [(name, words + (common[index % len(common)] if " " in name else [])) for words in tries(options)]
+        self.assert_accepted(lines)
+
+    def test_wrong_usage_is_explained(self):
+        for line, advice in {
+            "search a --text a --regex b": "--text cannot be combined with --regex",
+            "search a --text a --limit 0": "--limit needs a whole number",
+            "search a --text a --rate 2XB": "--rate needs a size",
+            "search a --text a --from noon": "--from needs a valid time",
+            "search a --text a -F missing": "needs a file that exists",
+            "sql 1 -f 1": "cannot be combined",
+            "sql 1 --json --format csv": "cannot be combined",
+            "replay a b": "too many arguments",
+            "replay a --replace key x": "--replace needs PLACE TEXT WITH",
+            "replay a --to-topic b --text --plan": "--text needs a value",
+            "replay a --to-topic b --text=": "--text needs a value",
+            "replay a --offsets 0:1 --from-partitions 0": "cannot be combined",
+            "import 1 -t a --partition 0": "one of keep, key",
+            "watch --once --for 1s": "--once cannot be combined with --for",
+            "watch --no-alerts": "--no-alerts needs --metrics",
+            "topic list -X a=b": "name it with -F",
+        }.items():
+            with self.subTest(line=line):
+                outcome = samsa(line + " -c nowhere")
+                self.assertEqual(outcome.returncode, 2)
+                self.assertIn(advice, outcome.stderr)
+
+
+class OnAClusterTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        with socket.create_server(("127.0.0.1", 0)) as free:
+            port = free.getsockname()[1]
+        up = samsa(f"cluster up dev --brokers 1 --port {port}")
+        cls.addClassCleanup(samsa, "cluster down dev")
+        assert up.returncode == 0, up.stderr
+        cls.out("topic create --topic orders -p 3 --replication-factor 1 --config retention.ms=3600000 -y")
+        for partition in range(3):
+            cls.out(f"topic send n=-q{partition} -t orders -p {partition} -y")
+
+    @staticmethod
+    def out(words, stdin=""):
+        outcome = samsa([*(words.split() if isinstance(words, str) else words), "-c", "dev"], stdin)
+        assert outcome.returncode == 0, outcome.stderr
+        return outcome.stdout
+
+    def test_habits_reach_the_operation(self):
+        self.assertIn("3600000", self.out("topic describe -t orders --json"))
+        self.assertIn("orders", self.out("topic describe orders --config 1"))
+
+    def test_values_mean_what_they_meant(self):
+        for options, count in {"-torders -p 0 2": 2, "-p 0 1 orders": 2, "--topic=orders,orders -p [0,1] -p2": 3,
+                               "-qt orders --limit=1": 1, "orders --bytes-max 2GiB --rate 20mb --latest=false": 3}.items():
+            with self.subTest(options=options):
+                self.assertEqual(self.out(f"search {options} --text -q --count"), f"{count}\n")
+        self.assertEqual(json.loads(self.out(["sql", "-- all\nSELECT count(*) n FROM orders", "--json"])), {"n": 3})
+
+    def test_a_decoder_needs_no_topic(self):
+        pathlib.Path("text.avsc").write_text('"string"')
+        self.out("topic create texts -y")
+        self.out(["topic", "send", "texts", "\x04hi", "-y"])
+        for schema in ("text.avsc", "texts=text.avsc"):
+            for words in (["sql", "SELECT value FROM texts", "--json"], ["search", "texts", "--text", "", "--decode"],
+                          ["trace", "hi", "-t", "texts", "--decode"]):
+                self.assertRegex(self.out([*words, "--schema", schema]), r':"(\\")?hi')
+            self.assertIn("Avro", self.out(f"topic profile texts --schema {schema}"))
+
+    def test_replay_and_import_print_their_outcome(self):
+        planned = json.loads(self.out("replay orders --to-topic copy --create-topics --partition keep --dry-run --json"))
+        self.assertEqual((planned["applied"], "orders" in planned["plan"]["title"]), (False, True))
+        sent = json.loads(self.out("replay -t orders --to-topic copy --create-topics -p 1,2 --replace value -q z --json"))
+        self.assertEqual((sent["applied"], sent["finished"], sent["sent"]), (True, True, 2))
+        self.assertEqual(self.out("search copy --text n=z --count"), "2\n")
+        self.assertEqual(json.loads(self.out("import - -t copy --json", '{"n":1}\n'))["sent"], 1)
+        failed = json.loads(samsa("import missing -t copy -c dev --json").stdout)
+        self.assertEqual((failed["applied"], "missing" in failed["error"]["message"]), (False, True))
+
+    def test_a_missing_topic_has_one_sentence(self):
+        for line in ("topic describe ordrs", "topic profile ordrs", "topic search ordrs", "trace a -t ordrs",
+                     "replay ordrs --to-topic orders", "group create billing -t ordrs", "partition list ordrs"):
+            with self.subTest(line=line):
+                outcome = samsa(line + " -c dev")
+                self.assertEqual((outcome.returncode, outcome.stderr), (
+                    1, "samsa: there is no topic ordrs, or this login may not see it; did you mean orders?\n"))
+
+
+if __name__ == "__main__":
+    unittest.main()
