@@ -116,7 +116,9 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         auto context = cluster->context();
         const auto change = TRY(operation.change(arguments, context));
         const auto plan = pipeline.plan(change);
-        if (!plan && plan.error().code == models::ErrorCode::NothingToDo)
+        const bool mayExist = parsed.builtIn.flag(QStringLiteral("if-not-exists"));
+        if (!plan && (plan.error().code == models::ErrorCode::NothingToDo ||
+                      (mayExist && plan.error().code == models::ErrorCode::AlreadyExists)))
             return printNothingToDo(plan.error(), parsed.json());
         return confirmAndApply(*cluster, pipeline, TRY(plan), parsed);
     }

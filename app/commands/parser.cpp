@@ -58,7 +58,7 @@ std::expected<QByteArray, QString> checkedValue(const Option& option, const QByt
     if (kind == u"TIME") {
         const auto moment = models::parseMoment(text);
         if (!moment)
-            return needs(Text::tr("a valid time (%1)").arg(moment.error().why));
+            return needs(Text::tr("a valid time (%1)").arg(moment.error().why).replace(u".)"_s, u")"_s));
         return QByteArray::number(*moment);
     }
     if (kind == u"SIZE") {

@@ -189,6 +189,8 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
     }
     if (syntax.named(u"--remote"_s) != nullptr)
         syntax.add("--local-only", "").excludes("remote").hidden().isBuiltIn = true;
+    if (operation.id == u"topic create")
+        syntax.add("--if-not-exists", "Succeed without a change if the topic exists.").isBuiltIn = true;
     if (operation.id == kProfileOperation) {
         addDecoding(syntax);
         for (qsizetype i = operation.parameters.size(); i < syntax.options.size(); ++i)

@@ -5,7 +5,6 @@ usage: grammar_test.py SAMSA
 import json
 import os
 import pathlib
-import socket
 import subprocess
 import sys
 import tempfile
@@ -30,11 +29,22 @@ def setUpModule():
     home = tempfile.TemporaryDirectory()
     unittest.addModuleCleanup(home.cleanup)
     os.chdir(home.name)
-    pathlib.Path("1").touch()  # "1" is a valid number, size, time and file.
+    pathlib.Path("1").touch()  # "1" is a valid number, size and file.
     os.environ.pop("SAMSA_CLUSTER", None)
     os.environ.update(SAMSA_HOME=home.name, XDG_CONFIG_HOME=home.name, XDG_DATA_HOME=home.name)
     commands = help_pages.flattened(help_pages.read_all(SAMSA)[1])
     COMMANDS.update({" ".join(each.path): each for each in commands if not each.subcommands})
+
+
+def start_cluster(name, brokers, add_cleanup):
+    """A start fails if its ports are taken. These lie below the ports of outgoing connections."""
+    add_cleanup(samsa, f"cluster down {name}")
+    for port in range(9100, 9400, 20):
+        up = samsa(f"cluster up {name} --brokers {brokers} --port {port}")
+        if up.returncode == 0:
+            return
+        samsa(f"cluster down {name} --delete")
+    raise AssertionError(up.stderr)
 
 
 def spellings(command):
@@ -77,7 +87,7 @@ class GrammarTest(unittest.TestCase):
             if "--topic" in listed or "TOPIC" in dict(command.positionals):
                 options.append("-t,--topic=1")
             if {"--from", "--until"} <= listed:
-                options += ["--from,--since=1", "--until,--before=1"]
+                options += ["--from,--since=now", "--until,--before=now"]
             if listed & {"--partition", "--partitions"}:
                 options.append("-p=1")
             if listed & {"--remote", "--local-only"}:
@@ -122,7 +132,7 @@ class GrammarTest(unittest.TestCase):
             "topic list -X a=b": "name it with -F",
         }.items():
             with self.subTest(line=line):
-                outcome = samsa(line + " -c nowhere")
+                outcome = samsa(line)
                 self.assertEqual(outcome.returncode, 2)
                 self.assertIn(advice, outcome.stderr)
 
@@ -130,11 +140,7 @@ class GrammarTest(unittest.TestCase):
 class OnAClusterTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        with socket.create_server(("127.0.0.1", 0)) as free:
-            port = free.getsockname()[1]
-        up = samsa(f"cluster up dev --brokers 1 --port {port}")
-        cls.addClassCleanup(samsa, "cluster down dev")
-        assert up.returncode == 0, up.stderr
+        start_cluster("dev", 1, cls.addClassCleanup)
         cls.out("topic create --topic orders -p 3 --replication-factor 1 --config retention.ms=3600000 -y")
         for partition in range(3):
             cls.out(f"topic send n=-q{partition} -t orders -p {partition} -y")
@@ -148,6 +154,14 @@ class OnAClusterTest(unittest.TestCase):
     def test_habits_reach_the_operation(self):
         self.assertIn("3600000", self.out("topic describe -t orders --json"))
         self.assertIn("orders", self.out("topic describe orders --config 1"))
+        self.assertIn("Nothing to change", self.out("topic create orders --if-not-exists"))
+
+    def test_a_list_that_lacks_a_broker_is_no_success(self):
+        start_cluster("three", 3, self.addCleanup)
+        self.assertEqual(samsa("broker disks -c three").returncode, 0)
+        self.assertEqual(samsa("cluster kill three 3").returncode, 0)
+        outcome = samsa("broker disks -c three --json")
+        self.assertEqual((outcome.returncode, json.loads(outcome.stdout)["ok"]), (3, False))
 
     def test_values_mean_what_they_meant(self):
         for options, count in {"-torders -p 0 2": 2, "-p 0 1 orders": 2, "--topic=orders,orders -p [0,1] -p2": 3,
