@@ -12,6 +12,8 @@
 #include "app/mcp/server.h"
 #include "models/changes/cluster_reads.h"
 
+#include <QRegularExpression>
+
 namespace app::commands {
 namespace {
 
@@ -77,8 +79,8 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
     if (ended)
         return *ended;
     const auto* plan = syntax.named(u"--plan"_s);
-    // The topics of a backup are not those of the cluster.
-    const bool namesClusterTopics = syntax.needsCluster && !syntax.command.startsWith(u"backup");
+    static const QRegularExpression mayNameOtherTopics(u"^(acl|backup|mirror|mask remove)"_s);
+    const bool namesClusterTopics = syntax.needsCluster && !syntax.command.contains(mayNameOtherTopics);
     const int code = print(namesClusterTopics ? explainMissingTopic(ended.error(), parsed) : ended.error(),
                            plan != nullptr && !plan->isHidden ? unappliedJson() : QJsonObject());
     if (!syntax.printsLines)
@@ -88,7 +90,9 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
 }
 
 models::Error explainMissingTopic(models::Error error, const Parsed& parsed) {
-    const QStringList named = parsed.texts("topic") + parsed.texts("like");
+    QStringList named;
+    for (const auto& argument : parsed.texts("topic") + parsed.texts("like"))
+        named += argument.section(u':', 0, 0).split(u',', Qt::SkipEmptyParts); // "orders:0,2" or "orders,payments"
     if (error.code != models::ErrorCode::NotFound || named.isEmpty() ||
         !error.why.contains(u"topic", Qt::CaseInsensitive))
         return error;
@@ -104,9 +108,8 @@ models::Error explainMissingTopic(models::Error error, const Parsed& parsed) {
     QStringList topics;
     for (const auto& topic : metadata->topics)
         topics << topic.name;
-    for (const auto& argument : named)
-        if (const QString name = argument.section(u':', 0, 0);
-            !topics.contains(name) && !name.contains(u'*') && !name.contains(u'?')) {
+    for (const auto& name : std::as_const(named))
+        if (!topics.contains(name) && !name.contains(u'*') && !name.contains(u'?')) {
             const QString similar = closest(name, topics);
             error.what.clear();
             error.why = Text::tr("there is no topic %1, or this login may not see it").arg(name) +
