@@ -83,7 +83,8 @@ models::Result<int> printTrace(const TraceRequest& request) {
     std::optional<common::ProgressLine> progress;
     if (!request.quiet)
         progress.emplace([&trace] { return traceProgressText(trace.progress()); });
-    auto result = models::trace::readStory(TRY(trace.run(context)), context);
+    auto result =
+        models::trace::readStory(TRY(trace.run(context, models::trace::sentWithin(order.times, context))), context);
     progress.reset();
     for (const auto& step : std::as_const(result.steps))
         if (const std::string line = lineOfStep(step, request.decode, result.gaps);

@@ -20,6 +20,7 @@ struct Text {
 constexpr auto kWaitTimeout = 15s;
 constexpr auto kProgressInterval = 400ms;
 constexpr int kShownMax = 160;
+constexpr qsizetype kValueBytesMax = 64 << 10, kAllValuesMax = 16 << 20;
 constexpr qint64 kSampleMessages = 1000;
 constexpr qint64 kSampleOfPartitionMin = 20;
 
@@ -51,19 +52,52 @@ public:
         group.lastMs = std::max(group.lastMs, record.timestampMs);
         if (all.letters.size() >= Letters::kListedMax)
             return;
+        const auto value = m_reader.lineOf(record, m_valueCharacters < kAllValuesMax ? kValueBytesMax : kShownMax);
+        m_valueCharacters += value.text.size();
+        all.cutValues += value.truncated ? 1 : 0;
         all.letters.append({record.partition, record.offset, record.timestampMs, letter->partition, letter->offset,
                             *known,
                             record.key ? serdes::preview(*record.key, serdes::Format::Automatic, kShownMax) : QString(),
                             *m_messages.insert(serdes::preview(letter->message.section(u'\n', 0, 0).toUtf8(),
-                                                               serdes::Format::Text, kShownMax))});
+                                                               serdes::Format::Text, kShownMax)),
+                            value.text, record.mask ? record.mask->fields.join(u", ") : QString()});
     }
     Letters all;
 
 private:
     LetterReader m_reader;
+    qsizetype m_valueCharacters = 0;
     QHash<QString, int> m_groups;
     QSet<QString> m_messages; ///< thousands of messages fail in the same words
 };
+
+/// The other partitions go into `unread`. It fails only if none of those with a leader answers.
+Result<QMap<int, std::pair<qint64, qint64>>> readableExtents(client::RecordReader& reader, const QString& topic,
+                                                             const client::TopicState& state,
+                                                             QMap<int, QString>& unread) {
+    QList<int> led;
+    for (const auto& partition : state.partitions)
+        if (partition.leader >= 0)
+            led.append(partition.partition);
+        else
+            unread.insert(partition.partition, Text::tr("it has no leader"));
+    const auto [firsts, ends] = wire::partitionEnds(reader, topic, led, true);
+    QMap<int, std::pair<qint64, qint64>> extents;
+    std::optional<Error> failure;
+    for (const bool isEnd : {false, true})
+        for (const auto& answer : TRY(isEnd ? ends : firsts)) {
+            const int partition = answer.partition.partition;
+            (isEnd ? extents[partition].second : extents[partition].first) = answer.offset;
+            if (answer.error) {
+                failure = answer.error;
+                unread.insert(partition, answer.error->why);
+            }
+        }
+    extents.removeIf([&unread](const auto& each) { return unread.contains(each.key()); });
+    if (extents.isEmpty() && failure)
+        return std::unexpected(*failure);
+    return extents;
+}
 
 Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSource& source, bool newestOnly,
                             JobControl& control, const std::function<void(const Letters&)>& told) {
@@ -76,12 +110,8 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
     DeadLetterAnalyzer study(source);
     const qint64 sample =
         std::max(kSampleOfPartitionMin, kSampleMessages / std::max<qint64>(1, state.partitions.size()));
-    QList<int> partitions;
-    for (const auto& partition : state.partitions)
-        partitions.append(partition.partition);
-    const auto extents = TRY(wire::committedExtents(*reader, topic, partitions, kWaitTimeout));
-    for (const int partition : std::as_const(partitions)) {
-        const auto extent = extents[partition];
+    const auto extents = TRY(readableExtents(*reader, topic, state, study.all.unread));
+    for (const auto& [partition, extent] : extents.asKeyValueRange()) {
         if (extent.first >= extent.second)
             continue;
         const qint64 first = newestOnly ? std::max(extent.first, extent.second - sample) : extent.first;
@@ -93,6 +123,7 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
     if (starts.isEmpty())
         return study.all;
     TRY(reader->assign(starts));
+    QHash<int, Error> failed;
     auto lastTold = Clock::now(), lastRead = lastTold;
     while (!ends.isEmpty()) {
         if (control.cancelled())
@@ -112,10 +143,15 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
         const auto now = Clock::now();
         if (!batch.records.isEmpty() || !batch.endReached.isEmpty() || batch.throttled.count() > 0)
             lastRead = now;
-        if (now - lastRead > 2 * kWaitTimeout)
-            return fail(ErrorCode::TimedOut, Text::tr("read %1").arg(topic),
-                        batch.failed.isEmpty() ? Text::tr("no messages were received, although some were expected")
-                                               : batch.failed.cbegin()->why);
+        failed.insert(batch.failed);
+        if (now - lastRead > 2 * kWaitTimeout) {
+            const QString silence = Text::tr("no messages were received, although some were expected");
+            if (done == 0)
+                return fail(ErrorCode::TimedOut, Text::tr("read %1").arg(topic),
+                            failed.isEmpty() ? silence : failed.cbegin()->why);
+            for (const int partition : std::exchange(ends, {}).keys())
+                study.all.unread.insert(partition, failed.contains(partition) ? failed[partition].why : silence);
+        }
         control.setProgress(std::min(done, total), total);
         if (told && now - lastTold > kProgressInterval) {
             told(study.all);

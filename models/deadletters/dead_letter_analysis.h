@@ -1,26 +1,29 @@
 #pragma once
 // All dead letters of a topic, grouped by what went wrong and where. Reads the topic from its beginning to its end, on
-// a worker; memory grows with the messages, not with their size.
+// a worker; memory grows with the number of messages, and only a limited amount of their values is kept.
 
 #include "models/base/job.h"
 #include "models/client/client_config.h"
 #include "models/deadletters/letter_reader.h"
 
 #include <QHash>
+#include <QMap>
 #include <functional>
 
 namespace models::deadletters {
 
-/// One message, without its content: that is read again when it is looked at.
+/// One message as the list shows it. The inspector reads it again.
 struct Letter {
     int partition = 0;
     qint64 offset = 0;
     qint64 timestampMs = client::kUnknown;
     int fromPartition = -1; ///< of the original topic
     qint64 fromOffset = client::kUnknown;
-    int group = 0;   ///< of Letters::groups
-    QString key;     ///< in one line, safe to show
-    QString message; ///< the first line of the exception's; shared by those that say the same
+    int group = 0;             ///< of Letters::groups
+    QString key;               ///< in one line, safe to show
+    QString message;           ///< the first line of the exception's; shared by those that say the same
+    QString value = {};        ///< Masked and decoded, in one line. It may be cut.
+    QString maskedFields = {}; ///< For masking::kMaskColumn.
     bool operator==(const Letter&) const = default;
 };
 
@@ -42,6 +45,8 @@ struct Letters {
     qint64 others = 0;         ///< messages of the topic that say nothing of a failure
     qint64 withheld = 0;       ///< Dead letters that are not counted or listed, because masking left nothing of them.
     bool sampled = false;      ///< Only the newest messages were read, and none of them is a dead letter.
+    qint64 cutValues = 0;      ///< Listed letters of whose value only the start is kept.
+    QMap<int, QString> unread = {}; ///< The partitions that were not read to their end, with the reason.
 };
 
 enum class Depth {

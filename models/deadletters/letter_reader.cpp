@@ -68,6 +68,19 @@ std::optional<ShownLetter> LetterReader::readMasked(const client::Record& record
     return shown;
 }
 
+serdes::Decoded LetterReader::lineOf(const client::Record& shown, qsizetype bytesMax) const {
+    if (!shown.value)
+        return {};
+    const messages::PartOf part(shown, false);
+    std::string json;
+    const auto reading = m_source.valueDecoder->write(part.part(), json, false, serdes::SchemaSource::Wait::Yes,
+                                                      static_cast<std::size_t>(bytesMax));
+    const QByteArray bytes = reading.hasTree ? QByteArray::fromStdString(json) : shown.value->mid(reading.begin);
+    const bool isCut = bytes.size() > bytesMax || (reading.hasTree && reading.isCut);
+    const QString text = serdes::safeText(bytes.left(bytesMax));
+    return {reading.format, isCut ? QString(text + u'…') : text, {}, isCut};
+}
+
 Payload LetterReader::payloadOf(const client::Record& shown) const {
     if (shown.mask && !shown.mask->withheld.isEmpty())
         return {{},

@@ -6,6 +6,7 @@
 
 #include "models/deadletters/dead_letter.h"
 #include "models/masking/masker.h"
+#include "models/serdes/decode.h"
 
 #include <map>
 
@@ -36,6 +37,8 @@ public:
     /// Returns nothing if the message has no failure headers, or if masking took them away.
     std::optional<ShownLetter> read(const client::Record& record);
     [[nodiscard]] Payload payloadOf(const client::Record& shown) const;
+    /// The decoded value in one line, safe to show. An ellipsis ends it if it is longer than `bytesMax`.
+    [[nodiscard]] serdes::Decoded lineOf(const client::Record& shown, qsizetype bytesMax) const;
     /// The number of dead letters so far that masking left nothing of.
     [[nodiscard]] qint64 withheldCount() const { return m_withheld; }
 

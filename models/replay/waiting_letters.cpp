@@ -87,10 +87,10 @@ WaitingLetters countLettersIn(const session::Topic& topic, bool mayRead, const L
     const auto read =
         deadletters::readLetters(source.config, {topic.name, source.masks}, deadletters::Depth::Whole, control);
     // A message without failure headers may be a dead letter too, so the upper bound stays.
-    if (read && read->withheld == 0 && read->others == 0)
+    if (read && read->withheld == 0 && read->others == 0 && read->unread.isEmpty())
         takeLetters(waiting, *read, *sent);
     waiting.isDenied = !read && read.error().code == ErrorCode::NotAuthorized;
-    if (!read && !waiting.isDenied)
+    if (read ? !read->unread.isEmpty() : !waiting.isDenied)
         waiting.basis.clear();
     return waiting;
 }

@@ -12,6 +12,8 @@
 #include "models/serdes/text_sink.h"
 
 #include <QCoreApplication>
+#include <map>
+#include <ranges>
 #include <thread>
 
 namespace models::search {
@@ -121,12 +123,33 @@ Result<QStringList> topicsToTrace(const QStringList& patterns, operations::Conte
     return topics;
 }
 
+/// Turns the options into those for the messages among `late` whose timestamps are before the options' times.
+SearchOptions optionsForLate(SearchOptions options, const QList<LateOffsets>& late) {
+    options.times = {.untilMs = options.times.fromMs};
+    std::map<std::pair<int, qint64>, qint64> firstByLast;
+    for (const auto& each : late) {
+        options.partitions.insert(each.partition);
+        options.from.insert(each.partition, std::min(each.first, options.from.value(each.partition, each.first)));
+        firstByLast.emplace(std::pair(each.partition, each.last), each.first);
+    }
+    qint64 first = 0;
+    int partition = -1;
+    for (auto& [last, own] : firstByLast | std::views::reverse) // Sendings that ran together overlap.
+        first = own = std::exchange(partition, last.first) == last.first ? std::min(first, own) : own;
+    options.accepts = [firstByLast](int in, qint64 offset) {
+        const auto range = firstByLast.lower_bound({in, offset});
+        return range != firstByLast.end() && range->first.first == in && range->second <= offset;
+    };
+    return options;
+}
+
 } // namespace
 
 struct Trace::Private {
     struct Topic {
         QString name;
         masking::Masks masks;
+        QList<LateOffsets> late;
     };
 
     /// Takes the matches of one topic.
@@ -220,7 +243,9 @@ struct Trace::Private {
             options.scan.bytesPerSecond = (static_cast<qint64>(order.bytesPerSecond) + share - 1) / share;
             options.scan.bytesMax = static_cast<qint64>(order.bytesMax); // A scan counts the bytes of all its runs.
             SearchRun search(scan, own, sink);
-            const auto end = search.run(topic.name, options);
+            auto end = search.run(topic.name, options);
+            if (end == SearchEnd::Finished && !topic.late.isEmpty())
+                end = SearchRun(scan, own, sink).run(topic.name, optionsForLate(options, topic.late));
             if (end ? *end == SearchEnd::Stopped : end.error().code == ErrorCode::Cancelled)
                 return;
             if (end == SearchEnd::Budget)
@@ -253,15 +278,21 @@ Trace::Trace(TraceOrder order)
 
 Trace::~Trace() = default;
 
-Result<TraceResult> Trace::run(operations::Context& context) {
+Result<TraceResult> Trace::run(operations::Context& context, const Result<QList<LateOffsets>>& late) {
     auto& d = *m_private;
     const auto pattern = Pattern::make(PatternKind::Text, d.order.id);
     if (!pattern || d.order.id.trimmed().isEmpty())
         return fail(ErrorCode::Invalid, u"ID"_s, pattern ? TraceText::tr("it is empty") : toText(pattern.error()));
     d.pattern = *pattern;
     QStringList gaps;
+    if (!late)
+        gaps.append(TraceText::tr("it is unknown which messages Samsa has sent again (%1)").arg(late.error().why));
+    QHash<QString, QList<LateOffsets>> lateIn;
+    for (const auto& each : late.value_or(QList<LateOffsets>()))
+        lateIn[each.topic].append(each);
     for (const auto& topic : TRY(topicsToTrace(d.order.topics, context, gaps)))
-        d.topics.append({topic, TRY(masking::masksForReading(context, topic, d.order.showsOriginals))});
+        d.topics.append(
+            {topic, TRY(masking::masksForReading(context, topic, d.order.showsOriginals)), lateIn.value(topic)});
     d.topicCount = d.topics.size();
     // A single scan can keep to a limit on bytes exactly, however they are spread over the topics.
     const qsizetype share = d.order.bytesMax > 0 ? 1 : std::min(kTopicsAtOnce, d.topics.size());

@@ -21,6 +21,13 @@ struct TraceOrder {
     QMap<QString, std::pair<serdes::Choice, serdes::Choice>> choices = {}; ///< For the keys and values of some topics.
 };
 
+/// Offsets that were written within the order's times, although their messages may have older timestamps.
+struct LateOffsets {
+    QString topic;
+    int partition = 0;
+    qint64 first = 0, last = 0;
+};
+
 struct TraceHit {
     QString topic;
     client::Record record; ///< It is masked.
@@ -46,7 +53,8 @@ public:
     Trace(const Trace&) = delete;
     Trace& operator=(const Trace&) = delete;
 
-    Result<TraceResult> run(operations::Context& context);
+    /// It searches `late` too. If those are unknown, the result has a gap.
+    Result<TraceResult> run(operations::Context& context, const Result<QList<LateOffsets>>& late = {});
     void stop();
     [[nodiscard]] TraceProgress progress() const;
 

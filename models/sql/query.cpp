@@ -132,6 +132,19 @@ struct Query::Private {
         return compiled;
     }
 
+    /// Whether one letter is missing, extra or wrong, or two are swapped.
+    static bool isTypoOf(const QString& typed, const QString& name) {
+        QString a = typed.toLower(), b = name.toLower();
+        while (!a.isEmpty() && !b.isEmpty() && a.back() == b.back()) {
+            a.chop(1);
+            b.chop(1);
+        }
+        const auto [inA, inB] = std::ranges::mismatch(std::as_const(a), std::as_const(b));
+        const QStringView restA(inA, a.cend()), restB(inB, b.cend());
+        const bool isSwapped = restA.size() == 2 && restB.size() == 2 && restA[0] == restB[1] && restA[1] == restB[0];
+        return typed.size() > 2 && (isSwapped || std::max(restA.size(), restB.size()) == 1);
+    }
+
     static Error noSuchTopic(const QString& name) {
         return {ErrorCode::NotFound,
                 {},
@@ -187,8 +200,12 @@ struct Query::Private {
                             .arg(error.why.section(u": "_s, 1).section(u" - should"_s, 0, 0), problem);
         } else if (lacksColumn) {
             const QStringList fields = tables.fieldColumns();
-            error.why += u". "_s + Text::tr("A text needs single quotes. A field that was not in the sample is written "
-                                            "value->>'$.name'");
+            const QString name = error.why.section(u": "_s, 1).section(u" - "_s, 0, 0).section(u'.', -1).remove(u'"');
+            const auto meant =
+                std::ranges::find_if(fields, [&name](const QString& each) { return isTypoOf(name, each); });
+            error.why += u". "_s + (meant != fields.end() ? Text::tr("Perhaps you mean %1").arg(*meant)
+                                                          : Text::tr("A text needs single quotes"));
+            error.why += u". "_s + Text::tr("A field that was not in the sample is written value->>'$.name'");
             if (!fields.isEmpty())
                 error.why += u". "_s + Text::tr("The sample has the fields %1").arg(fields.mid(0, 30).join(u", "));
         } else if (error.why == u"no query solution") {

@@ -161,9 +161,17 @@ Result<std::unique_ptr<RowStream>> TopicSource::read(const RowShape& shape, cons
             Text::tr("an open transaction holds back the newest messages of %1 in %n partition(s)", nullptr, heldBack)
                 .arg(topic()));
     if (m_format.masks.appliesTo(topic()) &&
-        (shape.hasKey || shape.hasValue || shape.hasHeaders || !shape.fields.empty()))
+        (shape.hasKey || shape.hasValue || shape.hasHeaders || !shape.fields.empty())) {
+        QStringList masked;
+        for (const auto& rule : m_format.masks.rulesFor(topic()))
+            masked.append(rule.field);
+        masked.removeDuplicates();
         m_reads.account.notes.append(
-            Text::tr("%1 has masking rules, so the query sees its masked values.").arg(topic()));
+            masked.isEmpty() ? Text::tr("%1 has masking rules, so the query sees its masked values.").arg(topic())
+                             : Text::tr("%1 has masking rules, so the query sees substitutes for %2. Comparing those "
+                                        "with an original finds nothing.")
+                                   .arg(topic(), masked.join(u", ")));
+    }
     return std::make_unique<RowStream>(m_reads, m_format, scan, std::move(order));
 }
 

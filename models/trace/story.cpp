@@ -193,6 +193,19 @@ Result<Sendings> sendingsFor(const QList<search::TraceHit>& hits, operations::Co
 
 } // namespace
 
+Result<QList<search::LateOffsets>> sentWithin(const TimeRange& times, operations::Context& context) {
+    QList<search::LateOffsets> sent;
+    if (!times.fromMs)
+        return sent;
+    auto* database = TRY(context.backend<store::Database>());
+    const auto metadata = TRY(changes::metadataOf(context));
+    for (const auto& topic : metadata.topics)
+        for (const auto& arrival : TRY(replay::arrivalsIn(*database, metadata.clusterId, topic)))
+            if (arrival.arrivedMs >= *times.fromMs && (!times.untilMs || arrival.sentMs < *times.untilMs))
+                sent.append({topic.name, arrival.place.partition, arrival.offsets.first, arrival.offsets.last});
+    return sent;
+}
+
 Story storyOf(const search::TraceResult& found, const Sendings& sendings) {
     Sequencer sequencer(found.hits);
     for (const auto& arrival : sendings.arrivals)
@@ -206,6 +219,7 @@ Story readStory(search::TraceResult found, operations::Context& context) {
     if (!sendings)
         found.gaps.append(QCoreApplication::translate("Trace", "it is unknown which messages Samsa has sent again (%1)")
                               .arg(sendings.error().why));
+    found.gaps.removeDuplicates();
     return storyOf(found, sendings.value_or(Sendings()));
 }
 
@@ -239,7 +253,8 @@ void addReaders(Story& story, const session::GroupsSnapshot* groups) {
                     continue;
                 (own.committed > record.offset ? step.readBy : step.unreadBy).append(group.id);
                 if (own.committed <= record.offset && (!first || i < first->step))
-                    first = {group.id, i, own.committed < 0 ? -1 : std::max<qint64>(0, record.offset - own.position())};
+                    first = {group.id, i, own.committed < 0 ? -1 : std::max<qint64>(0, record.offset - own.position()),
+                             group.isIdle()};
             }
         if (first)
             story.waiting.append(*first);

@@ -31,6 +31,7 @@ struct Waiting {
     QString group;
     qsizetype step = 0;
     qint64 offsetsBefore = -1; ///< What the group has to read first in that partition, or -1 if that is unknown.
+    bool isIdle = false;       ///< No consumer of the group is running.
 };
 
 struct Story {
@@ -46,6 +47,9 @@ struct Sendings {
     QList<replay::LoggedArrival> arrivals = {};
     QMap<QString, QList<replay::SentBack>> letters = {}; ///< By their dead-letter topic, newest first.
 };
+
+/// What Samsa has sent within `times`, for Trace::run. Timestamps would miss it, because they may be kept. It blocks.
+Result<QList<search::LateOffsets>> sentWithin(const TimeRange& times, operations::Context& context);
 
 /// Pure.
 Story storyOf(const search::TraceResult& found, const Sendings& sendings);

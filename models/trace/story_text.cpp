@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 #include <QSet>
+#include <map>
 
 namespace models::trace {
 namespace {
@@ -70,8 +71,52 @@ QString failureClause(const QList<const Step*>& steps) {
     return StoryText::tr("Arrived in %1").arg(steps.last()->hit.topic);
 }
 
+/// "12 messages failed in billing, 1 was sent back", for an ID that many messages share, such as a customer's. It is
+/// empty if no message failed, or if the story is that of a single one.
+QString countsClause(const Story& story) {
+    std::map<std::tuple<QString, int, qint64>, bool> isSentBack; // By the place of each message that failed.
+    QList<const Step*> failures;
+    qint64 again = 0;
+    for (const Step& step : story.steps) {
+        if (step.kind != Step::Kind::DeadLetter && (step.kind != Step::Kind::Retry || step.sentBackMs < 0))
+            continue;
+        if (step.failedAgain) {
+            again += step.sentBackMs < 0 ? 1 : 0;
+            continue;
+        }
+        const auto& failure = step.failure;
+        const auto place = failure && failure->offset >= 0
+                               ? std::tuple(failure->topic, failure->partition, failure->offset)
+                               : std::tuple(step.hit.topic, step.hit.record.partition, step.hit.record.offset);
+        bool& isSent = isSentBack.try_emplace(place, true).first->second;
+        isSent = isSent && step.sentBackMs >= 0;
+        failures.append(&step);
+    }
+    if (failures.isEmpty())
+        return {};
+    const qint64 failed = std::ssize(isSentBack);
+    const auto isOriginal = [&topic = std::get<0>(isSentBack.begin()->first)](const Step& step) {
+        return step.kind == Step::Kind::Message && step.hit.topic == topic;
+    };
+    if (failed == 1 && std::ranges::count_if(story.steps, isOriginal) <= 1)
+        return {};
+    const bool namesNobody =
+        std::ranges::all_of(failures, [](const Step* step) { return isSkipped(*step) || whoFailed(*step).isEmpty(); });
+    QString clause =
+        namesNobody   ? (failed == 1 ? StoryText::tr("1 message became a dead letter")
+                                     : StoryText::tr("%1 messages became dead letters").arg(format::count(failed)))
+        : failed == 1 ? StoryText::tr("1 message failed in %1").arg(whoFailed(failures))
+                      : StoryText::tr("%1 messages failed in %2").arg(format::count(failed), whoFailed(failures));
+    if (const qint64 sent = std::ranges::count_if(isSentBack, [](const auto& each) { return each.second; }); sent > 0)
+        clause = sent == 1 ? StoryText::tr("%1, 1 was sent back").arg(clause)
+                           : StoryText::tr("%1, %2 were sent back").arg(clause, format::count(sent));
+    return again > 0 ? StoryText::tr("%1, %2 failed again").arg(clause, format::count(again)) : clause;
+}
+
 /// Says what happened, without who has read it.
 QString eventsClause(const Story& story, qint64 nowMs) {
+    if (QString counts = countsClause(story); !counts.isEmpty())
+        return counts;
     QList<const Step*> repaired, open, retries;
     qint64 sentBackMs = -1;
     for (const Step& step : story.steps) {
@@ -170,15 +215,17 @@ QString placeText(const search::TraceHit& hit, bool withTopic) {
 
 Line waitingLine(const Story& story, const Waiting& waiting) {
     const qint64 before = waiting.offsetsBefore;
+    const QString distance = before < 0    ? StoryText::tr("The group has committed no offset in this partition.")
+                             : before == 0 ? StoryText::tr("It is the group's next message in this partition.")
+                             : before == 1
+                                 ? StoryText::tr("The group is one offset before it.")
+                                 : StoryText::tr("The group is %1 offsets before it.").arg(format::count(before));
     return {.step = waiting.step,
             .waitingGroup = waiting.group,
             .time = StoryText::tr("now"),
             .title = StoryText::tr("Not yet read by %1").arg(waiting.group),
             .place = placeText(story.steps[waiting.step].hit, true),
-            .detail = before < 0    ? StoryText::tr("The group has committed no offset in this partition.")
-                      : before == 0 ? StoryText::tr("It is the group's next message in this partition.")
-                      : before == 1 ? StoryText::tr("The group is one offset before it.")
-                                    : StoryText::tr("The group is %1 offsets before it.").arg(format::count(before))};
+            .detail = waiting.isIdle ? StoryText::tr("No consumer is running. %1").arg(distance) : distance};
 }
 
 } // namespace
@@ -223,6 +270,10 @@ QString summary(const Story& story, qint64 nowMs) {
     if (const Step& first = story.steps.first();
         story.steps.size() > 1 && first.isTimed && first.timeMs >= 0 && first.timeMs + 1'000 <= nowMs)
         sentences.append(StoryText::tr("The first was written %1.").arg(format::age(nowMs - first.timeMs)));
+    if (std::ranges::any_of(story.steps, [](const Step& step) { return step.sentBackMs >= 0; }) &&
+        std::ranges::count(story.steps, Step::Kind::SentBack, &Step::kind) == 0)
+        sentences.append(StoryText::tr("What was sent back is not among them. It may be outside the chosen topics or "
+                                       "times, or it was edited or deleted."));
     if (!story.knowsAllGroups)
         sentences.append(StoryText::tr("Not all consumer groups are known, so others may not have read it yet."));
     return sentences.join(u' ');

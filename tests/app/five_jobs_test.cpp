@@ -111,7 +111,7 @@ private slots:
             QVERIFY(!keysOf(u"payments"_s).contains(order));
             user.press(u"Open dead letters"_s);
             QVERIFY(read(u"-c 1 -t orders.DLT"_s).contains(order));
-            user.select("Failed messages", uR"(^0 · 0\|)"_s);
+            user.select("Failed messages", uR"(^0\|0\|)"_s);
             user.press(u"Send 1 again…"_s);
             user.read(u"warehouse will get it a second time"_s);
             picture(u"plan"_s);

@@ -99,7 +99,7 @@ private slots:
             const qint64 sent = exported[3].section(u',', 0, 0).toLongLong();
             QCOMPARE(exported[3].trimmed(), u"%1,9,"_s.arg(sent));
             REQUIRE(shownRow(rig, 2)[0].contains(models::format::clock(sent, false)));
-            QCOMPARE(shownRow(rig, 2).sliced(1), (QStringList{u"9.0"_s, u"NULL"_s}));
+            QCOMPARE(shownRow(rig, 2).sliced(1), (QStringList{u"9.00"_s, u"NULL"_s}));
 
             table(rig)->selectRow(1);
             UNTIL(inspected(rig, u"total"_s) == u"-2.5" && rig.text().contains(u"orders, partition 0, offset 1,"));
@@ -126,6 +126,8 @@ private slots:
             REQUIRE(tree->findItems(u"total"_s, Qt::MatchRecursive).isEmpty()); // Nobody has asked for orders.
             rig.trigger(u"sql.run"_s);
             QCOMPARE(shownRow(rig, 0), QStringList{u"3"_s});
+            rig.type(u"Topic or field"_s, u"total"_s);
+            UNTIL(!tree->findItems(u"total"_s, Qt::MatchRecursive).isEmpty());
         });
     }
 
@@ -156,8 +158,8 @@ private slots:
             rig.trigger(u"sql.chart"_s);
             auto* chart = rig.find<ui::sql::ResultChart>(u"Chart of the result"_s);
             const QImage before = chart->grab().toImage();
-            chooseForCell(table(rig), u"Leave out total = 9.0"_s);
-            UNTIL(table(rig)->shownCount() == 3 && rig.text().contains(u"3 rows with total ≠ 9.0"));
+            chooseForCell(table(rig), u"Leave out total = 9.00"_s);
+            UNTIL(table(rig)->shownCount() == 3 && rig.text().contains(u"3 rows with total ≠ 9.00"));
             UNTIL(chart->grab().toImage() != before);
 
             rig.trigger(u"sql.replay"_s);
@@ -236,12 +238,17 @@ private slots:
                      u"-P -K\t -t orders.DLT -H __connect.errors.topic=orders -H __connect.errors.partition=0 "
                      "-H __connect.errors.offset=2 -H __connect.errors.connector.name=billing"_s.split(u' '),
                      "c\t{\"total\":9}\n");
+            const QString since = QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs);
             REQUIRE(tests::samsa(u"replay -c shop -t orders.DLT --to-original"_s.split(u' ')).code == 0);
             rig.main().go({key, u"trace"_s, {}, {{u"text"_s, u"c"_s}, {u"do"_s, u"run"_s}}});
             UNTIL(rig.text().contains(u"Failed in billing, sent back "));
             const auto rows = tests::CountingUser(rig.desk()).rows("Timeline");
             REQUIRE(rows.size() == 3 && rows.last().contains(u"|Sent back|orders|0|3|"));
             UNTIL(rig.text().contains(u"artition 0, offset 3"));
+
+            // The copy has kept the timestamp of its dead letter, but it was written after this time.
+            rig.main().go({key, u"trace"_s, {}, {{u"text"_s, u"c"_s}, {u"since"_s, since}, {u"do"_s, u"run"_s}}});
+            UNTIL(rig.text().contains(u"Sent back to orders "));
         });
     }
 
@@ -284,6 +291,7 @@ private slots:
             UNTIL(editor(rig)->problems().size() == 1);
             QCOMPARE(editor(rig)->text().mid(editor(rig)->problems()[0].from, editor(rig)->problems()[0].length),
                      u"totl"_s);
+            REQUIRE(rig.text().contains(u"Perhaps you mean total."));
             const QString endless =
                 u"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT %1 FROM n"_s;
             run(rig, endless.arg(u"i"));

@@ -1,6 +1,7 @@
 #include "ui/deadletters/dead_letter_tables.h"
 
 #include "models/base/format.h"
+#include "models/masking/mask_column.h"
 #include "models/serdes/decode.h"
 #include "ui/messages/cell_text.h"
 
@@ -12,6 +13,8 @@ using models::deadletters::Letter;
 namespace format = models::format;
 
 namespace {
+
+constexpr qsizetype kSortedCharactersMax = 200;
 
 QVariant dateCell(qint64 ms, int role) {
     return role == models::SortRole ? QVariant(ms) : ms < 0 ? QVariant() : QVariant(format::dateTime(ms));
@@ -61,22 +64,26 @@ QVariant letterCell(const LetterRow& row, int column, int role) {
         return column == LetterTable::KeyColumn ? letter.key : letter.message;
     if (role != Qt::DisplayRole && role != models::SortRole)
         return {};
-    const auto place = [role](int partition, qint64 offset) -> QVariant {
-        if (role == models::SortRole)
-            return qint64(partition) << 44 | offset;
-        if (offset < 0)
-            return partition < 0 ? QVariant() : QVariant(QString::number(partition));
-        return LetterTable::tr("%1 · %2", "partition, offset").arg(partition).arg(format::count(offset));
+    const auto number = [role](qint64 value) {
+        return role == models::SortRole ? QVariant(value) : value < 0 ? QVariant() : QVariant(QString::number(value));
     };
     switch (column) {
-    case LetterTable::PositionColumn:
-        return place(letter.partition, letter.offset);
+    case LetterTable::PartitionColumn:
+        return role == models::SortRole ? qint64{letter.partition} << 44 | letter.offset : number(letter.partition);
+    case LetterTable::OffsetColumn:
+        return number(letter.offset);
     case LetterTable::TimeColumn:
         return timeCell(letter.timestampMs, role);
-    case LetterTable::FromColumn:
-        return place(letter.fromPartition, letter.fromOffset);
+    case LetterTable::FromPartitionColumn:
+        return number(letter.fromPartition);
+    case LetterTable::FromOffsetColumn:
+        return number(letter.fromOffset);
     case LetterTable::KeyColumn:
         return letter.key;
+    case LetterTable::ValueColumn:
+        return role == models::SortRole ? letter.value.left(kSortedCharactersMax) : letter.value;
+    case LetterTable::MaskColumn:
+        return letter.maskedFields;
     case LetterTable::MessageColumn:
         return letter.message;
     default:
@@ -126,14 +133,17 @@ GroupTable::GroupTable(QObject* parent)
 }
 
 LetterTable::LetterTable(QObject* parent)
-    : SnapshotTableModel(
-          {{QStringLiteral("place"), tr("Message")},
-           {QStringLiteral("time"), tr("Time")},
-           {QStringLiteral("from"), tr("Came from"), false, tr("Partition and offset in the original topic"), false},
-           {QStringLiteral("key"), tr("Key")},
-           {QStringLiteral("said"), tr("Error message")},
-           {QStringLiteral("sent"), tr("Sent again")}},
-          parent) {
+    : SnapshotTableModel({{QStringLiteral("partition"), tr("Partition"), true},
+                          {QStringLiteral("offset"), tr("Offset"), true},
+                          {QStringLiteral("time"), tr("Time")},
+                          {QStringLiteral("fromPartition"), tr("Original partition"), true, {}, false},
+                          {QStringLiteral("fromOffset"), tr("Original offset"), true, {}, false},
+                          {QStringLiteral("key"), tr("Key")},
+                          {QStringLiteral("value"), tr("Value")},
+                          {QStringLiteral("said"), tr("Error message")},
+                          {QStringLiteral("sent"), tr("Sent again")},
+                          {models::masking::kMaskColumn, models::masking::kMaskColumn, false, {}, false}},
+                         parent) {
     setCellFunction(letterCell);
 }
 

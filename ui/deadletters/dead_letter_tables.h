@@ -52,7 +52,18 @@ struct LetterRow {
 class LetterTable : public models::SnapshotTableModel<LetterRow> {
     Q_OBJECT
 public:
-    enum Column { PositionColumn, TimeColumn, FromColumn, KeyColumn, MessageColumn, SentColumn };
+    enum Column {
+        PartitionColumn,
+        OffsetColumn,
+        TimeColumn,
+        FromPartitionColumn,
+        FromOffsetColumn,
+        KeyColumn,
+        ValueColumn,
+        MessageColumn,
+        SentColumn,
+        MaskColumn
+    };
     explicit LetterTable(QObject* parent);
     /// "0:17"
     [[nodiscard]] static QString keyOf(const models::deadletters::Letter& letter);

@@ -5,16 +5,20 @@
 #include "models/base/task.h"
 #include "models/deadletters/dead_letter_topics.h"
 #include "models/masking/cluster_masks.h"
+#include "models/masking/mask_column.h"
 #include "models/session/cluster_session.h"
 #include "ui/deadletters/letter_details.h"
+#include "ui/messages/cell_text.h"
 #include "ui/messages/fetching_inspector.h"
 #include "ui/messages/stored_decoding.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
+#include "ui/theme/text_line.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/state_view.h"
+#include "ui/widgets/table_delegate.h"
 #include "ui/widgets/table_view.h"
 
 #include <QCoreApplication>
@@ -90,7 +94,7 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     makeLetterList(below);
     fitColumns(false);
     makeDetails(below);
-    below->setSizes({600, 500});
+    below->setSizes({760, 380});
     below->setStretchFactor(0, 3);
     below->setStretchFactor(1, 2);
     split->addWidget(below);
@@ -130,7 +134,11 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
         refresh();
     });
     connect(session, &models::session::ClusterSession::topicsChanged, this, [this] {
+        const qsizetype before = std::exchange(m_leaderless, leaderlessCount());
         if (m_topic != topicToList()) {
+            catchUp();
+        } else if (m_leaderless < before && !m_letters.unread.isEmpty()) {
+            m_read.clear();
             catchUp();
         } else if (isVisible() && !m_reading && !m_read.isEmpty() && m_registryUrl != registryUrlOf(*m_session)) {
             forget(); // A local cluster's registry starts after its brokers.
@@ -154,14 +162,18 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
 void DeadLettersPage::makeLetterList(QWidget* parent) {
     auto* card = new widgets::Card(parent);
     auto* content = new QWidget(card);
-    auto* filter = new widgets::SearchField(tr("Filter by key or error"), content);
+    auto* filter = new widgets::SearchField(tr("Filter by key, value or error"), content);
     m_filter = filter;
     m_letterView = new widgets::TableView(content);
     m_letterView->setSource(m_rows);
     m_letterView->setAccessibleName(tr("Failed messages"));
-    m_letterView->setEmptyText(tr("No dead letter matches."));
-    m_letterView->setInitialWidths(
-        {{u"place"_s, 100}, {u"time"_s, 120}, {u"from"_s, 100}, {u"key"_s, 100}, {u"sent"_s, 120}}, u"said"_s);
+    m_letterView->setInitialWidths({{u"partition"_s, 84},
+                                    {u"offset"_s, 76},
+                                    {u"time"_s, 120},
+                                    {u"key"_s, 100},
+                                    {u"value"_s, 200},
+                                    {u"sent"_s, 120}},
+                                   u"said"_s);
     m_letterView->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
         if (index.column() != LetterTable::MessageColumn)
@@ -225,8 +237,31 @@ void DeadLettersPage::fitColumns(bool anyWasSent) {
     const QStringList unused = anyWasSent ? QStringList() : QStringList(u"sent"_s);
     m_groupView->setNarrow({{u"exception"_s, 180}, {u"topic"_s, 110}, {u"first"_s, 190}, {u"last"_s, 190}},
                            unused + QStringList{u"first"_s, u"last"_s});
-    m_letterView->setNarrow({{u"time"_s, 110}, {u"key"_s, 80}, {u"said"_s, 200}},
-                            unused + QStringList{u"from"_s, u"place"_s, u"time"_s});
+    // The oldest time is the longest, because it may need its day. A time that is cut says nothing.
+    qint64 oldestMs = QDateTime::currentMSecsSinceEpoch();
+    for (const auto& group : std::as_const(m_letters.groups))
+        oldestMs = std::min(oldestMs, group.firstMs);
+    const theme::Theme& theme = theme::of(this);
+    const int time = static_cast<int>((theme::textWidth(theme.font(theme::Face::Mono), messages::timeText(oldestMs)) +
+                                       3 * widgets::TableDelegate::kCellPad) /
+                                      std::max(1.0, theme.textScale));
+    m_letterView->setNarrow({{u"partition"_s, 80},
+                             {u"offset"_s, 70},
+                             {u"time"_s, time},
+                             {u"key"_s, 80},
+                             {u"value"_s, 170},
+                             {u"said"_s, 170},
+                             {u"sent"_s, time}},
+                            unused + QStringList{models::masking::kMaskColumn, u"fromPartition"_s, u"fromOffset"_s,
+                                                 u"partition"_s, u"offset"_s, u"time"_s});
+}
+
+qsizetype DeadLettersPage::leaderlessCount() const {
+    const auto topics = m_session->topics();
+    const auto* topic = topics ? topics->find(m_topic) : nullptr;
+    return topic == nullptr
+               ? 0
+               : std::ranges::count_if(topic->partitions, [](const auto& each) { return each.leader < 0; });
 }
 
 DeadLettersPage::~DeadLettersPage() {
@@ -333,6 +368,7 @@ void DeadLettersPage::read() {
     }
     const QString topic = m_topic;
     m_source = sourceNow();
+    m_leaderless = leaderlessCount();
     m_registryUrl = registryUrlOf(*m_session);
     // Every topic has this sub-tab, so a click on it must not read a large ordinary topic from its start.
     const auto depth = m_readsAll || models::deadletters::isNamedForFailures(topic) ? Depth::Whole : Depth::NewestFirst;
@@ -391,6 +427,16 @@ void DeadLettersPage::setLetters(const Letters& letters, const QList<SentBack>& 
     for (const auto& letter : letters.letters)
         rows[letter.group].sent += m_marks.whenMs(letter) >= 0 ? 1 : 0;
     m_groups->setRows(rows);
+    // Exported and copied rows take this column along, so that an import recognizes masked values.
+    const bool isMasked =
+        std::ranges::any_of(letters.letters, [](const Letter& each) { return !each.maskedFields.isEmpty(); });
+    m_letterView->setColumnHidden(LetterTable::MaskColumn, !isMasked);
+    QStringList noMatch{tr("No dead letter matches.")};
+    if (isMasked)
+        noMatch.append(tr("The filter sees only the substitutes of masked fields."));
+    if (letters.cutValues > 0)
+        noMatch.append(tr("It sees only the start of long values."));
+    m_letterView->setEmptyText(noMatch.join(u' '));
     fitColumns(std::ranges::any_of(rows, [](const GroupRow& row) { return row.sent > 0; }));
     const auto wanted = m_wantedLetter.isEmpty() || m_wantedTopic != m_topic
                             ? letters.letters.end()
@@ -420,7 +466,8 @@ void DeadLettersPage::fillLetters() {
     for (const auto& letter : m_letters.letters)
         if (filter.isEmpty() ? wanted.contains(letter.group)
                              : letter.key.contains(filter, Qt::CaseInsensitive) ||
-                                   letter.message.contains(filter, Qt::CaseInsensitive))
+                                   letter.message.contains(filter, Qt::CaseInsensitive) ||
+                                   letter.value.contains(filter, Qt::CaseInsensitive))
             rows.append({letter, m_marks.whenMs(letter)});
     m_rows->setRows(rows);
 }
@@ -500,6 +547,8 @@ void DeadLettersPage::showNoLetters(const QStringList& related) {
                          nullptr, u"masked"_s);
         return;
     }
+    if (!m_letters.unread.isEmpty())
+        return state->showEmpty(tr("No dead letters in what could be read"), banner().text, m_again, u"warning"_s);
     QString text =
         m_letters.sampled
             ? tr("None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.")
@@ -532,8 +581,8 @@ shell::PageHeader DeadLettersPage::header() const {
     if (m_letters.groups.isEmpty())
         return header;
     if (m_letters.count > 0)
-        header.pills.append(
-            {tr("%1 dead letter(s)", nullptr, widgets::many(m_letters.count)).arg(format::count(m_letters.count))});
+        header.pills.append({tr("%1 dead letter(s)", nullptr, widgets::many(m_letters.count))
+                                 .arg(models::qualified(format::count(m_letters.count), certainty()))});
     qint64 sent = 0;
     for (int i = 0; i < m_groups->rowCount(); ++i)
         sent += m_groups->rowAt(i).sent;
@@ -548,6 +597,22 @@ shell::PageHeader DeadLettersPage::header() const {
     return header;
 }
 
+models::Certainty DeadLettersPage::certainty() const {
+    const auto& unread = m_letters.unread;
+    if (unread.isEmpty())
+        return {};
+    const QString first =
+        tr("partition %1 of %2 could not be read (%3)").arg(unread.firstKey()).arg(m_topic, unread.first());
+    return models::Certainty::atLeast(
+        unread.size() == 1 ? first : tr("%1, nor could %2 more").arg(first, format::count(unread.size() - 1)));
+}
+
+shell::Pill DeadLettersPage::banner() const {
+    if (m_letters.unread.isEmpty())
+        return {};
+    return {tr("Dead letters may be missing, because %1.").arg(certainty().reason), theme::Tone::Warn};
+}
+
 QStringList DeadLettersPage::status() const {
     QStringList parts;
     if (m_topic != m_place.name)
@@ -556,6 +621,9 @@ QStringList DeadLettersPage::status() const {
         parts << tr("reading…");
     if (m_letters.count > m_letters.letters.size())
         parts << tr("The first %1 are listed.").arg(format::count(m_letters.letters.size()));
+    if (m_letters.cutValues > 0)
+        parts << tr("Long values of which only the start is listed and filtered: %1")
+                     .arg(format::count(m_letters.cutValues));
     if (m_letters.others > 0 && m_letters.count > 0)
         parts
             << tr("%1 other message(s)", nullptr, widgets::many(m_letters.others)).arg(format::count(m_letters.others));

@@ -49,6 +49,8 @@ public:
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] models::Certainty certainty() const override;
+    [[nodiscard]] shell::Pill banner() const override;
     [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;
@@ -68,6 +70,7 @@ private:
     void makeDetails(QWidget* parent);
     void arrangeDetails();
     void fitColumns(bool anyWasSent);
+    [[nodiscard]] qsizetype leaderlessCount() const;
     /// The topic whose messages are to be listed.
     [[nodiscard]] QString topicToList() const;
     void catchUp();
@@ -117,6 +120,7 @@ private:
     QString m_registryUrl;                      ///< The one that the session had when the topic was read.
     QString m_wantedLetter;                     ///< It is selected as soon as it has been read.
     QString m_wantedTopic;                      ///< The topic that this letter is in.
+    qsizetype m_leaderless = 0;                 ///< The partitions without a leader when the topics last changed.
     bool m_readsAll = false;
     bool m_reading = false;
     bool m_showsFailure = false;

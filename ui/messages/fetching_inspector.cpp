@@ -12,6 +12,7 @@
 #include "ui/widgets/state_view.h"
 
 #include <QTimer>
+#include <QTreeWidget>
 
 namespace ui::messages {
 
@@ -41,6 +42,7 @@ FetchingInspector::FetchingInspector(shell::PageContext& context, const models::
     setNamesTopic(subject == Subject::Message);
     serveFields(context, session->key());
     offerSearches();
+    connect(this, &Inspector::decoded, this, &FetchingInspector::selectSought);
     if (subject == Subject::Message)
         addTools();
     // What is masked depends on the decoders, so a message is read again after any choice.
@@ -93,6 +95,16 @@ void FetchingInspector::offerSearches() {
         if (!refusesMasked(place))
             trace(place, m_context, m_session->key());
     });
+}
+
+void FetchingInspector::selectSought() {
+    const auto* tree = findChild<QTreeWidget*>();
+    if (m_sought.isEmpty() || tree->currentItem() != nullptr)
+        return;
+    for (const auto match : {Qt::MatchFixedString, Qt::MatchContains})
+        for (auto* item : tree->findItems(m_sought, match | Qt::MatchCaseSensitive | Qt::MatchRecursive, 1))
+            if (FieldTree::canFind(item))
+                return fields()->reveal(item);
 }
 
 void FetchingInspector::showMessage(const QString& topic, int partition, qint64 offset) {
@@ -178,7 +190,7 @@ void FetchingInspector::mask(const Record& stored) {
             if (request != m_request)
                 return;
             if (!masked)
-                return showFailure(tr("The message at this offset is no dead letter, or masking withholds it."));
+                return showFailure(tr("The message at this offset is not a dead letter, or masking withholds it."));
             m_patience->stop();
             setSource(m_reading, masked->fields);
             show(&masked->record);

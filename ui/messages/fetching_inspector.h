@@ -30,6 +30,8 @@ public:
 
     void showMessage(const QString& topic, int partition, qint64 offset);
     void clear();
+    /// Selects the field that has this text in each message that is shown from now on.
+    void setSought(const QString& text) { m_sought = text; }
 
 signals:
     /// Why the dead letter that is now shown failed. It is empty while none is shown.
@@ -43,6 +45,7 @@ private:
     };
     void addTools();
     void offerSearches();
+    void selectSought();
     [[nodiscard]] bool refusesMasked(const QStringList& place) const;
     [[nodiscard]] shell::Location placeIn(const QString& kind) const;
     void showWaiting();
@@ -60,6 +63,7 @@ private:
     QTimer* m_patience; ///< Until it ends, the previous message stays, so that a quick answer does not flicker.
     QAction* m_retry;
     QString m_topic; ///< It is empty if no message is wanted.
+    QString m_sought;
     int m_partition = 0;
     qint64 m_offset = 0;
     quint64 m_request = 0; ///< Answers to earlier requests are dropped.

@@ -10,6 +10,7 @@
 #include "ui/query/chosen_decoding.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/plain_table_view.h"
 #include "ui/widgets/state_view.h"
@@ -63,6 +64,7 @@ ProfilePage::~ProfilePage() {
 QWidget* ProfilePage::makeContent() {
     auto* content = new QWidget(this);
     m_timeCard = new widgets::Card(tr("Messages over time"), {}, content);
+    m_timeCard->head()->addWidget((new widgets::Button(m_refresh, theme::ButtonKind::Quiet, m_timeCard))->small());
     m_times = new SearchHistogram(m_timeCard);
     m_timeCard->body()->addWidget(m_times);
     connect(m_times, &SearchHistogram::chosen, this, [this](qint64 fromMs, qint64 untilMs) {
@@ -84,7 +86,8 @@ QWidget* ProfilePage::makeContent() {
     auto* fieldCard = new widgets::Card(tr("Fields"), {}, content);
     m_fields =
         addTable(fieldCard, tr("Fields"), m_profile.fieldTable(),
-                 {{u"field"_s, 150}, {u"types"_s, 70}, {u"nullShare"_s, 110}, {u"distinct"_s, 80}}, u"mostFrequent"_s);
+                 {{u"field"_s, 150}, {u"types"_s, 70}, {u"nullShare"_s, 110}, {u"distinct"_s, 80}, {u"range"_s, 150}},
+                 u"mostFrequent"_s);
     m_valueCard = new widgets::Card(tr("Most frequent values"), {}, content);
     m_valueCard->keepNoteInHead();
     m_values = new ValueGrid(tr("Most frequent values"), m_valueCard);
@@ -227,6 +230,13 @@ models::Certainty ProfilePage::certainty() const {
     return !m_stack->showsContent() || m_profile.gaps.isEmpty()
                ? models::Certainty()
                : models::Certainty::atLeast(m_profile.gaps.join(u"; "));
+}
+
+shell::Pill ProfilePage::banner() const {
+    const auto sureness = certainty();
+    if (sureness.isExact())
+        return {};
+    return {tr("The profile is incomplete: %1.").arg(sureness.reason), theme::Tone::Warn};
 }
 
 QWidget* ProfilePage::firstFocus() {

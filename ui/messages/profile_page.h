@@ -34,6 +34,7 @@ public:
     [[nodiscard]] shell::Location location() const override { return m_place; }
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] models::Certainty certainty() const override;
+    [[nodiscard]] shell::Pill banner() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 
 private:

@@ -1,5 +1,6 @@
 #include "ui/messages/value_grid.h"
 
+#include "models/base/time_role.h"
 #include "ui/messages/cell_text.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/table_delegate.h"
@@ -74,6 +75,9 @@ GridColumn gridColumnOf(const models::PlainTable& table, qsizetype index, Holds 
         const bool isNumber = isNumberIn(cell, holds);
         if (isNumber)
             column.numbers.measure(cell.text);
+        // A double has lost the zero of 45.90, and most numbers with a short fraction are money.
+        if (cell.json.isDouble() && cell.text.contains(u'.'))
+            column.numbers.measure(u"0.00");
         balance += isNumber ? 1 : -1;
         column.isOfNumbers = (column.isOfNumbers || isNumber) && balance >= 0;
         column.hasMilliseconds = column.hasMilliseconds ||
@@ -117,6 +121,8 @@ public:
         , m_looks(std::move(looks)) {
         setCellFunction([](const GridRow& row, int column, int role) -> QVariant {
             const auto& cell = row.plain.cells.at(column);
+            if (role == models::kTimeRole)
+                return -1;
             if (role == models::SortRole)
                 return sortValueOf(cell, row.holds.at(column));
             if (role == models::NumberRole && row.holds.at(column) == Holds::Worded)

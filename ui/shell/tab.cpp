@@ -1,6 +1,7 @@
 #include "ui/shell/tab.h"
 
 #include "ui/shell/window_language.h"
+#include "ui/widgets/table_export.h"
 
 #include <QJsonArray>
 #include <QStackedWidget>
@@ -184,6 +185,15 @@ bool Tab::show(const Location& target, bool reopen) {
         if (target.cluster != m_cluster)
             moveTo(target);
         adopt(page, target.kind);
+        widgets::describeExports(page, [this, page] {
+            const auto sureness = page->certainty();
+            const bool lacksRows = sureness.kind == models::Certainty::Kind::AtLeast && !sureness.reason.isEmpty();
+            const QString caveat =
+                lacksRows ? tr("They are incomplete, because %1.").arg(sureness.reason) : models::explanation(sureness);
+            return widgets::ExportOrigin{m_label.title, caveat, [this](const QString& text, bool isComplete) {
+                                             notify({text, isComplete ? theme::Tone::Good : theme::Tone::Warn});
+                                         }};
+        });
         reopen = true;
     }
     m_page = page;

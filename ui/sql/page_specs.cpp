@@ -3,14 +3,17 @@
 #include "ui/sql/sql_page.h"
 #include "ui/sql/trace_page.h"
 
+#include <map>
+
 namespace ui::sql {
 
 using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
-    const auto sql = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
+    const auto histories = std::make_shared<std::map<QString, QStringList>>(); // By cluster.
+    const auto sql = [&services, histories](shell::PageContext& context, auto* session, QWidget* parent) {
         return new SqlPage(context, session, services.changes(session->key()), services.masks(session->key()),
-                           &services.selections, parent);
+                           &services.selections, {histories, &(*histories)[session->key()]}, parent);
     };
     const auto trace = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
         return new TracePage(context, session, services.changes(session->key()), services.masks(session->key()),

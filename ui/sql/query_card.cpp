@@ -13,6 +13,7 @@ QueryCard::QueryCard(QWidget* parent)
     , m_editor(new widgets::CodeEditor(widgets::Syntax::Sql, this)) {
     m_editor->setAccessibleName(tr("Query"));
     m_editor->setPlaceholderText(QStringLiteral("SELECT key, count(*) FROM orders GROUP BY key"));
+    m_editor->setLineWrapMode(QPlainTextEdit::WidgetWidth); // The inspector takes width away.
     fill(m_editor);
     body()->setContentsMargins({}); // The editor draws its own frame.
     connect(m_editor, &QPlainTextEdit::textChanged, this, [this] {

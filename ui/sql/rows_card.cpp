@@ -60,7 +60,7 @@ bool hasOnlyNumbers(const models::PlainTable& table, qsizetype column) {
 
 } // namespace
 
-/// The most important thing to know about a result. A button shows the rest.
+/// The most important things to know about a result. A button shows the rest.
 class NoteBand : public QWidget {
 public:
     explicit NoteBand(QWidget* parent)
@@ -82,9 +82,9 @@ public:
     }
     void setNotes(const QStringList& notes) {
         m_notes = notes;
-        m_text->setText(notes.value(0));
-        m_more->setText(RowsCard::tr("%1 more").arg(notes.size() - 1));
-        m_button->setVisible(notes.size() > 1);
+        m_text->setText(notes.mid(0, kShownMax).join(u'\n'));
+        m_more->setText(RowsCard::tr("%1 more").arg(notes.size() - kShownMax));
+        m_button->setVisible(notes.size() > kShownMax);
         setVisible(!notes.isEmpty());
     }
 
@@ -98,7 +98,7 @@ protected:
     }
 
 private:
-    static constexpr int kIcon = 16, kAir = 6;
+    static constexpr int kIcon = 16, kAir = 6, kShownMax = 3;
     widgets::PlainLabel* m_text;
     QAction* m_more;
     QWidget* m_button;
@@ -163,8 +163,9 @@ void RowsCard::showRows(const models::sql::TableResult& result) {
     m_namesMessages = std::ranges::any_of(m_sources, [](const auto& source) { return source.has_value(); });
     m_isComplete = report.gaps.isEmpty();
     QStringList notes = report.notes;
-    if (!m_isComplete)
-        notes.prepend(tr("The result is incomplete: %1.").arg(models::withoutFlagHints(report.gaps.join(u"; "))));
+    if (!m_isComplete) // Without rows, the notes say best why there are none.
+        notes.insert(m_rows.rows.isEmpty() ? std::min<qsizetype>(notes.size(), 2) : 0,
+                     tr("The result is incomplete: %1.").arg(models::withoutFlagHints(report.gaps.join(u"; "))));
     m_note->setNotes(notes);
     setTitle(tr("%Ln row(s)", nullptr, static_cast<int>(m_rows.rows.size())));
     setNote(report.readText());

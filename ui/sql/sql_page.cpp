@@ -10,6 +10,7 @@
 #include "ui/query/chosen_decoding.h"
 #include "ui/query/saved_searches.h"
 #include "ui/shell/error_text.h"
+#include "ui/sql/may_be_saved.h"
 #include "ui/sql/query_card.h"
 #include "ui/sql/rows_card.h"
 #include "ui/sql/sql_words.h"
@@ -42,7 +43,7 @@ constexpr int kRoomForAllPanels = 1100; ///< In a narrower page, the inspector t
 
 SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSession* session,
                  models::changes::ChangeService* changes, models::masking::ClusterMasks* masks,
-                 models::replay::SelectionStore* selections, QWidget* parent)
+                 models::replay::SelectionStore* selections, std::shared_ptr<QStringList> history, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
@@ -50,7 +51,9 @@ SqlPage::SqlPage(shell::PageContext& context, const models::session::ClusterSess
     , m_selections(selections)
     , m_pause(new QTimer(this))
     , m_place{session->key(), u"sql"_s, {}, {}}
-    , m_history(context.state(m_place, kHistoryKey).toStringList()) {
+    , m_history(std::move(history)) {
+    if (m_history->isEmpty())
+        *m_history = context.state(m_place, kHistoryKey).toStringList();
     addCommands();
     makePanels();
     m_query->editor()->setCompleter([this](const QString& text, int position) {
@@ -103,7 +106,7 @@ void SqlPage::makePanels() {
                 return std::unexpected(*refusal);
             return makeQuery(table);
         },
-        m_split);
+        m_masks, m_split);
     auto* middle = new QSplitter(Qt::Vertical, m_split);
     m_query = new QueryCard(middle);
     m_rows = new RowsCard(middle);
@@ -138,6 +141,11 @@ void SqlPage::arrangePanels() {
 void SqlPage::resizeEvent(QResizeEvent* event) {
     Page::resizeEvent(event);
     arrangePanels();
+}
+
+void SqlPage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    updateActions(); // Another tab may have begun the history.
 }
 
 void SqlPage::inspect() {
@@ -237,7 +245,7 @@ void SqlPage::updateActions() {
         allow(id, !m_query->editor()->document()->isEmpty(), tr("Write a query first"));
     allow("stop", m_running != nullptr, tr("No query is running"));
     allow("export", m_rows->table() != nullptr, tr("Run a query first"));
-    allow("history", !m_history.isEmpty(), tr("Run a query first"));
+    allow("history", !m_history->isEmpty(), tr("Run a query first"));
     allow("open", m_rows->currentMessage().has_value(), tr("Select a row that is one message"));
     allow("chart", m_rows->canChart(), tr("Run a query that has a column of numbers"));
     allow("replay", m_rows->namesMessages(), tr("Run a query whose rows are messages"));
@@ -375,18 +383,15 @@ void SqlPage::showResult(const TableResult& result, int firstCharacter, bool isA
     m_query->editor()->setProblems({{from, end - from, result.error->why.section(u". "_s, 0, 0)}});
 }
 
-/// A query may quote personal data, so those of a production or masked cluster are kept only in memory.
 void SqlPage::remember(const QString& sql) {
-    m_history.removeAll(sql);
-    m_history = (QStringList{sql} + m_history).mid(0, kHistoryMax);
-    const bool mayBeSaved = !m_session->config().production && m_masks != nullptr && m_masks->isLoaded() &&
-                            m_masks->current().rules.isEmpty();
-    context().setState(m_place, kHistoryKey, mayBeSaved ? m_history : QStringList());
+    m_history->removeAll(sql);
+    *m_history = (QStringList{sql} + *m_history).mid(0, kHistoryMax);
+    context().setState(m_place, kHistoryKey, mayBeSaved(*m_session, m_masks) ? *m_history : QStringList());
 }
 
 void SqlPage::showHistory() {
     auto* menu = menuBelow(u"history"_s);
-    for (const auto& sql : std::as_const(m_history))
+    for (const auto& sql : std::as_const(*m_history))
         menu->addAction(sql.simplified().left(kMenuCharactersMax).replace(u'&', u"&&"_s), this,
                         [this, sql] { m_query->editor()->replaceText(sql); });
 }

@@ -33,10 +33,10 @@ class TableTree;
 class SqlPage : public shell::Page {
     Q_OBJECT
 public:
-    /// `masks` is null if the cluster can have no masking rules.
+    /// `masks` is null if the cluster can have no masking rules. All tabs of the cluster share `history`.
     SqlPage(shell::PageContext& context, const models::session::ClusterSession* session,
             models::changes::ChangeService* changes, models::masking::ClusterMasks* masks,
-            models::replay::SelectionStore* selections, QWidget* parent);
+            models::replay::SelectionStore* selections, std::shared_ptr<QStringList> history, QWidget* parent);
     ~SqlPage() override;
 
     /// The view has "sql", and "parameters" as NAME=VALUE lines.
@@ -50,6 +50,7 @@ public:
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    void showEvent(QShowEvent* event) override;
 
 private:
     void makePanels();
@@ -83,7 +84,7 @@ private:
     QTimer* m_pause;
     QHash<QString, shell::Action*> m_actions; ///< By their IDs without "sql.".
     shell::Location m_place;
-    QStringList m_history;
+    std::shared_ptr<QStringList> m_history;
     std::shared_ptr<models::sql::TableQuery> m_running;
     models::Certainty m_certainty;
     QString m_took;

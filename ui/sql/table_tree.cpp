@@ -1,7 +1,10 @@
 #include "ui/sql/table_tree.h"
 
+#include "models/base/names.h"
 #include "models/base/task.h"
+#include "models/masking/cluster_masks.h"
 #include "models/serdes/decode.h"
+#include "ui/messages/masked_fields.h"
 #include "ui/shell/error_text.h"
 #include "ui/sql/sql_words.h"
 #include "ui/theme/icons.h"
@@ -25,6 +28,7 @@ namespace {
 enum TreeItemType { TableItem = QTreeWidgetItem::UserType, FieldItem, CaptionItem, FailureItem };
 enum TreeRole { SqlRole = Qt::UserRole, TypeRole, NamedRole };
 constexpr int kTreeInset = 8, kTreeIndent = 12, kTreeIcon = 12, kTreeWidthLeast = 160;
+constexpr qsizetype kSampledAtOnce = 3, kSampledForFilterMax = 50;
 
 QString typeWord(ColumnType type) {
     switch (type) {
@@ -65,16 +69,21 @@ QTreeWidgetItem* addRemark(QTreeWidgetItem* parent, const QString& text) {
     return item;
 }
 
-void addField(QTreeWidgetItem* parent, const Field& field) {
+/// `path` is that of the parent.
+void addField(QTreeWidgetItem* parent, const Field& field, const messages::MaskedFields& masked, QStringList path) {
+    path.append(field.name);
+    const QString type = masked.covers(path) ? TableTree::tr("masked") : typeWord(field.type);
     const QString name = models::serdes::safeText(field.name);
     auto* item = new QTreeWidgetItem(parent, {name}, FieldItem);
     item->setData(0, SqlRole, field.sql);
-    item->setData(0, TypeRole, typeWord(field.type));
-    item->setData(0, Qt::AccessibleDescriptionRole, typeWord(field.type));
+    item->setData(0, TypeRole, type);
+    item->setData(0, Qt::AccessibleDescriptionRole, type);
     item->setToolTip(0, Qt::convertFromPlainText(field.sql.isEmpty() ? name : models::serdes::safeText(field.sql)));
     const bool hasElements = field.type == ColumnType::List && field.children.size() == 1;
+    if (hasElements)
+        path.append(u"0"_s);
     for (const auto& child : hasElements ? field.children.first().children : field.children)
-        addField(item, child);
+        addField(item, child, masked, path);
 }
 
 /// Shows the item if it matches, or something above or below it does. Returns whether it or something below does.
@@ -142,9 +151,10 @@ protected:
 
 } // namespace
 
-TableTree::TableTree(MakeQuery makeQuery, QWidget* parent)
+TableTree::TableTree(MakeQuery makeQuery, const models::masking::ClusterMasks* masks, QWidget* parent)
     : Card(parent)
-    , m_makeQuery(std::move(makeQuery)) {
+    , m_makeQuery(std::move(makeQuery))
+    , m_masks(masks) {
     auto* filter = new widgets::SearchField(tr("Topic or field"), this, {});
     m_filter = filter;
     m_tree = new TableTreeView(this);
@@ -158,6 +168,9 @@ TableTree::TableTree(MakeQuery makeQuery, QWidget* parent)
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_hint = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
     m_hint->setWordWrap(true);
+    m_filterNote = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
+    m_filterNote->setWordWrap(true);
+    m_filterNote->setContentsMargins(kTreeInset, 0, kTreeInset, 0);
     const auto addInset = [this](QWidget* widget) {
         auto* line = new QHBoxLayout;
         line->setContentsMargins(kTreeInset, kTreeInset / 2, kTreeInset, kTreeInset / 2);
@@ -167,6 +180,7 @@ TableTree::TableTree(MakeQuery makeQuery, QWidget* parent)
     setMinimumWidth(theme::scaled(this, kTreeWidthLeast));
     body()->setSpacing(kTreeInset / 2);
     addInset(filter);
+    body()->addWidget(m_filterNote);
     fill(m_tree);
     body()->addWidget(widgets::hairline(this));
     addInset(m_hint);
@@ -251,6 +265,7 @@ void TableTree::forget() {
             load(table);
         else
             qDeleteAll(m_items[table]->takeChildren());
+    applyFilter();
 }
 
 QStringList TableTree::namedColumns() const {
@@ -286,6 +301,7 @@ void TableTree::load(const QString& table) {
             m_loading.remove(table);
             m_samples.insert(table, fields);
             showSample(table);
+            sampleForFilter();
         },
         models::task::Lane::Blocking);
 }
@@ -301,16 +317,18 @@ void TableTree::showSample(const QString& table) {
         return explain();
     }
     const bool isTopic = m_topics.contains(table);
+    const messages::MaskedFields masked{isTopic && m_masks != nullptr ? m_masks->current().rulesFor(table)
+                                                                      : QList<models::masking::Rule>()};
     for (const auto& field : *sample)
         if (!isTopic || !common.contains(field.name))
-            addField(item, field);
+            addField(item, field, masked, {u"value"_s});
     if (isTopic && item->childCount() == 0)
         addRemark(item, tr("No fields in the sample"));
     if (isTopic)
         addRemark(item, tr("In every topic"));
     for (const auto& name : isTopic ? common : QStringList())
         if (const auto field = std::ranges::find(*sample, name, &Field::name); field != sample->end())
-            addField(item, *field);
+            addField(item, *field, masked, {});
     showMatches(item, m_filter->text().trimmed(), false);
     explain();
 }
@@ -318,7 +336,40 @@ void TableTree::showSample(const QString& table) {
 void TableTree::applyFilter() {
     for (int i = 0; i < m_tree->topLevelItemCount(); ++i)
         showMatches(m_tree->topLevelItem(i), m_filter->text().trimmed(), false);
+    sampleForFilter();
+}
+
+/// Words that name no table are taken for a field. Only a few samples are read at a time, and not of all topics of a
+/// large cluster, because typing must not load it.
+void TableTree::sampleForFilter() {
+    const QString words = m_filter->text().trimmed();
+    const bool seeksField = !words.isEmpty() && m_items.keys().filter(words, Qt::CaseInsensitive).isEmpty();
+    for (const auto& topic : seeksField ? m_topics : QStringList())
+        if (m_loading.size() < kSampledAtOnce && m_samples.size() + m_loading.size() < kSampledForFilterMax &&
+            !m_samples.contains(topic) && !models::isInternalTopic(topic))
+            load(topic);
     explain();
+}
+
+QString TableTree::filterNote() const {
+    if (m_filter->text().trimmed().isEmpty())
+        return {};
+    if (!m_loading.isEmpty())
+        return tr("Looking for fields…");
+    QStringList topics = m_topics;
+    topics.removeIf([](const QString& topic) { return models::isInternalTopic(topic); });
+    const auto sampled = std::ranges::count_if(topics, [this](const QString& topic) {
+        const auto sample = m_samples.constFind(topic);
+        return sample != m_samples.cend() && sample->has_value();
+    });
+    QStringList sentences;
+    if (std::ranges::all_of(m_items, &QTreeWidgetItem::isHidden))
+        sentences.append(tr("No topic or field matches."));
+    if (sampled < topics.size())
+        sentences.append(tr("The fields of %1 of %2 topics were searched. Open a topic to add its fields.")
+                             .arg(sampled)
+                             .arg(topics.size()));
+    return sentences.join(u' ');
 }
 
 void TableTree::choose(QTreeWidgetItem* item) {
@@ -339,10 +390,11 @@ void TableTree::explain() {
     const bool hasFailed = sample != m_samples.cend() && !*sample;
     const bool isInList = current != nullptr && current->type() == FieldItem && current->data(0, SqlRole) == QString();
     m_hint->setInk(hasFailed ? theme::Ink::Bad : theme::Ink::Secondary);
-    m_hint->setText(hasFailed                     ? shell::whatFailed(sample->error())
-                    : isInList                    ? tr("This field is inside a list. Read the list with json_each().")
-                    : !m_filter->text().isEmpty() ? tr("Fields are found only in topics that have been opened.")
-                                                  : tr("Types come from a sample. Double-click to insert a name."));
+    m_hint->setText(hasFailed  ? shell::whatFailed(sample->error())
+                    : isInList ? tr("This field is inside a list. Read the list with json_each().")
+                               : tr("Types come from a sample. Double-click to insert a name."));
+    m_filterNote->setText(filterNote());
+    m_filterNote->setVisible(!m_filterNote->text().isEmpty());
 }
 
 } // namespace ui::sql

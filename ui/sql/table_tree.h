@@ -1,5 +1,6 @@
 #pragma once
-// The tables that a query can name, with their typed fields. A table's sample is read when it is opened or named.
+// The tables that a query can name, with their typed fields. A table's sample is read when it is opened or named,
+// or when the filter looks for a field.
 
 #include "models/sql/table_query.h"
 #include "ui/widgets/card.h"
@@ -8,6 +9,10 @@ class QLineEdit;
 class QTreeWidget;
 class QTreeWidgetItem;
 
+namespace models::masking {
+class ClusterMasks;
+}
+
 namespace ui::sql {
 
 class TableTree : public widgets::Card {
@@ -15,7 +20,8 @@ class TableTree : public widgets::Card {
 public:
     /// Makes the query that samples a table, or says why the cluster cannot be read.
     using MakeQuery = std::function<models::Result<std::shared_ptr<models::sql::TableQuery>>(const QString& table)>;
-    TableTree(MakeQuery makeQuery, QWidget* parent);
+    /// `masks` is null if the cluster can have no masking rules.
+    TableTree(MakeQuery makeQuery, const models::masking::ClusterMasks* masks, QWidget* parent);
 
     /// `whyNone` is shown instead of an empty list.
     void setTopics(const QStringList& topics, const QString& whyNone);
@@ -35,11 +41,15 @@ private:
     void load(const QString& table);
     void showSample(const QString& table);
     void applyFilter();
+    void sampleForFilter();
+    [[nodiscard]] QString filterNote() const;
     void choose(QTreeWidgetItem* item);
     void explain();
 
     MakeQuery m_makeQuery;
+    const models::masking::ClusterMasks* m_masks;
     QLineEdit* m_filter;
+    widgets::PlainLabel* m_filterNote;
     QTreeWidget* m_tree;
     widgets::PlainLabel* m_hint;
     QStringList m_topics, m_named;

@@ -8,6 +8,7 @@
 #include "ui/messages/fetching_inspector.h"
 #include "ui/query/chosen_decoding.h"
 #include "ui/shell/error_text.h"
+#include "ui/sql/may_be_saved.h"
 #include "ui/sql/trace_story_view.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
@@ -66,6 +67,7 @@ TracePage::TracePage(shell::PageContext& context, const models::session::Cluster
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
+    , m_masks(masks)
     , m_split(new QSplitter(Qt::Horizontal, this)) {
     m_run = context.actions().add({.id = u"trace.run"_s,
                                    .text = tr("Trace"),
@@ -191,6 +193,10 @@ shell::PageHeader TracePage::header() const {
             .quiet = {m_export}};
 }
 
+QString TracePage::tabTitle() const {
+    return mayBeSaved(*m_session, m_masks) ? header().title : tr("Trace");
+}
+
 QWidget* TracePage::firstFocus() {
     return m_fields.value(u"text"_s);
 }
@@ -237,13 +243,15 @@ void TracePage::run() {
             order.choices.insert(topic.name, query::chosenDecoders(context(), m_session->key(), topic.name));
     m_running = std::make_shared<models::search::Trace>(order);
     m_id = order.id;
+    m_inspector->setSought(m_id);
     m_stop->setRefusal({});
     m_stack->state()->showLoading(tr("Searching"), m_stop);
     const auto work = [trace = m_running, cluster = query::readingContext(context(), *m_changes),
-                       groups = m_session->groups().data, id = order.id]() mutable -> models::Result<Story> {
+                       groups = m_session->groups().data, id = order.id,
+                       times = order.times]() mutable -> models::Result<Story> {
         if (!groups || groups->pending)
             groups = models::trace::readGroups(cluster);
-        const auto found = TRY(trace->run(cluster));
+        const auto found = TRY(trace->run(cluster, models::trace::sentWithin(times, cluster)));
         auto steps = models::trace::readStory(found, cluster);
         models::trace::addReaders(steps, groups.get());
         Story story(steps, cluster.cluster().key, id);

@@ -1,14 +1,20 @@
 // Copying and exporting the rows of a TableView.
+#include "ui/widgets/table_export.h"
+
 #include "models/base/csv.h"
 #include "models/base/format.h"
 #include "models/base/language.h"
+#include "models/base/moment.h"
 #include "models/base/snapshot_table_model.h"
 #include "models/base/task.h"
+#include "models/base/time_role.h"
 #include "ui/widgets/column_menu.h"
 #include "ui/widgets/table_view.h"
 
 #include <QApplication>
 #include <QClipboard>
+#include <QDateTime>
+#include <QFileInfo>
 #include <QHeaderView>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -48,17 +54,48 @@ QString inEnglish(const QString& text, double number) {
     return text;
 }
 
+/// The time in ISO 8601 if `text` is how the window shows the moment `ms`, which may lack its day and its zone.
+std::optional<QString> isoTimeOf(const QString& text, const QVariant& ms) {
+    constexpr double kFirstMs = 1e11, kLastMs = 1e14; // Other numbers are counts or sizes.
+    if (ms.typeId() == QMetaType::QString || !(ms.toDouble() >= kFirstMs && ms.toDouble() < kLastMs))
+        return std::nullopt;
+    const auto whole = static_cast<qint64>(ms.toDouble());
+    namespace format = models::format;
+    const QString full = format::dateTime(whole), day = format::dayAndClock(whole);
+    const QStringList forms{format::clock(whole), format::clock(whole, false), full,
+                            full.chopped(4),      day + full.right(4),         day,
+                            day.chopped(3)};
+    return forms.contains(text) ? std::optional(models::momentText(whole)) : std::nullopt;
+}
+
+QVariant timeAt(const std::function<QVariant(int role)>& cell) {
+    const QVariant own = cell(models::kTimeRole);
+    return own.isValid() ? own : cell(models::SortRole);
+}
+
+constexpr const char* kOriginProperty = "exportOrigin";
+
+ExportOrigin exportOriginOf(const QWidget* table) {
+    for (const QWidget* at = table; at != nullptr; at = at->parentWidget())
+        if (const QVariant origin = at->property(kOriginProperty); origin.isValid())
+            return origin.value<std::function<ExportOrigin()>>()();
+    return {};
+}
+
 /// What some cells say, for models that do not hand out their rows.
 struct CopiedCells : models::RowFacts {
     struct Cell {
-        QVariant text, number;
+        QVariant text, number, time;
     };
     QHash<std::pair<int, int>, Cell> cells;
     int rows = 0;
     [[nodiscard]] int count() const override { return rows; }
     [[nodiscard]] QVariant at(int row, int column, int role) const override {
         const auto found = cells.constFind({row, column});
-        return found == cells.cend() ? QVariant() : role == models::NumberRole ? found->number : found->text;
+        return found == cells.cend()        ? QVariant()
+               : role == models::NumberRole ? found->number
+               : role == models::kTimeRole  ? found->time
+                                            : found->text;
     }
 };
 
@@ -68,6 +105,10 @@ QByteArray problemOfWriting(const QString& path, const QByteArray& bytes) {
 }
 
 } // namespace
+
+void describeExports(QWidget* page, const std::function<ExportOrigin()>& origin) {
+    page->setProperty(kOriginProperty, QVariant::fromValue(origin));
+}
 
 struct TableView::Excerpt {
     models::RowFactsPtr facts;
@@ -106,7 +147,9 @@ std::shared_ptr<const TableView::Excerpt> TableView::excerpt(bool selectedOnly) 
         for (qsizetype i = 0; i < which.size(); ++i)
             for (const int column : excerpt->columns) {
                 const auto index = rows->index(which[i], column);
-                copied->cells.insert({excerpt->rows[i], column}, {index.data(Qt::DisplayRole), index.data(models::NumberRole)});
+                copied->cells.insert({excerpt->rows[i], column},
+                                     {index.data(Qt::DisplayRole), index.data(models::NumberRole),
+                                      timeAt([&index](int role) { return index.data(role); })});
             }
         excerpt->facts = std::move(copied);
     }
@@ -115,8 +158,9 @@ std::shared_ptr<const TableView::Excerpt> TableView::excerpt(bool selectedOnly) 
 
 QString TableView::textOf(const Excerpt& excerpt, Format format) {
     // Programs read CSV and JSON, and would take the German 1.234 for a fraction.
-    const bool english = (format == Format::Csv || format == Format::Json) && models::language::differsFromEnglish();
-    const auto cell = [&excerpt, english](int row, qsizetype i) {
+    const bool isForPrograms = format == Format::Csv || format == Format::Json;
+    const bool english = isForPrograms && models::language::differsFromEnglish();
+    const auto cell = [&excerpt, english, isForPrograms](int row, qsizetype i) {
         std::optional<models::language::InEnglish> scope;
         if (english)
             scope.emplace();
@@ -125,6 +169,10 @@ QString TableView::textOf(const Excerpt& excerpt, Format format) {
         const QVariant number = excerpt.facts->at(row, excerpt.columns[i], models::NumberRole);
         if (number.typeId() == QMetaType::Nullptr) // The cell only shows a word for it.
             return QString();
+        if (isForPrograms && text.contains(u':'))
+            if (const auto time =
+                    isoTimeOf(text, timeAt([&](int role) { return excerpt.facts->at(row, excerpt.columns[i], role); })))
+                return *time;
         if (!english)
             return text;
         // Some tables have worded their cells already.
@@ -193,15 +241,24 @@ void TableView::copy(Format format) {
 
 void TableView::exportRows() {
     const QList<FileKind> kinds{{tr("CSV"), QStringLiteral("csv")}, {tr("JSON"), QStringLiteral("json")}, {tr("Markdown"), QStringLiteral("md")}};
-    const auto where = promptForExportFile(this, tr("Export all rows"), {}, kinds);
+    static const QRegularExpression gap(QStringLiteral("[^\\w]+"), QRegularExpression::UseUnicodePropertiesOption);
+    constexpr qsizetype kNameMax = 100;
+    const ExportOrigin origin = exportOriginOf(this);
+    const auto rows = excerpt(false); // The caveat is about these, whatever arrives while the dialog is open.
+    QStringList words = QString(origin.name + u' ' + accessibleName()).toLower().split(gap, Qt::SkipEmptyParts);
+    words.removeDuplicates();
+    const auto where = promptForExportFile(this, tr("Export all rows"), words.join(u'-').left(kNameMax), kinds);
     if (!where)
         return;
     const auto& [path, kind] = *where;
     const Format format = kind == 1 ? Format::Json : kind == 2 ? Format::Markdown : Format::Csv;
     models::task::run(
-        this,
-        [rows = excerpt(false), format, path = path] { return problemOfWriting(path, textOf(*rows, format).toUtf8()); },
-        [this, path = path](const QByteArray& problem) {
+        this, [rows, format, path = path] { return problemOfWriting(path, textOf(*rows, format).toUtf8()); },
+        [this, origin, count = rows->rows.size(), path = path](const QByteArray& problem) {
+            const QString done =
+                tr("Exported %Ln row(s) to %1.", nullptr, static_cast<int>(count)).arg(QFileInfo(path).fileName());
+            if (problem.isEmpty() && origin.confirm)
+                origin.confirm(QString(done + u' ' + origin.caveat).trimmed(), origin.caveat.isEmpty());
             if (!problem.isEmpty())
                 QMessageBox::warning(this, tr("Export failed"),
                                      tr("Could not write the rows to %1: %2. Choose another folder.")

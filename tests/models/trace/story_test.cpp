@@ -93,6 +93,25 @@ private slots:
                  u"Failed in billing, sent back at 14:31, also failed in shipping."_s);
     }
 
+    void theFailuresOfASharedIdAreCounted() {
+        auto found = m_repaired;
+        found.hits.append(hitAt(u"orders"_s, 6, kPlacedMs, "another order"));
+        QCOMPARE(headline(storyOf(found, sentBackTo({9, 9, 1})), kNowMs),
+                 u"1 message failed in billing, 1 was sent back."_s);
+        found.hits << letterAt(1, 6) << letterAt(2, 7) << letterAt(3, 9);
+        QCOMPARE(headline(storyOf(found, sentBackTo({9, 9, 1})), kNowMs),
+                 u"3 messages failed in billing, 1 was sent back, 1 failed again."_s);
+    }
+
+    void aMissingCopyAndAnIdleGroupAreNamed() {
+        auto story = storyOf({{hitAt(u"orders"_s, 5), letterAt(0, 5)}}, sentBackTo({9, 9, 1}));
+        const session::GroupsSnapshot groups{{groupAt(u"invoices"_s, 3)}};
+        addReaders(story, &groups);
+        QVERIFY(summary(story, kNowMs).contains(u"What was sent back is not among them."));
+        QCOMPARE(linesOf(story, u"O-1"_s, kNowMs).last().detail,
+                 u"No consumer is running. The group is 2 offsets before it."_s);
+    }
+
     void aCopyFromSomebodyElseIsNeitherOursNorTheCause() {
         const auto story = storyOf(m_repaired, {});
         QCOMPARE(headline(story, kNowMs), u"Failed in billing."_s);

@@ -22,6 +22,7 @@
 using namespace models;
 using namespace Qt::StringLiterals;
 using ui::deadletters::DeadLettersPage;
+using ui::deadletters::LetterTable;
 
 namespace {
 constexpr int kWaitMs = 60'000;
@@ -106,7 +107,11 @@ private slots:
         QCOMPARE(cell(groups, 0, 3), QStringLiteral("3"));
         QCOMPARE(cell(groups, 1, 2), QStringLiteral("orders-sink"));
         QTRY_COMPARE(letters->model()->rowCount(), 3);
-        QCOMPARE(cell(letters, 1, 2), QStringLiteral("1 · 41"));
+        QCOMPARE(cell(letters, 1, LetterTable::FromOffsetColumn), u"41"_s);
+        const QStringList exported =
+            letters->textOf(ui::widgets::TableView::Format::Csv, false).section(u'\n', 2, 2).split(u',');
+        QCOMPARE(exported.first(2), (QStringList{u"0"_s, u"1"_s}));
+        QVERIFY2(QDateTime::fromString(exported[2], Qt::ISODateWithMs).isValid(), qPrintable(exported[2]));
         const auto text = [&page](const QString& name) {
             const auto all = page.findChildren<QPlainTextEdit*>();
             return *std::ranges::find(all, name, &QWidget::accessibleName);
@@ -126,10 +131,12 @@ private slots:
         // Send back takes only what the filter leaves.
         const auto fields = page.findChildren<QLineEdit*>();
         auto* filter = *std::ranges::find_if(fields, &QWidget::isVisible);
-        filter->setText(cell(letters, 1, 3));
+        filter->setText(cell(letters, 1, LetterTable::KeyColumn));
         QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
         filter->setText(u"o-9"_s); // It failed in another way than the selected group.
-        QTRY_COMPARE(cell(letters, 0, 3), u"o-9"_s);
+        QTRY_COMPARE(cell(letters, 0, LetterTable::KeyColumn), u"o-9"_s);
+        filter->setText(u"amount\":-1"_s);
+        QTRY_COMPARE(letters->model()->rowCount(), 3);
         filter->clear();
         QTRY_COMPARE(letters->model()->rowCount(), 3);
         letters->selectKey(u"0:1"_s);
@@ -157,15 +164,17 @@ private slots:
         QVERIFY2(noted.has_value(), noted ? "" : qPrintable(noted.error().toString()));
         page.open({QStringLiteral("here"), QStringLiteral("deadletters"), QStringLiteral("orders.DLT"), {}});
         QTRY_COMPARE_WITH_TIMEOUT(cell(groups, 0, 4), QStringLiteral("1"), kWaitMs);
-        QTRY_VERIFY(!cell(letters, 1, 5).isEmpty());
-        QVERIFY(cell(letters, 0, 5).isEmpty());
+        QTRY_VERIFY(!cell(letters, 1, LetterTable::SentColumn).isEmpty());
+        QVERIFY(cell(letters, 0, LetterTable::SentColumn).isEmpty());
 
         // What another tab sent back is marked on returning, and is not offered again.
         page.hide();
         QVERIFY(replay::noteSentBack(store, settings.client, u"orders.DLT"_s, 0, 2).has_value());
         page.show();
         QTRY_COMPARE_WITH_TIMEOUT(cell(groups, 0, 4), u"2"_s, kWaitMs);
-        QVERIFY(cell(letters, 0, 5).isEmpty() && !cell(letters, 1, 5).isEmpty() && !cell(letters, 2, 5).isEmpty());
+        QVERIFY(cell(letters, 0, LetterTable::SentColumn).isEmpty() &&
+                !cell(letters, 1, LetterTable::SentColumn).isEmpty() &&
+                !cell(letters, 2, LetterTable::SentColumn).isEmpty());
         letters->clearSelection();
         QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
         send->trigger();
@@ -219,6 +228,10 @@ private slots:
         page.open(letter);
         QTRY_VERIFY_WITH_TIMEOUT(!amount().isEmpty(), kWaitMs);
         QVERIFY(amount() != u"4711");
+        QTRY_COMPARE_WITH_TIMEOUT(cell(letters, 0, LetterTable::MaskColumn), u"value.amount"_s, kWaitMs);
+        QVERIFY(letters->textOf(ui::widgets::TableView::Format::Csv, false).contains(u"maskedFields"));
+        filter->setText(u"4711"_s);
+        QTRY_COMPARE(letters->model()->rowCount(), 0);
     }
 };
 
