@@ -1,9 +1,12 @@
 // How a change of ACLs is written down: as JSON, and as the commands `acl add` and `acl remove`.
 #include "models/access/access_reads.h"
+#include "models/access/acl_doubts.h"
 #include "models/access/acl_options.h"
 #include "models/access/alter_acls.h"
 #include "models/access/presets.h"
 #include "models/access/text.h"
+#include "models/base/names.h"
+#include "models/providers/provider_admin.h"
 #include "models/providers/provider_admin_acls.h"
 
 #include <QJsonArray>
@@ -138,7 +141,7 @@ Result<QList<AclRule>> namedRules(const operations::Arguments& arguments) {
 Result<QList<providers::SimpleAcl>> grantedAcls(const operations::Arguments& arguments) {
     const auto given = arguments.names();
     for (const auto& name : given)
-        if (name != u"principal" && name != u"topic" && name != u"grant" && name != u"prefixed" &&
+        if (name != u"principal" && name != u"topic" && name != u"@topic" && name != u"grant" && name != u"prefixed" &&
             arguments.bytes(name) != "false")
             return badAclArguments(Text::tr("--grant does not take --%1").arg(name));
     const QString principal = principalOf(arguments.text(u"principal"_s));
@@ -151,7 +154,7 @@ Result<QList<providers::SimpleAcl>> grantedAcls(const operations::Arguments& arg
     return acls;
 }
 
-Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, operations::Context&) {
+Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, operations::Context& context) {
     if (arguments.has(u"grant"_s))
         return AlterAcls{{}, {}, TRY(grantedAcls(arguments))};
     const auto rules = TRY(arguments.has(u"preset"_s) ? presetRules(arguments) : namedRules(arguments));
@@ -160,13 +163,40 @@ Result<operations::Change> makeAddAcls(const operations::Arguments& arguments, o
         if (rule.pattern == AclPattern::Prefixed && rule.name == kWildcard)
             return badAclArguments(Text::tr(
                 "The prefix * matches only names that start with a star. To match all names, use the exact name *."));
+        // Providers read * and ? as wildcards.
+        if (const QString doubt = topicNameDoubt(rule);
+            !doubt.isEmpty() && (providers::providerOf(context).name().isEmpty() || !hasWildcards(rule.name)))
+            return badAclArguments(doubt);
     }
     if (arguments.flag(u"idempotent"_s) && !arguments.text(u"preset"_s).endsWith(u"producer"))
         return badAclArguments(Text::tr("--idempotent belongs to the presets for producers"));
     return AlterAcls{rules, {}};
 }
 
-Result<operations::Change> makeRemoveAcls(const operations::Arguments& arguments, operations::Context& context) {
+/// An ACL may have been stored with a list of topics as its name. Then that list means this ACL, not its parts.
+Result<operations::Arguments> withStoredLists(const operations::Arguments& arguments, operations::Context& context) {
+    if (!arguments.has(u"@topic"_s) || arguments.has(u"grant"_s))
+        return arguments;
+    const AclRule base = templateIn(arguments);
+    const auto stored = TRY(readAcls(context, {base}));
+    QStringList topics = arguments.texts(u"topic"_s);
+    for (const auto& list : arguments.texts(u"@topic"_s))
+        if (std::ranges::any_of(stored, [&](const AclRule& rule) {
+                return rule.principal == base.principal && rule.resource == AclResource::Topic && rule.name == list;
+            })) {
+            for (const auto& part : list.split(u','))
+                topics.removeOne(part.trimmed());
+            topics.append(list);
+        }
+    operations::Arguments meant;
+    for (const auto& name : arguments.names())
+        for (const auto& value : name == u"topic" ? topics : arguments.texts(name))
+            meant.add(name, value);
+    return meant;
+}
+
+Result<operations::Change> makeRemoveAcls(const operations::Arguments& given, operations::Context& context) {
+    const auto arguments = TRY(withStoredLists(given, context));
     if (arguments.has(u"grant"_s))
         return AlterAcls{{}, {}, {}, TRY(grantedAcls(arguments))};
     if (arguments.has(u"operation"_s) && !arguments.has(u"preset"_s))

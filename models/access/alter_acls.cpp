@@ -8,6 +8,7 @@
 #include "models/base/format.h"
 #include "models/base/language.h"
 #include "models/base/names.h"
+#include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin_acls.h"
@@ -454,13 +455,13 @@ Result<QString> AlterAcls::apply(const client::ApprovedPlan& approved, operation
     auto* client = TRY(accessClient(context));
     auto& provider = providers::providerOf(context);
     TRY(client->createAcls(approved, add, kAccessTimeout));
-    TRY(provider.addSimpleAcls(approved, addSimple));
+    TRY(asSteps(add.isEmpty(), provider.addSimpleAcls(approved, addSimple)));
     auto removed = client->deleteAcls(approved, remove, kAccessTimeout);
     if (removed)
-        removed = provider.removeSimpleAcls(approved, removeSimple);
+        removed = asSteps(remove.isEmpty(), provider.removeSimpleAcls(approved, removeSimple));
     if (removed)
         return QString();
-    Error error = removed.error();
+    Error error = asSteps(add.isEmpty() && addSimple.isEmpty(), removed).error();
     if (!add.isEmpty() || !addSimple.isEmpty())
         error.why = Text::tr("the new ACL was added, but the old one could not be deleted: %1").arg(error.why);
     return std::unexpected(error);

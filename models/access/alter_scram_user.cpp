@@ -4,6 +4,7 @@
 #include "models/access/names.h"
 #include "models/access/text.h"
 #include "models/base/format.h"
+#include "models/base/refusal.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/principal.h"
 #include "models/changes/shown_once.h"
@@ -341,7 +342,8 @@ Result<QString> AlterScramUser::apply(const client::ApprovedPlan& approved, oper
     }
     const auto now = affectedBy(credential, TRY(credentialsOf(credential.user, context)));
     for (const auto& each : now)
-        TRY(client->deleteScramUser(approved, credential.user, each.mechanism, kAccessTimeout));
+        TRY(asStep(&each == now.constData(),
+                   client->deleteScramUser(approved, credential.user, each.mechanism, kAccessTimeout)));
     return QString();
 }
 

@@ -3,6 +3,7 @@
 #include "models/applications/application_tables.h"
 #include "models/applications/producer_evidence.h"
 #include "models/applications/text.h"
+#include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/client/streams_commits.h"
 #include "models/groups/recent_commits.h"
@@ -202,6 +203,8 @@ Result<QString> ResetApplication::apply(const client::ApprovedPlan& approved, op
         TRY(rewind->apply(approved, context));
     for (qsizetype i = 0; i < deleted.size(); ++i) {
         const auto done = admin->deleteTopic(approved, deleted[i]);
+        if (!done && done.error().code != ErrorCode::NotFound && i == 0 && !rewind)
+            TRY(asStep(true, done));
         if (!done && done.error().code != ErrorCode::NotFound)
             return fail(done.error().code, id,
                         Text::tr("%1 of %2 topics were deleted, and then %3 failed: %4. Reset the application again "

@@ -6,6 +6,7 @@
 #include "models/backup/text.h"
 #include "models/base/format.h"
 #include "models/base/names.h"
+#include "models/base/refusal.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/copy_offer.h"
@@ -173,7 +174,7 @@ struct BringBack {
         }
         // Retention may have deleted more since the plan was made.
         QStringList report = sentencesOf(findLacks(context).value_or(lacks));
-        auto restored = restore.apply(approved, context);
+        auto restored = asSteps(!others, restore.apply(approved, context));
         if (!restored && others)
             restored.error().why =
                 Text::tr("%1; continue with: samsa %2")

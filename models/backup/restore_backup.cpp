@@ -442,9 +442,11 @@ Result<QString> RestoreBackup::apply(const client::ApprovedPlan& approved, Conte
             activity.expect(std::max<qint64>(0, bounds.wanted.next - bounds.wanted.first));
     qint64 messages = 0;
     Result<QStringList> notes;
+    int begun = 0;
     for (const auto& topic : restore.topics) {
         if (topic.lacksNothing())
             continue;
+        ++begun;
         const auto more = restoreTopic(approved, context, archive, *this, topic, restore.brokers, activity, messages);
         notes = more ? *notes + *more : more;
         if (!notes)
@@ -452,7 +454,11 @@ Result<QString> RestoreBackup::apply(const client::ApprovedPlan& approved, Conte
     }
     activity.finish([](store::BackupNote&) {});
     if (!notes)
-        return fail(notes.error().code, {}, notes.error().toString(), notes.error().kafkaCode);
+        return std::unexpected(Error{notes.error().code,
+                                     {},
+                                     notes.error().toString(),
+                                     notes.error().kafkaCode,
+                                     begun == 1 && notes.error().changedNothing});
     if (messages == 0 && isUndo && notes->isEmpty())
         return QString();
     return notes->isEmpty() ? messageCount(messages) : QString(messageCount(messages) + u". "_s + notes->join(u' '));

@@ -2,6 +2,7 @@
 #include "models/access/access_reads.h"
 #include "models/backup/restore.h"
 #include "models/backup/text.h"
+#include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
@@ -43,9 +44,9 @@ public:
             // Some services cannot change this one later.
             if (const QString policy = m_topic.settingsWith(m_request).value(kPolicy); policy.contains("compact"_L1))
                 made.configs.insert(kPolicy, policy);
-            TRY(m_admin.createTopic(m_approved, made));
+            TRY(asStep(true, m_admin.createTopic(m_approved, made)));
         }
-        return persistently([this] { return prepare(); });
+        return asSteps(false, persistently([this] { return prepare(); }));
     }
 
     /// The journal is written only when the groups have been placed.
@@ -291,7 +292,7 @@ Result<QStringList> restoreTopic(const client::ApprovedPlan& approved, operation
         std::unique_ptr<SchemaTranslation> schemas;
         if (!request.skipped.contains(u"schemas") && !topic.chosen.topic.schemas.isEmpty())
             schemas = TRY(SchemaTranslation::open(context, topic, &approved));
-        auto sent = run.makeReady(brokers);
+        auto sent = asSteps(!schemas, run.makeReady(brokers));
         const bool mustBeAlone =
             !request.appends && std::ranges::all_of(topic.journal.partitions, &PartitionProgress::wasEmpty);
         if (sent)

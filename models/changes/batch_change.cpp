@@ -1,5 +1,6 @@
 #include "models/changes/batch_change.h"
 
+#include "models/base/refusal.h"
 #include "models/changes/bulk_batch.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/text.h"
@@ -327,7 +328,8 @@ Result<QString> Batch::apply(const client::ApprovedPlan& approved, Context& cont
             continue;
         }
         Error error = done.error();
-        error.changedNothing = i == 0 && (!unlocked || (!plans.value(0).hasSteps && error.isRefusal()));
+        error.changedNothing =
+            i == 0 && (!unlocked || error.changedNothing || (!plans.value(0).hasSteps && wasTurnedDown(error)));
         if (i == 0 && runner && changes.size() > 1)
             error.why = u"%1: %2"_s.arg(plans.value(i).target, error.why);
         if (i > 0)

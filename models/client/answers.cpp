@@ -168,6 +168,8 @@ Result<GroupListings> groupListings(rd_kafka_event_t* event) {
     if (all.isEmpty() && partial)
         return std::unexpected(*partial);
     std::sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
+    // Before 2.14.2, librdkafka lists a group once for each broker that reports it.
+    all.erase(std::ranges::unique(all, {}, &GroupListing::id).begin(), all.end());
     return GroupListings{all, partial};
 }
 

@@ -54,6 +54,15 @@ void giveToken(rd_kafka_t* handle, const char*, void* opaque) {
         rd_kafka_oauthbearer_set_token_failure(handle, reason);
 }
 
+/// Before 2.11, librdkafka takes a broker without version 0 of JoinGroup for one without Kerberos.
+QString withKerberosAdvice(const QString& why) {
+    if (rd_kafka_version() >= 0x020b0000)
+        return why;
+    return Reason::tr("%1 (librdkafka %2 cannot log in with Kerberos to Kafka 4.0.0 or Confluent Platform 8.0.0; if "
+                      "the brokers run these, upgrade them, or build Samsa with librdkafka 2.11 or later)")
+        .arg(why, text(rd_kafka_version_str()));
+}
+
 } // namespace
 
 QString text(const char* utf8) { return utf8 == nullptr ? QString() : QString::fromUtf8(utf8); }
@@ -135,7 +144,9 @@ QString tidy(const QString& message) {
 
 Error makeError(const QString& what, rd_kafka_resp_err_t error, const char* why) {
     const QString reason = why != nullptr && *why != '\0' ? text(why) : text(rd_kafka_err2str(error));
-    return {codeOf(error), what, tidy(reason), static_cast<int>(error)};
+    const bool lacksKerberos = reason.contains(u"GSSAPI authentication not supported by broker");
+    return {codeOf(error), what, lacksKerberos ? withKerberosAdvice(tidy(reason)) : tidy(reason),
+            static_cast<int>(error)};
 }
 
 Error makeError(const QString& what, const rd_kafka_error_t* error) {
@@ -190,6 +201,8 @@ QMap<QString, QString> reconnectSettings(const ClientConfig& config) {
 Error withFatalReason(rd_kafka_t* handle, Error error) {
     char reason[512] = "";
     const auto fatal = rd_kafka_fatal_error(handle, reason, sizeof reason);
+    if (error.code == ErrorCode::TimedOut && companionOf(handle).usesKerberos)
+        error.why = withKerberosAdvice(error.why);
     return fatal == RD_KAFKA_RESP_ERR_NO_ERROR ? std::move(error) : makeError(error.what, fatal, reason);
 }
 
@@ -231,6 +244,8 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
     auto route = TRY(routeOf(config));
     conf.companion = std::make_unique<HandleContext>();
     conf.companion->tokens = std::move(source);
+    conf.companion->tlsLimits = TRY(TlsLimits::of(config));
+    conf.companion->usesKerberos = mechanismOf(config) == u"GSSAPI";
     const bool ownTokens = conf.companion->tokens != nullptr;
     rd_kafka_conf_set_opaque(conf.get(), conf.companion.get());
     const auto set = [&conf](const QString& name, const QString& value) -> Result<void> {
@@ -249,7 +264,7 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
     for (const auto* properties : {&config.properties, &config.secrets, &extra})
         for (auto it = properties->cbegin(); it != properties->cend(); ++it) {
             if ((ownTokens && isTokenSetting(it.key())) || isRouteSetting(it.key()) || isServiceSetting(it.key()) ||
-                isPlatformSetting(it.key()))
+                isPlatformSetting(it.key()) || TlsLimits::isSetting(it.key()))
                 continue;
             // Older librdkafka does not know these, but the registry's token endpoint may need them.
             if (isTokenTrustSetting(it.key()) && judge(it.key(), it.value()) == PropertyValidity::Unknown)
@@ -261,6 +276,8 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
                         "it can contain only letters, digits and . _ / @ : + - because it is passed to a shell"));
             TRY(set(it.key(), it.value()));
         }
+    if (const QByteArray& ciphers = conf.companion->tlsLimits.ciphers; !ciphers.isEmpty())
+        TRY(set(QStringLiteral("ssl.cipher.suites"), QString::fromUtf8(ciphers)));
     const auto isSet = [&config](const char* name) {
         return !config.properties.value(QLatin1String(name)).isEmpty() ||
                !config.secrets.value(QLatin1String(name)).isEmpty();
@@ -296,11 +313,20 @@ Result<Conf> makeConf(const ClientConfig& config, const QMap<QString, QString>& 
 
 Result<rd_kafka_t*> makeHandle(rd_kafka_type_t type, Conf conf) {
     char reason[512] = "";
-    rd_kafka_t* handle = rd_kafka_new(type, conf.get(), reason, sizeof reason);
+    rd_kafka_t* handle = nullptr;
+    const bool isLimited =
+        conf.companion->tlsLimits.imposeOn([&] { handle = rd_kafka_new(type, conf.get(), reason, sizeof reason); });
     if (handle == nullptr)
         return fail(ErrorCode::Invalid, Attempt::tr("connection settings"), text(reason), rd_kafka_last_error());
     conf.release(); // the handle owns it now
     const auto* companion = conf.companion.release(); // until destroyElsewhere
+    if (!isLimited) {
+        announceDeparture();
+        destroyElsewhere(handle);
+        return fail(ErrorCode::Unsupported, Attempt::tr("connection settings"),
+                    Reason::tr("this librdkafka has an OpenSSL of its own, so Samsa cannot limit its TLS versions or "
+                               "TLS 1.3 cipher suites"));
+    }
     if (companion->tokens) {
         // It asks from here on, on a thread of its own: many handles are never polled.
         if (rd_kafka_error_t* error = rd_kafka_sasl_background_callbacks_enable(handle); error != nullptr) {

@@ -5,6 +5,7 @@
 #include "models/base/error.h"
 #include "models/client/client_config.h"
 #include "models/client/routed_sockets.h"
+#include "models/client/tls_limits.h"
 #include "models/tokens/token_source.h"
 
 #include <QMap>
@@ -44,7 +45,9 @@ struct HandleContext {
     void* owner = nullptr;                       ///< of whoever made the handle, for callbacks of their own
     std::shared_ptr<tokens::TokenSource> tokens; ///< it logs in with these; null = librdkafka needs none of us
     std::unique_ptr<RoutedSockets> sockets;      ///< null = librdkafka connects by itself
-    platform::Flag cancelled;                    ///< ends a fetch of a token that nobody waits for any more
+    TlsLimits tlsLimits;
+    bool usesKerberos = false;
+    platform::Flag cancelled; ///< ends a fetch of a token that nobody waits for any more
 };
 /// Of the pointer that a callback gets, or of a handle.
 inline HandleContext& companionOf(void* opaque) {
@@ -66,6 +69,7 @@ QMap<QString, QString> producerSettings(const ClientConfig& config, bool idempot
 /// back at once; the pause still grows for one that stays away, and is never shorter than the user's own.
 QMap<QString, QString> reconnectSettings(const ClientConfig& config);
 /// The same error, or the one that has ended the producer: all later ones say only that it is over.
+/// A timeout also names a likely cause that librdkafka does not report to producers.
 Error withFatalReason(rd_kafka_t* handle, Error error);
 /// With the reason of a connection that did not come about on the handle's way to the cluster; librdkafka knows only
 /// that it did not.

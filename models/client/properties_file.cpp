@@ -63,6 +63,7 @@ QString withoutSpring(QString name) {
         {QStringLiteral("bootstrap-servers"), QStringLiteral("bootstrap.servers")},
         {QStringLiteral("bootstrapServers"), QStringLiteral("bootstrap.servers")},
         {QStringLiteral("security.protocol"), QStringLiteral("security.protocol")},
+        {QStringLiteral("ssl.protocol"), QStringLiteral("ssl.protocol")},
         {QStringLiteral("ssl.key-password"), QStringLiteral("ssl.key.password")},
         {QStringLiteral("ssl.key-store-location"), QStringLiteral("ssl.keystore.location")},
         {QStringLiteral("ssl.key-store-password"), QStringLiteral("ssl.keystore.password")},
@@ -165,6 +166,10 @@ private:
     }
 
     void login() {
+        // In Java, this setting is only the path of kinit. librdkafka would run it without arguments.
+        static const QRegularExpression kinitPath(QStringLiteral(R"(\A[\w/.-]*kinit\z)"));
+        if (m_java.value(QStringLiteral("sasl.kerberos.kinit.cmd")).contains(kinitPath))
+            take("sasl.kerberos.kinit.cmd");
         const QString jaas = take("sasl.jaas.config");
         if (jaas.isEmpty())
             return;
@@ -285,9 +290,6 @@ private:
                                        {"ssl.certificate.pem", "ssl.certificate.pem"},
                                        {"ssl.key.pem", "ssl.key.pem"}})
             set(to, pemWithLines(take(from)));
-        if (m_java.value(QStringLiteral("ssl.cipher.suites"))
-                .startsWith(QLatin1String("TLS_"))) // Java's names; OpenSSL has others
-            take("ssl.cipher.suites");
         if (const auto algorithm = m_java.find(QStringLiteral("ssl.endpoint.identification.algorithm"));
             algorithm != m_java.end() && algorithm->isEmpty())
             *algorithm = QStringLiteral("none"); // Java's way to say it
@@ -313,7 +315,7 @@ private:
             const bool ours = it.key() == QLatin1String("bootstrap.servers") || isServiceSetting(it.key()) ||
                               isPlatformSetting(it.key()) || isRouteSetting(it.key()) ||
                               isTokenTrustSetting(it.key()) || it.key().startsWith(QLatin1String("aws.")) ||
-                              it.key().startsWith(kGooglePrefix);
+                              it.key().startsWith(kGooglePrefix) || TlsLimits::isSetting(it.key());
             if (ours || isKept(it.key(), it.value()))
                 m_read.config.set(it.key(), it.value());
             else

@@ -24,8 +24,12 @@ constexpr qint64 kAuthorityBytesMax = 4 << 20;
 
 /// Whatever else is set of OAuth is something that librdkafka knows how to do and we do not.
 const QSet<QString>& knownOAuth() {
-    static const QSet<QString> all{QStringLiteral("sasl.oauthbearer.method"), QStringLiteral("sasl.oauthbearer.token.endpoint.url"), QStringLiteral("sasl.oauthbearer.client.id"),
-        QStringLiteral("sasl.oauthbearer.client.secret"), QStringLiteral("sasl.oauthbearer.scope"), QStringLiteral("sasl.oauthbearer.extensions")};
+    static const QSet<QString> all{
+        QStringLiteral("sasl.oauthbearer.method"), QStringLiteral("sasl.oauthbearer.token.endpoint.url"),
+        QStringLiteral("sasl.oauthbearer.client.id"), QStringLiteral("sasl.oauthbearer.client.secret"),
+        QStringLiteral("sasl.oauthbearer.scope"), QStringLiteral("sasl.oauthbearer.extensions"),
+        // The endpoint's token goes to the broker as it is, so these two have no effect.
+        QStringLiteral("sasl.oauthbearer.config"), QStringLiteral("sasl.oauthbearer.sub.claim.name")};
     return all;
 }
 
@@ -142,7 +146,8 @@ Result<http::Authorities> tokenAuthorities(const ClientConfig& config) {
 Result<std::shared_ptr<tokens::TokenSource>> ofOidc(const ClientConfig& config, const Settings& setting) {
     for (const auto* map : {&config.properties, &config.secrets})
         for (auto it = map->begin(); it != map->end(); ++it)
-            if (it.key().startsWith(kOAuthPrefix) && !knownOAuth().contains(it.key()) && !it.value().isEmpty())
+            if (it.key().startsWith(kOAuthPrefix) && !knownOAuth().contains(it.key()) && !it.value().isEmpty() &&
+                !(it.key().endsWith(u".grant.type") && it.value() == u"client_credentials"))
                 return std::shared_ptr<tokens::TokenSource>();
     if (setting("sasl.oauthbearer.method").compare(QLatin1String("oidc"), Qt::CaseInsensitive) != 0)
         return std::shared_ptr<tokens::TokenSource>();

@@ -3,6 +3,7 @@
 #include "models/connect/connector_offsets.h"
 
 #include "models/base/format.h"
+#include "models/base/refusal.h"
 #include "models/connect/config_text.h"
 #include "models/connect/sink_reader.h"
 #include "models/connect/text.h"
@@ -134,10 +135,13 @@ Result<void> alterWhileStopped(const client::ApprovedPlan& approved, ConnectClie
         return client.alterOffsets(approved, name, offsets);
     };
     if (client.cluster().isCloud || before == State::Stopped)
-        return alter();
+        return asStep(true, alter());
     const State after = before == State::Paused ? State::Paused : State::Running;
+    auto stopped = asStep(true, client.setState(approved, name, State::Stopped));
+    if (!stopped && stopped.error().changedNothing)
+        return stopped;
     const auto altered = [&]() -> Result<void> {
-        TRY(client.setState(approved, name, State::Stopped));
+        TRY(stopped);
         const auto isStopped = [](const Connector& now) {
             return now.ownState == State::Stopped && now.tasks.isEmpty();
         };

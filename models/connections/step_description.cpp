@@ -119,7 +119,8 @@ QString certificateSeen(const TestEndpoint& place, const QDateTime& now) {
                     ? Words::tr("It contains no host name.")
                     : Words::tr("It is for %1.").arg(own.names.mid(0, 8).join(QStringLiteral(", ")).left(400)));
     default:
-        return who;
+        return place.finding == Finding::CertificateBad ? Words::tr("%1 The check failed: %2.").arg(who, place.detail)
+                                                        : who;
     }
 }
 
@@ -197,7 +198,9 @@ Fault faultOf(Finding finding) {
         return {Words::tr("This port does not speak TLS"),
                 Words::tr("Use the broker's TLS port, or choose a security setting without TLS.")};
     case Finding::TlsRefused:
-        return {Words::tr("The TLS handshake failed"), Words::tr("The server's reason is shown above.")};
+        return {Words::tr("The TLS handshake failed"),
+                Words::tr("The reason is shown above. If the settings limit TLS versions, cipher suites, curves or "
+                          "signature algorithms, the server must support one of each.")};
     case Finding::TlsWanted:
         return {Words::tr("This port requires TLS"), Words::tr("Choose a security setting with TLS.")};
     case Finding::NotKafka:
@@ -352,8 +355,15 @@ StepDescription describeStep(const StepReport& report, const QString& login, con
     if (report.step == TestStep::Route && report.byKubectl)
         if (const auto route = network::Route::parse(report.detail))
             words.seen = Words::tr("Context %1, namespace %2").arg(route->context, route->nameSpace);
-    if (report.byLibrary)
+    if (report.byLibrary) {
         words.seen += (words.seen.isEmpty() ? QString() : QStringLiteral("\n")) + Words::tr("Done by librdkafka.");
+        words.next =
+            Words::tr("Because %1, some features do not work with this connection: ACLs, users, quotas, "
+                      "transactions, disks, the quorum, moving partitions, electing leaders, share groups, "
+                      "streams groups and restoring backups (samsa acl, user, quota, transaction, broker disks, "
+                      "broker quorum, backup restore, and partition except for its list).")
+                .arg(report.detail);
+    }
     if (report.step == TestStep::Addresses) {
         QStringList foreign;
         for (const auto& place : report.places)

@@ -175,9 +175,10 @@ Result<QString> SkipMessage::apply(const client::ApprovedPlan& approved, operati
                     SkipText::tr("the message at offset %1 no longer exists").arg(format::count(offset)));
     auto copy = makeSkippedCopy(*this, next.record, approved, context);
     if (!copy)
-        return fail(copy.error().code, skipAttempt(group),
-                    SkipText::tr("the copy was not confirmed, so the offset was not moved: %1").arg(copy.error().why),
-                    copy.error().kafkaCode);
+        return std::unexpected(
+            Error{copy.error().code, skipAttempt(group),
+                  SkipText::tr("the copy was not confirmed, so the offset was not moved: %1").arg(copy.error().why),
+                  copy.error().kafkaCode, copy.error().changedNothing});
     if (const auto moved = resetPast(*this).apply(approved, context); !moved)
         return fail(moved.error().code, skipAttempt(group),
                     SkipText::tr("the copy is in %1, but moving the offset failed: %2").arg(*copy, moved.error().why),

@@ -2,6 +2,7 @@
 
 #include "models/base/failure_names.h"
 #include "models/base/format.h"
+#include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/masked_messages.h"
 #include "models/client/producer.h"
@@ -198,11 +199,14 @@ Result<QString> makeSkippedCopy(const SkipMessage& skip, const client::Record& m
             return std::unexpected(earlier.error());
     } else {
         const auto creation = TRY(letterTopicFor(skip, message, metadata).plan(context));
-        TRY(creation.change->apply(approved, context));
+        TRY(asStep(true, creation.change->apply(approved, context)));
     }
-    const auto delivery = TRY(sendLetter({skip.deadLetterTopic, partition, message.key, message.value,
-                                          headersOfSkipped(message, skip.partition.topic, skip.group)},
-                                         letterBytes(message), approved, context.cluster().config));
+    const bool isFirst = changes::topicIn(metadata, skip.deadLetterTopic) != nullptr;
+    const auto sent = sendLetter({skip.deadLetterTopic, partition, message.key, message.value,
+                                  headersOfSkipped(message, skip.partition.topic, skip.group)},
+                                 letterBytes(message), approved, context.cluster().config);
+    // Other refusals, such as too few replicas, can come after the message was stored.
+    const auto delivery = TRY(asStep(isFirst && !sent && sent.error().code == ErrorCode::NotAuthorized, sent));
     return letterPlace(skip, delivery.partition, delivery.offset);
 }
 

@@ -46,6 +46,16 @@ Result<QList<client::CommittedOffset>> parseTargets(const QStringList& texts) {
     return targets;
 }
 
+Result<void> addWholeTopic(const QString& name, operations::Context& context, ResetOffsets& change) {
+    const auto metadata = TRY(changes::metadataOf(context));
+    const auto* topic = changes::topicIn(metadata, name);
+    if (topic == nullptr || topic->partitions.isEmpty())
+        return fail(ErrorCode::NotFound, Text::tr("reset offsets"), Text::tr("there is no topic %1").arg(name));
+    for (const auto& partition : topic->partitions)
+        change.partitions.append({name, partition.partition});
+    return {};
+}
+
 Result<void> selectPartitions(const QStringList& selectors, operations::Context& context, ResetOffsets& change) {
     if (selectors.size() == 1 && !selectors.first().isEmpty() && !selectors.first().contains(u':')) {
         change.topic = selectors.first();
@@ -60,14 +70,8 @@ Result<void> selectPartitions(const QStringList& selectors, operations::Context&
         const QString name = match.captured(1);
         for (const auto& number : match.captured(2).split(u',', Qt::SkipEmptyParts))
             change.partitions.append({name, number.toInt()});
-        if (!match.captured(2).isEmpty())
-            continue;
-        const auto metadata = TRY(changes::metadataOf(context));
-        const auto* topic = changes::topicIn(metadata, name);
-        if (topic == nullptr || topic->partitions.isEmpty())
-            return fail(ErrorCode::NotFound, Text::tr("reset offsets"), Text::tr("there is no topic %1").arg(name));
-        for (const auto& partition : topic->partitions)
-            change.partitions.append({name, partition.partition});
+        if (match.captured(2).isEmpty())
+            TRY(addWholeTopic(name, context, change));
     }
     return {};
 }
@@ -87,7 +91,17 @@ Result<operations::Change> makeReset(const operations::Arguments& arguments, ope
     if (change.to == To::Given) {
         if (arguments.has(u"topic"_s))
             return badReset(Text::tr("--set names its own partitions, so leave out --topic"));
-        change.targets = TRY(parseTargets(arguments.texts(option)));
+        QStringList texts;
+        for (const auto& text : arguments.texts(option)) {
+            ResetOffsets whole; // TOPIC=none stands for all partitions of the topic.
+            if (text.endsWith(u"=none") && !text.contains(u':'))
+                TRY(addWholeTopic(text.section(u'=', 0, -2), context, whole));
+            else
+                texts.append(text);
+            for (const auto& partition : std::as_const(whole.partitions))
+                texts.append(u"%1:%2=none"_s.arg(partition.topic).arg(partition.partition));
+        }
+        change.targets = TRY(parseTargets(texts));
     } else if (change.to == To::Time) {
         change.value = TRY(parseMoment(arguments.text(option)));
     } else if (change.to == To::Offset || change.to == To::Shift) {
@@ -206,7 +220,9 @@ void declareGroupReset(operations::Registry& registry) {
                 {.name = u"to-offset"_s, .help = Text::tr("Continue at this offset.")},
                 {.name = u"shift-by"_s, .help = Text::tr("Move by this many offsets. A negative number moves back.")},
                 {.name = u"set"_s,
-                 .help = Text::tr("Set one partition's offset: orders:0=42. The offset \"none\" deletes it."),
+                 .help = Text::tr(
+                     "Set one partition's offset: orders:0=42. The offset \"none\" deletes it, and orders=none deletes "
+                     "all in the topic. A running group can delete those of a topic that it no longer reads."),
                  .repeated = true},
                 {.name = u"share"_s,
                  .type = Type::Flag,

@@ -1,6 +1,7 @@
 #include "models/groups/reset_offsets.h"
 
 #include "models/base/format.h"
+#include "models/base/refusal.h"
 #include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/group_table_model.h"
@@ -82,6 +83,26 @@ Result<void> checkEmpty(const client::GroupDescription& group, const QString& wh
     if (!group.state.isEmpty() && group.state != u"Empty"_s && group.state != u"Dead"_s)
         return fail(ErrorCode::Refused, what,
                     Text::tr("the group is %1; offsets can only be reset while it has no members").arg(group.state));
+    return {};
+}
+
+/// Kafka deletes offsets of a running group, but not in a topic to which a member subscribes.
+Result<void> checkUnread(client::GroupDescription group, const ResetOffsets& change, const QString& what) {
+    QSet<QString> topics;
+    for (const auto& target : change.targets)
+        topics.insert(target.partition.topic);
+    const auto members = group.members;
+    for (const auto& topic : topics) {
+        group.members = members;
+        group.members.removeIf([&topic](const client::GroupMember& member) {
+            return std::ranges::count(member.assignment, topic, &TopicPartition::topic) == 0;
+        });
+        if (!group.members.isEmpty())
+            return fail(
+                ErrorCode::Refused, what,
+                Text::tr("the group still reads %1 (%2): stop those consumers before deleting its offsets there")
+                    .arg(topic, membersText(group)));
+    }
     return {};
 }
 
@@ -325,19 +346,24 @@ QString kafkaResetCommand(const ResetOffsets& change, const operations::Context&
 
 /// Returns the first error among the partitions.
 Result<void> checkEach(const Result<QList<client::CommittedOffset>>& answers) {
-    if (!answers)
-        return std::unexpected(answers.error());
+    TRY(asStep(true, answers));
     // UNKNOWN_MEMBER_ID, REBALANCE_IN_PROGRESS, NON_EMPTY_GROUP and GROUP_SUBSCRIBED_TO_TOPIC
     static const QList<int> inUse{25, 27, 68, 86};
+    const bool allRefused =
+        std::ranges::all_of(*answers, [](const auto& each) { return each.error && wasTurnedDown(*each.error); });
     for (const auto& answer : *answers) {
         if (!answer.error)
             continue;
-        const Error& error = *answer.error;
-        const QString partition = partitionName(answer.partition);
-        if (inUse.contains(error.kafkaCode))
-            return fail(ErrorCode::Refused, partition, Text::tr("the group has active members (%1)").arg(error.why),
-                        error.kafkaCode);
-        return fail(error.code, partition, partition + u": "_s + error.why, error.kafkaCode);
+        Error error = *answer.error;
+        error.what = partitionName(answer.partition);
+        error.changedNothing = allRefused;
+        const bool isInUse = inUse.contains(error.kafkaCode);
+        error.code = isInUse ? ErrorCode::Refused : error.code;
+        error.why = error.kafkaCode == inUse.last()
+                        ? Text::tr("a member of the group still subscribes to %1").arg(answer.partition.topic)
+                    : isInUse ? Text::tr("the group has active members (%1)").arg(error.why)
+                              : error.what + u": "_s + error.why;
+        return std::unexpected(error);
     }
     return {};
 }
@@ -352,8 +378,11 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
     const auto described = admin->group(group);
     if (!described && described.error().code != ErrorCode::NotFound)
         return std::unexpected(described.error());
+    const bool onlyDeletes =
+        to == To::Given && std::ranges::all_of(targets, [](const auto& each) { return each.offset < 0; });
+    const bool staysRunning = onlyDeletes && described && described->type != u"share" && !described->members.isEmpty();
     if (described)
-        TRY(checkEmpty(*described, what));
+        TRY(staysRunning ? checkUnread(*described, *this, what) : checkEmpty(*described, what));
     const bool alive = described && described->state != u"Dead";
     ResetOffsets done = *this;
     done.targets.clear();
@@ -376,7 +405,10 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
     plan.action = Text::tr("Reset offsets");
     plan.doneText = Text::tr("Reset the offsets of %1", "done").arg(group);
     plan.result = changes::groupLink(group);
-    plan.headline = Text::tr("%1 will continue from the new offsets.").arg(group);
+    plan.headline =
+        staysRunning
+            ? Text::tr("%1 keeps running, and its offsets in topics that it no longer reads are deleted.").arg(group)
+            : Text::tr("%1 will continue from the new offsets.").arg(group);
     plan.target = plan.subject = group;
     // The fingerprint covers the commits. The ends may move on, because the targets are decided here.
     QStringList facts{u"reset"_s, group};
@@ -392,7 +424,7 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
         return fail(ErrorCode::AlreadyExists, what, Text::tr("every partition is already at that offset"));
     if (!known)
         plan.consequences.append(Text::tr("Creates the group, which does not exist yet."));
-    if (alive && !done.share)
+    if (alive && !done.share && !staysRunning)
         warnIfStillCommitting(context, group, plan);
     weigh(moves, plan);
     if (const auto same = static_cast<int>(moves.size() - done.targets.size()); same > 0)
@@ -412,8 +444,12 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
                     .arg(visible.reason));
     plan.safety = operations::Safety::Disruptive;
     const auto forgotten = std::ranges::count_if(done.targets, [](const auto& each) { return each.offset < 0; });
-    plan.hasSteps = forgotten > 0 && forgotten < done.targets.size();
+    // Kafka accepts or refuses each topic separately.
+    plan.hasSteps = (forgotten > 0 && forgotten < done.targets.size()) ||
+                    (!done.share && done.targets.first().partition.topic != done.targets.last().partition.topic);
     planUndo(done, moves, plan);
+    if (staysRunning)
+        plan.undoText = Text::tr("Undo restores the offsets, but only while the group's consumers are stopped.");
     plan.expectation = operations::fingerprint(facts);
     plan.command = kafkaResetCommand(done, context);
     plan.change = std::move(done);
@@ -432,7 +468,7 @@ Result<QString> ResetOffsets::apply(const client::ApprovedPlan& approved, operat
     if (!set.isEmpty())
         TRY(checkEach(admin->commitOffsets(approved, group, set)));
     if (!forget.isEmpty())
-        TRY(checkEach(admin->deleteOffsets(approved, group, forget)));
+        TRY(asSteps(set.isEmpty(), checkEach(admin->deleteOffsets(approved, group, forget))));
     return QString();
 }
 

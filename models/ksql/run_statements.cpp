@@ -1,5 +1,6 @@
 #include "models/ksql/run_statements.h"
 
+#include "models/base/refusal.h"
 #include "models/client/route_settings.h"
 #include "models/ksql/catalog.h"
 #include "models/ksql/ksql_client.h"
@@ -187,10 +188,12 @@ Result<QString> RunStatements::apply(const client::ApprovedPlan& approved, opera
         const auto done = client->change(approved, statement, last.sequenceNumber);
         if (!done) {
             const QString why = messageWithoutSecrets(done.error().why, statement);
-            return fail(done.error().code, done.error().what,
-                        index == 0 ? why
-                                   : Text::tr("statement %1 of %2 failed, and those before it stay in effect: %3")
-                                         .arg(QString::number(index + 1), QString::number(script.size()), why));
+            return asStep<QString>(
+                index == 0,
+                fail(done.error().code, done.error().what,
+                     index == 0 ? why
+                                : Text::tr("statement %1 of %2 failed, and those before it stay in effect: %3")
+                                      .arg(QString::number(index + 1), QString::number(script.size()), why)));
         }
         last = {messageWithoutSecrets(done->message, statement).trimmed(), done->sequenceNumber};
     }

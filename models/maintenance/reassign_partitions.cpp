@@ -1,5 +1,6 @@
 // Places replicas as a file of kafka-reassign-partitions.sh says, on brokers and in their log directories.
 #include "models/base/format.h"
+#include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/move_partitions.h"
@@ -189,7 +190,7 @@ Result<QString> PlaceReplicas::apply(const client::ApprovedPlan& approved, Conte
             std::this_thread::sleep_for(std::chrono::milliseconds(100));
             done = cluster->moveToDirectories(approved, broker, targets);
         }
-        TRY(done);
+        TRY(asSteps(move.targets.isEmpty() && broker == paths.firstKey(), done));
     }
     return QString();
 }

@@ -1,6 +1,7 @@
 #include "models/maintenance/throttles.h"
 
 #include "models/base/format.h"
+#include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/text.h"
@@ -159,10 +160,10 @@ Result<void> throttleAndStart(const client::ApprovedPlan& approved, operations::
     const auto release = qScopeGuard([&] { releaseThrottleNotes(*database, key, own).waitForFinished(); });
     // The rates come first, because they are what the Brokers page notices if the rest fails.
     for (const auto& [id, changes] : std::as_const(rates).asKeyValueRange())
-        TRY(admin->alterConfigs(approved, {client::ResourceKind::Broker, id}, changes));
+        TRY(asStep(id == rates.firstKey(), admin->alterConfigs(approved, {client::ResourceKind::Broker, id}, changes)));
     TRY(admin->maintenance().alterTopics(approved, lists));
     awaitThrottle(context, own);
-    return start();
+    return asSteps(false, start());
 }
 
 QString cleanupSentence(const operations::Context& context) {

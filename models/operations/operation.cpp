@@ -2,6 +2,7 @@
 
 #include "models/operations/text.h"
 
+#include <QRegularExpression>
 #include <QStringDecoder>
 #include <algorithm>
 
@@ -38,6 +39,28 @@ Result<void> checkValue(const Parameter& parameter, const QString& value) {
     if (!parameter.choices.isEmpty() && !parameter.choices.contains(value))
         return wrong(Text::tr("\"%1\" is not one of %2").arg(value, parameter.choices.join(u", ")));
     return {};
+}
+
+/// No topic has a comma in its name, so "a,b" names two wherever several are allowed. The lists also stay as they were
+/// written, under the parameter's name with an @ before it.
+Arguments withTopicListsSplit(const Operation& operation, const Arguments& given) {
+    static const QRegularExpression list(uR"(\A[\w.*?-]+(, ?[\w.*?-]+)+\z)"_s);
+    Arguments split;
+    for (const auto& name : given.names()) {
+        const auto parameter = std::ranges::find(operation.parameters, name, &Parameter::name);
+        const bool takesTopics = parameter != operation.parameters.end() && parameter->repeated &&
+                                 parameter->completion == Parameter::Names::Topics;
+        const QStringList values = given.texts(name);
+        for (const auto& value : values)
+            if (takesTopics && value.contains(list)) {
+                split.add(u'@' + name, value);
+                for (const auto& topic : value.split(u','))
+                    split.add(name, topic.trimmed());
+            } else {
+                split.addBytes(name, values.size() == 1 ? given.bytes(name) : value.toUtf8());
+            }
+    }
+    return split;
 }
 
 } // namespace
@@ -78,6 +101,7 @@ QList<int> Arguments::integers(const QString& name) const {
 }
 
 Result<Arguments> check(const Operation& operation, Arguments arguments) {
+    arguments = withTopicListsSplit(operation, arguments);
     for (const auto& name : arguments.names())
         if (!name.startsWith(u'@') &&
             std::ranges::find(operation.parameters, name, &Parameter::name) == operation.parameters.end())

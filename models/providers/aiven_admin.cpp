@@ -1,5 +1,6 @@
 // Topics, both kinds of ACLs, and users through Aiven's API.
 
+#include "models/base/refusal.h"
 #include "models/providers/provider_admin_access.h"
 
 #include <algorithm>
@@ -267,17 +268,20 @@ private:
 
     Result<void> addNativeAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules) override {
         for (const auto& rule : rules)
-            TRY(write(plan, "POST", u"/kafka/acl"_s, nativeAclJson(rule), AdminText::tr("add an ACL")));
+            TRY(asStep(&rule == rules.constData(),
+                       write(plan, "POST", u"/kafka/acl"_s, nativeAclJson(rule), AdminText::tr("add an ACL"))));
         waitForNative(rules, true);
         return {};
     }
 
     Result<void> removeNativeAcls(const client::ApprovedPlan& plan, const QList<client::AclRule>& rules) override {
         const auto ids = TRY(aclIds());
+        bool isFirst = true;
         for (const auto& [rule, id] : ids.nativeAcls)
             if (rules.contains(rule))
-                TRY(write(plan, "DELETE", u"/kafka/acl/"_s + encoded(id), QJsonValue::Undefined,
-                          AdminText::tr("delete an ACL")));
+                TRY(asStep(std::exchange(isFirst, false),
+                           write(plan, "DELETE", u"/kafka/acl/"_s + encoded(id), QJsonValue::Undefined,
+                                 AdminText::tr("delete an ACL"))));
         waitForNative(rules, false);
         return {};
     }

@@ -1,4 +1,5 @@
 #include "models/providers/provider_admin_access.h"
+#include "models/base/refusal.h"
 
 #include <algorithm>
 
@@ -47,7 +48,7 @@ Result<void> AccessAdmin::addSimpleAcls(const client::ApprovedPlan& plan, const 
         return {};
     for (const auto& acl : acls) {
         const QJsonObject body{{u"username"_s, acl.user}, {u"topic"_s, acl.topic}, {u"permission"_s, acl.permission}};
-        TRY(write(plan, "POST", simpleAclPath(), body, AdminText::tr("add an ACL")));
+        TRY(asStep(&acl == acls.constData(), write(plan, "POST", simpleAclPath(), body, AdminText::tr("add an ACL"))));
     }
     waitUntil([&]() -> Result<bool> {
         const auto stored = TRY(aclSet()).simple;
@@ -60,10 +61,11 @@ Result<void> AccessAdmin::removeSimpleAcls(const client::ApprovedPlan& plan, con
     if (acls.isEmpty())
         return {};
     const auto ids = TRY(aclIds());
+    bool isFirst = true;
     for (const auto& [acl, id] : ids.simpleAcls) // The same ACL may be stored several times.
         if (acls.contains(acl))
-            TRY(write(plan, "DELETE", simpleAclPath() + u'/' + encoded(id), QJsonValue::Undefined,
-                      AdminText::tr("delete an ACL")));
+            TRY(asStep(std::exchange(isFirst, false), write(plan, "DELETE", simpleAclPath() + u'/' + encoded(id),
+                                                            QJsonValue::Undefined, AdminText::tr("delete an ACL"))));
     waitUntil([&]() -> Result<bool> {
         const auto stored = TRY(aclSet()).simple;
         return std::ranges::none_of(acls, [&stored](const SimpleAcl& acl) { return stored.contains(acl); });

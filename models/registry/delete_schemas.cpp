@@ -1,5 +1,6 @@
 #include "models/registry/delete_schemas.h"
 
+#include "models/base/refusal.h"
 #include "models/base/task.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/operation.h"
@@ -129,11 +130,12 @@ Result<Plan> DeleteSchemas::plan(operations::Context& context) const {
 Result<QString> DeleteSchemas::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     auto* client = TRY(registryOf(context, subject));
     const auto alive = TRY(versionsOf(*client, subject, false));
+    bool isFirst = true;
     for (const int version : versions) {
         // A registry deletes a version permanently only after it was deleted softly.
         if (permanent && alive.contains(version))
-            TRY(client->remove(approved, subject, version, false));
-        TRY(client->remove(approved, subject, version, permanent));
+            TRY(asStep(std::exchange(isFirst, false), client->remove(approved, subject, version, false)));
+        TRY(asStep(std::exchange(isFirst, false), client->remove(approved, subject, version, permanent)));
     }
     return QString();
 }

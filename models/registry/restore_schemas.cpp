@@ -1,5 +1,6 @@
 #include "models/registry/restore_schemas.h"
 
+#include "models/base/refusal.h"
 #include "models/operations/operation.h"
 #include "models/registry/delete_schemas.h"
 #include "models/registry/schema_plans.h"
@@ -90,10 +91,10 @@ Result<Plan> RestoreSchemas::plan(operations::Context& context) const {
 Result<QString> RestoreSchemas::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     auto* client = TRY(registryOf(context, subject));
     if (!level.isEmpty())
-        TRY(client->setLevel(approved, subject, level));
+        TRY(asStep(true, client->setLevel(approved, subject, level)));
     for (const int version : versions) {
         const auto stored = TRY(client->version(subject, version, true));
-        TRY(client->add(approved, subject, stored.schema));
+        TRY(asStep(level.isEmpty() && version == versions.first(), client->add(approved, subject, stored.schema)));
     }
     return QString();
 }

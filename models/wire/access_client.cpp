@@ -14,6 +14,7 @@
 #include "embedded-broker/protocol/messages/metadata_response.h"
 #include "embedded-broker/security/scram.h"
 #include "models/base/reason.h"
+#include "models/base/refusal.h"
 #include "models/wire/client_runtime.h"
 #include "models/wire/kafka_error.h"
 
@@ -41,6 +42,19 @@ Error refused(const QString& what, std::int16_t code, const std::optional<std::s
     if (message && !message->empty() && !message->starts_with("Request Request(")) // a dump of Java objects
         error.why = QString::fromStdString(message->substr(0, 2000));
     return error;
+}
+
+/// The first error among the results of a request for several ACLs.
+template <class Results>
+Result<void> firstAclError(const QString& what, const Results& results) {
+    const auto isRefused = [](const auto& each) {
+        return each.errorCode != 0 && wasTurnedDown(kafkaError({}, each.errorCode));
+    };
+    for (const auto& each : results)
+        if (each.errorCode != 0)
+            return asStep<void>(std::ranges::all_of(results, isRefused),
+                                std::unexpected(refused(what, each.errorCode, each.errorMessage)));
+    return {};
 }
 
 client::AclRule ruleOf(const protocol::DescribeAclsResponse::DescribeAclsResource& resource, const protocol::DescribeAclsResponse::DescribeAclsResource::AclDescription& acl) {
@@ -202,10 +216,7 @@ Result<void> AccessClient::createAcls(const client::ApprovedPlan&, const QList<c
         each.permissionType = static_cast<std::int8_t>(rule.permission);
     }
     auto answer = TRY(d->change(request, what, timeout, &protocol::CreateAclsResponse::results));
-    for (const auto& each : answer.results)
-        if (each.errorCode != 0)
-            return std::unexpected(refused(what, each.errorCode, each.errorMessage));
-    return {};
+    return firstAclError(what, answer.results);
 }
 
 Result<void> AccessClient::deleteAcls(const client::ApprovedPlan&, const QList<client::AclRule>& rules, std::chrono::milliseconds timeout) {
@@ -224,13 +235,9 @@ Result<void> AccessClient::deleteAcls(const client::ApprovedPlan&, const QList<c
         each.permissionType = static_cast<std::int8_t>(rule.permission);
     }
     auto answer = TRY(d->change(request, what, timeout, &protocol::DeleteAclsResponse::filterResults));
-    for (const auto& each : answer.filterResults) {
-        if (each.errorCode != 0)
-            return std::unexpected(refused(what, each.errorCode, each.errorMessage));
-        for (const auto& acl : each.matchingAcls)
-            if (acl.errorCode != 0)
-                return std::unexpected(refused(what, acl.errorCode, acl.errorMessage));
-    }
+    TRY(firstAclError(what, answer.filterResults));
+    for (const auto& each : answer.filterResults)
+        TRY(asStep(false, firstAclError(what, each.matchingAcls)));
     return {};
 }
 

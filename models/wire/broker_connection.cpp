@@ -368,6 +368,7 @@ void BrokerConnection::close(const Error& error) {
 
 void BrokerConnection::send(std::unique_ptr<Question> question) {
     const auto correlation = m_correlation++;
+    question->clientId = m_around.security.clientId;
     auto frame = question->frame(m_versions, correlation);
     if (!frame) {
         question->fail(frame.error());

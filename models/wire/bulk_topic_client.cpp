@@ -7,6 +7,7 @@
 #include "embedded-broker/protocol/messages/delete_topics_request.h"
 #include "embedded-broker/protocol/messages/delete_topics_response.h"
 #include "models/base/reason.h"
+#include "models/base/refusal.h"
 #include "models/wire/request_router.h"
 
 namespace models::wire {
@@ -33,7 +34,7 @@ Result<void> sendForTopics(RequestRouter& router, const Request& request, Result
             Error error =
                 kafkaError(what.arg(QString::fromStdString(name.value_or(""))), each.errorCode, each.errorMessage);
             error.changedNothing = std::ranges::all_of(answer.*results, [](const auto& one) {
-                return one.errorCode != 0 && kafkaError({}, one.errorCode, one.errorMessage).isRefusal();
+                return one.errorCode != 0 && wasTurnedDown(kafkaError({}, one.errorCode));
             });
             return std::unexpected(error);
         }

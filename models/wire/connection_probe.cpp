@@ -183,8 +183,12 @@ bool ConnectionProbe::encrypt(bool trustAll, std::chrono::milliseconds limit) {
     const TlsPeerInfo& seen = m_connection->tlsSeen();
     m_place.chain = seen.chain;
     m_place.tlsVersion = seen.protocol;
-    if (!done)
-        return fault(done.error(), tlsFinding(done.error()));
+    if (!done) {
+        // A server also reports a failed handshake if it has no cipher suite or curve in common with the client.
+        const Finding cause = tlsFinding(done.error());
+        const bool wasNotAsked = cause == Finding::ClientCertificateWanted && !seen.wantsCertificate;
+        return fault(done.error(), wasNotAsked ? Finding::TlsRefused : cause);
+    }
     const auto [finding, words] = certificateFinding(seen.problems);
     if (finding == Finding::None)
         return true;

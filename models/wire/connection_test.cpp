@@ -6,6 +6,7 @@
 #include "models/base/reason.h"
 #include "models/client/cluster_handle.h"
 #include "models/client/route_settings.h"
+#include "models/client/tls_warning.h"
 #include "models/network/kubectl.h"
 #include "models/wire/connection_probe.h"
 
@@ -143,8 +144,7 @@ bool ConnectionTest::Private::prepare() {
     const QString protocol = config.properties.value(QStringLiteral("security.protocol")).toUpper();
     tls = protocol == QLatin1String("SSL") || protocol == QLatin1String("SASL_SSL");
     sasl = protocol.startsWith(QLatin1String("SASL_"));
-    trustAll = config.properties.value(QStringLiteral("enable.ssl.certificate.verification"))
-                   .compare(QLatin1String("false"), Qt::CaseInsensitive) == 0;
+    trustAll = client::tlsWarning(config, {}).has_value();
     auto made = Security::of(config);
     if (!made && made.error().code == ErrorCode::Unsupported) {
         libraryReason = made.error().why;
@@ -157,7 +157,7 @@ bool ConnectionTest::Private::prepare() {
         }
     }
     if (!made) {
-        const bool ofTls = made.error().code == ErrorCode::TlsFailed,
+        const bool ofTls = made.error().code == ErrorCode::TlsFailed || made.error().what.startsWith(u"ssl."),
                    ofRoute = client::isRouteSetting(made.error().what);
         return fails(ofTls     ? TestStep::Tls
                      : ofRoute ? TestStep::Route
@@ -334,6 +334,7 @@ bool ConnectionTest::Private::loginByClient() {
         place.port = broker.port;
         advertised.append(place);
     }
+    report(TestStep::Login).detail = libraryReason;
     return end(TestStep::Login, StepState::Good);
 }
 

@@ -2,6 +2,7 @@
 // Inside models/wire: what the files of MaintenanceClient share.
 
 #include "models/base/reason.h"
+#include "models/base/refusal.h"
 #include "models/wire/maintenance_client.h"
 #include "models/wire/request_router.h"
 
@@ -89,6 +90,7 @@ public:
     template <class Part>
     void add(const std::string& topic, int partition, const Part& part) {
         ++m_all;
+        m_allRefused = m_allRefused && part.errorCode != 0 && wasTurnedDown(kafkaError({}, part.errorCode));
         if (part.errorCode != 0 && part.errorCode != m_harmless && m_failed++ == 0)
             m_first = errorIn(client::partitionName({QString::fromStdString(topic), partition}), part).error();
     }
@@ -99,13 +101,14 @@ public:
                                 ? m_first.toString()
                                 : Reason::tr("%1 of %2 partitions failed; %3")
                                       .arg(QString::number(m_failed), QString::number(m_all), m_first.toString());
-        return fail(m_first.code, what, why, m_first.kafkaCode);
+        return std::unexpected(Error{m_first.code, what, why, m_first.kafkaCode, m_allRefused});
     }
 
 private:
     std::int16_t m_harmless;
     int m_all = 0;
     int m_failed = 0;
+    bool m_allRefused = true;
     Error m_first;
 };
 

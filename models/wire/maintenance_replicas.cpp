@@ -10,6 +10,7 @@
 #include "embedded-broker/protocol/messages/list_partition_reassignments_request.h"
 #include "embedded-broker/protocol/messages/list_partition_reassignments_response.h"
 #include "models/base/reason.h"
+#include "models/base/refusal.h"
 #include "models/wire/conversions.h"
 #include "models/wire/maintenance_calls.h"
 
@@ -59,8 +60,8 @@ Result<void> MaintenanceClient::reassign(const Approved&, const client::Assignme
                     partition.replicas.emplace(replicas.begin(), replicas.end());
             }
         }
-        const auto answer = TRY(askController<protocol::AlterPartitionReassignmentsResponse>(
-            m_router, request, what, RequestRouter::Kind::Change));
+        const auto answer = TRY(asStep(first == 0, askController<protocol::AlterPartitionReassignmentsResponse>(
+                                                       m_router, request, what, RequestRouter::Kind::Change)));
         for (const auto& topic : answer.responses)
             for (const auto& each : topic.partitions)
                 errors.add(topic.name, each.partitionIndex, each);

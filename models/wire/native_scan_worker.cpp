@@ -162,7 +162,7 @@ Result<std::vector<std::byte>> NativeScan::Fetch::frame(const BrokerVersions& ve
     partition.fetchOffset = m_partitionScan->fetchNext;
     partition.partitionMaxBytes = m_partitionScan->fetchBytes;
     m_partitionScan->sentAt = Clock::now();
-    return frameOf(request, m_version, correlation);
+    return frameOf(request, m_version, correlation, clientId);
 }
 
 void NativeScan::adapt(Worker& worker, PartitionScan* part) const {

@@ -19,10 +19,11 @@ namespace protocol = broker::protocol;
 
 /// A request with its size and head.
 template <class Request>
-std::vector<std::byte> frameOf(const Request& request, std::int16_t version, std::int32_t correlation) {
+std::vector<std::byte> frameOf(const Request& request, std::int16_t version, std::int32_t correlation,
+                               const std::string& clientId) {
     protocol::Writer writer;
     writer.int32(0); // the size, filled in below
-    protocol::encodeRequestHead(writer, Request::kApiKey, version, correlation, std::string("samsa"));
+    protocol::encodeRequestHead(writer, Request::kApiKey, version, correlation, clientId);
     request.encode(writer, version);
     const auto slice = writer.finishAsSlice();
     std::vector<std::byte> frame(slice.bytes().begin(), slice.bytes().end());
@@ -47,6 +48,7 @@ public:
     /// After answer(), when the next questions are on their way: for what takes long.
     virtual void afterwards() {}
 
+    std::string clientId;                 ///< The connection sets it.
     std::chrono::milliseconds patience{}; ///< from when the broker can begin with it
     bool sentBefore = false;              ///< over a connection that had died meanwhile
     bool once = false; ///< a change: never sent again; without an answer nobody knows whether it was done
@@ -65,7 +67,7 @@ public:
     Result<std::vector<std::byte>> frame(const BrokerVersions& versions, std::int32_t correlation) override {
         const auto version = TRY(versions.of<Request>(m_what, m_allowed));
         m_version = version;
-        return frameOf(m_request, m_version, correlation);
+        return frameOf(m_request, m_version, correlation, clientId);
     }
     Result<std::chrono::milliseconds> answer(const broker::Slice& frame, const BrokerVersions& versions,
                                              std::int32_t correlation) override {

@@ -2,13 +2,16 @@
 
 #include "embedded-broker/base/host_paths.h"
 #include "embedded-broker/platform/authorities.h"
+#include "embedded-broker/platform/desktop.h"
 #include "models/base/reason.h"
 #include "models/client/route_settings.h"
+#include "models/client/tls_limits.h"
+#include "models/client/tls_warning.h"
 #include "models/client/token_settings.h"
 
 #include <QFile>
 #include <QFileInfo>
-#include <QSet>
+#include <QRegularExpression>
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/pkcs12.h>
@@ -149,25 +152,59 @@ Result<void> identify(SSL_CTX* context, const client::ClientConfig& config) {
     return outcome;
 }
 
-Result<void> takeKerberos(const client::ClientConfig& config, KerberosIdentity& who) {
-    const QString prefix = QStringLiteral("sasl.kerberos."), renewal = QStringLiteral("min.time.before.relogin"); // a ticket of ours is renewed when it is needed
-    for (auto it = config.properties.begin(); it != config.properties.end(); ++it) {
-        const QString name = it.key().startsWith(prefix) ? it.key().mid(prefix.size()) : QString();
-        const QByteArray value = it.value().trimmed().toUtf8();
-        if (name.isEmpty() || value.isEmpty() || name == renewal)
-            continue;
-        if (name == QLatin1String("service.name"))
-            who.service = value;
-        else if (name == QLatin1String("principal"))
-            who.principal = value;
-        else if (name == QLatin1String("keytab"))
-            who.keytab = value;
-        else
-            return fail(ErrorCode::Unsupported, it.key(),
-                        Reason::tr("only librdkafka supports the setting %1").arg(it.key()));
+/// Applies the settings that narrow what a handshake accepts.
+Result<void> limitTls(SSL_CTX* context, const client::ClientConfig& config) {
+    TRY(TRY(client::TlsLimits::of(config)).applyTo(context));
+    const auto property = [&](const char* name) { return config.properties.value(QLatin1String(name)).toLocal8Bit(); };
+    const auto wrong = [](const char* name, const char* example) {
+        ::ERR_clear_error();
+        return fail(
+            ErrorCode::TlsFailed, QLatin1String(name),
+            Reason::tr("write OpenSSL's names with colons between them, such as %1").arg(QLatin1String(example)));
+    };
+    if (auto list = property("ssl.curves.list"); !list.isEmpty() && SSL_CTX_set1_curves_list(context, list.data()) != 1)
+        return wrong("ssl.curves.list", "X25519:P-256");
+    if (auto list = property("ssl.sigalgs.list");
+        !list.isEmpty() && SSL_CTX_set1_sigalgs_list(context, list.data()) != 1)
+        return wrong("ssl.sigalgs.list", "ECDSA+SHA256:RSA-PSS+SHA256");
+    if (const auto file = property("ssl.crl.location"); !file.isEmpty()) {
+        if (::SSL_CTX_load_verify_file(context, file.constData()) != 1)
+            return fail(ErrorCode::TlsFailed, QStringLiteral("ssl.crl.location"),
+                        Reason::tr("%1 is not a readable revocation list in PEM format (%2)")
+                            .arg(QString::fromLocal8Bit(file), lastTlsError()));
+        // Like librdkafka, this checks the broker's own certificate, whose issuer must have a list in the file.
+        ::X509_STORE_set_flags(::SSL_CTX_get_cert_store(context), X509_V_FLAG_CRL_CHECK);
     }
-    if (!who.keytab.isEmpty() && who.principal.isEmpty())
-        return fail(ErrorCode::Invalid, prefix + QStringLiteral("principal"), Reason::tr("a keytab needs a principal"));
+    return {};
+}
+
+/// This is the one list of what only librdkafka can do:
+/// - Kerberos on Windows, or with a command in sasl.kerberos.kinit.cmd;
+/// - OAUTHBEARER other than OIDC's client credentials, for which there is no token source;
+/// - OpenSSL's engines and providers, other certificate stores of Windows than Root, and settings of later releases.
+Result<void> checkOwnClient(const client::ClientConfig& config, bool tls, bool hasTokens) {
+    static const QRegularExpression known(QStringLiteral(
+        R"(\A(ssl\.(ca\.(location|pem)|certificate\.(location|pem)|key\.(location|pem|password)|)"
+        R"(keystore\.(location|password)|endpoint\.identification\.algorithm|curves\.list|sigalgs\.list|)"
+        R"(crl\.location|engine\.id)|sasl\.kerberos\.(service\.name|principal|keytab|min\.time\.before\.relogin))\z)"));
+    const QString mechanism = client::mechanismOf(config);
+    const bool kerberos = mechanism == u"GSSAPI";
+    if (kerberos)
+        TRY(KerberosClient::checkAvailable());
+    else if (!mechanism.isEmpty() && !hasTokens && mechanism != u"PLAIN" && mechanism != u"SCRAM-SHA-256" &&
+             mechanism != u"SCRAM-SHA-512")
+        return fail(ErrorCode::Unsupported, QStringLiteral("sasl.mechanism"),
+                    Reason::tr("only librdkafka supports %1").arg(mechanism));
+    for (const auto* map : {&config.properties, &config.secrets})
+        for (const auto& [name, value] : map->asKeyValueRange()) {
+            const bool matters =
+                name == u"ssl.ca.certificate.stores"
+                    ? tls && platform::isWindows() && value != u"Root"
+                    : (tls && name.startsWith(u"ssl.")) || (kerberos && name.startsWith(u"sasl.kerberos."));
+            if (matters && !value.trimmed().isEmpty() && !name.contains(known) && !client::TlsLimits::isSetting(name))
+                return fail(ErrorCode::Unsupported, name,
+                            Reason::tr("only librdkafka supports the setting %1").arg(name));
+        }
     return {};
 }
 
@@ -185,53 +222,47 @@ Result<Security> Security::of(const client::ClientConfig& config) {
     auto route = TRY(client::routeOf(config));
     security.route = std::move(route);
 
-    if (sasl) {
-        const QString mechanism = client::mechanismOf(config);
-        auto tokens = TRY(client::tokenSourceOf(config));
-        security.tokens = std::move(tokens);
-        if (security.tokens)
-            security.sasl = Sasl::OAuthBearer;
-        else if (mechanism == QLatin1String("GSSAPI"))
-            security.sasl = Sasl::Kerberos;
-        else if (mechanism == QLatin1String("PLAIN"))
-            security.sasl = Sasl::Plain;
-        else if (mechanism == QLatin1String("SCRAM-SHA-256"))
-            security.sasl = Sasl::ScramSha256;
-        else if (mechanism == QLatin1String("SCRAM-SHA-512"))
-            security.sasl = Sasl::ScramSha512;
-        else
-            return fail(ErrorCode::Unsupported, QStringLiteral("sasl.mechanism"),
-                        Reason::tr("only librdkafka supports %1").arg(mechanism));
-    }
-    if (security.sasl == Sasl::Kerberos) {
-        TRY(KerberosClient::checkAvailable());
-        TRY(takeKerberos(config, security.kerberos));
-    } else if (sasl && !security.tokens) {
+    if (const QString id = property("client.id"); !id.isEmpty())
+        security.clientId = id.left(8000).toStdString(); // A string of the protocol has at most 32,767 bytes.
+    security.tokens = TRY(client::tokenSourceOf(config));
+    TRY(checkOwnClient(config, tls, security.tokens != nullptr));
+
+    const QString mechanism = client::mechanismOf(config);
+    if (security.tokens) {
+        security.sasl = Sasl::OAuthBearer;
+    } else if (mechanism == u"GSSAPI") {
+        security.sasl = Sasl::Kerberos;
+        auto& who = security.kerberos;
+        if (const QString service = property("sasl.kerberos.service.name").trimmed(); !service.isEmpty())
+            who.service = service.toUtf8();
+        who.principal = property("sasl.kerberos.principal").trimmed().toUtf8();
+        who.keytab = property("sasl.kerberos.keytab").trimmed().toUtf8();
+        if (!who.keytab.isEmpty() && who.principal.isEmpty())
+            return fail(ErrorCode::Invalid, QStringLiteral("sasl.kerberos.principal"),
+                        Reason::tr("a keytab needs a principal"));
+    } else if (sasl) {
+        security.sasl = mechanism == u"PLAIN"           ? Sasl::Plain
+                        : mechanism == u"SCRAM-SHA-256" ? Sasl::ScramSha256
+                                                        : Sasl::ScramSha512;
         security.username = property("sasl.username").toUtf8();
         security.password = config.secrets.value(QStringLiteral("sasl.password")).toUtf8();
         if (security.username.isEmpty())
             return fail(ErrorCode::Invalid, QStringLiteral("sasl.username"),
-                        Reason::tr("%1 needs a user").arg(client::mechanismOf(config)));
+                        Reason::tr("%1 needs a user").arg(mechanism));
     }
     if (tls) {
-        static const QSet<QString> known{QStringLiteral("ssl.ca.location"), QStringLiteral("ssl.ca.pem"), QStringLiteral("ssl.certificate.location"),
-            QStringLiteral("ssl.certificate.pem"), QStringLiteral("ssl.key.location"), QStringLiteral("ssl.key.pem"), QStringLiteral("ssl.key.password"),
-            QStringLiteral("ssl.keystore.location"), QStringLiteral("ssl.keystore.password"), QStringLiteral("ssl.endpoint.identification.algorithm")};
-        for (const auto* map : {&config.properties, &config.secrets})
-            for (auto it = map->begin(); it != map->end(); ++it)
-                if (it.key().startsWith(QLatin1String("ssl.")) && !known.contains(it.key()) && !it.value().isEmpty())
-                    return fail(ErrorCode::Unsupported, it.key(),
-                                Reason::tr("only librdkafka supports the setting %1").arg(it.key()));
         security.tls = {::SSL_CTX_new(::TLS_client_method()), ::SSL_CTX_free};
         if (!security.tls)
             return bad(QStringLiteral("TLS"));
-        ::SSL_CTX_set_min_proto_version(security.tls.get(), TLS1_2_VERSION);
+        TRY(limitTls(security.tls.get(), config));
         ::SSL_CTX_set_mode(security.tls.get(), SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
         ::SSL_CTX_set_options(security.tls.get(), SSL_OP_NO_RENEGOTIATION);
-        const bool verify = property("enable.ssl.certificate.verification").compare(QLatin1String("false"), Qt::CaseInsensitive) != 0;
+        const bool verify = !client::tlsWarning(config, {});
         ::SSL_CTX_set_verify(security.tls.get(), verify ? SSL_VERIFY_PEER : SSL_VERIFY_NONE, nullptr);
         security.verifyHost = verify && property("ssl.endpoint.identification.algorithm").compare(QLatin1String("none"), Qt::CaseInsensitive) != 0;
-        TRY(trust(security.tls.get(), property("ssl.ca.location"), property("ssl.ca.pem").toUtf8()));
+        const QString authorities = property("ssl.ca.location"); // "probe" is librdkafka's word for the system's.
+        TRY(trust(security.tls.get(), authorities == u"probe" ? QString() : authorities,
+                  property("ssl.ca.pem").toUtf8()));
         TRY(identify(security.tls.get(), config));
     }
     return security;

@@ -2,10 +2,8 @@
 // Inside models/wire: which way a connection goes, how it is encrypted and who logs in over it, made once of a client's
 // properties.
 //
-// What our own client can do: PLAINTEXT, SSL, SASL_PLAINTEXT and SASL_SSL with PLAIN, SCRAM-SHA-256, SCRAM-SHA-512,
-// Kerberos and tokens (OAUTHBEARER, Amazon MSK's IAM: models/client/token_settings.h), certificates and keys as PEM or
-// in a PKCS#12 key store. For anything else (engines, OAuth's newer ways) `of` answers Unsupported with the reason, and
-// the caller goes through librdkafka.
+// Our own client logs in with PLAIN, SCRAM, Kerberos and tokens (models/client/token_settings.h), and takes
+// certificates and keys as PEM or PKCS#12. checkOwnClient() in security.cpp lists what only librdkafka can do.
 
 #include "models/base/error.h"
 #include "models/client/client_config.h"
@@ -15,6 +13,7 @@
 
 #include <QByteArray>
 #include <memory>
+#include <string>
 
 struct ssl_ctx_st;
 
@@ -31,6 +30,7 @@ struct Security {
     QByteArray password;
     std::shared_ptr<tokens::TokenSource> tokens; ///< of OAuthBearer
     KerberosIdentity kerberos;
+    std::string clientId = "samsa";
     /// Whoever listens could use what is sent to log in.
     [[nodiscard]] bool sendsSecret() const { return sasl == Sasl::Plain || sasl == Sasl::OAuthBearer; }
 

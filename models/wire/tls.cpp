@@ -201,6 +201,8 @@ void Tls::examine() {
 TlsPeerInfo Tls::seen() const {
     TlsPeerInfo seen = m_seen ? *m_seen : TlsPeerInfo{};
     seen.protocol = QString::fromLatin1(::SSL_get_version(m_ssl));
+    if (const auto* cipher = ::SSL_get_current_cipher(m_ssl))
+        seen.protocol += QLatin1String(", ") + QLatin1String(::SSL_CIPHER_standard_name(cipher));
     auto* chain = ::SSL_get_peer_cert_chain(m_ssl);
     for (int i = 0; i < sk_X509_num(chain) && i < 10; ++i)
         seen.chain.append(shown(sk_X509_value(chain, i)));

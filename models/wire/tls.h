@@ -23,7 +23,7 @@ struct TlsStep {
 struct TlsPeerInfo {
     QList<PeerCertificate> chain;  ///< its own first
     std::vector<int> problems;     ///< OpenSSL's X509_V_ERR_..., each once
-    QString protocol;              ///< "TLSv1.3"
+    QString protocol;              ///< "TLSv1.3, TLS_AES_256_GCM_SHA384"
     bool wantsCertificate = false; ///< it asked for one of ours
 };
 

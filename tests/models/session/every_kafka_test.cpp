@@ -106,7 +106,7 @@ private slots:
         auto config = configOf(first);
         config.client.set(u"security.protocol"_s, u"SSL"_s);
         config.client.set(u"ssl.ca.pem"_s, QString::fromLatin1(certificate));
-        config.client.set(u"ssl.cipher.suites"_s, u"DEFAULT"_s);
+        config.client.set(u"ssl.providers"_s, u"default"_s);
         QVERIFY(!wire::WireClient::supportsConfig(config.client));
         ClusterSession session(config);
         session.connectToCluster();
