@@ -21,7 +21,7 @@ models::Result<void> applyStart(const Parsed& parsed, search::Request& request) 
     const qint64 number = start.toLongLong(&isNumber);
     if (u"end latest newest"_s.split(u' ').contains(start)) {
         request.tail = models::wire::Tail{0};
-        request.follow = !parsed.has("exit"); // Otherwise there would be nothing to print.
+        request.follow = !parsed.has("exit") && !parsed.has("until"); // It would print nothing otherwise.
     } else if (isNumber && start.startsWith(u'-')) {
         request.tail = models::wire::Tail{-std::max(number, -std::numeric_limits<qint64>::max()), true};
     } else if (isNumber) {

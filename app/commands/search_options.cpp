@@ -17,7 +17,7 @@ void addSearching(Syntax& syntax) {
     addTimes(syntax);
     syntax.add("--tail NUMBER", "Read only the newest so many messages of the topic, and print them in time order.")
         .excludes("latest");
-    syntax.add("--follow", "Go on with new messages, also in new partitions, until Ctrl+C.")
+    syntax.add("--follow", "Keep printing new messages, also of new partitions, until Ctrl+C.")
         .excludes("until,latest,count");
     syntax.add("-n,--limit COUNT", "Stop after this many messages.").alias("--max-messages,--num");
     syntax.add("--latest", "Only the newest committed message of each key, and no deleted keys.");
