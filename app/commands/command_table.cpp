@@ -1,6 +1,7 @@
 #include "app/commands/command_table.h"
 
 #include "app/commands/change_command.h"
+#include "app/commands/consume_command.h"
 #include "app/commands/help.h"
 #include "app/commands/operation_command.h"
 #include "app/commands/printing.h"
@@ -13,6 +14,8 @@
 #include "app/mcp/server.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
+
+#include <QRegularExpression>
 
 namespace app::commands {
 namespace {
@@ -43,6 +46,7 @@ models::Result<int> runMcp(const Parsed& parsed) {
 const QList<Command>& commandTable() {
     static const QList<Command> table{
         {u"undo"_s, Text::tr("take back the last change, or one from the audit log"), undoSyntax, runUndo},
+        {u"consume"_s, Text::tr("print or follow a topic's messages"), consumeSyntax, runConsume},
         {u"search"_s, Text::tr("find messages in a topic"), searchSyntax, runSearch},
         {u"sql"_s, Text::tr("query topics with SQL"), sqlSyntax, runSql},
         {u"trace"_s, Text::tr("trace an ID through many topics"), traceSyntax, runTrace},
@@ -80,8 +84,8 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
     if (ended)
         return *ended;
     const auto* plan = syntax.named(u"--plan"_s);
-    // The topics of a backup are not those of the cluster.
-    const bool namesClusterTopics = syntax.needsCluster && !syntax.command.startsWith(u"backup");
+    static const QRegularExpression mayNameOtherTopics(u"^(acl|backup|mirror|mask remove)"_s);
+    const bool namesClusterTopics = syntax.needsCluster && !syntax.command.contains(mayNameOtherTopics);
     const bool sends = syntax.command == u"produce" || syntax.command.endsWith(u"send");
     const int code = print(namesClusterTopics ? explainMissingTopic(ended.error(), parsed, sends) : ended.error(),
                            plan != nullptr && !plan->isHidden ? unappliedJson() : QJsonObject());
@@ -92,7 +96,9 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
 }
 
 models::Error explainMissingTopic(models::Error error, const Parsed& parsed, bool isTarget) {
-    const QStringList named = parsed.texts("topic") + parsed.texts("like");
+    QStringList named;
+    for (const auto& argument : parsed.texts("topic") + parsed.texts("like"))
+        named += argument.section(u':', 0, 0).split(u',', Qt::SkipEmptyParts); // "orders:0,2" or "orders,payments"
     if (error.code != models::ErrorCode::NotFound || named.isEmpty() ||
         !error.why.contains(u"topic", Qt::CaseInsensitive))
         return error;
@@ -110,9 +116,8 @@ models::Error explainMissingTopic(models::Error error, const Parsed& parsed, boo
     QStringList topics;
     for (const auto& topic : metadata->topics)
         topics << topic.name;
-    for (const auto& argument : named)
-        if (const QString name = argument.section(u':', 0, 0);
-            !topics.contains(name) && !name.contains(u'*') && !name.contains(u'?')) {
+    for (const auto& name : std::as_const(named))
+        if (!topics.contains(name) && !name.contains(u'*') && !name.contains(u'?')) {
             const QString similar = closest(name, topics);
             error.what.clear();
             error.why = Text::tr("there is no topic %1, or this login may not see it").arg(name) +

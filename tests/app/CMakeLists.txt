@@ -82,6 +82,9 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   samsa_test(app_search_test LABEL cluster TIMEOUT 240 SOURCES search_command_test.cpp LIBS test_cluster_home app_search broker_protocol)
   target_compile_definitions(app_search_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_search_test samsa samsa-broker)
+  samsa_test(app_consume_test LABEL cluster TIMEOUT 240 SOURCES consume_command_test.cpp LIBS test_cluster_home PkgConfig::RDKAFKA)
+  target_compile_definitions(app_consume_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
+  add_dependencies(app_consume_test samsa samsa-broker)
   samsa_test(app_import_test LABEL cluster TIMEOUT 240 SOURCES import_command_test.cpp produce_command_test.cpp LIBS test_cluster_home)
   target_compile_definitions(app_import_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_import_test samsa samsa-broker)
@@ -93,6 +96,8 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   target_compile_definitions(app_commands_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\""
     "SAMSA_TEST_PYTHON=\"${SAMSA_PYTHON}\"" "SAMSA_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
   add_dependencies(app_commands_test samsa samsa-broker)
+  add_test(NAME app_grammar_test COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py" "$<TARGET_FILE:samsa>")
+  set_tests_properties(app_grammar_test PROPERTIES LABELS cluster TIMEOUT 240)
 endif()
 
 # The real program on a screen of its own with a window manager, by keyboard alone.
