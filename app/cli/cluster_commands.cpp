@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <functional>
 
 namespace app::cli {
@@ -20,6 +21,95 @@ using broker::cluster::kLogDirectoriesMax;
 
 namespace {
 
+/// A verb that is not listed here has "dev" as its example.
+constexpr std::array<std::string_view, 25> kExamples{
+    "up", "up dev --brokers 1 --topic orders:3 --registry", "down dev", "down dev --delete", "list", "kill dev 2",
+    "pause dev 2", "resume dev 2", "restart dev 2", "replace-disk dev 2", "logs dev 2 --follow",
+    "run --topic orders -- pytest", "run --chaos --seeds 20 -- pytest", "serve --brokers 1", "fault dev cut 3 1,2 --for 5m",
+    "like-kafka dev on", "chaos dev --seed 7", "snapshot dev before", "delete-snapshot dev before --yes",
+    "rewind dev before", "fork dev@before copy", "clock dev advance 8d", "compact dev prices", "segments dev orders",
+    "checkup dev --for 30s"};
+
+/// Makes a sentence of the text, and breaks it into lines that begin at `indent`.
+std::string helpSentence(std::string text, std::size_t indent) {
+    constexpr std::size_t kWidth = 100;
+    text[0] = static_cast<char>(std::toupper(text[0]));
+    text += '.';
+    for (std::size_t start = 0; text.size() - start > kWidth - indent;) {
+        const std::size_t space = text.rfind(' ', start + kWidth - indent);
+        text.replace(space, 1, '\n' + std::string(indent, ' '));
+        start = space + 1 + indent;
+    }
+    return text + '\n';
+}
+
+std::string helpRow(const std::string& name, const std::string& text) {
+    return fmt::format("  {:<26}{}{}", name, name.size() > 26 ? '\n' + std::string(30, ' ') : "  ",
+                       helpSentence(text, 30));
+}
+
+/// The help has the layout of app/commands/help.cpp.
+std::string helpOf(const CLI::App* command, const std::string& name, CLI::AppFormatMode) {
+    std::string usage = name + (command->get_parent() == nullptr ? " VERB [OPTIONS]" : " [OPTIONS]");
+    std::string positionals, options, verbs, examples;
+    for (const CLI::Option* option : command->get_options()) {
+        const bool isMany = option->get_expected_max() > 1;
+        std::string head = option->get_name(option->get_positional(), !option->get_positional());
+        if (option->get_positional())
+            usage += option->get_required() ? fmt::format(" {}{}", head, isMany ? "..." : "") : " [" + head + ']';
+        if (const std::string type = option->get_type_name(); option->get_expected_max() > 0)
+            head += ' ' + (type == "UINT" ? "INT" : type) + (isMany ? " ..." : "");
+        (option->get_positional() ? positionals : options) +=
+            helpRow(head + (option->get_required() ? " REQUIRED" : ""), option->get_description());
+    }
+    for (const CLI::App* verb : command->get_subcommands(nullptr))
+        verbs += helpRow(verb->get_name(), verb->get_description());
+    for (const auto example : kExamples)
+        if (example.substr(0, example.find(' ')) == command->get_name() || (!verbs.empty() && example.starts_with("up")))
+            examples += fmt::format("  samsa cluster {}\n", example);
+    std::string text = helpSentence(command->get_description(), 0) + "Usage: " + usage + '\n';
+    for (const auto& [title, rows] : {std::pair("Positionals", positionals), {"Options", options}, {"Subcommands", verbs},
+                                      {"Examples", examples.empty() ? "  " + name + " dev\n" : examples}})
+        if (!rows.empty())
+            text += fmt::format("\n{}:\n{}", title, rows);
+    return text + '\n' + command->get_footer() + '\n';
+}
+
+/// Says what CLI11 has found in the words of app/commands/syntax.cpp.
+std::string usageProblem(const CLI::App& app, const CLI::ParseError& error) {
+    const auto extras = app.remaining(true);
+    const std::string extra = extras.empty() ? "" : printable(extras.front().substr(0, extras.front().find('=')));
+    if (app.get_subcommands().empty()) {
+        std::vector<std::string> verbs;
+        for (const CLI::App* verb : app.get_subcommands(nullptr))
+            verbs.push_back(verb->get_name());
+        return fmt::format("{}'samsa cluster' is followed by one of: {}",
+                           extra.empty() || extra[0] == '-' ? "" : "unknown command 'cluster " + extra + "'; ",
+                           fmt::join(verbs, ", "));
+    }
+    std::string problem = printable(error.what());
+    const std::string option = problem.substr(0, problem.find(':'));
+    if (extra.starts_with('-'))
+        problem = "unknown option " + extra;
+    else if (!extra.empty())
+        problem = "there are too many arguments";
+    else if (problem.ends_with(" missing"))
+        problem = option + " needs a value";
+    else if (problem.contains(": At Most "))
+        problem = option + " can be given only once";
+    else if (option == "Could not convert")
+        problem = problem.substr(option.size() + 2, problem.find(" =") - option.size() - 2) + " cannot have this value";
+    else if (const auto choices = problem.rfind(" not in {"); choices != std::string::npos)
+        problem = option + ": expected one of " + problem.substr(choices + 9, problem.size() - choices - 10);
+    return fmt::format("{}; see 'samsa cluster {} --help'", problem, app.get_subcommands().front()->get_name());
+}
+
+std::function<std::string(const std::string&)> between(int least, int most) {
+    return [least, most](const std::string& value) {
+        return CLI::Range(least, most)(value).empty() ? "" : fmt::format("expected a number from {} to {}", least, most);
+    };
+}
+
 void addName(CLI::App* command, Options& options, bool required = false) {
     command->add_option("NAME", options.name, required ? "the cluster" : "the cluster (default: local)")
         ->required(required);
@@ -27,14 +117,14 @@ void addName(CLI::App* command, Options& options, bool required = false) {
 
 void addShape(CLI::App* command, Options& options) {
     command->add_option("--brokers", options.brokers, "number of brokers, 1 to 9 (default: 3)")
-        ->check(CLI::Range(1, kBrokersMax));
+        ->check(between(1, kBrokersMax));
     command->add_option("--log-dirs", options.logDirectories, "log directories per broker, 1 to 4 (default: 1)")
-        ->check(CLI::Range(1, kLogDirectoriesMax));
+        ->check(between(1, kLogDirectoriesMax));
     command
         ->add_option("--racks", options.racks,
                      "spread the brokers over this many racks, named rack-1, rack-2 and so on; consumers that set "
                      "client.rack read from their own (default: no racks)")
-        ->check(CLI::Range(0, kBrokersMax));
+        ->check(between(0, kBrokersMax));
     command->add_option("--set", options.settings, "a broker setting for every node, KEY=VALUE; may be repeated")
         ->allow_extra_args(false);
     command
@@ -73,8 +163,8 @@ void addShape(CLI::App* command, Options& options) {
     command
         ->add_option("--registry-port", options.registryPort,
                      "the schema registry's port (default: chosen once per cluster and kept)")
-        ->check(CLI::Range(1, 65535));
-    command->add_option("--engine", options.engine, "samsa (default) or apache")
+        ->check(between(1, 65535));
+    command->add_option("--engine", options.engine, "which broker to run: samsa (default) or apache")
         ->check(CLI::IsMember({"samsa", "apache"}));
     command->add_option("--kafka-home", options.kafkaHome,
                         "the Apache Kafka installation: the directory that contains libs/");
@@ -119,7 +209,7 @@ void addLabOptions(CLI::App* command, Options& options) {
         ->type_name("FILE");
     command->add_option("--seed", options.seed, "the seed of --chaos; the same seed gives the same schedule");
     command->add_option("--seeds", options.seeds, "try this many seeds, each on a new cluster, until one fails")
-        ->check(CLI::Range(1, 1'000'000).description(""))
+        ->check(between(1, 1'000'000))
         ->type_name("N");
     command
         ->add_option(
@@ -167,8 +257,10 @@ void addLabOptions(CLI::App* command, Options& options) {
 int runCluster(int argc, char** argv) {
     Options options;
     int code = kOk;
-    CLI::App app("Run real Kafka clusters on this machine.", "samsa cluster");
+    CLI::App app("run real Kafka clusters on this machine; -c NAME can stand for NAME", "samsa cluster");
     app.require_subcommand(1);
+    app.formatter_fn(helpOf);
+    app.set_help_flag("-h,--help", "print this help");
     app.footer(
         "Exit codes: 0 done, 1 failed, 2 usage error, 3 no such cluster; 'run' exits with the code of its command.");
 
@@ -182,13 +274,15 @@ int runCluster(int argc, char** argv) {
     addName(command, options);
     addShape(command, options);
     addFromBackup(command, options);
+    command->alias("start")->alias("create");
     command->add_flag("--foreground", options.foreground,
                       "keep running until Ctrl+C or SIGTERM, then stop the cluster; its data is kept");
-    command = add("down", "stop a cluster cleanly; its data, name and ports are kept", down);
+    command = add("down", "stop a cluster cleanly; its data, name and ports are kept", down)->alias("stop");
     addName(command, options);
     command->add_flag("--delete", options.remove, "also delete the cluster and all its data");
     command->add_flag("--all", options.all, "all clusters");
-    add("list", "list the clusters on this machine", list);
+    command->add_flag("-y,--yes", options.yes, "delete without asking; a script is never asked");
+    add("list", "list the clusters on this machine", list)->alias("ls");
     command = add("status", "show the state of a cluster and its nodes", status);
     addName(command, options);
     command->add_flag("--show-passwords", options.showPasswords,
@@ -223,7 +317,7 @@ int runCluster(int argc, char** argv) {
     addName(command, options);
     command->add_option("ID", options.node, "only this node");
     command->add_option("-n,--lines", options.lines, "lines from each broker (default: 100)")
-        ->check(CLI::Range(0, 1'000'000));
+        ->check(between(0, 1'000'000));
     command->add_flag("-f,--follow", options.follow, "keep printing new lines");
     command = add("upgrade",
                   "raise a cluster's feature levels to those of this version; metadata.version cannot be lowered again",
@@ -234,7 +328,9 @@ int runCluster(int argc, char** argv) {
                      "raise only this feature, such as share.version=2 for dead-letter queues; may be repeated")
         ->type_name("NAME=LEVEL")
         ->allow_extra_args(false);
-    addName(add("reset", "delete a cluster's data; its name, ports and settings are kept", reset), options);
+    command = add("reset", "delete a cluster's data; its name, ports and settings are kept", reset);
+    addName(command, options);
+    command->add_flag("-y,--yes", options.yes, "delete without asking; a script is never asked");
     command = add("env", "print a cluster's addresses as NAME=VALUE lines", environment);
     addName(command, options);
     command->footer("To set them in a shell: export $(samsa cluster env)\nIn bash, if a path may contain spaces: while "
@@ -280,8 +376,10 @@ int runCluster(int argc, char** argv) {
 
     try {
         app.parse(own, argv);
-    } catch (const CLI::ParseError& e) {
-        return app.exit(e) == 0 ? kOk : kUsage;
+    } catch (const CLI::Success& help) {
+        return app.exit(help);
+    } catch (const CLI::ParseError& error) {
+        return reportUsage(usageProblem(app, error));
     }
     return code;
 }

@@ -12,7 +12,7 @@ public:
     Foreground();
 
     /// Takes the connection that holds the cluster's lease. Returns an exit code once the cluster has stopped: after
-    /// SIGTERM, SIGINT or SIGHUP, or because somebody else has stopped it.
+    /// SIGTERM, SIGINT or SIGHUP, or because another command or the window has stopped it.
     int stay(broker::cluster::ClusterClient& client) const;
 
 private:

@@ -9,6 +9,8 @@
 #include "app/cli/topic_option.h"
 #include "app/common/exit_code.h"
 #include "embedded-broker/cluster/changed_settings.h"
+#include "embedded-broker/platform/process.h"
+#include "embedded-broker/platform/terminal.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -119,6 +121,30 @@ int replaceDiskNow(const Options& options) {
     return show(options, clusterStatus(options.name));
 }
 
+/// A script that runs in a terminal must not be asked. A shell gives only a typed command a process group of its own.
+bool isTypedByHand() {
+    if (!platform::isTerminal(platform::kStandardInput) || !platform::isTerminal(platform::kStandardError))
+        return false;
+    const auto processes = platform::livingProcesses();
+    const auto own = std::ranges::find(processes, platform::processId(), &platform::ProcessEntry::pid);
+    return own != processes.end() && !platform::sharesOurGroup(own->parent);
+}
+
+/// Tells a person what would be deleted, and asks.
+bool mayDelete(const Options& options, const std::vector<std::string>& names, const char* what) {
+    std::string question;
+    for (const auto& name : names)
+        if (recordedStatus(name))
+            question += fmt::format("This deletes {} {} in {}.\n", what, name, clusterDirectory(name));
+    if (question.empty() || options.yes || !isTypedByHand())
+        return true;
+    const std::string answer = platform::readAnswer(question + "It cannot be undone. Delete? [y/N] ");
+    if (answer == "y" || answer == "Y" || answer == "yes")
+        return true;
+    report({ErrorCode::Cancelled, "not confirmed; nothing was changed"});
+    return false;
+}
+
 int resetNow(const Options& options) {
     const auto stopped = stopAll(options.name);
     if (!stopped)
@@ -213,6 +239,8 @@ int down(const Options& options) {
             if (cluster.up() || options.remove)
                 names.push_back(cluster.name);
     }
+    if (options.remove && !mayDelete(options, names, "all messages, settings and snapshots of the cluster"))
+        return kRefused;
     int code = kOk;
     for (const auto& name : names) {
         // A cluster that fails to stop does not keep the others running.
@@ -247,7 +275,10 @@ int down(const Options& options) {
 }
 
 int status(const Options& options) {
-    return show(options, clusterStatus(options.name));
+    auto found = clusterStatus(options.name);
+    if (!found && found.error().code == ErrorCode::NoSuchCluster)
+        found.error().message += "; for a cluster elsewhere, use 'samsa broker health'";
+    return show(options, found);
 }
 
 int changeNode(const Options& options, Action action, const std::string& kind) {
@@ -278,6 +309,8 @@ int addNode(const Options& options) {
 }
 
 int reset(const Options& options) {
+    if (!mayDelete(options, {options.name}, "all topics, messages and groups of the cluster"))
+        return kRefused;
     return changeCluster(options, "ResetCluster", "data directory: " + clusterDirectory(options.name), {},
                          [&] { return resetNow(options); });
 }

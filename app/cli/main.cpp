@@ -15,7 +15,7 @@ int main(int argc, char** argv) {
         app::cli::printHelp();
         return app::kOk;
     }
-    if (first == "--version") {
+    if (first == "--version" || first == "version" || first == "-V") {
         fmt::print("samsa {}\n", SAMSA_VERSION);
         return app::kOk;
     }

@@ -33,6 +33,7 @@ struct Options {
     bool foreground = false;
     bool remove = false;
     bool all = false;
+    bool yes = false;
     bool follow = false;
     int lines = 100;
     std::optional<std::string> stateFile;

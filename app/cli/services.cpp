@@ -164,7 +164,7 @@ void Services::awaitReady(std::vector<const Service*> starting, std::optional<br
                                       (readiness == Readiness::Joining ? kJoinPatience : broker::Duration{}))
                 return false;
             fmt::print(stderr,
-                       "samsa: the service {} has neither read nor written after {} s, so the test goes on without "
+                       "samsa: the service {} has neither read nor written after {} s, so the test continues without "
                        "waiting for it (--service-wait sets this time)\n",
                        service->name, broker::toMs(unready - began) / 1000);
             return true;

@@ -1,5 +1,6 @@
 #include "app/common/open_cluster.h"
 
+#include "app/common/current_cluster.h"
 #include "app/common/exit_code.h"
 #include "app/common/terminal.h"
 #include "app/common/text.h"
@@ -37,8 +38,7 @@ models::Result<std::shared_ptr<models::workbench::Cluster>>
 openCluster(models::workbench::Workbench& workbench, const models::workbench::ClusterAddress& address,
             bool isOptional) {
     if (address.isEmpty() && !isOptional)
-        return models::fail(models::ErrorCode::Invalid, {},
-                            Text::tr("specify a cluster with -c NAME, or a broker with -b HOST:PORT"));
+        return openCurrentCluster(workbench, address);
     auto cluster = TRY(workbench.open(address));
     for (const auto& warning : cluster->warnings())
         printToStderr(warning);

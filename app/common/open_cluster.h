@@ -10,7 +10,7 @@ models::Result<QByteArray> vaultPasswordFromFile();
 /// For a Workbench that takes the vault's password from that file, or else asks on the terminal.
 models::workbench::Workbench::Options commandLineOptions();
 
-/// Opens the cluster and prints its warnings. Invalid if the address is empty, unless `isOptional`.
+/// Opens the cluster and prints its warnings. An empty address means the current cluster, unless `isOptional`.
 models::Result<std::shared_ptr<models::workbench::Cluster>>
 openCluster(models::workbench::Workbench& workbench, const models::workbench::ClusterAddress& address,
             bool isOptional = false);

@@ -37,10 +37,10 @@ class Command:
 
 
 def help_text(samsa: str, path: list[str]) -> str:
-    run = subprocess.run([samsa, *path, "--help"], capture_output=True, text=True, check=False,
+    run = subprocess.run([samsa, "help", *path], capture_output=True, text=True, check=False,
                          env={**os.environ, "LC_ALL": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen"})
     if run.returncode != 0 or not run.stdout.strip():
-        sys.exit(f"help_pages: '{samsa} {' '.join(path)} --help' failed: {run.stderr.strip()}")
+        sys.exit(f"help_pages: '{samsa} help {' '.join(path)}' failed: {run.stderr.strip()}")
     return run.stdout
 
 
@@ -100,7 +100,7 @@ def read_command(samsa: str, path: list[str]) -> Command:
 
 
 def read_all(samsa: str) -> tuple[str, list[Command]]:
-    overview = help_text(samsa, [])
+    overview = help_text(samsa, ["commands"])
     names = []
     for match in re.finditer(r"^ +samsa ([a-z][a-z-]*)", overview, re.M):
         if match.group(1) not in names:
@@ -169,7 +169,7 @@ def flattened(commands: list[Command]) -> Iterator[Command]:
 
 
 def takes_local_cluster(command: Command) -> bool:
-    if command.examples:  # Only generated commands have examples, and `samsa __complete` knows their arguments.
+    if any("also for errors" in option.text for option in command.options):  # `samsa __complete` knows its arguments.
         return False
     return command.path[0] in ("cluster", "demo") and any("cluster" in text for _, text in command.positionals)
 
