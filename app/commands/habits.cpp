@@ -16,6 +16,8 @@ using namespace Qt::StringLiterals;
 ///     -a             drops the flag                  -a=>--b           renames the option
 ///     -a>--b+x       replaces it by "--b x"          -a=>--b,          does so for each value of a list
 ///     -a=REGEX>\1    the same for certain values     -a=>^             makes the value the first argument
+///
+/// A replacement that begins with & continues the word before it.
 struct Habit {
     const char* typed;
     const char* command;
@@ -48,9 +50,10 @@ constexpr Habit kHabits[]{
     {"topic describe -a|-p|--print-all|--print-configs|--print-partitions", "topic describe"},
     {"topic describe-storage", "topic list --sizes"},
     {"topic add-partitions -n|--num=.*", "topic add-partitions --total N", "", "N is the number of partitions afterwards"},
+    {R"(topic trim-prefix|trim -p|--partitions=(\d+)>--offset+\1 -o|--offset=(\d+|end)>&:\1)", "topic purge"},
     {R"(topic trim-prefix|trim -o|--offset=(\d+)>--offset+PARTITION:\1)", "topic purge", "-p|--partitions=.*",
      "give --offset once for each partition"},
-    {"topic trim-prefix|trim", "topic purge", "-o|--offset=end"},
+    {"topic trim-prefix|trim", "topic purge", "-o|--offset=end", "without --offset or --before, it deletes all messages"},
     {"group seek", "group reset", R"(--to=start>--to-earliest --to=end>--to-latest --to=>--to-time --topics=>--topic,)"},
     {"group offset-delete", "group reset", R"(-t|--topic=([^:]+):(\d+)>--set+\1:\2=none -t|--topic=(.*)>--set+\1:PARTITION=none)"},
     {"group lag", "group describe"},
@@ -105,6 +108,8 @@ constexpr Habit kHabits[]{
     {"kafka-configs --entity-type=brokers? --delete-config=>,", "broker unset", kConfigOptions},
     {"kafka-configs --entity-type=brokers?", "broker settings", "--describe --entity-default --entity-name=>^"},
     {"kafka-configs --entity-type=users? --add-config=SCRAM.*", "user set", kConfigOptions},
+    {"kafka-configs --topic=>^ --add-config=>,", "topic set", "--alter"},
+    {"kafka-configs --topic=>^ --describe", "topic describe", "--all"},
     {"kafka-configs", "help commands", "", "see topic set, broker set, group set, quota set and user set"},
     {"kafka-acls --add", "acl add", kAclOptions},
     {"kafka-acls --remove", "acl remove", kAclOptions},
@@ -153,8 +158,10 @@ struct Rewriting {
             rest.remove(at--, length);
             applied = true;
             if (isFlag || !values.isEmpty())
-                for (const auto& word : to.split(u'+', Qt::SkipEmptyParts))
-                    last << (isFlag ? word : QString(value).replace(wholeWord(values), word));
+                for (const auto& word : to.split(u'+', Qt::SkipEmptyParts)) {
+                    const QString text = isFlag ? word : QString(value).replace(wholeWord(values), word);
+                    last << (word.startsWith(u'&') ? QString(last.takeLast() + text.sliced(1)) : text);
+                }
             else if (to == u"^")
                 first << value;
             else if (!to.endsWith(u','))
@@ -243,7 +250,7 @@ QStringList withOwnWords(const models::operations::Registry& registry, QStringLi
         if (verbsOf(registry, nounOf(registry, words.value(1))).isEmpty())
             return words;
         words.swapItemsAt(0, 1);
-        if (words[1] == u"get" && isMissing(2))
+        if (verb == u"describe" && words[0].endsWith(u's') && isMissing(2))
             words[1] = u"list"_s;
     }
     const QString noun = nounOf(registry, words.first());

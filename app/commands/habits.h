@@ -1,7 +1,7 @@
 #pragma once
 // Turns what people type from habit, for rpk, kcat, kubectl or Kafka's scripts, into Samsa's commands.
 
-#include "models/operations/registry.h"
+#include "models/operations/operation.h"
 
 namespace app::commands {
 
