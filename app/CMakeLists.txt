@@ -109,6 +109,7 @@ if(SAMSA_BUILD_DESKTOP)
             commands/operation_command.cpp commands/plan_text.cpp commands/printing.cpp commands/streaming_commands.cpp
             commands/command_table.cpp commands/option_groups.cpp commands/parser.cpp commands/search_options.cpp
             commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp
+            commands/habits.cpp commands/use_command.cpp
     LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench)
   add_executable(samsa-commands commands/main.cpp)
   target_link_libraries(samsa-commands PRIVATE project_warnings app_commands samsa_translations)

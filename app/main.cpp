@@ -22,16 +22,17 @@ constexpr std::array<std::string_view, 4> kAddressOptions{"-b", "--bootstrap-ser
 
 /// The window has only long options, and those of Qt, such as -style.
 bool isCommandOption(std::string_view word) {
-    constexpr std::array<std::string_view, 8> kLong{"--help",    "--cluster",  "--bootstrap-server", "--brokers",
-                                                    "--command-config", "--registry", "--json", "--yes"};
-    return std::ranges::count(kLong, std::string_view(word.data(), std::min(word.find('='), word.size()))) > 0 || (word.size() == 2 && word != "-v") ||
-           (word.size() > 2 && word[1] >= 'A' && word[1] <= 'Z');
+    constexpr std::array<std::string_view, 8> kLong{
+        "--help", "--cluster", "--bootstrap-server", "--brokers", "--command-config", "--registry", "--json", "--yes"};
+    return std::ranges::count(kLong, std::string_view(word.data(), std::min(word.find('='), word.size()))) > 0 ||
+           (word.size() == 2 && word != "-v") || (word.size() > 2 && word[1] >= 'A' && word[1] <= 'Z');
 }
 
 /// The verbs of `samsa cluster` take NAME first, so "VERB ... -c NAME" becomes "VERB NAME ...".
 void moveClusterName(char** afterVerb, char** end) {
     for (char** word = afterVerb; word + 1 < end && std::string_view(*word) != "--"; ++word)
-        if (const std::string_view option = *word; (option == "-c" || option == "--cluster") && word[1][0] != '-' && word[1][0] != 0) {
+        if (const std::string_view option = *word;
+            (option == "-c" || option == "--cluster") && word[1][0] != '-' && word[1][0] != 0) {
             *word = word[1];
             std::copy(word + 2, end + 1, word + 1);
             std::rotate(afterVerb, word, word + 1);

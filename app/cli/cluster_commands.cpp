@@ -22,13 +22,31 @@ using broker::cluster::kLogDirectoriesMax;
 namespace {
 
 /// A verb that is not listed here has "dev" as its example.
-constexpr std::array<std::string_view, 25> kExamples{
-    "up", "up dev --brokers 1 --topic orders:3 --registry", "down dev", "down dev --delete", "list", "kill dev 2",
-    "pause dev 2", "resume dev 2", "restart dev 2", "replace-disk dev 2", "logs dev 2 --follow",
-    "run --topic orders -- pytest", "run --chaos --seeds 20 -- pytest", "serve --brokers 1", "fault dev cut 3 1,2 --for 5m",
-    "like-kafka dev on", "chaos dev --seed 7", "snapshot dev before", "delete-snapshot dev before --yes",
-    "rewind dev before", "fork dev@before copy", "clock dev advance 8d", "compact dev prices", "segments dev orders",
-    "checkup dev --for 30s"};
+constexpr std::array<std::string_view, 25> kExamples{"up",
+                                                     "up dev --brokers 1 --topic orders:3 --registry",
+                                                     "down dev",
+                                                     "down dev --delete",
+                                                     "list",
+                                                     "kill dev 2",
+                                                     "pause dev 2",
+                                                     "resume dev 2",
+                                                     "restart dev 2",
+                                                     "replace-disk dev 2",
+                                                     "logs dev 2 --follow",
+                                                     "run --topic orders -- pytest",
+                                                     "run --chaos --seeds 20 -- pytest",
+                                                     "serve --brokers 1",
+                                                     "fault dev cut 3 1,2 --for 5m",
+                                                     "like-kafka dev on",
+                                                     "chaos dev --seed 7",
+                                                     "snapshot dev before",
+                                                     "delete-snapshot dev before --yes",
+                                                     "rewind dev before",
+                                                     "fork dev@before copy",
+                                                     "clock dev advance 8d",
+                                                     "compact dev prices",
+                                                     "segments dev orders",
+                                                     "checkup dev --for 30s"};
 
 /// Makes a sentence of the text, and breaks it into lines that begin at `indent`.
 std::string helpSentence(std::string text, std::size_t indent) {
@@ -65,10 +83,13 @@ std::string helpOf(const CLI::App* command, const std::string& name, CLI::AppFor
     for (const CLI::App* verb : command->get_subcommands(nullptr))
         verbs += helpRow(verb->get_name(), verb->get_description());
     for (const auto example : kExamples)
-        if (example.substr(0, example.find(' ')) == command->get_name() || (!verbs.empty() && example.starts_with("up")))
+        if (example.substr(0, example.find(' ')) == command->get_name() ||
+            (!verbs.empty() && example.starts_with("up")))
             examples += fmt::format("  samsa cluster {}\n", example);
     std::string text = helpSentence(command->get_description(), 0) + "Usage: " + usage + '\n';
-    for (const auto& [title, rows] : {std::pair("Positionals", positionals), {"Options", options}, {"Subcommands", verbs},
+    for (const auto& [title, rows] : {std::pair("Positionals", positionals),
+                                      {"Options", options},
+                                      {"Subcommands", verbs},
                                       {"Examples", examples.empty() ? "  " + name + " dev\n" : examples}})
         if (!rows.empty())
             text += fmt::format("\n{}:\n{}", title, rows);
@@ -106,7 +127,8 @@ std::string usageProblem(const CLI::App& app, const CLI::ParseError& error) {
 
 std::function<std::string(const std::string&)> between(int least, int most) {
     return [least, most](const std::string& value) {
-        return CLI::Range(least, most)(value).empty() ? "" : fmt::format("expected a number from {} to {}", least, most);
+        return CLI::Range(least, most)(value).empty() ? ""
+                                                      : fmt::format("expected a number from {} to {}", least, most);
     };
 }
 

@@ -6,6 +6,7 @@
 #include "app/commands/printing.h"
 #include "app/commands/streaming_commands.h"
 #include "app/commands/undo_command.h"
+#include "app/commands/use_command.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
 #include "app/common/text.h"
@@ -49,6 +50,7 @@ const QList<Command>& commandTable() {
         {u"import"_s, Text::tr("send the messages in a file"), importSyntax, runImport},
         {u"watch"_s, Text::tr("report a cluster's alerts without a window"), watchSyntax, runWatch},
         {u"mcp"_s, Text::tr("serve AI assistants over the Model Context Protocol"), mcpSyntax, runMcp},
+        {u"use"_s, Text::tr("show or choose the current cluster"), useSyntax, runUse},
         {u"cluster"_s, Text::tr("run, break and rewind Kafka clusters on this machine")},
         {u"demo"_s, Text::tr("produce and consume sample data on any cluster")},
         {u"self-test"_s, Text::tr("check that a cluster works here, and print a report")},

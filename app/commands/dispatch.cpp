@@ -2,11 +2,13 @@
 
 #include "app/commands/command_table.h"
 #include "app/commands/completion.h"
+#include "app/commands/habits.h"
 #include "app/commands/help.h"
 #include "app/commands/operation_command.h"
 #include "app/commands/printing.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
+#include "app/common/terminal.h"
 #include "app/common/text.h"
 #include "models/workbench/all_operations.h"
 
@@ -43,8 +45,8 @@ int runNoun(const models::operations::Registry& registry, const QByteArrayList& 
     const QString noun = QString::fromUtf8(words.first());
     const QStringList verbs = verbsOf(registry, noun);
     if (verbs.isEmpty()) {
-        if (noun.startsWith(u'-'))
-            return usageError(words, Text::tr("options follow the command, as in 'samsa topic list -c dev'"));
+        if (noun.startsWith(u'-') || noun == u"kcat")
+            return usageError(words, Text::tr("a command is missing, as in 'samsa topic list -c dev'"));
         const QString similar = closest(noun, commandNames(registry));
         return usageError(words, withSuggestion(Text::tr("unknown command '%1'").arg(noun),
                                                 similar.isEmpty() ? similar : u"samsa "_s + similar,
@@ -64,24 +66,58 @@ int runNoun(const models::operations::Registry& registry, const QByteArrayList& 
                                      similar.isEmpty() ? similar : u"samsa %1 %2"_s.arg(noun, similar), choices));
 }
 
+/// Returns what to tell someone whose words cannot simply run, or an empty text. Another tool's words run only if they
+/// change nothing, or if they name the command themselves, as "topic produce" does.
+QString adviceFor(const models::operations::Registry& registry, const QByteArrayList& typed,
+                  const Translation& translation) {
+    const QByteArrayList& words = translation.words;
+    const QString name = QString::fromUtf8(words.first());
+    const auto* command = findCommand(name);
+    const auto* operation = registry.find(name + u' ' + QString::fromUtf8(words.value(1)));
+    const bool isOfOtherProgram = command == nullptr && operation == nullptr && words != typed &&
+                                  std::ranges::count(commandTable(), name, &Command::name) > 0;
+    if (!translation.isForeign && !isOfOtherProgram)
+        return {};
+    QStringList remarks{translation.difference};
+    if (command != nullptr || operation != nullptr) {
+        const Syntax syntax = command != nullptr ? command->syntax() : syntaxOf(*operation);
+        const Parsed parsed = parse(syntax, words.mid(command != nullptr ? 1 : 2));
+        if (parsed.wantsHelp)
+            return {};
+        if (!parsed.problem.isEmpty())
+            remarks << Text::tr("but %1; see 'samsa %2 --help'").arg(parsed.problem, syntax.command);
+    }
+    remarks.removeAll(QString());
+    const bool mayRun = operation != nullptr ? operation->query != nullptr
+                                             : command != nullptr && (name != u"produce" || typed.contains("produce"));
+    if (mayRun && remarks.isEmpty())
+        return {};
+    return (QStringList{Text::tr("the command for this is: %1").arg(commandText(words))} + remarks).join(u'\n');
+}
+
 } // namespace
 
 int dispatch(int argc, char** argv) {
-    QByteArrayList words(argv + 1, argv + argc);
-    const QByteArray command = words.value(0);
-    if (const auto* found = findCommand(QString::fromUtf8(command)))
-        return runCommand(*found, words.mid(1));
-    if (command == "__lock")
-        return runLockCheck(words.mid(1));
-    if (command == "__complete")
-        return runCompletion(words.mid(1));
+    const QByteArrayList typed(argv + 1, argv + argc);
+    const QByteArray first = typed.value(0);
+    if (const auto* command = findCommand(QString::fromUtf8(first)))
+        return runCommand(*command, typed.mid(1));
+    if (first == "__lock")
+        return runLockCheck(typed.mid(1));
+    if (first == "__complete")
+        return runCompletion(typed.mid(1));
 
     const auto& registry = models::workbench::allOperations();
-    if (command == "help" && !verbsOf(registry, QString::fromUtf8(words.value(1))).isEmpty())
-        return runNoun(registry, words.mid(1, 2) << "--help");
-    if (words.isEmpty() || command == "help" || isHelpOption(command))
-        return printOutput(overviewHelp(registry));
-    return runNoun(registry, words);
+    const Translation translation = translate(registry, typed);
+    const QByteArrayList& words = translation.words;
+    if (!translation.isForeign && (words.isEmpty() || words.first() == "help" || isHelpOption(words.first())))
+        return printOutput(words.value(1) == "commands" ? commandsHelp(registry) : overviewHelp(registry));
+    if (const QString advice = adviceFor(registry, typed, translation); !advice.isEmpty())
+        return usageError(words, advice);
+    if (translation.isForeign)
+        common::printToStderr(Text::tr("running %1").arg(commandText(words)));
+    const auto* command = findCommand(QString::fromUtf8(words.first()));
+    return command != nullptr ? runCommand(*command, words.mid(1)) : runNoun(registry, words);
 }
 
 } // namespace app::commands

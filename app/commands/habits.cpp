@@ -33,8 +33,10 @@ constexpr const char* kAclOptions =
     "--allow-principal=>^ --deny-principal=(.*)>\\1+--deny --deny-host=>--host --principal=>^ --cluster>--on-cluster "
     "--producer>--preset+producer --consumer>--preset+consumer --resource-pattern-type=(?i)prefixed>--prefixed "
     "--resource-pattern-type=(?i)literal --force>--yes";
-constexpr const char* kResetOptions = "--reset-offsets --all-topics --execute>--yes --dry-run>--plan --to-datetime=>--to-time";
-constexpr const char* kConfigOptions = "--alter --describe --all --entity-name|--topic|--broker=>^ --add-config=>, --delete-config=>,";
+constexpr const char* kResetOptions =
+    "--reset-offsets --all-topics --execute>--yes --dry-run>--plan --to-datetime=>--to-time";
+constexpr const char* kConfigOptions =
+    "--alter --describe --all --entity-name|--topic|--broker=>^ --add-config=>, --delete-config=>,";
 
 /// The first row that fits is used.
 // clang-format off
@@ -179,7 +181,7 @@ std::optional<QStringList> rewritten(const Habit& habit, const QStringList& word
     Rewriting rewriting{words};
     for (const auto& part : QString::fromLatin1(habit.typed).split(u' ')) {
         auto& rest = rewriting.rest;
-        if (part == u"*" ? rest.isEmpty() || rest.first().startsWith(u'-')
+        if (part == u"*"            ? rest.isEmpty() || rest.first().startsWith(u'-')
             : part.startsWith(u'-') ? !rewriting.apply(part)
                                     : rest.isEmpty() || !part.split(u'|').contains(rest.takeFirst()))
             return std::nullopt;
@@ -189,7 +191,8 @@ std::optional<QStringList> rewritten(const Habit& habit, const QStringList& word
     return QString::fromLatin1(habit.command).split(u' ') + rewriting.first + rewriting.rest + rewriting.last;
 }
 
-/// Moves the options before the command behind it, and drops the name of the tool. Options without a command are kcat's.
+/// Moves the options before the command behind it, and drops the name of the tool. Options without a command are
+/// kcat's.
 QStringList withCommandFirst(QStringList words) {
     static const auto valued = wholeWord(u"-[bcFX]|--(cluster|bootstrap-servers?|brokers|command-config|registry)"_s);
     static const auto alone = wholeWord(u"--json|--yes|-y|--[a-z-]+=.*"_s);
@@ -210,7 +213,9 @@ QStringList withCommandFirst(QStringList words) {
         return leading;
     if (words.first().startsWith(u'-') && words.first() != u"-h" && words.first() != u"--help")
         words.prepend(u"kcat"_s);
-    words.first().replace(wholeWord(uR"((?:.*/)?(kafka-[a-z-]+)\.(?:sh|bat))"_s), u"\\1"_s).replace(u"kafkacat"_s, u"kcat"_s);
+    words.first()
+        .replace(wholeWord(uR"((?:.*/)?(kafka-[a-z-]+)\.(?:sh|bat))"_s), u"\\1"_s)
+        .replace(u"kafkacat"_s, u"kcat"_s);
     words.first().replace(wholeWord(u"kafka-(?:avro|protobuf|json-schema)-(console.*)"_s), u"kafka-\\1"_s);
     for (qsizetype at = 1; words.first() == u"kcat" && at < words.size(); ++at)
         if (words[at].contains(wholeWord(u"-[CPLQJeq][A-Za-z]+"_s))) { // -Ct is -C -t
@@ -290,11 +295,13 @@ Translation translate(const models::operations::Registry& registry, const QByteA
 }
 
 QString commandText(const QByteArrayList& words) {
-    static const QRegularExpression secret(u"(?is)((?:pass|secret|jaas|token|key\\.pem|user\\.info)[^=]*(?<!-file)=|://[^/:]*:(?=.*@)).*"_s);
+    static const QRegularExpression secret(
+        u"(?is)((?:pass|secret|jaas|token|key\\.pem|user\\.info)[^=]*(?<!-file)=|://[^/:]*:(?=.*@)).*"_s);
     static const QRegularExpression secretOption(u"^--[a-z-]*(?:password|secret|token)$"_s);
     QStringList shown{u"samsa"_s};
     for (const auto& word : words)
-        shown << (shown.last().contains(secretOption) ? u"..."_s : QString::fromUtf8(word).replace(secret, u"\\1..."_s));
+        shown << (shown.last().contains(secretOption) ? u"..."_s
+                                                      : QString::fromUtf8(word).replace(secret, u"\\1..."_s));
     return models::operations::shellLine(shown);
 }
 

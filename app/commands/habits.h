@@ -7,7 +7,7 @@ namespace app::commands {
 
 struct Translation {
     QByteArrayList words;
-    bool isForeign = false; ///< The words are another tool's, so their meaning may differ in details.
+    bool isForeign = false;  ///< The words are another tool's, so their meaning may differ in details.
     QString difference = {}; ///< What the user must know before running the command.
 };
 

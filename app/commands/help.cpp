@@ -23,12 +23,12 @@ QStringList nounsOf(const models::operations::Registry& registry) {
 }
 
 /// Breaks the text into lines. The first one continues a line that has `indent` characters already.
-QString wrapped(const QString& text, qsizetype indent) {
+QString wrapped(const QString& text, qsizetype indent, qsizetype width = kHelpWidth) {
     QString lines;
     qsizetype column = indent;
     for (const auto& word : text.simplified().split(u' ')) {
         if (column > indent) {
-            const bool fits = column + 1 + word.size() <= kHelpWidth;
+            const bool fits = column + 1 + word.size() <= width;
             lines += fits ? u" "_s : u'\n' + QString(indent, u' ');
             column = fits ? column + 1 : indent;
         }
@@ -103,10 +103,32 @@ QStringList commandNames(const models::operations::Registry& registry) {
     QStringList names = nounsOf(registry);
     for (const auto& command : commandTable())
         names.append(command.name);
+    names.sort();
     return names;
 }
 
 QString overviewHelp(const models::operations::Registry& registry) {
+    return Text::tr(R"(samsa: a workbench for Apache Kafka, with a real cluster inside
+
+  samsa cluster up dev                  start a cluster on this machine
+  samsa use dev                         choose the cluster for later commands
+  samsa topic list                      list the topics
+  samsa topic create orders             create a topic
+  samsa topic describe orders           show its partitions and settings
+  samsa produce orders < lines.txt      send each line as a message
+  samsa consume orders --follow         print its messages, and wait for more
+  samsa search orders --text A-1042     find a message
+  samsa group describe billing          show a consumer group and its lag
+  samsa                                 open the window (--demo: with a sample)
+
+Name another cluster with -c NAME, -b HOST:PORT or -F client.properties.
+'samsa help commands' lists all commands, and each of these has --help:
+
+)") + u"  "_s +
+           wrapped(commandNames(registry).join(u", "_s), 2, 79);
+}
+
+QString commandsHelp(const models::operations::Registry& registry) {
     QString text = Text::tr("samsa: a workbench for Apache Kafka, with a real cluster inside") + u"\n\n"_s;
     text += helpEntry(u"samsa"_s, Text::tr("open the window"));
     text += helpEntry(u"samsa --demo"_s, Text::tr("open the window on a local cluster with sample data")) + u'\n';
@@ -117,7 +139,8 @@ QString overviewHelp(const models::operations::Registry& registry) {
         text += helpEntry(u"samsa "_s + command.name, command.summary);
     return text + u"  samsa --version\n\n"_s +
            wrapped(Text::tr("Name the cluster with -c NAME (a saved connection or a local cluster), -b HOST:PORT or -F "
-                            "client.properties. A change shows its plan and asks first. Every command has --help."),
+                            "client.properties, or choose one with samsa use. A change shows its plan and asks first. "
+                            "Every command has --help."),
                    0);
 }
 

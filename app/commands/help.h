@@ -11,7 +11,10 @@ QStringList verbsOf(const models::operations::Registry& registry, const QString&
 /// Every word that can follow "samsa".
 QStringList commandNames(const models::operations::Registry& registry);
 
+/// `samsa --help`, which fits on a screen of 24 lines and 80 columns.
 QString overviewHelp(const models::operations::Registry& registry);
+/// `samsa help commands`
+QString commandsHelp(const models::operations::Registry& registry);
 QString nounHelp(const models::operations::Registry& registry, const QString& noun);
 QString commandHelp(const Syntax& syntax);
 

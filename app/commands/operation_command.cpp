@@ -5,6 +5,7 @@
 #include "app/commands/inputs.h"
 #include "app/commands/printing.h"
 #include "app/commands/table_text.h"
+#include "app/common/current_cluster.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
 #include "app/common/terminal.h"
@@ -78,7 +79,7 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         // An empty value is usually a shell variable that was not set, and must not come to mean another cluster.
         if (arguments.has(QStringLiteral("connect")) && address.connect.isEmpty())
             return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--connect needs a value"));
-        if (address.isEmpty() && operation.noun() == u"connector")
+        if (address.isEmpty() && operation.noun() == u"connector" && common::currentCluster().name.isEmpty())
             return models::fail(models::ErrorCode::Invalid, {},
                                 Text::tr("specify a connection with -c NAME, or a worker with --connect URL"));
     }

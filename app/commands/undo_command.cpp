@@ -1,6 +1,7 @@
 #include "app/commands/undo_command.h"
 
 #include "app/commands/change_command.h"
+#include "app/common/current_cluster.h"
 #include "app/common/open_cluster.h"
 #include "app/common/text.h"
 #include "models/changes/undo_entry.h"
@@ -53,7 +54,10 @@ models::Result<int> runUndo(const Parsed& parsed) {
                             Text::tr("expected the number of an entry that 'samsa audit list' shows"));
     models::workbench::Workbench workbench(common::commandLineOptions());
     ClusterAddress address = parsed.address();
-    if (address.isEmpty() && id != 0) {
+    const bool usesCurrent = address.isEmpty() && id == 0;
+    if (usesCurrent) {
+        address.name = common::currentCluster().name;
+    } else if (address.isEmpty()) {
         const QString registryUrl = address.registryUrl;
         address = TRY(clusterOfEntry(workbench, id));
         address.registryUrl = registryUrl;
@@ -64,7 +68,8 @@ models::Result<int> runUndo(const Parsed& parsed) {
         address.onlyServices = needs.service && !needs.kafka;
         address.connect = models::workbench::connectClusterOf(undo);
     }
-    const auto cluster = TRY(common::openCluster(workbench, address, true));
+    const auto cluster = TRY(usesCurrent && !address.name.isEmpty() ? common::openCurrentCluster(workbench, address)
+                                                                    : common::openCluster(workbench, address, true));
     const auto pipeline = TRY(cluster->pipeline());
     auto* log = TRY(cluster->backend<models::audit::AuditLog>());
     const auto entry = TRY(models::changes::entryToUndo(*log, pipeline.setup().cluster.key, id));

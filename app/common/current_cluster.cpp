@@ -96,8 +96,8 @@ openCurrentCluster(models::workbench::Workbench& workbench, models::workbench::C
         return std::unexpected(currentClusterError(current, cluster.error()));
     if (static std::atomic<bool> isSaid = false; !isSaid.exchange(true)) // A command may open its cluster twice.
         printToStderr(((*cluster)->info().production ? Text::tr("using the production cluster %1 (from %2)")
-                                                 : Text::tr("using the cluster %1 (from %2)"))
-                      .arg((*cluster)->info().name, current.source()));
+                                                     : Text::tr("using the cluster %1 (from %2)"))
+                          .arg((*cluster)->info().name, current.source()));
     return std::make_shared<UnnamedCluster>(*cluster, current.name);
 }
 

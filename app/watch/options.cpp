@@ -190,7 +190,9 @@ Result<void> chooseRules(Settings& settings, const Options& options, const opera
     settings.client = cluster.config;
     settings.name = QString::fromStdString(options.name);
     if (settings.name.isEmpty())
-        settings.name = options.cluster.name.isEmpty() ? settings.client.servers().value(0, u"Kafka"_s) : cluster.name;
+        settings.name = (options.cluster.isEmpty() ? cluster.name : options.cluster.name).isEmpty()
+                            ? settings.client.servers().value(0, u"Kafka"_s)
+                            : cluster.name;
     settings.rules = TRY(chosenRules(options, settings.client));
 
     const auto setLimit = [](Rule& rule, const QString& text) -> Result<void> {

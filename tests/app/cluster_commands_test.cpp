@@ -211,7 +211,7 @@ private slots:
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<int>("code");
         QTest::addColumn<QByteArray>("says");
-        QTest::newRow("no command") << QStringList{u"cluster"_s} << 2 << QByteArray("subcommand");
+        QTest::newRow("no command") << QStringList{u"cluster"_s} << 2 << QByteArray("is followed by one of: up, down");
         QTest::newRow("unknown command") << QStringList{u"clutser"_s} << 2 << QByteArray("samsa --help");
         QTest::newRow("unknown option") << QStringList{u"cluster"_s, u"up"_s, u"--brokesr"_s, u"3"_s} << 2 << QByteArray("brokesr");
         QTest::newRow("too many brokers") << QStringList{u"cluster"_s, u"up"_s, u"--brokers"_s, u"10"_s} << 2 << QByteArray("1 to 9");

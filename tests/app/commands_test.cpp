@@ -45,6 +45,7 @@ private slots:
     void initTestCase() {
         m_home = std::make_unique<tests::ClusterHome>();
         qunsetenv("SAMSA_BROKER");
+        qunsetenv("SAMSA_CLUSTER");
         qunsetenv("SAMSA_VAULT_PASSWORD_FILE");
         const auto port = tests::ClusterHome::freePorts();
         m_servers = u"127.0.0.1:%1"_s.arg(port);
@@ -67,10 +68,10 @@ private slots:
     void mistakesAreExplained_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QByteArray>("advice");
-        QTest::newRow("noun") << u"topics list"_s << QByteArray("did you mean 'samsa topic'");
+        QTest::newRow("noun") << u"topci list"_s << QByteArray("did you mean 'samsa topic'");
         QTest::newRow("verb") << u"topic lsit"_s << QByteArray("did you mean 'samsa topic list'");
         QTest::newRow("no verb") << u"topic"_s << QByteArray("describe");
-        QTest::newRow("cluster first") << u"-c dev topic list"_s << QByteArray("options follow the command");
+        QTest::newRow("no command") << u"-c dev"_s << QByteArray("a command is missing");
         QTest::newRow("no cluster") << u"topic list"_s << QByteArray("-c NAME");
         QTest::newRow("two clusters") << u"topic list -c dev -c prod"_s << QByteArray("only once");
         QTest::newRow("empty cluster") << u"topic list --cluster="_s << QByteArray("needs a value");

@@ -39,7 +39,7 @@ private slots:
     void cleanupTestCase() { m_home.reset(); }
 
     void everyOperationIsDocumentedAndCompleted() {
-        const auto overview = tests::samsa({u"--help"_s}).out;
+        const auto overview = tests::samsa({u"help"_s, u"commands"_s}).out;
         const QStringList commands = offered(u"samsa "_s);
         for (const auto& operation : models::workbench::allOperations().operations()) {
             QVERIFY2(overview.contains("samsa " + operation.noun().toUtf8()) && commands.contains(operation.noun()),
