@@ -3,6 +3,7 @@
 #include "models/audit/entry_text.h"
 #include "models/base/format.h"
 #include "models/base/future_then.h"
+#include "models/base/time_role.h"
 
 namespace models::audit {
 namespace {
@@ -35,6 +36,8 @@ QVariant cellOf(const AuditEntry& row, int column, int role) {
     switch (role) {
     case StateRole:
         return stateOf(row);
+    case kTimeRole:
+        return row.startedMs;
     case SortRole:
         if (column == AuditTableModel::TimeColumn)
             return row.id;

@@ -1,6 +1,7 @@
 #include "models/search/field_tally.h"
 
 #include "models/serdes/field_name.h"
+#include "models/serdes/value_order.h"
 
 #include <QCoreApplication>
 
@@ -33,6 +34,33 @@ void dropRareValues(std::unordered_map<std::string, qint64>& values) {
     });
 }
 
+constexpr unsigned kHasFraction = 1U << 8, kHasWords = 1U << 9, kHasClock = 1U << 10;
+
+unsigned kindBitsOf(const serdes::JsonValue& value) {
+    const unsigned kind = 1U << static_cast<unsigned>(value.kind);
+    if (value.kind == ValueKind::Number)
+        return kind | (value.text.find_first_not_of("-0123456789") != std::string::npos ? kHasFraction : 0);
+    if (value.kind == ValueKind::Text)
+        return kind | (!serdes::timeOf(value.text) ? kHasWords : value.text.contains(':') ? kHasClock : 0);
+    return kind;
+}
+
+QStringList typeWordsOf(unsigned kinds) {
+    const std::array words{TallyText::tr("null"),
+                           TallyText::tr("boolean"),
+                           (kinds & kHasFraction) != 0 ? TallyText::tr("number") : TallyText::tr("integer"),
+                           (kinds & kHasWords) != 0   ? TallyText::tr("text")
+                           : (kinds & kHasClock) != 0 ? TallyText::tr("time")
+                                                      : TallyText::tr("date"),
+                           TallyText::tr("object"),
+                           TallyText::tr("list")};
+    QStringList present;
+    for (std::size_t kind = 0; kind < words.size(); ++kind)
+        if ((kinds >> kind & 1U) != 0)
+            present.append(words.at(kind));
+    return present;
+}
+
 std::string stepTo(const std::string& name) {
     const auto isLetter = [](char c) { return c == '_' || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z'); };
     return !name.empty() && std::ranges::all_of(name, isLetter)
@@ -51,7 +79,7 @@ void FieldTally::add(const std::string& root, const serdes::JsonValue& value) {
         return;
     }
     Field& field = m_fields[root];
-    field.kinds |= 1U << static_cast<unsigned>(value.kind);
+    field.kinds |= kindBitsOf(value);
     if (value.kind != ValueKind::Null && std::exchange(field.lastMessage, m_message) != m_message)
         ++field.filled;
     for (const auto& child : value.children)
@@ -76,7 +104,7 @@ QList<FieldCounts> FieldTally::fields() const {
     static const std::array kTypes{"null", "boolean", "number", "string", "object", "array"};
     QList<FieldCounts> all;
     for (const auto& [path, field] : m_fields) {
-        FieldCounts counts{QString::fromStdString(path), {}, field.filled};
+        FieldCounts counts{QString::fromStdString(path), {}, typeWordsOf(field.kinds), field.filled};
         for (std::size_t kind = 0; kind < kTypes.size(); ++kind)
             if ((field.kinds >> kind & 1U) != 0)
                 counts.types.append(QLatin1String(kTypes.at(kind)));

@@ -12,8 +12,9 @@ namespace models::search {
 struct FieldCounts {
     QString path; ///< As in a condition: value.lines[*].sku
     QStringList types = {};
-    qint64 filled = 0;    ///< The messages in which it is neither null nor missing.
-    Figure distinct = {}; ///< Unknown for objects and arrays.
+    QStringList typeWords = {}; ///< The same types as SQL names them, translated: integer, time, list.
+    qint64 filled = 0;          ///< The messages in which it is neither null nor missing.
+    Figure distinct = {};       ///< Unknown for objects and arrays.
     /// JSON texts with their counts, the most frequent first. The counts are as certain as `distinct`.
     QList<std::pair<QString, qint64>> values = {};
 };
@@ -31,7 +32,7 @@ public:
 
 private:
     struct Field {
-        unsigned kinds = 0; ///< One bit for each JsonValue::Kind.
+        unsigned kinds = 0; ///< One bit for each JsonValue::Kind, and some that tell them apart further.
         qint64 filled = 0;
         qint64 lastMessage = -1;
         bool hasDropped = false;

@@ -260,7 +260,7 @@ PlainTable Profile::fieldTable() const {
     for (const auto& field : fields)
         table.rows.append({field.path,
                            {{field.path},
-                            operations::listCell(field.types),
+                            {.text = field.typeWords.join(u", "), .json = operations::listCell(field.types).json},
                             shareOf(messages - withheld - field.filled, messages - withheld),
                             field.distinct.value < 0 ? operations::nullCell() : operations::figureCell(field.distinct),
                             field.values.isEmpty() ? operations::nullCell()

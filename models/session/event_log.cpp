@@ -1,6 +1,7 @@
 #include "models/session/event_log.h"
 
 #include "models/base/format.h"
+#include "models/base/time_role.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -188,6 +189,8 @@ QVariant EventTableModel::cellOf(const Event& row, int column, int role) {
     case BrokerRole: return row.broker;
     case TopicRole: return row.topic;
     case GroupRole: return row.group;
+    case kTimeRole:
+        return row.wallMs;
     case StateRole: return row.severity >= 2 ? QStringLiteral("error") : row.severity == 1 ? QStringLiteral("warning") : QStringLiteral("ok");
     case SortRole:
         if (column == TimeColumn)

@@ -273,7 +273,7 @@ QString summary(const Story& story, qint64 nowMs) {
     if (std::ranges::any_of(story.steps, [](const Step& step) { return step.sentBackMs >= 0; }) &&
         std::ranges::count(story.steps, Step::Kind::SentBack, &Step::kind) == 0)
         sentences.append(StoryText::tr("What was sent back is not among them. It may be outside the chosen topics or "
-                                       "times, or it was edited or deleted."));
+                                       "times, lack this ID, or have been deleted."));
     if (!story.knowsAllGroups)
         sentences.append(StoryText::tr("Not all consumer groups are known, so others may not have read it yet."));
     return sentences.join(u' ');

@@ -262,6 +262,7 @@ private slots:
             QCOMPARE(values->textOf(ui::widgets::TableView::Format::Csv, false).simplified(),
                      u"Value,Count DE,3 FR,1"_s);
             REQUIRE(rig.text().contains(u"All committed messages were read: 5"));
+            REQUIRE(tests::CountingUser(rig.desk()).rows("Fields").last().startsWith(u"value.from|text|"));
             emit values->rowActivated(u"\"DE\""_s);
             UNTIL(rig.main().place().kind == u"messages" && rig.list()->window()->rowCount() == 3);
 

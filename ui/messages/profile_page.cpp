@@ -218,7 +218,7 @@ void ProfilePage::findValue(const QString& json) {
 }
 
 shell::PageHeader ProfilePage::header() const {
-    shell::PageHeader header{.title = m_place.name, .actions = {m_refresh}, .quiet = {m_refresh}};
+    shell::PageHeader header{.title = m_place.name};
     if (m_stack->showsContent() && m_profile.isSample) {
         header.pills.append({tr("sample"), theme::Tone::Info, m_profile.scopeText()});
         header.actions.append(m_readAll);

@@ -82,7 +82,8 @@ ExampleText exampleText(const KeyHistory& history, const KeyExample::Source& sou
         models::PlainRow row{
             QString::number(record.offset),
             {models::countCell(record.offset),
-             {record.timestampMs < 0 ? QString() : models::format::dayAndClock(record.timestampMs, false)}}};
+             {record.timestampMs < 0 ? QString() : models::format::dayAndClock(record.timestampMs, false),
+              static_cast<double>(record.timestampMs)}}};
         for (const auto& path : fields)
             row.cells.append({record.value             ? exampleCell(messages[static_cast<std::size_t>(i)], path)
                               : path == fields.first() ? KeyExample::tr("tombstone")
