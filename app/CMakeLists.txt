@@ -96,7 +96,7 @@ if(SAMSA_BUILD_DESKTOP)
 
   # samsa-commands: every command that needs Qt Core but no window.
   samsa_qt_library(app_search
-    SOURCES search/search_command.cpp search/trace_command.cpp
+    SOURCES search/match_printer.cpp search/search_command.cpp search/trace_command.cpp
     LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_trace models_wire)
   samsa_qt_library(app_sql SOURCES sql/row_printer.cpp sql/sql_command.cpp LINKS app_common models_sql)
   samsa_qt_library(app_replay SOURCES replay/replay_command.cpp replay/standard_input.cpp LINKS app_common models_replay)
@@ -108,7 +108,7 @@ if(SAMSA_BUILD_DESKTOP)
     SOURCES commands/change_command.cpp commands/completion.cpp commands/dispatch.cpp commands/help.cpp commands/inputs.cpp
             commands/operation_command.cpp commands/plan_text.cpp commands/printing.cpp commands/streaming_commands.cpp
             commands/command_table.cpp commands/option_groups.cpp commands/parser.cpp commands/search_options.cpp
-            commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp
+            commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp commands/consume_command.cpp
             commands/habits.cpp commands/use_command.cpp
     LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench)
   add_executable(samsa-commands commands/main.cpp)
