@@ -86,7 +86,7 @@ endif()
 
 if(SAMSA_BUILD_DESKTOP)
   samsa_qt_library(app_common
-    SOURCES common/apply_plan.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
+    SOURCES common/apply_plan.cpp common/current_cluster.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
     LINKS models_serdes models_workbench Qt6::Core)
 
   samsa_qt_library(app_demo_workbench
@@ -110,6 +110,7 @@ if(SAMSA_BUILD_DESKTOP)
             commands/command_table.cpp commands/option_groups.cpp commands/parser.cpp commands/search_options.cpp
             commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp commands/consume_command.cpp
             commands/produce_command.cpp
+            commands/habits.cpp commands/use_command.cpp
     LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench)
   add_executable(samsa-commands commands/main.cpp)
   target_link_libraries(samsa-commands PRIVATE project_warnings app_commands samsa_translations)
