@@ -19,7 +19,7 @@ add_executable(samsa-cli cli/main.cpp)
 target_link_libraries(samsa-cli PRIVATE project_warnings app_cli fmt::fmt)
 add_dependencies(samsa samsa-cli samsa-supervisor)
 # CLI11 is header-only: GCC 12 sees null pointers in its moved strings that are not there.
-set_source_files_properties(cli/cluster_commands.cpp commands/streaming_commands.cpp demo/main.cpp registry/main.cpp
+set_source_files_properties(cli/cluster_commands.cpp demo/main.cpp registry/main.cpp
   PROPERTIES COMPILE_OPTIONS -Wno-null-dereference)
 
 # The demo load: a process of its own, never a thread of the window.
@@ -86,7 +86,7 @@ endif()
 
 if(SAMSA_BUILD_DESKTOP)
   samsa_qt_library(app_common
-    SOURCES common/apply_plan.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
+    SOURCES common/apply_plan.cpp common/current_cluster.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
     LINKS models_serdes models_workbench Qt6::Core)
 
   samsa_qt_library(app_demo_workbench
@@ -96,7 +96,7 @@ if(SAMSA_BUILD_DESKTOP)
 
   # samsa-commands: every command that needs Qt Core but no window.
   samsa_qt_library(app_search
-    SOURCES search/search_command.cpp search/trace_command.cpp
+    SOURCES search/match_printer.cpp search/search_command.cpp search/trace_command.cpp
     LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_trace models_wire)
   samsa_qt_library(app_sql SOURCES sql/row_printer.cpp sql/sql_command.cpp LINKS app_common models_sql)
   samsa_qt_library(app_replay SOURCES replay/replay_command.cpp replay/standard_input.cpp LINKS app_common models_replay)
@@ -107,10 +107,11 @@ if(SAMSA_BUILD_DESKTOP)
   samsa_qt_library(app_commands
     SOURCES commands/change_command.cpp commands/completion.cpp commands/dispatch.cpp commands/help.cpp commands/inputs.cpp
             commands/operation_command.cpp commands/plan_text.cpp commands/printing.cpp commands/streaming_commands.cpp
-            commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp
-    LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench
-    PRIVATE_LINKS CLI11::CLI11)
-  set_source_files_properties(commands/streaming_commands.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+            commands/command_table.cpp commands/option_groups.cpp commands/parser.cpp commands/search_options.cpp
+            commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp commands/consume_command.cpp
+            commands/produce_command.cpp
+            commands/habits.cpp commands/use_command.cpp
+    LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench)
   add_executable(samsa-commands commands/main.cpp)
   target_link_libraries(samsa-commands PRIVATE project_warnings app_commands samsa_translations)
   # The loader looks for each symbol in one library after the other, so those that have most of them come first.

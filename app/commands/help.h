@@ -11,11 +11,11 @@ QStringList verbsOf(const models::operations::Registry& registry, const QString&
 /// Every word that can follow "samsa".
 QStringList commandNames(const models::operations::Registry& registry);
 
+/// `samsa --help`, which fits on a screen of 24 lines and 80 columns.
 QString overviewHelp(const models::operations::Registry& registry);
+/// `samsa help commands`
+QString commandsHelp(const models::operations::Registry& registry);
 QString nounHelp(const models::operations::Registry& registry, const QString& noun);
 QString commandHelp(const Syntax& syntax);
-
-/// Prints the help or the usage error, if the arguments call for one, and returns the exit code for that.
-std::optional<int> answerEarly(const Syntax& syntax, const Parsed& parsed);
 
 } // namespace app::commands

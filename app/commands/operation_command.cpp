@@ -1,19 +1,24 @@
 #include "app/commands/operation_command.h"
 
 #include "app/commands/change_command.h"
-#include "app/commands/help.h"
+#include "app/commands/command_table.h"
 #include "app/commands/inputs.h"
+#include "app/commands/option_groups.h"
 #include "app/commands/printing.h"
 #include "app/commands/table_text.h"
+#include "app/common/current_cluster.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
 #include "app/common/terminal.h"
 #include "app/common/text.h"
 #include "embedded-broker/platform/terminal.h"
 #include "models/serdes/decode.h"
+#include "models/workbench/all_operations.h"
 #include "models/workbench/local_settings.h"
 
 #include <QFileInfo>
+#include <QJsonDocument>
+#include <QRegularExpression>
 #include <QSaveFile>
 
 namespace app::commands {
@@ -53,15 +58,34 @@ models::workbench::ClusterAddress localAddress(const QString& given) {
     return {.name = cluster ? models::workbench::localKey(name) : name, .onlyIdentity = !cluster || !cluster->up};
 }
 
-models::Result<int> runParsed(const models::operations::Operation& operation, const Syntax& syntax,
-                              const Parsed& parsed) {
-    const Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
+/// These lists lack rows when a server does not answer. What a login may not see is no failure: for that login, the
+/// list is right.
+bool lacksRows(const models::operations::Operation& operation, const models::operations::Answer& answer) {
+    static const QStringList lists =
+        QStringLiteral("group list,transaction list,broker disks,connector list").split(u',');
+    static const QRegularExpression byRights(QStringLiteral("this login|authoriz"),
+                                             QRegularExpression::CaseInsensitiveOption);
+    return lists.contains(operation.id) && std::ranges::any_of(answer.sections, [](const auto& section) {
+               return !section.certainty.isUpperBound() && !section.certainty.reason.contains(byRights);
+           });
+}
+
+models::Result<int> runParsed(const models::operations::Operation& operation, const Parsed& parsed) {
+    const Syntax syntax = syntaxOf(operation);
+    Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
+    if (operation.id == kProfileOperation) {
+        Parsed decoding{.own = parsed.builtIn};
+        decoding.own.add(QStringLiteral("topic"), parsed.text("topic"));
+        const auto [key, value] = TRY(common::choicesOf(decodingOf(decoding)));
+        arguments.addBytes(QStringLiteral("@key"), QJsonDocument(key.toJson()).toJson());
+        arguments.addBytes(QStringLiteral("@value"), QJsonDocument(value.toJson()).toJson());
+    }
     const QString output = parsed.builtIn.text(QStringLiteral("output"));
     if (parsed.builtIn.has(QStringLiteral("output")) && output.isEmpty())
         return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs a value"));
     if (const QString out = parsed.builtIn.text(QStringLiteral("out"));
         parsed.builtIn.has(QStringLiteral("out")) && (out.isEmpty() || out == u"-"))
-        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--out needs the name of a file"));
+        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs the name of a file"));
     for (const auto& name : arguments.names()) // A name with @ holds the path of an input.
         for (const auto& written : {output, parsed.builtIn.text(QStringLiteral("out"))})
             if (name.startsWith(u'@') && QFileInfo::exists(written) &&
@@ -77,7 +101,7 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         // An empty value is usually a shell variable that was not set, and must not come to mean another cluster.
         if (arguments.has(QStringLiteral("connect")) && address.connect.isEmpty())
             return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--connect needs a value"));
-        if (address.isEmpty() && operation.noun() == u"connector")
+        if (address.isEmpty() && operation.noun() == u"connector" && common::currentCluster().name.isEmpty())
             return models::fail(models::ErrorCode::Invalid, {},
                                 Text::tr("specify a connection with -c NAME, or a worker with --connect URL"));
     }
@@ -93,7 +117,9 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         auto context = cluster->context();
         const auto change = TRY(operation.change(arguments, context));
         const auto plan = pipeline.plan(change);
-        if (!plan && plan.error().code == models::ErrorCode::NothingToDo)
+        const bool mayExist = parsed.builtIn.flag(QStringLiteral("if-not-exists"));
+        if (!plan && (plan.error().code == models::ErrorCode::NothingToDo ||
+                      (mayExist && plan.error().code == models::ErrorCode::AlreadyExists)))
             return printNothingToDo(plan.error(), parsed.json());
         return confirmAndApply(*cluster, pipeline, TRY(plan), parsed);
     }
@@ -101,7 +127,8 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     if (address.onlyIdentity && address.name.isEmpty() && !address.isEmpty())
         (void)cluster->lock();
     auto context = cluster->context();
-    const auto answer = TRY(operation.query(arguments, context));
+    auto answer = TRY(operation.query(arguments, context));
+    answer.ok = answer.ok && !lacksRows(operation, answer);
     if (parsed.builtIn.has(QStringLiteral("out"))) {
         const auto saved = answer.saved(context);
         if (!saved && !parsed.json()) // The drift says why there is no plan.
@@ -137,29 +164,28 @@ Arguments withStandardInput(const Arguments& given) {
     return arguments;
 }
 
-int runOrAnswer(const models::operations::Operation& operation, const Syntax& syntax, const Parsed& parsed) {
-    if (const auto code = answerEarly(syntax, parsed))
-        return *code;
-    const auto code = runParsed(operation, syntax, parsed);
-    if (code)
-        return *code;
-    return printError(code.error(), parsed.json(), operation.change ? unappliedJson() : QJsonObject());
+const models::operations::Operation& sendOperation() {
+    return *models::workbench::allOperations().find(kSendOperation.toString());
 }
 
 } // namespace
 
 int runOperation(const models::operations::Operation& operation, const QByteArrayList& words) {
-    const Syntax syntax = syntaxOf(operation);
-    return runOrAnswer(operation, syntax, parse(syntax, words));
+    return runWords(syntaxOf(operation), words,
+                    [&operation](const Parsed& parsed) { return runParsed(operation, parsed); });
 }
 
-int runSend(const models::operations::Operation& operation, const QByteArrayList& words) {
-    Syntax syntax = syntaxOf(operation);
-    syntax.command = operation.verb();
-    Parsed parsed = parse(syntax, words);
-    if (!words.endsWith("-") || words.value(words.size() - 2) != "--") // "-- -" is a dash as the value.
-        parsed.own = withStandardInput(parsed.own);
-    return runOrAnswer(operation, syntax, parsed);
+Syntax sendSyntax() {
+    Syntax syntax = syntaxOf(sendOperation());
+    syntax.command = sendOperation().verb();
+    return syntax;
+}
+
+models::Result<int> runSend(const Parsed& parsed) {
+    Parsed withInput = parsed;
+    if (!parsed.optionsEnded || parsed.text("value") != u"-") // "-- -" is a dash as the value.
+        withInput.own = withStandardInput(parsed.own);
+    return runParsed(sendOperation(), withInput);
 }
 
 } // namespace app::commands

@@ -2,6 +2,7 @@
 
 #include "models/base/failure_names.h"
 #include "models/base/format.h"
+#include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/masked_messages.h"
 #include "models/client/producer.h"
@@ -137,18 +138,6 @@ Result<bool> planExistingLetterTopic(const SkipMessage& skip, const client::Reco
     return false;
 }
 
-Result<client::Delivery> sendLetter(const client::OutgoingMessage& letter, qint64 bytes,
-                                    const client::ApprovedPlan& approved, client::ClientConfig config) {
-    if (bytes > kDefaultMessageBytesMax)
-        config.properties.insert(u"message.max.bytes"_s, QString::number(bytes));
-    const auto send = [&](bool idempotent) -> Result<client::Delivery> {
-        return TRY(client::Producer::open(approved, config, idempotent))->send(letter).result();
-    };
-    const bool idempotent = client::allowsIdempotence(config);
-    auto arrived = send(idempotent);
-    return !arrived && idempotent && client::mayNotBeIdempotent(arrived.error()) ? send(false) : arrived;
-}
-
 } // namespace
 
 Result<void> planSkippedCopy(const SkipMessage& skip, const client::Record& message, operations::Context& context,
@@ -198,11 +187,16 @@ Result<QString> makeSkippedCopy(const SkipMessage& skip, const client::Record& m
             return std::unexpected(earlier.error());
     } else {
         const auto creation = TRY(letterTopicFor(skip, message, metadata).plan(context));
-        TRY(creation.change->apply(approved, context));
+        TRY(asStep(true, creation.change->apply(approved, context)));
     }
-    const auto delivery = TRY(sendLetter({skip.deadLetterTopic, partition, message.key, message.value,
-                                          headersOfSkipped(message, skip.partition.topic, skip.group)},
-                                         letterBytes(message), approved, context.cluster().config));
+    const bool isFirst = changes::topicIn(metadata, skip.deadLetterTopic) != nullptr;
+    const auto sent = client::sendOne(approved, context.cluster().config, skip.deadLetterTopic,
+                                      {.partition = partition,
+                                       .key = message.key,
+                                       .value = message.value,
+                                       .headers = headersOfSkipped(message, skip.partition.topic, skip.group)});
+    // Other refusals, such as too few replicas, can come after the message was stored.
+    const auto delivery = TRY(asStep(isFirst && !sent && sent.error().code == ErrorCode::NotAuthorized, sent));
     return letterPlace(skip, delivery.partition, delivery.offset);
 }
 

@@ -12,6 +12,8 @@
 #include "models/serdes/text_sink.h"
 
 #include <QCoreApplication>
+#include <map>
+#include <ranges>
 #include <thread>
 
 namespace models::search {
@@ -101,7 +103,29 @@ QStringList placesOfId(const client::Record& record, std::string_view id, const 
     return places;
 }
 
-Result<QStringList> topicsToTrace(const QStringList& patterns, operations::Context& context, QStringList& gaps) {
+/// Turns the options into those for the messages among `late` whose timestamps are before the options' times.
+SearchOptions optionsForLate(SearchOptions options, const QList<LateOffsets>& late) {
+    options.times = {.untilMs = options.times.fromMs};
+    std::map<std::pair<int, qint64>, qint64> firstByLast;
+    for (const auto& each : late) {
+        options.partitions.insert(each.partition);
+        options.from.insert(each.partition, std::min(each.first, options.from.value(each.partition, each.first)));
+        firstByLast.emplace(std::pair(each.partition, each.last), each.first);
+    }
+    qint64 first = 0;
+    int partition = -1;
+    for (auto& [last, own] : firstByLast | std::views::reverse) // Sendings that ran together overlap.
+        first = own = std::exchange(partition, last.first) == last.first ? std::min(first, own) : own;
+    options.accepts = [firstByLast](int in, qint64 offset) {
+        const auto range = firstByLast.lower_bound({in, offset});
+        return range != firstByLast.end() && range->first.first == in && range->second <= offset;
+    };
+    return options;
+}
+
+} // namespace
+
+Result<QStringList> topicsMatching(const QStringList& patterns, operations::Context& context, QStringList& gaps) {
     const auto metadata = TRY(changes::metadataOf(context));
     QStringList topics;
     const QStringList wanted = patterns.isEmpty() ? QStringList{u"*"_s} : patterns;
@@ -121,12 +145,11 @@ Result<QStringList> topicsToTrace(const QStringList& patterns, operations::Conte
     return topics;
 }
 
-} // namespace
-
 struct Trace::Private {
     struct Topic {
         QString name;
         masking::Masks masks;
+        QList<LateOffsets> late;
     };
 
     /// Takes the matches of one topic.
@@ -220,7 +243,9 @@ struct Trace::Private {
             options.scan.bytesPerSecond = (static_cast<qint64>(order.bytesPerSecond) + share - 1) / share;
             options.scan.bytesMax = static_cast<qint64>(order.bytesMax); // A scan counts the bytes of all its runs.
             SearchRun search(scan, own, sink);
-            const auto end = search.run(topic.name, options);
+            auto end = search.run(topic.name, options);
+            if (end == SearchEnd::Finished && !topic.late.isEmpty())
+                end = SearchRun(scan, own, sink).run(topic.name, optionsForLate(options, topic.late));
             if (end ? *end == SearchEnd::Stopped : end.error().code == ErrorCode::Cancelled)
                 return;
             if (end == SearchEnd::Budget)
@@ -253,16 +278,22 @@ Trace::Trace(TraceOrder order)
 
 Trace::~Trace() = default;
 
-Result<TraceResult> Trace::run(operations::Context& context) {
+Result<TraceResult> Trace::run(operations::Context& context, const Result<QList<LateOffsets>>& late) {
     auto& d = *m_private;
     const auto pattern = Pattern::make(PatternKind::Text, d.order.id);
     if (!pattern || d.order.id.trimmed().isEmpty())
         return fail(ErrorCode::Invalid, u"ID"_s, pattern ? TraceText::tr("it is empty") : toText(pattern.error()));
     d.pattern = *pattern;
     QStringList gaps;
+    if (!late)
+        gaps.append(TraceText::tr("it is unknown which messages Samsa has sent again (%1)").arg(late.error().why));
+    QHash<QString, QList<LateOffsets>> lateIn;
+    for (const auto& each : late.value_or(QList<LateOffsets>()))
+        lateIn[each.topic].append(each);
     const auto masks = TRY(masking::masksForReading(context, {}, false)); // They hold the rules of all topics.
-    for (const auto& topic : TRY(topicsToTrace(d.order.topics, context, gaps)))
-        d.topics.append({topic, d.order.showsOriginals ? TRY(masking::masksForReading(context, topic, true)) : masks});
+    for (const auto& topic : TRY(topicsMatching(d.order.topics, context, gaps)))
+        d.topics.append(
+            {topic, d.order.showsOriginals ? TRY(masking::masksForReading(context, topic, true)) : masks, lateIn.value(topic)});
     d.topicCount = d.topics.size();
     // A single scan can keep to a limit on bytes exactly, however they are spread over the topics.
     const qsizetype share = d.order.bytesMax > 0 ? 1 : std::min(kTopicsAtOnce, d.topics.size());

@@ -1,0 +1,57 @@
+#pragma once
+// The options that several commands share, each group with the function that reads it.
+
+#include "app/commands/syntax.h"
+#include "app/common/decoding_options.h"
+#include "models/base/time_range.h"
+
+namespace models::replay {
+struct ImportOptions;
+}
+namespace app::replay {
+struct Request;
+}
+namespace app::search {
+struct Request;
+}
+
+namespace app::commands {
+
+/// Adds the options of the cluster and of the output, which come last.
+Syntax withCommonOptions(Syntax syntax, bool isChange);
+
+/// Adds the required TOPIC, which can also be given with -t or --topic. Its name is "topic".
+Option& addTopic(Syntax& syntax, const char* help, bool allowsSeveral = false);
+
+/// Adds --from and --until.
+void addTimes(Syntax& syntax);
+models::TimeRange timesOf(const Parsed& parsed);
+
+/// The command line gives this operation its decoders. They are no parameters, because assistants can run it.
+inline constexpr QStringView kProfileOperation = u"topic profile";
+
+/// Adds --schema, --key-schema, --message, --decoder and --key-decoder.
+void addDecoding(Syntax& syntax);
+common::DecodingOptions decodingOf(const Parsed& parsed);
+
+/// Adds --schema and --decoder for commands that read several topics; common::choicesByTopic() reads them.
+void addDecodingByTopic(Syntax& syntax);
+
+/// Adds --show-originals, --remote, --local-only, --bytes-max, --rate and --quiet.
+void addReading(Syntax& syntax, bool readsRemoteByDefault);
+
+/// Adds what `search` and `consume` share: the topics, --text, --regex, --where, --partition, --limit, --latest,
+/// --committed and --check-crc, and the three groups above.
+void addSearching(Syntax& syntax);
+search::Request searchRequestOf(const Parsed& parsed);
+
+/// Adds what `replay` and `import` share.
+void addSending(Syntax& syntax);
+/// It also reads the cluster (as `source`), --json, --plan, --yes and --unlock.
+replay::Request sendingRequestOf(const Parsed& parsed);
+
+/// Adds --encode, and --subject, --version, --message and --framing for values and for keys.
+void addEncoding(Syntax& syntax);
+models::replay::ImportOptions encodingOf(const Parsed& parsed);
+
+} // namespace app::commands
