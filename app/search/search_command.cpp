@@ -158,8 +158,8 @@ public:
         else if (hasGaps && !m_request.reportsProgress)
             printToStderr(prefix + why);
         if (const QString aside = toText(skipped, progress.matched);
-            !aside.isEmpty() &&
-            (!m_request.quiet || progress.matched == 0 || skipped.hasCutLists || skipped.unknown > 0 || !skipped.mistake().isEmpty()))
+            !aside.isEmpty() && (!m_request.quiet || progress.matched == 0 || skipped.hasCutLists ||
+                                 skipped.unknown > 0 || !skipped.mistake().isEmpty()))
             printToStderr(aside);
         ++m_totals.searched;
         m_totals.skipped.add(skipped);

@@ -8,6 +8,7 @@
 #include "models/messages/topic_decoding.h"
 #include "models/registry/registry.h"
 #include "models/search/search_run.h"
+#include "models/serdes/connect_json.h"
 #include "models/serdes/field_lookup.h"
 #include "models/serdes/text_sink.h"
 
@@ -292,8 +293,8 @@ Result<TraceResult> Trace::run(operations::Context& context, const Result<QList<
         lateIn[each.topic].append(each);
     const auto masks = TRY(masking::masksForReading(context, {}, false)); // They hold the rules of all topics.
     for (const auto& topic : TRY(topicsMatching(d.order.topics, context, gaps)))
-        d.topics.append(
-            {topic, d.order.showsOriginals ? TRY(masking::masksForReading(context, topic, true)) : masks, lateIn.value(topic)});
+        d.topics.append({topic, d.order.showsOriginals ? TRY(masking::masksForReading(context, topic, true)) : masks,
+                         lateIn.value(topic)});
     d.topicCount = d.topics.size();
     // A single scan can keep to a limit on bytes exactly, however they are spread over the topics.
     const qsizetype share = d.order.bytesMax > 0 ? 1 : std::min(kTopicsAtOnce, d.topics.size());
