@@ -1,7 +1,7 @@
 #pragma once
 // Decides whether one JSON Schema allows all the values that another one allows. Like Confluent's registry, it assumes
 // that data has a required property if the schema gives it a default, and it compares keyword by keyword: a limit must
-// have been there before. docs/decoding.md lists where the verdicts differ from Confluent's.
+// have been there before. README.md lists where the verdicts differ from Confluent's.
 
 #include "app/registry/json_parts.h"
 

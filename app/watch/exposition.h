@@ -1,5 +1,5 @@
 #pragma once
-// What `samsa watch --metrics` tells Prometheus, in its text format. docs/alerts.md lists the metrics. A figure
+// What `samsa watch --metrics` tells Prometheus, in its text format. README.md lists the metrics. A figure
 // that is unknown, partial or stale has no line. Pure; any thread.
 
 #include "models/session/snapshots.h"

@@ -117,7 +117,7 @@ std::string referencePage() {
                        "except with `--engine apache`: change it with `kafka-configs.sh` there. A value of `--set` is "
                        "read as in a properties\n"
                        "file, so write a backslash as `\\\\`.\n\n"
-                       "The defaults are Kafka's. A local cluster [overrides a few](first-steps.md#local-clusters).\n";
+                       "The defaults are Kafka's. A local cluster [overrides a few](local-clusters.md#start-a-cluster).\n";
     add(page, Scope::Topic, "Topics", "A topic uses the broker default unless it has its own value.", true);
     add(page, Scope::Broker, "Brokers",
         "`restart` settings are read from the properties file when the broker starts. `while running` settings can "

@@ -1,5 +1,5 @@
 #pragma once
-// Holds a history against Kafka's guarantees, as docs/damage.md lists them. It shares no code with the engine.
+// Holds a history against Kafka's guarantees, as ../README.md lists them. It shares no code with the engine.
 
 #include "tests/simulation/swarm/history.h"
 

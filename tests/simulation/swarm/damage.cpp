@@ -28,7 +28,7 @@ std::string anyFile(const FakeDisk& disk, broker::Random& random, Wanted wanted)
     return paths.empty() ? std::string() : paths[random.below(paths.size())];
 }
 
-/// Where the checksum of a batch does not reach, docs/damage.md lists flipped bits that go unnoticed.
+/// Where the checksum of a batch does not reach, some flipped bits go unnoticed (replication/README.md).
 bool isBaseOffset(const std::string& segment, std::size_t byte) {
     protocol::BatchWalker walker(broker::asBytes(segment));
     for (std::size_t start = 0; walker.next(); start = walker.position())
