@@ -39,7 +39,7 @@ private slots:
     void cleanupTestCase() { m_home.reset(); }
 
     void everyOperationIsDocumentedAndCompleted() {
-        const auto overview = tests::samsa({u"--help"_s}).out;
+        const auto overview = tests::samsa({u"help"_s, u"commands"_s}).out;
         const QStringList commands = offered(u"samsa "_s);
         for (const auto& operation : models::workbench::allOperations().operations()) {
             QVERIFY2(overview.contains("samsa " + operation.noun().toUtf8()) && commands.contains(operation.noun()),
@@ -55,7 +55,7 @@ private slots:
             QCOMPARE(options.contains(u"--plan"_s), operation.change != nullptr);
             for (const auto& parameter : operation.parameters) {
                 const bool isSecret = parameter.type == models::operations::Parameter::Type::Secret;
-                QVERIFY2(parameter.positional ||
+                QVERIFY2(parameter.positional || (parameter.name == u"since" && options.contains(u"--from"_s)) ||
                              options.contains((isSecret ? u"--%1-file"_s : u"--%1"_s).arg(parameter.name)),
                          qPrintable(operation.id + u' ' + parameter.name));
             }
