@@ -96,22 +96,22 @@ if(SAMSA_BUILD_DESKTOP)
 
   # samsa-commands: every command that needs Qt Core but no window.
   samsa_qt_library(app_search
-    SOURCES search/match_printer.cpp search/search_command.cpp search/trace_command.cpp
-    LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_trace models_wire)
-  samsa_qt_library(app_sql SOURCES sql/row_printer.cpp sql/sql_command.cpp LINKS app_common models_sql)
-  samsa_qt_library(app_replay SOURCES replay/replay_command.cpp replay/standard_input.cpp LINKS app_common models_replay)
+    SOURCES search/match_printer.cpp search/search_command.cpp
+    LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_wire)
+  samsa_qt_library(app_sql SOURCES sql/row_printer.cpp LINKS app_common models_sql)
   samsa_qt_library(app_watch SOURCES watch/options.cpp watch/watch_command.cpp
     watch/exposition.cpp watch/metrics_server.cpp LINKS app_common models_alerts
   PRIVATE_LINKS app_http)
   add_subdirectory(mcp)
   samsa_qt_library(app_commands
     SOURCES commands/change_command.cpp commands/completion.cpp commands/dispatch.cpp commands/help.cpp commands/inputs.cpp
-            commands/operation_command.cpp commands/plan_text.cpp commands/printing.cpp commands/streaming_commands.cpp
+            commands/operation_command.cpp commands/plan_text.cpp commands/printing.cpp commands/watch_options.cpp
             commands/command_table.cpp commands/option_groups.cpp commands/parser.cpp commands/search_options.cpp
             commands/syntax.cpp commands/table_text.cpp commands/undo_command.cpp commands/consume_command.cpp
-            commands/produce_command.cpp
+            commands/produce_command.cpp commands/replay_command.cpp commands/replay_options.cpp
+            commands/sql_command.cpp commands/standard_input.cpp commands/trace_command.cpp
             commands/habits.cpp commands/use_command.cpp
-    LINKS app_common app_mcp app_replay app_search app_sql app_watch models_workbench)
+    LINKS app_common app_mcp app_search app_sql app_watch models_replay models_trace models_workbench)
   add_executable(samsa-commands commands/main.cpp)
   target_link_libraries(samsa-commands PRIVATE project_warnings app_commands samsa_translations)
   # The loader looks for each symbol in one library after the other, so those that have most of them come first.
@@ -120,7 +120,7 @@ if(SAMSA_BUILD_DESKTOP)
   endif()
   add_dependencies(samsa samsa-commands)
 
-  samsa_cold(app_commands app_common app_demo_workbench app_replay app_watch samsa-commands)
+  samsa_cold(app_commands app_common app_demo_workbench app_watch samsa-commands)
 
   add_subdirectory(desktop)
 else()

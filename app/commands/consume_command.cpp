@@ -1,5 +1,5 @@
-#include "app/commands/consume_command.h"
-
+// `samsa consume`: a search with the manners of kcat, rpk and Kafka's console consumer.
+#include "app/commands/commands.h"
 #include "app/commands/option_groups.h"
 #include "app/search/search_command.h"
 #include "embedded-broker/platform/terminal.h"

@@ -74,7 +74,8 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     const Syntax syntax = syntaxOf(operation);
     Arguments arguments = TRY(check(operation, TRY(withInputs(syntax, parsed))));
     if (operation.id == kProfileOperation) {
-        Parsed decoding{.own = parsed.builtIn};
+        Parsed decoding;
+        decoding.own = parsed.builtIn;
         decoding.own.add(QStringLiteral("topic"), parsed.text("topic"));
         const auto [key, value] = TRY(common::choicesOf(decodingOf(decoding)));
         arguments.addBytes(QStringLiteral("@key"), QJsonDocument(key.toJson()).toJson());

@@ -5,12 +5,6 @@
 #include "app/common/decoding_options.h"
 #include "models/base/time_range.h"
 
-namespace models::replay {
-struct ImportOptions;
-}
-namespace app::replay {
-struct Request;
-}
 namespace app::search {
 struct Request;
 }
@@ -44,14 +38,5 @@ void addReading(Syntax& syntax, bool readsRemoteByDefault);
 /// --committed and --check-crc, and the three groups above.
 void addSearching(Syntax& syntax);
 search::Request searchRequestOf(const Parsed& parsed);
-
-/// Adds what `replay` and `import` share.
-void addSending(Syntax& syntax);
-/// It also reads the cluster (as `source`), --json, --plan, --yes and --unlock.
-replay::Request sendingRequestOf(const Parsed& parsed);
-
-/// Adds --encode, and --subject, --version, --message and --framing for values and for keys.
-void addEncoding(Syntax& syntax);
-models::replay::ImportOptions encodingOf(const Parsed& parsed);
 
 } // namespace app::commands

@@ -1,6 +1,6 @@
-#include "app/commands/produce_command.h"
-
+// `samsa produce`: sends the lines of standard input as they come.
 #include "app/commands/change_command.h"
+#include "app/commands/commands.h"
 #include "app/commands/option_groups.h"
 #include "app/commands/printing.h"
 #include "app/common/apply_plan.h"

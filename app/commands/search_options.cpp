@@ -1,5 +1,5 @@
+#include "app/commands/commands.h"
 #include "app/commands/option_groups.h"
-#include "app/commands/streaming_commands.h"
 #include "app/search/search_command.h"
 
 namespace app::commands {

@@ -1,6 +1,5 @@
-#include "app/commands/undo_command.h"
-
 #include "app/commands/change_command.h"
+#include "app/commands/commands.h"
 #include "app/common/current_cluster.h"
 #include "app/common/open_cluster.h"
 #include "app/common/text.h"

@@ -1,5 +1,5 @@
-#include "app/commands/use_command.h"
-
+// `samsa use`: shows, sets and clears the current cluster.
+#include "app/commands/commands.h"
 #include "app/commands/printing.h"
 #include "app/common/current_cluster.h"
 #include "app/common/open_cluster.h"

@@ -107,17 +107,18 @@ void add(std::string& page, Scope scope, std::string_view title, std::string_vie
 } // namespace
 
 std::string referencePage() {
-    std::string page = "# Settings\n\nEvery Apache Kafka 4.3 setting is accepted, with its name, type, default and "
-                       "range. This page is printed by\n`samsa-broker --settings`.\n\n| set | with |\n|---|---|\n| "
-                       "brokers of a cluster, while it is down | `samsa cluster up NAME --set KEY=VALUE` |\n| topics, "
-                       "groups and brokers, while they run | the window, or Kafka's `kafka-configs.sh --alter` |\n\nA "
-                       "misspelled name or an invalid value is rejected before anything is created or changed.\n\n"
-                       "As in Kafka, a value that was set while the brokers ran wins over their properties files. A "
-                       "later `--set` replaces it,\n"
-                       "except with `--engine apache`: change it with `kafka-configs.sh` there. A value of `--set` is "
-                       "read as in a properties\n"
-                       "file, so write a backslash as `\\\\`.\n\n"
-                       "The defaults are Kafka's. A local cluster [overrides a few](local-clusters.md#start-a-cluster).\n";
+    std::string page =
+        "# Settings\n\nEvery Apache Kafka 4.3 setting is accepted, with its name, type, default and "
+        "range. This page is printed by\n`samsa-broker --settings`.\n\n| set | with |\n|---|---|\n| "
+        "brokers of a cluster, while it is down | `samsa cluster up NAME --set KEY=VALUE` |\n| topics, "
+        "groups and brokers, while they run | the window, or Kafka's `kafka-configs.sh --alter` |\n\nA "
+        "misspelled name or an invalid value is rejected before anything is created or changed.\n\n"
+        "As in Kafka, a value that was set while the brokers ran wins over their properties files. A "
+        "later `--set` replaces it,\n"
+        "except with `--engine apache`: change it with `kafka-configs.sh` there. A value of `--set` is "
+        "read as in a properties\n"
+        "file, so write a backslash as `\\\\`.\n\n"
+        "The defaults are Kafka's. A local cluster [overrides a few](local-clusters.md#start-a-cluster).\n";
     add(page, Scope::Topic, "Topics", "A topic uses the broker default unless it has its own value.", true);
     add(page, Scope::Broker, "Brokers",
         "`restart` settings are read from the properties file when the broker starts. `while running` settings can "

@@ -111,7 +111,7 @@ Result<operations::Verified> ReplayMessages::verify(const operations::Plan&, ope
 }
 
 void declareReplayMessages(operations::Registry& registry) {
-    registry.addChange<ReplayMessages>(); // `samsa replay` and `samsa import` are in app/replay.
+    registry.addChange<ReplayMessages>(); // `samsa replay` and `samsa import` are in app/commands.
 }
 
 } // namespace models::replay

@@ -80,8 +80,7 @@ QString orderOfModels() {
 /// The folders of models/ and app/, lowest first. Names that are joined by "|" do not include each other.
 const QMap<QString, QString> kFolderOrder{
     {u"models"_s, orderOfModels()},
-    {u"app"_s,
-     u"common < cli < container|demo|selftest|registry|search|sql|replay|watch|mcp|install < commands < desktop"_s}};
+    {u"app"_s, u"common < cli < container|demo|selftest|registry|search|sql|watch|mcp|install < commands < desktop"_s}};
 
 /// For two folders under the same top-level folder. Files directly in app/ are programs, and may include all of it.
 QString orderRefusal(const QString& from, const QString& to) {

@@ -3,7 +3,7 @@
 
 #include <QString>
 
-namespace app::replay {
+namespace app::commands {
 
 struct SpooledInput {
     QString path;    ///< Valid as long as this process lives.
@@ -12,4 +12,4 @@ struct SpooledInput {
 /// Copies all of standard input to a temporary file. Nothing is left of it however the program ends.
 SpooledInput keepStandardInput();
 
-} // namespace app::replay
+} // namespace app::commands

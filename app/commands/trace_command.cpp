@@ -1,12 +1,13 @@
-#include "app/search/trace_command.h"
-
-#include "app/common/decoding_options.h"
+// `samsa trace`: the messages that have an ID on standard output, and what was searched on standard error.
+#include "app/commands/commands.h"
+#include "app/commands/option_groups.h"
 #include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
 #include "app/common/open_cluster.h"
 #include "app/common/progress_line.h"
 #include "app/common/terminal.h"
 #include "models/messages/json_lines.h"
+#include "models/search/trace.h"
 #include "models/serdes/decode.h"
 #include "models/trace/story_text.h"
 
@@ -15,7 +16,7 @@
 #include <cstdio>
 #include <cstring>
 
-namespace app::search {
+namespace app::commands {
 namespace {
 
 using namespace Qt::StringLiterals;
@@ -67,12 +68,39 @@ std::string lineOfStep(const models::trace::Step& step, bool decode, QStringList
 
 } // namespace
 
-models::Result<int> runTrace(const TraceRequest& request) {
+Syntax traceSyntax() {
+    Syntax syntax{.command = u"trace"_s,
+                  .summary = u"Find an ID in many topics. It must be a whole word in a key, a header or a decoded "
+                             "value. The committed messages are printed in time order, as samsa search prints them, "
+                             "and \"matched\" lists where each one has the ID."_s,
+                  .examples = {{u"A-1042"_s}, {u"A-1042"_s, u"-t"_s, u"shop.*"_s, u"--from"_s, u"2 h ago"_s}},
+                  .printsLines = true};
+    syntax.add("ID", "An order number, a trace ID, or any other text.").required();
+    syntax
+        .add("-t,--topic TOPIC,...", "Topics or patterns, such as 'shop.*'. The default is all but the internal ones.")
+        .alias("--topics");
+    addTimes(syntax);
+    syntax.add("-n,--limit COUNT", "Stop after this many messages. The default is 10000.");
+    syntax.add("--decode", "Also print decodedKey and decodedValue: Avro, Protobuf and others as JSON.");
+    addDecodingByTopic(syntax);
+    addReading(syntax, false);
+    return withCommonOptions(syntax, false);
+}
+
+models::Result<int> runTrace(const Parsed& parsed) {
+    const bool isQuiet = parsed.has("quiet"), decodes = parsed.has("decode");
     models::workbench::Workbench workbench(common::commandLineOptions());
-    const auto cluster = TRY(common::openCluster(workbench, request.cluster));
+    const auto cluster = TRY(common::openCluster(workbench, parsed.address()));
     auto context = cluster->context();
-    auto order = request.order;
-    const auto choices = TRY(common::choicesByTopic(context, request.schemas, request.programs));
+    models::search::TraceOrder order{.id = parsed.text("id"),
+                                     .topics = parsed.texts("topic"),
+                                     .times = timesOf(parsed),
+                                     .hitsMax = parsed.number("limit", models::search::TraceOrder().hitsMax),
+                                     .bytesMax = static_cast<std::uint64_t>(parsed.number("bytes-max")),
+                                     .bytesPerSecond = static_cast<std::uint64_t>(parsed.number("rate")),
+                                     .readsRemote = parsed.has("remote"),
+                                     .showsOriginals = parsed.has("show-originals")};
+    const auto choices = TRY(common::choicesByTopic(context, parsed.texts("schema"), parsed.texts("decoder")));
     for (const auto& [topic, choice] : choices.asKeyValueRange())
         order.choices[topic].second = choice;
     models::search::Trace trace(order);
@@ -83,13 +111,13 @@ models::Result<int> runTrace(const TraceRequest& request) {
         cluster->cancel();
     });
     std::optional<common::ProgressLine> progress;
-    if (!request.quiet)
+    if (!isQuiet)
         progress.emplace([&trace] { return traceProgressText(trace.progress()); });
     auto result =
         models::trace::readStory(TRY(trace.run(context, models::trace::sentWithin(order.times, context))), context);
     progress.reset();
     for (const auto& step : std::as_const(result.steps))
-        if (const std::string line = lineOfStep(step, request.decode, result.gaps);
+        if (const std::string line = lineOfStep(step, decodes, result.gaps);
             std::fwrite(line.data(), 1, line.size(), stdout) != line.size())
             break;
     if ((std::fflush(stdout) != 0 || std::ferror(stdout) != 0) && errno != EPIPE)
@@ -97,12 +125,12 @@ models::Result<int> runTrace(const TraceRequest& request) {
                             QString::fromLocal8Bit(std::strerror(errno)));
     for (const auto& gap : std::as_const(result.gaps))
         common::printToStderr(u"the trace is incomplete: "_s + gap);
-    if (!request.quiet)
+    if (!isQuiet)
         common::printToStderr(traceProgressText(trace.progress()));
-    if (result.insideWords > 0 && (!request.quiet || result.steps.isEmpty()))
+    if (result.insideWords > 0 && (!isQuiet || result.steps.isEmpty()))
         common::printToStderr(
             u"%1 more have it only inside a longer word; samsa search --text finds those"_s.arg(result.insideWords));
-    if (!request.quiet && !result.steps.isEmpty() && !isInterrupted) {
+    if (!isQuiet && !result.steps.isEmpty() && !isInterrupted) {
         models::trace::addReaders(result, models::trace::readGroups(context).get());
         const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
         common::printToStderr(models::serdes::safeText(models::trace::headline(result, nowMs) + u' ' +
@@ -111,4 +139,4 @@ models::Result<int> runTrace(const TraceRequest& request) {
     return isInterrupted ? kInterrupted : result.gaps.isEmpty() ? kOk : kIncomplete;
 }
 
-} // namespace app::search
+} // namespace app::commands

@@ -1,4 +1,4 @@
-#include "app/replay/standard_input.h"
+#include "app/commands/standard_input.h"
 
 #include "app/common/interrupts.h"
 #include "embedded-broker/platform/files.h"
@@ -9,7 +9,7 @@
 #include <cstring>
 #include <vector>
 
-namespace app::replay {
+namespace app::commands {
 
 SpooledInput keepStandardInput() {
     const auto failed = [] { return SpooledInput{{}, QString::fromLocal8Bit(std::strerror(errno))}; };
@@ -25,4 +25,4 @@ SpooledInput keepStandardInput() {
     return {QFile::decodeName(path.c_str()), {}};
 }
 
-} // namespace app::replay
+} // namespace app::commands

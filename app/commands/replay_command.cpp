@@ -1,0 +1,427 @@
+// `samsa replay` and `samsa import`: copies a range of messages, or those of a file, with its plan first and its
+// progress on standard error. After a crash, the same command resumes where it stopped.
+#include "app/commands/change_command.h"
+#include "app/commands/command_table.h"
+#include "app/commands/commands.h"
+#include "app/commands/option_groups.h"
+#include "app/commands/printing.h"
+#include "app/commands/standard_input.h"
+#include "app/common/apply_plan.h"
+#include "app/common/exit_code.h"
+#include "app/common/interrupts.h"
+#include "app/common/open_cluster.h"
+#include "app/common/terminal.h"
+#include "embedded-broker/platform/program_end.h"
+#include "embedded-broker/platform/terminal.h"
+#include "models/base/format.h"
+#include "models/replay/duplicates.h"
+#include "models/replay/edits.h"
+#include "models/replay/replay_messages.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QStringDecoder>
+#include <algorithm>
+#include <cstdio>
+#include <future>
+#include <thread>
+
+namespace app::commands {
+namespace {
+
+using namespace models;
+using namespace Qt::StringLiterals;
+
+void printLines(const QString& text) {
+    for (const auto& line : text.split(u'\n'))
+        common::printToStderr(line);
+}
+
+/// `prefix` is empty for the values and "key-" for the keys.
+std::optional<replay::SchemaChoice> schemaChoiceOf(const Arguments& given, const QString& prefix) {
+    const QString subject = prefix + u"subject"_s, version = prefix + u"version"_s, message = prefix + u"message"_s,
+                  framing = prefix + u"framing"_s;
+    if (!given.has(subject) && !given.has(version) && !given.has(message) && !given.has(framing))
+        return std::nullopt;
+    replay::SchemaChoice choice;
+    choice.subject = given.text(subject);
+    choice.message = given.text(message);
+    if (given.has(version)) // A version that is too large must not come to mean the latest.
+        choice.version = given.integer(version, std::numeric_limits<int>::max());
+    if (given.has(framing))
+        choice.placement = models::serdes::idPlacementFromId(given.text(framing));
+    return choice;
+}
+
+Result<replay::CopyOptions> copyOptionsOf(const Parsed& parsed) {
+    using Kind = replay::MessageFilter::Kind;
+    replay::CopyOptions options;
+    for (const auto& [name, kind] : {std::pair{"where", Kind::Condition}, {"text", Kind::Text}, {"regex", Kind::Regex}})
+        if (parsed.has(name))
+            options.filter = {kind, parsed.text(name)};
+    options.partitions = parsed.own.integers(u"partition"_s);
+    std::ranges::sort(options.partitions);
+    options.partitions.erase(std::unique(options.partitions.begin(), options.partitions.end()),
+                             options.partitions.end());
+    for (const auto& text : parsed.texts("mask"))
+        options.masks.append(TRY(masking::parseRule(u"*"_s, text)));
+    std::tie(options.key, options.value) = TRY(common::choicesOf(decodingOf(parsed)));
+    options.distinct = parsed.text("distinct");
+    if (!options.distinct.isEmpty())
+        TRY(replay::parseDistinctField(options.distinct));
+    options.limit = parsed.number("limit");
+    options.keepTimestamps = !parsed.has("drop-timestamps");
+    options.keepHeaders = !parsed.has("drop-headers");
+    if (parsed.has("copy-schemas"))
+        options.schemaIds = replay::SchemaIds::Copy;
+    return options;
+}
+
+Result<QList<replay::Range>> chosenRanges(const Parsed& parsed) {
+    QFile file(parsed.text("offsets-file"));
+    if (file.fileName().isEmpty())
+        return replay::parseOffsets(parsed.text("offsets"));
+    if (!file.open(QIODevice::ReadOnly))
+        return fail(ErrorCode::Invalid, file.fileName(), file.errorString());
+    const QByteArray bytes = file.readAll();
+    QStringDecoder decoder(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8));
+    return replay::parseOffsets(decoder.decode(bytes));
+}
+
+Result<std::shared_ptr<const replay::Edits>> editsOf(const Parsed& parsed, const replay::CopyOptions& options) {
+    using replay::Edit;
+    auto edits = std::make_shared<replay::Edits>();
+    for (const auto& text : parsed.texts("set"))
+        edits->list.append(TRY(replay::parseSet(text)));
+    for (const auto& text : parsed.texts("compute"))
+        edits->list.append(TRY(replay::parseSet(text, Edit::Kind::Compute)));
+    for (const auto& place : parsed.texts("remove"))
+        edits->list.append({Edit::Kind::Remove, place, {}, {}});
+    const QStringList replace = parsed.texts("replace");
+    for (qsizetype at = 0; at + 2 < replace.size(); at += 3)
+        edits->list.append({Edit::Kind::Replace, replace[at], replace[at + 1], replace[at + 2]});
+    for (const auto& edit : edits->list)
+        TRY(replay::check(edit));
+    edits->toOriginal = parsed.has("to-original");
+    edits->key = options.key;
+    edits->value = options.value;
+    return edits->isEmpty() ? nullptr : edits;
+}
+
+/// It is empty if the target is the source.
+workbench::ClusterAddress targetAddressOf(const Parsed& parsed) {
+    return {.name = parsed.text("to-cluster"), .servers = parsed.text("to"), .settingsFile = parsed.text("to-config")};
+}
+
+/// Adds the options that `replay` and `import` share.
+Result<replay::Order> withSending(replay::Order order, const Parsed& parsed) {
+    order.options.registry = parsed.address().registryUrl;
+    order.options.createTopic = parsed.has("create-topics");
+    if (parsed.has("keep-schema-ids"))
+        order.options.schemaIds = replay::SchemaIds::Keep;
+    if (parsed.has("partitioner"))
+        order.options.partitioner = client::partitionerFromId(parsed.text("partitioner"));
+    const bool keepsPartitions = parsed.has("keep-partitions") || parsed.text("placement") == u"keep";
+    order.placement = keepsPartitions ? replay::Placement::Keep : replay::Placement::ByKey;
+    order.messagesPerSecond = parsed.number("rate");
+    order.withoutTransactions = parsed.has("without-transactions");
+    order.allowsMasked = parsed.has("allow-masked");
+    if (!parsed.text("id").isEmpty()) {
+        order.id = parsed.text("id");
+        order.named = true;
+        TRY(replay::checkReplayName(order.id));
+    }
+    return order;
+}
+
+Result<replay::Order> replayOrderOf(const Parsed& parsed) {
+    // An empty value is usually a shell variable that was not set, and must not come to mean all messages.
+    for (const char* name : {"where", "text", "regex", "offsets"})
+        if (parsed.has(name) && parsed.text(name).isEmpty())
+            return fail(ErrorCode::Invalid, {}, u"--%1 needs a value"_s.arg(QLatin1String(name)));
+    replay::Order order;
+    order.options = TRY(copyOptionsOf(parsed));
+    order = TRY(withSending(order, parsed));
+    order.edits = TRY(editsOf(parsed, order.options));
+    order.sourceTopic = parsed.texts("topic").value(0);
+    order.targetTopic = parsed.text("to-topic");
+    order.chosen = parsed.has("offsets") || parsed.has("offsets-file");
+    const bool namesCluster = !targetAddressOf(parsed).isEmpty(), namesTopic = !order.targetTopic.isEmpty();
+    if (parsed.has("to-original") && (namesCluster || namesTopic || order.placement == replay::Placement::Keep))
+        return fail(ErrorCode::Invalid, u"--to-original"_s,
+                    u"each message has its own destination: omit --to, --to-cluster, --to-topic, --to-config and "
+                    "--keep-partitions"_s);
+    if (parsed.texts("topic").size() > 1 && (!namesCluster || namesTopic || order.chosen))
+        return fail(ErrorCode::Invalid, u"--topic"_s,
+                    u"several topics go to the topics of the same names on another cluster: give --to-cluster or --to, "
+                    "and omit --to-topic and --offsets"_s);
+    if (!parsed.has("to-original") && !namesTopic && !namesCluster)
+        return fail(ErrorCode::Invalid, u"--to-topic"_s,
+                    u"specify the topic to write to, or send dead letters back with --to-original"_s);
+    if (order.chosen)
+        order.ranges = TRY(chosenRanges(parsed));
+    order.from = TRY(replay::parseBound(parsed.text("from")));
+    order.until = TRY(replay::parseBound(parsed.text("until")));
+    return order;
+}
+
+Result<replay::Order> importOrderOf(const Parsed& parsed) {
+    replay::Order order;
+    order.file = parsed.text("file");
+    order.targetTopic = parsed.text("topic");
+    if (order.file.isEmpty() || order.targetTopic.isEmpty())
+        return fail(ErrorCode::Invalid, {}, u"FILE and --topic need a value"_s);
+    if (order.file == u"-") {
+        const auto input = keepStandardInput();
+        if (!input.problem.isEmpty())
+            return fail(ErrorCode::Storage, u"cannot store standard input"_s, input.problem);
+        order.file = input.path;
+        order.sourceTopic = u"standard input"_s;
+    }
+    order.reading.encode = parsed.has("encode");
+    order.reading.valueSchema = schemaChoiceOf(parsed.own, {});
+    order.reading.keySchema = schemaChoiceOf(parsed.own, u"key-"_s);
+    order.reading.keyField = parsed.text("key-field");
+    order.reading.valuesOnly = parsed.has("values");
+    order.reading.lines = parsed.has("lines");
+    order.reading.hasHeader = parsed.has("header-row");
+    return withSending(order, parsed);
+}
+
+QString progressLine(const replay::Progress& progress) {
+    using Phase = replay::Progress::Phase;
+    QString line = u"%1 arrived, %2, %3, %4 of the range"_qs.arg(
+        format::count(progress.tally.sent), format::bytes(progress.tally.bytes), format::rate(progress.perSecond),
+        format::percent(progress.offsetsTotal > 0
+                            ? static_cast<double>(progress.offsetsDone) / static_cast<double>(progress.offsetsTotal)
+                            : 1));
+    if (progress.phase == Phase::Starting)
+        line = progress.waitingFor.isEmpty() ? u"starting"_s : progress.waitingFor;
+    if (progress.phase == Phase::Waiting)
+        line += u"; waiting: "_qs + progress.waitingFor;
+    return line;
+}
+
+void printPlan(const models::operations::Plan& plan) {
+    printLines(plan.title);
+    for (const auto& line : plan.lines)
+        printLines(line.before.isEmpty()  ? u"  %1: %2"_qs.arg(line.what, line.after)
+                   : line.after.isEmpty() ? u"  %1: %2 is removed"_qs.arg(line.what, line.before)
+                                          : u"  %1: %2 -> %3"_qs.arg(line.what, line.before, line.after));
+    for (const auto& text : plan.consequences + plan.details)
+        printLines(u"  "_qs + text);
+    for (const auto& each : plan.affected)
+        printLines(u"  %1: %2"_s.arg(each.name, each.effect));
+    for (const auto& text : plan.warnings)
+        printLines(u"  Warning: "_qs + text);
+}
+
+/// Asks on the terminal if the plan has warnings. Without a terminal, the answer is yes.
+bool agreed(const Parsed& parsed, const models::operations::Plan& plan) {
+    if (parsed.builtIn.flag(u"yes"_s) || plan.warnings.isEmpty() || !platform::isTerminal(platform::kStandardInput))
+        return true;
+    std::fputs("samsa: continue? [y/N] ", stderr);
+    char answer[16] = "";
+    return std::fgets(answer, sizeof answer, stdin) != nullptr && (answer[0] == 'y' || answer[0] == 'Y');
+}
+
+/// Prints a line every two seconds while it exists. Planning can take long, too: it may have to read a large file, or
+/// check the timestamps of a large topic.
+class ProgressLines {
+public:
+    enum class Stage { Planning, Sending };
+
+    ProgressLines(const Parsed& parsed, replay::ReplayControl& control, Stage stage) {
+        if (parsed.has("quiet"))
+            return;
+        m_thread = std::thread([&control, stage, ended = m_over.get_future()] {
+            while (ended.wait_for(std::chrono::seconds(2)) == std::future_status::timeout) {
+                const auto progress = control.progress();
+                if (stage == Stage::Sending)
+                    printLines(progressLine(progress));
+                else if (!progress.waitingFor.isEmpty())
+                    printLines(progress.waitingFor);
+            }
+        });
+    }
+    ~ProgressLines() {
+        m_over.set_value();
+        if (m_thread.joinable())
+            m_thread.join();
+    }
+
+private:
+    std::promise<void> m_over;
+    std::thread m_thread;
+};
+
+int printReport(const replay::Report& report) {
+    for (const auto& note : report.notes)
+        printLines(note);
+    const double seconds = static_cast<double>(std::max<qint64>(1, report.elapsedMs)) / 1000;
+    printLines(u"%1 arrived, %2; %3 in this run, in %4 (%5)"_qs.arg(
+        report.tally.sent == 1 ? u"1 message"_qs : u"%1 messages"_qs.arg(format::count(report.tally.sent)),
+        format::bytes(report.tally.bytes), format::count(report.sentNow), format::duration(report.elapsedMs),
+        format::rate(static_cast<double>(report.sentNow) / seconds)));
+    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived once in this replay"_qs
+               : report.tally.repeatedMax > 0
+                   ? u"none is missing; up to %1 may have arrived twice"_qs.arg(format::count(report.tally.repeatedMax))
+                   : u"none is missing, none was sent twice"_qs);
+    if (!report.finished)
+        printLines(u"stopped; run the same command to continue"_qs);
+    return report.finished ? kOk : kInterrupted;
+}
+
+/// One replay, from its plan to its report.
+class Replay {
+public:
+    explicit Replay(const Parsed& parsed)
+        : m_parsed(parsed)
+        , m_workbench(common::commandLineOptions()) {}
+
+    [[nodiscard]] const QJsonObject& outcome() const { return m_outcome; }
+
+    /// Returns the exit code, or the error that ended it.
+    Result<int> run(replay::Order order) {
+        m_source = TRY(common::openCluster(m_workbench, m_parsed.address()));
+        m_target = m_source;
+        if (const auto address = targetAddressOf(m_parsed); !address.isEmpty()) {
+            auto target = common::openCluster(m_workbench, address);
+            if (!target && target.error().what == u"-b") // The workbench knows only the options of the source.
+                return fail(ErrorCode::Invalid, u"--to"_qs,
+                            u"name the target with either --to-cluster NAME or --to HOST:PORT"_qs);
+            m_target = TRY(target);
+        }
+        order.source = m_source->info().config;
+        order.target = m_target->info().config;
+        // The target keeps its back ends alive, so the pointer need not own the database.
+        const std::shared_ptr<store::Database> database(m_target, TRY(m_target->backend<store::Database>()));
+        m_context = std::make_shared<replay::ReplayContext>(database);
+
+        const auto pipeline = TRY(m_target->pipeline());
+        const auto change = TRY(changeOf(order));
+        const auto plan = TRY([&] {
+            const ProgressLines lines(m_parsed, m_context->control, ProgressLines::Stage::Planning);
+            return pipeline.plan(change);
+        }());
+        if (std::ranges::all_of(m_context->parts, &replay::Prepared::done)) {
+            qint64 sent = 0, repeatedMax = 0;
+            for (const auto& part : std::as_const(m_context->parts)) {
+                sent += part.earlier->tally.sent;
+                repeatedMax += part.earlier->tally.repeatedMax;
+            }
+            const QString done = u"%1 is done: %2 %3 arrived, and nothing is sent again"_qs.arg(
+                order.id, format::count(sent), sent == 1 ? u"message"_qs : u"messages"_qs);
+            printLines(done);
+            m_outcome = {{u"nothingToDo"_s, done}, {u"sent"_s, sent}, {u"repeatedMax"_s, repeatedMax}};
+            if (repeatedMax > 0)
+                printLines(u"up to %1 may have arrived twice"_qs.arg(format::count(repeatedMax)));
+            return kOk;
+        }
+        printPlan(plan);
+        m_outcome.insert(u"plan"_s, operations::toJson(plan));
+        if (m_parsed.builtIn.flag(u"plan"_s))
+            return kOk;
+        QStringList unlock = m_parsed.builtIn.texts(u"unlock"_s);
+        unlock.removeAll(QString());
+        TRY(common::refuseIfLocked(*m_target, pipeline, plan, unlock));
+        if (!agreed(m_parsed, plan))
+            return fail(ErrorCode::Refused, {}, u"not confirmed; nothing was sent"_s);
+        return send(plan, unlock);
+    }
+
+private:
+    Result<replay::ReplayMessages> changeOf(const replay::Order& order) {
+        replay::ReplayMessages change{order, m_context};
+        if (!order.file.isEmpty())
+            return change;
+        (void)m_source->lock(); // It finds out whether the source is production.
+        change.source = m_source->info();
+        change.sourceBackends = std::make_shared<operations::Backends>();
+        change.sourceBackends->provide<masking::Masks>(
+            [source = m_source]() -> Result<std::shared_ptr<masking::Masks>> {
+                return std::make_shared<masking::Masks>(*TRY(source->backend<masking::Masks>()));
+            });
+        // A plain replay never creates a topic unasked, because its name may be mistyped.
+        auto& options = change.order.options;
+        const bool isCopy =
+            options.schemaIds == replay::SchemaIds::Copy || !options.masks.isEmpty() || order.targetTopic.isEmpty();
+        const auto target = m_target->info();
+        const bool isAcross = target.key != change.source.key;
+        options.createTopic = options.createTopic || (isCopy && isAcross && target.local);
+        if (order.targetTopic.isEmpty() && !m_parsed.has("to-original")) {
+            if (!isAcross)
+                return fail(ErrorCode::Invalid, u"--to-topic"_s,
+                            u"within one cluster, specify the topic to write to"_s);
+            change.spreadOver(m_parsed.texts("topic"));
+        }
+        return change;
+    }
+
+    Result<int> send(const operations::Plan& plan, const QStringList& unlock) {
+        const auto applied = [&] {
+            // A second signal ends the program at once, which loses nothing either.
+            const common::InterruptScope interrupts([this] {
+                printLines(u"stopping after the current batch"_qs);
+                m_context->control.stop();
+            });
+            const ProgressLines lines(m_parsed, m_context->control, ProgressLines::Stage::Sending);
+            return common::unlockAndApply(*m_target, plan, unlock);
+        }();
+        if (!applied) {
+            Error error = applied.error();
+            const bool hasBegun = !m_context->control.progress().replayId.isEmpty();
+            if (hasBegun)
+                m_outcome.insert(u"maybeApplied"_s, true);
+            if (hasBegun && common::exitCodeOf(error) == kFailure && error.code != ErrorCode::Corrupt)
+                error.why += u"\nnothing is lost: run the same command to continue"_s;
+            return std::unexpected(error);
+        }
+        const auto& report = *m_context->report;
+        m_outcome = {{u"plan"_s, m_outcome.value(u"plan")},
+                     {u"applied"_s, true},
+                     {u"auditId"_s, applied->auditRow},
+                     {u"verified"_s, applied->verified},
+                     {u"seen"_s, applied->seen},
+                     {u"finished"_s, report.finished},
+                     {u"sent"_s, report.tally.sent},
+                     {u"sentNow"_s, report.sentNow},
+                     {u"repeatedMax"_s, report.tally.repeatedMax}};
+        return printReport(report);
+    }
+
+    QJsonObject m_outcome;
+    const Parsed& m_parsed;
+    workbench::Workbench m_workbench;
+    std::shared_ptr<workbench::Cluster> m_source;
+    std::shared_ptr<workbench::Cluster> m_target;
+    std::shared_ptr<replay::ReplayContext> m_context;
+};
+
+/// The exit code is kRefused if nothing was sent because of the plan, the lock or the user, and kInterrupted if a
+/// signal stopped a replay that can be resumed.
+[[noreturn]] void replayAndExit(const replay::Order& order, const Parsed& parsed) {
+    Replay replay(parsed);
+    const auto ended = replay.run(order);
+    QJsonObject document = unappliedJson();
+    for (const auto& key : replay.outcome().keys())
+        document.insert(key, replay.outcome().value(key));
+    const int code = !ended          ? printError(explainMissingTopic(ended.error(), parsed), parsed.json(), document)
+                     : parsed.json() ? printOutput(jsonText(document), *ended)
+                                     : *ended;
+    // Everything is on disk by now. Closing the connections would take another second, and a caller that killed the
+    // program during that second would not learn that all messages had arrived.
+    platform::ProgramEnd::exit(code);
+}
+
+} // namespace
+
+Result<int> runReplay(const Parsed& parsed) {
+    replayAndExit(TRY(replayOrderOf(parsed)), parsed);
+}
+
+Result<int> runImport(const Parsed& parsed) {
+    replayAndExit(TRY(importOrderOf(parsed)), parsed);
+}
+
+} // namespace app::commands
