@@ -123,11 +123,11 @@ private:
         Finding finding{.rule = "unproved", .level = Level::Error};
         if (isTrimmed) {
             finding.detail = trimmedText();
-            finding.fix = "Keep all messages during the test, or waive the rule unproved";
+            finding.fix = "Keep all messages during the test, or waive the 'unproved' rule";
         } else if (m_found.inputsWithSharedId > 0) {
             finding.detail = fmt::format("{} is not unique in {}, so a duplicate can hide a loss.",
                                          m_expectation.inputField, counted(m_found.inputsWithSharedId, "message"));
-            finding.fix = "Match by a unique field, as in 'by orderId', or waive the rule unproved";
+            finding.fix = "Match by a unique field, as in 'by orderId', or waive the 'unproved' rule";
         } else {
             return std::nullopt;
         }

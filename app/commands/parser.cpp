@@ -52,8 +52,11 @@ std::expected<QByteArray, QString> checkedValue(const Option& option, const QByt
     const auto needs = [&option](const QString& what) {
         return std::unexpected(Text::tr("%1 needs %2").arg(option.displayName(), what));
     };
-    if (const auto& choices = option.parameter.choices;
-        !kind.isEmpty() && !choices.isEmpty() && !choices.contains(text))
+    const auto& choices = option.parameter.choices;
+    for (const auto& choice : choices) // rpk writes DescribeConfigs as describe_configs.
+        if (QString(choice).remove(u'_').compare(QString(text).remove(u'_'), Qt::CaseInsensitive) == 0)
+            return choice.toUtf8();
+    if (!kind.isEmpty() && !choices.isEmpty())
         return needs(Text::tr("one of %1").arg(choices.join(u", ")));
     if (kind == u"TIME") {
         const auto moment = models::parseMoment(text);
@@ -178,7 +181,8 @@ private:
 
     void store(const Option& option, const QByteArray& word) {
         const QString& name = option.parameter.name;
-        for (const auto& value : option.isList ? valuesOfList(word) : QByteArrayList{word}) {
+        const bool isList = option.isList || (option.parameter.repeated && !option.parameter.choices.isEmpty());
+        for (const auto& value : isList ? valuesOfList(word) : QByteArrayList{word}) {
             const auto checked = checkedValue(option, value);
             if (!checked)
                 report(checked.error());

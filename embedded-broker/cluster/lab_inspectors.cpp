@@ -328,7 +328,7 @@ private:
                     .level = inspect::Level::Error,
                     .title = "No client produced or consumed",
                     .detail = "The check-up saw none on this cluster while it watched, so it proves nothing.",
-                    .fix = "Give the application this cluster's address, or waive the rule no-client"}));
+                    .fix = "Give the application this cluster's address, or waive the 'no-client' rule"}));
             for (const auto& finding : m_checkup.findings(unheard.empty()))
                 findings.push_back(toJson(finding));
             if (findings.empty())

@@ -82,6 +82,7 @@ private slots:
         const auto deleted = typed(u"kafka-topics.sh --delete --topic orders -c dev --yes"_s);
         QVERIFY2(deleted.code == 2 && deleted.err.contains("samsa topic delete orders -c dev --yes"), deleted.err);
         QVERIFY(typed(u"-c dev topics"_s).out.contains("orders"));
+        QVERIFY(typed(u"acl create bob --operation read,describe --topic a -c dev"_s).code != 2);
         QCOMPARE(typed(u"cluster health dev"_s).code, 0);
         QCOMPARE(typed(u"version"_s).out, typed(u"--version"_s).out);
     }
