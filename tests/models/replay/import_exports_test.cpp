@@ -269,7 +269,7 @@ private slots:
                 for (const auto& name : {u"piped"_s, u"saved.csv"_s}) {
                     const auto guessed = inspect(text.replace('|', separator), name);
                     QVERIFY2(!guessed && guessed.error().why.contains(u"--header-row"), text.constData());
-                    const auto stated = inspect(text, name, {.hasHeader = true});
+                    const auto stated = inspect(text, name, {.keyField = {}, .hasHeader = true});
                     QVERIFY2(stated && stated->format.headerRow == 1 && stated->messages == 2, text.constData());
                 }
     }
