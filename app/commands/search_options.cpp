@@ -30,16 +30,15 @@ void addSearching(Syntax& syntax) {
 }
 
 search::Request searchRequestOf(const Parsed& parsed) {
-    const auto pattern = [&parsed](const char* name) {
-        return parsed.has(name) ? std::optional(parsed.string(name)) : std::nullopt;
-    };
-    const QList<int> partitions = parsed.own.integers(u"partition"_s);
+    using Kind = models::search::PatternKind;
+    const auto [kind, pattern] = parsed.has("where")   ? std::pair(Kind::Condition, parsed.text("where"))
+                                 : parsed.has("regex") ? std::pair(Kind::Regex, parsed.text("regex"))
+                                                       : std::pair(Kind::Text, parsed.text("text"));
     return {.cluster = parsed.address(),
-            .topics = parsed.strings("topic"),
-            .text = pattern("text"),
-            .regex = pattern("regex"),
-            .where = pattern("where"),
-            .partitions = {partitions.begin(), partitions.end()},
+            .topics = parsed.texts("topic"),
+            .kind = kind,
+            .pattern = pattern,
+            .partitions = parsed.own.integers(u"partition"_s),
             .times = timesOf(parsed),
             .decoding = decodingOf(parsed),
             .decode = parsed.has("decode"),

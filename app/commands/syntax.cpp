@@ -86,9 +86,10 @@ Option& Syntax::add(const QString& declaration, const QString& help) {
         {u"TOPIC"_s, Names::Topics}, {u"GROUP"_s, Names::Groups}, {u"CLUSTER"_s, Names::Connections}};
     const bool isPositional = !declaration.startsWith(u'-');
     const QString value = isPositional ? declaration : declaration.section(u' ', 1);
-    Option option{.parameter = {.name = {}, .help = help, .positional = isPositional, .repeated = value.endsWith(u"...")},
-                  .spellings = isPositional ? QStringList() : declaration.section(u' ', 0, 0).split(u','),
-                  .isList = value.endsWith(u",...")};
+    Option option{
+        .parameter = {.name = {}, .help = help, .positional = isPositional, .repeated = value.endsWith(u"...")},
+        .spellings = isPositional ? QStringList() : declaration.section(u' ', 0, 0).split(u','),
+        .isList = value.endsWith(u",...")};
     option.valueName = value.chopped(option.isList ? 4 : option.parameter.repeated ? 3 : 0);
     auto& parameter = option.parameter;
     parameter.name = isPositional ? option.valueName.toLower() : option.displayName().sliced(2);

@@ -319,8 +319,8 @@ Result<void> followTopics(std::list<TopicSearch>& searches, Totals& totals) {
 Result<QStringList> topicsOf(const Request& request, workbench::Cluster& cluster, QStringList& gaps) {
     auto context = cluster.context();
     QStringList topics;
-    for (const auto& given : request.topics)
-        if (const QString name = QString::fromStdString(given); hasWildcards(name))
+    for (const auto& name : request.topics)
+        if (hasWildcards(name))
             topics += TRY(models::search::topicsMatching({name}, context, gaps));
         else
             topics += name;
@@ -367,13 +367,9 @@ Result<int> searchTopics(const Request& request, const Pattern& pattern, workben
 } // namespace
 
 Result<int> run(const Request& request) {
-    using models::search::PatternKind;
-    const auto kind = request.where ? PatternKind::Condition : request.regex ? PatternKind::Regex : PatternKind::Text;
-    const QString text =
-        QString::fromStdString(request.where.value_or(request.regex.value_or(request.text.value_or(""))));
-    const auto pattern = Pattern::make(kind, text);
+    const auto pattern = Pattern::make(request.kind, request.pattern);
     if (!pattern)
-        return wrongPattern(text, pattern.error());
+        return wrongPattern(request.pattern, pattern.error());
     workbench::Workbench workbench(common::commandLineOptions());
     const auto cluster = TRY(common::openCluster(workbench, request.cluster));
     Totals totals;

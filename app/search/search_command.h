@@ -4,21 +4,20 @@
 
 #include "app/common/decoding_options.h"
 #include "models/messages/message_format.h"
-#include "models/wire/topic_tail.h"
+#include "models/search/search_run.h"
 #include "models/workbench/workbench.h"
 
 #include <optional>
-#include <string>
-#include <vector>
 
 namespace app::search {
 
 /// What the command line said.
 struct Request {
     models::workbench::ClusterAddress cluster;
-    std::vector<std::string> topics;               ///< Names or patterns.
-    std::optional<std::string> text, regex, where; ///< one of them
-    std::vector<int> partitions;
+    QStringList topics; ///< Names or patterns.
+    models::search::PatternKind kind = models::search::PatternKind::Text;
+    QString pattern; ///< An empty text matches all messages.
+    QList<int> partitions;
     models::TimeRange times;
     common::DecodingOptions decoding;
     bool decode = false; ///< print what keys and values say, beside their bytes

@@ -193,9 +193,4 @@ Result<PastedConnection> parsePasted(const QString& text) {
     return pasted;
 }
 
-Result<client::ClientConfig> parseConnectionText(const QString& text) {
-    auto pasted = TRY(parsePasted(text));
-    return pasted.config;
-}
-
 } // namespace models::connections

@@ -26,9 +26,6 @@ struct PastedConnection {
 /// code or read files on the word of whoever wrote the text (refusedSetting).
 Result<PastedConnection> parsePasted(const QString& text);
 
-/// The config alone.
-Result<client::ClientConfig> parseConnectionText(const QString& text);
-
 /// Why a setting is not taken from pasted text or from the form: it loads libraries, starts commands, or sends what
 /// nobody should. Empty = taken.
 QString refusedSetting(const QString& name, const QString& value);

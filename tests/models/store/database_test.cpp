@@ -220,17 +220,17 @@ private slots:
     }
 
     void pastedTextIsUnderstood() {
-        const auto plain = connections::parseConnectionText(QStringLiteral("localhost:9092,localhost:9093"));
-        QCOMPARE(plain->servers().size(), 2);
-        const auto properties = connections::parseConnectionText(
-            QStringLiteral("# mine\nbootstrap.servers = broker:9092\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.username=u\nsasl.password=p=q\n"));
+        const auto plain = connections::parsePasted(QStringLiteral("localhost:9092,localhost:9093"));
+        QCOMPARE(plain->config.servers().size(), 2);
+        const auto properties = connections::parsePasted(QStringLiteral(
+            "# mine\nbootstrap.servers = "
+            "broker:9092\nsecurity.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.username=u\nsasl.password=p=q\n"));
         QVERIFY2(properties.has_value(), properties ? "" : qPrintable(properties.error().toString()));
-        QCOMPARE(properties->bootstrapServers, QStringLiteral("broker:9092"));
-        QCOMPARE(properties->secrets.value(QStringLiteral("sasl.password")), QStringLiteral("p=q"));
-        QVERIFY(!connections::parseConnectionText(QStringLiteral("no such thing")).has_value());
-        QVERIFY(
-            connections::parseConnectionText(QStringLiteral("bootstrap.servers=a:1\nno.such.property=1")).has_value());
-        QVERIFY(!connections::parseConnectionText(QStringLiteral("host:notaport")).has_value());
+        QCOMPARE(properties->config.bootstrapServers, QStringLiteral("broker:9092"));
+        QCOMPARE(properties->config.secrets.value(QStringLiteral("sasl.password")), QStringLiteral("p=q"));
+        QVERIFY(!connections::parsePasted(QStringLiteral("no such thing")).has_value());
+        QVERIFY(connections::parsePasted(QStringLiteral("bootstrap.servers=a:1\nno.such.property=1")).has_value());
+        QVERIFY(!connections::parsePasted(QStringLiteral("host:notaport")).has_value());
     }
 
     /// The file that the first release left; its text stays as it is.
