@@ -1,4 +1,5 @@
-// The programs of the engine's packages, in a folder without the others. tests/compatibility/packages installs them.
+// The programs of the engine's packages, in a folder without the others. tests/compatibility/delivery/packages installs
+// them.
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/test_registry.h"

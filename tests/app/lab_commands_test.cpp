@@ -1,4 +1,5 @@
-// `samsa cluster run` and `samsa cluster serve` with the lab, on real brokers. tests/compatibility/lab adds clients.
+// `samsa cluster run` and `samsa cluster serve` with the lab, on real brokers. tests/compatibility/engine/lab adds
+// clients.
 #include "app/cli/checkup_report.h"
 #include "app/cli/shrink.h"
 #include "tests/support/cluster_home.h"

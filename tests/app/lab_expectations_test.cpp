@@ -1,5 +1,5 @@
-// Services, crashes and --expect of `samsa cluster run`, with kcat as the application. tests/compatibility/lab has
-// more.
+// Services, crashes and --expect of `samsa cluster run`, with kcat as the application. tests/compatibility/engine/lab
+// has more.
 #include "app/cli/expectation.h"
 #include "embedded-broker/platform/system.h"
 #include "tests/support/cluster_home.h"

@@ -18,7 +18,7 @@ struct Entry {
     Seeds (*seeds)();
 };
 
-/// Each program defines its table. With more than six entries, its part of .ci/extended would not fit in an hour.
+/// Each program defines its table. With more than six entries, its batch in .ci/hunt would take too long.
 std::vector<Entry> entries();
 
 /// Aborts, so that the fuzzer keeps the input, unless the condition holds.

@@ -1,5 +1,5 @@
 // A stand-in for `kubectl config view`, `get` and `port-forward`. fake_kubectl.h writes what it knows. Its messages
-// have the form of kubectl 1.34's, which tests/compatibility/kubernetes meets for real.
+// have the form of kubectl 1.34's, which tests/compatibility/ecosystem/kubernetes meets for real.
 
 #include "tests/support/loopback.h"
 

@@ -1,4 +1,4 @@
-// The text of Flink and Spark sources. tests/compatibility/applications runs such sources.
+// The text of Flink and Spark sources. tests/compatibility/ecosystem/applications runs such sources.
 #include "models/applications/topic_source.h"
 #include "tests/support/test_registry.h"
 

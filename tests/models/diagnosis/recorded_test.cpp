@@ -1,4 +1,4 @@
-// The histories that tests/compatibility/diagnosis recorded with real clients.
+// The histories that tests/compatibility/workbench/diagnosis recorded with real clients.
 #include "models/diagnosis/diagnose.h"
 #include "tests/support/test_registry.h"
 

@@ -1,4 +1,4 @@
-// The generated configuration. tests/compatibility/mirrors runs it with MirrorMaker.
+// The generated configuration. tests/compatibility/ecosystem/mirrors runs it with MirrorMaker.
 #include "models/mirrors/mirror_config.h"
 #include "tests/support/test_registry.h"
 

@@ -152,7 +152,7 @@ private slots:
         QVERIFY(window.context.registry.find(u"metrics.setUp"_s)->isEnabled());
     }
 
-    /// tests/compatibility/prometheus sets the variables.
+    /// tests/compatibility/ecosystem/prometheus sets the variables.
     void aRealServerFillsEveryChart() {
         if (qEnvironmentVariableIsEmpty("SAMSA_TEST_PROMETHEUS_URL"))
             QSKIP("It needs a real Prometheus.");

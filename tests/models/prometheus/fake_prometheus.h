@@ -1,6 +1,6 @@
 #pragma once
 // Stands in for Prometheus. It tells Samsa's kinds of query apart, but evaluates no PromQL;
-// tests/compatibility/prometheus has a real server do that.
+// tests/compatibility/ecosystem/prometheus has a real server do that.
 
 #include <QMap>
 #include <QStringList>

@@ -1,5 +1,5 @@
 // Samsa's client while Kafka's own tools set quotas, delete messages and move partitions. Needs three Apache Kafka
-// brokers on this machine, which tests/compatibility/client names.
+// brokers on this machine, which tests/compatibility/workbench/client names.
 #include "models/session/cluster_session.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/fetch_reader.h"
@@ -88,7 +88,7 @@ private slots:
     }
     void init() {
         if (!m_session)
-            QSKIP("tests/compatibility/client runs this on Apache Kafka");
+            QSKIP("tests/compatibility/workbench/client runs this on Apache Kafka");
     }
     void cleanupTestCase() { m_session.reset(); }
 

@@ -1,5 +1,5 @@
-// PostgreSQL's and DuckDB's syntax and functions, over a plain table. tests/compatibility/sql compares them with
-// DuckDB.
+// PostgreSQL's and DuckDB's syntax and functions, over a plain table. tests/compatibility/workbench/sql compares them
+// with DuckDB.
 #include "models/sql/dialect.h"
 #include "tests/support/test_registry.h"
 

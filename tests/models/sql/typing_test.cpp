@@ -1,4 +1,4 @@
-// Queries and repairs whose values keep their types. tests/compatibility/sql compares many more with DuckDB.
+// Queries and repairs whose values keep their types. tests/compatibility/workbench/sql compares many more with DuckDB.
 #include "models/sql/comparison.h"
 #include "models/sql/dialect.h"
 #include "models/sql/formula.h"

@@ -1,4 +1,5 @@
-// What a plan says about the settings of tiered storage. tests/compatibility/applications holds it against Kafka.
+// What a plan says about the settings of tiered storage. tests/compatibility/ecosystem/applications holds it against
+// Kafka.
 #include "models/topics/setting_guide.h"
 #include "models/topics/tiered_storage.h"
 #include "tests/support/test_registry.h"

@@ -1,6 +1,7 @@
 // A pipeline is built, broken by a bad message, diagnosed and repaired, all from the window.
 //
-// Without an environment, the story runs on a local cluster and the stand-in. tests/compatibility/connect sets:
+// Without an environment, the story runs on a local cluster and the stand-in. tests/compatibility/ecosystem/connect
+// sets:
 //
 //   SAMSA_STORY_BOOTSTRAP, SAMSA_STORY_CONNECT_URL   a cluster and a real worker on it
 //   SAMSA_STORY_DIR                                  a folder that the worker may write to
@@ -150,7 +151,7 @@ private slots:
     void onARealWorker() {
         const QString url = qEnvironmentVariable("SAMSA_STORY_CONNECT_URL");
         if (url.isEmpty())
-            QSKIP("tests/compatibility/connect provides the worker.");
+            QSKIP("tests/compatibility/ecosystem/connect provides the worker.");
         m_servers = qEnvironmentVariable("SAMSA_STORY_BOOTSTRAP");
         const QString databasePort = qEnvironmentVariable("SAMSA_STORY_PG_PORT");
         const QString topic = databasePort.isEmpty() ? u"story.orders"_s : u"story.public.orders"_s;
