@@ -68,6 +68,9 @@ QString withKerberosAdvice(const QString& why) {
 QString text(const char* utf8) { return utf8 == nullptr ? QString() : QString::fromUtf8(utf8); }
 
 ErrorCode codeOf(rd_kafka_resp_err_t error) {
+    constexpr int kBrokerRemoved = -137; // Since 2.10, librdkafka drops a broker that the metadata no longer lists.
+    if (static_cast<int>(error) == kBrokerRemoved)
+        return ErrorCode::Unreachable;
     switch (error) {
     case RD_KAFKA_RESP_ERR__TRANSPORT:
     case RD_KAFKA_RESP_ERR__RESOLVE:

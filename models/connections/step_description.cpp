@@ -358,10 +358,10 @@ StepDescription describeStep(const StepReport& report, const QString& login, con
     if (report.byLibrary) {
         words.seen += (words.seen.isEmpty() ? QString() : QStringLiteral("\n")) + Words::tr("Done by librdkafka.");
         words.next =
-            Words::tr("Because %1, some features do not work with this connection: ACLs, users, quotas, "
-                      "transactions, disks, the quorum, moving partitions, electing leaders, share groups, "
-                      "streams groups and restoring backups (samsa acl, user, quota, transaction, broker disks, "
-                      "broker quorum, backup restore, and partition except for its list).")
+            Words::tr("Because %1, some features do not work with this connection: ACLs, users, quotas, transactions, "
+                      "disks, feature levels, the quorum, moving partitions, electing leaders, share groups, streams "
+                      "groups and restoring backups (samsa acl, user, quota, transaction, broker disks, broker "
+                      "features, broker quorum, backup restore, and partition except for its list).")
                 .arg(report.detail);
     }
     if (report.step == TestStep::Addresses) {

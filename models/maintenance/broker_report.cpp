@@ -36,8 +36,10 @@ BrokerReport reportBrokers(wire::MaintenanceClient& cluster, const client::Clust
         auto& broker = report.brokers[node.id];
         broker.node = node;
         broker.up = true;
+        // A request that the broker or this kind of login does not support is no sign of silence.
         const auto answered = [](const auto& result) {
-            return result || result.error().code == ErrorCode::NotAuthorized;
+            return result || result.error().code == ErrorCode::NotAuthorized ||
+                   result.error().code == ErrorCode::Unsupported;
         };
         broker.silent = !answered(report.directories.value(node.id)) && !answered(features.value(node.id)) &&
                         !answered(configs.value(QString::number(node.id)));

@@ -1,8 +1,10 @@
 // The details that the Brokers page shows below its list, each as a command.
+#include "models/base/reason.h"
 #include "models/maintenance/broker_tables.h"
 #include "models/maintenance/cells.h"
 #include "models/maintenance/queries.h"
 #include "models/maintenance/text.h"
+#include "models/wire/wire_client.h"
 
 namespace models::maintenance {
 
@@ -79,6 +81,9 @@ Result<Answer> describeQuorum(const Arguments& /*arguments*/, Context& context) 
 }
 
 Result<Answer> listFeatures(const Arguments& /*arguments*/, Context& context) {
+    if (!wire::WireClient::supportsConfig(context.cluster().config))
+        return fail(ErrorCode::Unsupported, Text::tr("Features"),
+                    Reason::tr("not available with this kind of login, which only librdkafka supports"));
     const auto report = TRY(inspectBrokers(context, nullptr, false)).report;
     Section section{.id = u"features"_s,
                     .title = Text::tr("Features"),

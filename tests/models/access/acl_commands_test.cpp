@@ -55,6 +55,22 @@ private slots:
         QCOMPARE(m_cluster->rules.size(), 3);
     }
 
+    void aListNamesEachTopic() {
+        const Given both{{"principal", "shop"}, {"topic", "orders,payments"}, {"operation", "Read"}};
+        QVERIFY(m_rig->run("acl add", both)->seen);
+        QCOMPARE(m_cluster->rules.size(), 2);
+        auto legacy = m_cluster->rules.first();
+        QCOMPARE(legacy.name, u"orders"_s);
+        legacy.name = u"orders,payments"_s;
+        m_cluster->rules.append(legacy);
+        QVERIFY(m_rig->run("acl remove", both)->seen);
+        QVERIFY(m_cluster->rules.size() == 2 && !m_cluster->rules.contains(legacy));
+        QVERIFY(m_rig->run("acl remove", both)->seen);
+        QVERIFY(m_cluster->rules.isEmpty());
+        for (const char* name : {"orders,", "orders payments", "orders*", ".."})
+            QVERIFY2(!m_rig->change("acl add", {{"principal", "shop"}, {"topic", name}, {"operation", "Read"}}), name);
+    }
+
     void aPresetCoversEveryName() {
         const auto change = m_rig->change("acl add", {{"principal", "a"},
                                                       {"preset", "consumer"},

@@ -195,11 +195,16 @@ private slots:
     }
 
     void aNameThatNoTopicCanHaveIsQuestioned() {
-        for (const auto& name : {u"orders "_s, u"orders*"_s, u"orders,payments"_s, u".."_s, u"bestellungen-ä"_s}) {
-            QVERIFY2(warningsOfAdding(name).contains(u"No topic can be named"), qPrintable(name));
+        const auto refusalOf = [this](const QString& name, const char* prefixed) {
+            const auto change = m_rig->change(
+                "acl add", {{"principal", "alice"}, {"topic", name}, {"operation", "Read"}, {"prefixed", prefixed}});
+            return change ? QString() : change.error().why;
+        };
+        for (const auto& name : {u"orders "_s, u"orders*"_s, u"orders,"_s, u".."_s, u"bestellungen-ä"_s}) {
+            QVERIFY2(refusalOf(name, "false").contains(u"No topic can be named"), qPrintable(name));
             QCOMPARE(review({u"alice"_s, name, false, true}).warnings.filter(u"No topic can"_s).size(), 1);
         }
-        QVERIFY(warningsOfAdding(u"orders*"_s, true).contains(u"No topic name can begin with"));
+        QVERIFY(refusalOf(u"orders*"_s, "true").contains(u"No topic name can begin with"));
         for (const auto& name : {u"orders"_s, u"*"_s, u"A.b_c-1"_s})
             QVERIFY(!warningsOfAdding(name).contains(u"No topic"));
     }

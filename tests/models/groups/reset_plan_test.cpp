@@ -282,6 +282,18 @@ private slots:
         QVERIFY(planned(reset(To::Earliest)).error().code == ErrorCode::Refused);
     }
 
+    void aRunningGroupDropsOnlyWhatItNoLongerReads() {
+        m_cluster->groupState = u"Stable"_s;
+        m_cluster->members.append({u"1"_s, {}, u"shop-1"_s, u"/10.0.0.7"_s, {{u"payments"_s, 0}}});
+        const auto dropping = [this] {
+            return m_rig->plan("group reset", {{"group", "billing"}, {"set", "orders=none"}});
+        };
+        QCOMPARE(dropping()->lines.size(), 2);
+        QVERIFY(!m_rig->plan("group reset", {{"group", "billing"}, {"set", "orders:0=none"}, {"set", "orders:1=3"}}));
+        m_cluster->members.first().assignment.append(GroupCluster::at(2));
+        QVERIFY(dropping().error().why.contains(u"still reads orders (shop-1 on 10.0.0.7)"));
+    }
+
     void refusesWhatIsNothing() {
         QVERIFY(planned(ResetOffsets{QStringLiteral("nobody"), To::Earliest, 0, {}, {}, {}}).error().code ==
                 ErrorCode::NotFound);
