@@ -15,11 +15,12 @@ from pathlib import Path
 from typing import Any
 
 from commands import PATIENCE_SECONDS, SAMSA, ask, drift, expect, fields, messages, samsa
+from depot_cluster import check_depot
 from lab_cluster import check_lab
 from profile_folder import query, unpack, window_settings
 from released_backups import RELEASE, check_backups
 
-RELEASES = {1: "56a0bf2", 2: "44a1f58", 3: "ef14bb4b"}
+RELEASES = {1: "56a0bf2", 2: "44a1f58", 3: "ef14bb4b", 4: "0b879056"}
 VAULT_PASSWORD = "open sesame 2026"
 CERTIFICATES_VALID = (datetime(2026, 12, 27, tzinfo=UTC), datetime(2036, 12, 23, tzinfo=UTC))
 
@@ -216,6 +217,8 @@ def check_profile(version: int, folder: Path) -> None:
             check_undo()
         if version >= 3:
             check_lab(folder / "recorded")
+        if version >= 4:
+            check_depot(home)
     finally:
         samsa("cluster", "down", "--all", "--delete")
 

@@ -1,5 +1,6 @@
 """Unpacks a stored profile folder and fits it to this machine and this day. It changes no file's format."""
 
+import hashlib
 import json
 import os
 import random
@@ -53,6 +54,24 @@ def relocate(home: Path, port: int) -> None:
         query(database, statement, moved(servers), moved(properties), key)
 
 
+def digest(text: str, length: int) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()[:length]
+
+
+def relocate_backups(home: Path) -> None:
+    """A note's name and an undo have digests of the place's path. A kept copy expires a week after the day in its name."""
+    moves = {f"{STORED_FOLDER}/nightly": str(home / "nightly")}
+    for copy in sorted(home.glob("copies/*")):
+        recent = copy.with_name(time.strftime("%Y%m%d", time.gmtime(time.time() - 86400)) + copy.name[8:])
+        moves[f"{STORED_FOLDER}/copies/{copy.name}"] = str(copy.rename(recent))
+    for old, new in moves.items():
+        for note in sorted(home.glob("backups/*.json")):
+            note.write_text(note.read_text().replace(old, new))
+            note.rename(note.with_name(note.name.replace(digest(old, 16), digest(new, 16))))
+        statement = "UPDATE audit SET undo = replace(undo, ?, ?), left_behind = replace(left_behind, ?, ?)"
+        query(home / "samsa.db", statement, old, new, digest(old + "\n", 32), digest(new + "\n", 32))
+
+
 def make_history_recent(database: Path) -> None:
     """Samsa prunes old history, so the stored history is moved to end a few seconds ago."""
     [(newest,)] = query(database, "SELECT max(slot) FROM sample WHERE level = 0")
@@ -72,6 +91,8 @@ def unpack(archive: Path, folder: Path) -> tuple[Path, int]:
     subprocess.run(["tar", "-xJf", archive, "--no-same-owner", "-C", folder], check=True)
     home, port = folder / "profile", free_ports()
     relocate(home, port)
+    if (home / "backups").exists():
+        relocate_backups(home)
     make_history_recent(home / "history.db")
     return home, port
 
