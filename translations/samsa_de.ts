@@ -2865,6 +2865,8 @@
     <translation>%1; angekommen: %2, möglicherweise bis zu %3 weitere</translation></message>
   <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
     <translation>%1; ohne Idempotenz kann ein erneuter Versuch einige verdoppelt oder umsortiert haben</translation></message>
+  <message><source>%1; without idempotence, a retry may have stored it twice</source>
+    <translation>%1; ohne Idempotenz kann ein erneuter Versuch die Nachricht doppelt gespeichert haben</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 kann nicht mit den Optionen eines Schemas kombiniert werden</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -2889,6 +2891,10 @@
     <translation>Ein Währungscode, etwa EUR</translation></message>
   <message><source>A fictional phone number</source>
     <translation>Eine fiktive Telefonnummer</translation></message>
+  <message><source>A file whose bytes are the key.</source>
+    <translation>Eine Datei, deren Bytes der Key sind.</translation></message>
+  <message><source>A file whose bytes are the value.</source>
+    <translation>Eine Datei, deren Bytes der Wert sind.</translation></message>
   <message><source>A file whose text is the key.</source>
     <translation>Eine Datei, deren Text der Key ist.</translation></message>
   <message><source>A file whose text is the value.</source>
@@ -2899,6 +2905,8 @@
     <translation>Eine Datei mit einem Header pro Zeile, als NAME=VALUE.</translation></message>
   <message><source>A first name</source>
     <translation>Ein Vorname</translation></message>
+  <message><source>A header as NAME=VALUE.</source>
+    <translation>Ein Header als NAME=VALUE.</translation></message>
   <message><source>A header as NAME=VALUE. The value may have placeholders.</source>
     <translation>Ein Header als NAME=VALUE. Der Wert darf Platzhalter enthalten.</translation></message>
   <message><source>A header's name cannot contain a zero byte.</source>
@@ -2965,6 +2973,10 @@
     <translation>Wie der Wert geschrieben wird. Ohne Angabe mit einem Schema, falls das Topic eines hat, sonst als Text.</translation></message>
   <message><source>In the key: %1</source>
     <translation>Im Key: %1</translation></message>
+  <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
+    <translation>Sie wurde bereits erneut gesendet. Ein weiteres Senden erzeugt ein Duplikat.</translation></message>
+  <message><source>It names a schema already.</source>
+    <translation>Sie verweist bereits auf ein Schema.</translation></message>
   <message><source>Kafka or one of its services keeps its own data in this topic, and may fail on other messages.</source>
     <translation>Kafka oder einer seiner Dienste speichert in diesem Topic eigene Daten und kann an anderen Nachrichten scheitern.</translation></message>
   <message><source>Like --%1, for the key.</source>
@@ -2987,6 +2999,10 @@
     <translation>Einen Null-Wert senden, der in einem Topic mit Compaction den Key löscht.</translation></message>
   <message><source>Send at most this many messages per second.</source>
     <translation>Höchstens so viele Nachrichten pro Sekunde senden.</translation></message>
+  <message><source>Send lines</source>
+    <translation>Zeilen senden</translation></message>
+  <message><source>Send lines to %1</source>
+    <translation>Zeilen an %1 senden</translation></message>
   <message><source>Send masked input even if the cluster is marked production or read-only.</source>
     <translation>Maskierte Eingaben auch dann senden, wenn der Cluster als Produktion oder schreibgeschützt markiert ist.</translation></message>
   <message><source>Send message</source>
@@ -2997,6 +3013,8 @@
     <translation>Nachrichten senden</translation></message>
   <message><source>Send messages or test data</source>
     <translation>Nachrichten oder Testdaten senden</translation></message>
+  <message><source>Send one message</source>
+    <translation>Eine Nachricht senden</translation></message>
   <message><source>Send this many messages. Without a value, they are made up from the schema.</source>
     <translation>So viele Nachrichten senden. Ohne Wert werden sie aus dem Schema erzeugt.</translation></message>
   <message><source>Sending to %1</source>
@@ -3027,18 +3045,26 @@
     <translation>Die Bytes weichen von denen des Originals ab.</translation></message>
   <message><source>The count must be between 1 and %1.</source>
     <translation>Die Anzahl muss zwischen 1 und %1 liegen.</translation></message>
+  <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
+    <translation>Key und Wert werden wie angegeben gesendet. Mit samsa send können Sie sie nach einem Schema kodieren oder Testdaten erzeugen. Zeilen oder eine Datei senden Sie mit samsa produce oder samsa import.</translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>Der Key wird aus %1 genommen, aber der Wert hat kein solches Feld.</translation></message>
+  <message><source>The key, as text. Without one, the key is null.</source>
+    <translation>Der Key als Text. Ohne Angabe ist der Key null.</translation></message>
   <message><source>The key, written like the value. Without one, the key is null.</source>
     <translation>Der Key, geschrieben wie der Wert. Ohne Angabe ist der Key null.</translation></message>
   <message><source>The keys of %1 have a schema, so its consumers may fail on plain text.</source>
     <translation>Die Keys von %1 haben ein Schema, daher können die Consumer an reinem Text scheitern.</translation></message>
   <message><source>The listed values in turn</source>
     <translation>Die aufgeführten Werte der Reihe nach</translation></message>
+  <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
+    <translation>Der Zeitstempel der Nachricht, etwa 2026-11-26T14:00. Ohne Angabe gilt die aktuelle Zeit.</translation></message>
   <message><source>The messages' timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
     <translation>Der Zeitstempel der Nachrichten, etwa 2026-11-26T14:00. Ohne Angabe die aktuelle Zeit.</translation></message>
   <message><source>The number of messages to skip cannot be negative.</source>
     <translation>Die Anzahl zu überspringender Nachrichten darf nicht negativ sein.</translation></message>
+  <message><source>The partition. Without it, the key decides, as in Java's producer.</source>
+    <translation>Die Partition. Ohne Angabe entscheidet der Key, wie beim Java-Producer.</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>Die Partition. Ohne Angabe entscheidet der Key.</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
@@ -3051,8 +3077,12 @@
     <translation>Das Subject, dessen Schema den Wert kodiert. Ohne Angabe das des Topics.</translation></message>
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>Der Text ist leer, muss aber JSON sein.</translation></message>
+  <message><source>The topic.</source>
+    <translation>Das Topic.</translation></message>
   <message><source>The topic. A template has its own.</source>
     <translation>Das Topic. Eine Vorlage hat ihr eigenes.</translation></message>
+  <message><source>The value, as text.</source>
+    <translation>Der Wert als Text.</translation></message>
   <message><source>The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}.</source>
     <translation>Der Wert: JSON für ein Schema oder beliebiger Text. Er darf Platzhalter wie {{uuid}} enthalten.</translation></message>
   <message><source>The version of the subject. Without it, the latest.</source>
@@ -3087,6 +3117,8 @@
     <translation>ein Befehl nimmt nur Header der Form NAME=TEXT; speichern Sie eine Vorlage und verwenden Sie samsa send --template</translation></message>
   <message><source>a message has %1, but the topic's max.message.bytes allows %2</source>
     <translation>eine Nachricht hat %1, aber max.message.bytes des Topics erlaubt %2</translation></message>
+  <message><source>a partition cannot be negative</source>
+    <translation>eine Partition kann nicht negativ sein</translation></message>
   <message><source>about %1</source>
     <translation>etwa %1</translation></message>
   <message><source>an edited message must be valid and have no placeholders; save a template and use samsa send --template</source>
@@ -3095,6 +3127,8 @@
     <translation>eine andere heißt bereits %1</translation></message>
   <message><source>any</source>
     <translation>beliebig</translation></message>
+  <message><source>based on</source>
+    <translation>basiert auf</translation></message>
   <message><source>by key (%1)</source>
     <translation>nach Key (%1)</translation></message>
   <message><source>empty</source>
@@ -3107,6 +3141,10 @@
     <translation>erster Wert</translation></message>
   <message><source>give a VALUE, --value-file, --input, --generate, --template or --tombstone</source>
     <translation>geben Sie VALUE, --value-file, --input, --generate, --template oder --tombstone an</translation></message>
+  <message><source>give exactly one of VALUE, --value-file and --tombstone</source>
+    <translation>geben Sie genau eines von VALUE, --value-file und --tombstone an</translation></message>
+  <message><source>give only one of --key and --key-file</source>
+    <translation>geben Sie nur eine der Optionen --key und --key-file an</translation></message>
   <message><source>give only one of --key, --key-file, --key-field and --no-key</source>
     <translation>geben Sie nur eines von --key, --key-file, --key-field und --no-key an</translation></message>
   <message><source>give only one of VALUE, --value-file, --input and --tombstone</source>
@@ -3115,10 +3153,20 @@
     <translation>Header %1: %2</translation></message>
   <message><source>headers</source>
     <translation>Header</translation></message>
+  <message><source>it does not fit the schema</source>
+    <translation>sie passt nicht zum Schema</translation></message>
+  <message><source>it does not have the key separator</source>
+    <translation>sie enthält das Key-Trennzeichen nicht</translation></message>
+  <message><source>it is a whole exported message. To send such messages with their keys and headers, use 'samsa import -'. To send each line as a value, add --format text</source>
+    <translation>sie ist eine vollständige exportierte Nachricht. Um solche Nachrichten mit Keys und Headern zu senden, verwenden Sie „samsa import -“. Um jede Zeile als Wert zu senden, ergänzen Sie --format text</translation></message>
   <message><source>it is larger than 16 MB. To send a file of many messages, use Import</source>
     <translation>sie ist größer als 16 MB. Eine Datei mit vielen Nachrichten senden Sie mit „Importieren“</translation></message>
+  <message><source>it is longer than %1</source>
+    <translation>sie ist länger als %1</translation></message>
   <message><source>it is not a regular file</source>
     <translation>es ist keine reguläre Datei</translation></message>
+  <message><source>it is not base64</source>
+    <translation>sie ist nicht Base64-kodiert</translation></message>
   <message><source>it is not text. To send its bytes as they are, choose the format Base64 first</source>
     <translation>sie ist kein Text. Um ihre Bytes unverändert zu senden, wählen Sie zuerst das Format Base64</translation></message>
   <message><source>it needs a name</source>
@@ -3131,6 +3179,8 @@
     <translation>Zeile %1 des Keys: %2</translation></message>
   <message><source>line %1 of the value: %2</source>
     <translation>Zeile %1 des Werts: %2</translation></message>
+  <message><source>line %1 was not sent: %2</source>
+    <translation>Zeile %1 wurde nicht gesendet: %2</translation></message>
   <message><source>message %1 does not fit the schema (to see why, plan the same with --skip %2)</source>
     <translation>Nachricht %1 passt nicht zum Schema (den Grund zeigt derselbe Plan mit --skip %2)</translation></message>
   <message><source>message %1: %2</source>
@@ -3139,10 +3189,14 @@
     <translation>Nachrichten</translation></message>
   <message><source>name the topic with --topic</source>
     <translation>nennen Sie das Topic mit --topic</translation></message>
+  <message><source>one for each line of the input</source>
+    <translation>eine pro Zeile der Eingabe</translation></message>
   <message><source>open %1</source>
     <translation>%1 öffnen</translation></message>
   <message><source>partition</source>
     <translation>Partition</translation></message>
+  <message><source>partition %1, offset %2</source>
+    <translation>Partition %1, Offset %2</translation></message>
   <message><source>rate</source>
     <translation>Rate</translation></message>
   <message><source>read the original message</source>
@@ -3153,6 +3207,8 @@
     <translation>Vorlage speichern</translation></message>
   <message><source>seed</source>
     <translation>Seed</translation></message>
+  <message><source>send a message</source>
+    <translation>Nachricht senden</translation></message>
   <message><source>send to %1</source>
     <translation>an %1 senden</translation></message>
   <message><source>show this as a command</source>
@@ -3167,6 +3223,10 @@
     <translation>%1 ist kein UTF-8; andere Bytes senden Sie mit samsa topic send</translation></message>
   <message><source>the content of messages is not stored, so it must be entered again</source>
     <translation>der Inhalt von Nachrichten wird nicht gespeichert und muss daher erneut eingegeben werden</translation></message>
+  <message><source>the input cannot be read: %1</source>
+    <translation>die Eingabe lässt sich nicht lesen: %1</translation></message>
+  <message><source>the input is compressed or in UTF-16, which samsa import reads</source>
+    <translation>die Eingabe ist komprimiert oder in UTF-16 kodiert; samsa import kann sie lesen</translation></message>
   <message><source>the input is empty, so there is nothing to send</source>
     <translation>die Eingabe ist leer, daher gibt es nichts zu senden</translation></message>
   <message><source>the input looks like JSON over several lines, but is not one valid value; to send several such values, use samsa import</source>
@@ -3177,6 +3237,8 @@
     <translation>die Anzahl der Partitionen hat sich geändert, daher landen Keys woanders; aktualisieren Sie und senden Sie erneut</translation></message>
   <message><source>the topic is compacted, so each message needs a key</source>
     <translation>das Topic verwendet Compaction, daher braucht jede Nachricht einen Key</translation></message>
+  <message><source>the topic is compacted, so each message needs a key (--key-separator or --key)</source>
+    <translation>das Topic nutzt Compaction, daher braucht jede Nachricht einen Key (--key-separator oder --key)</translation></message>
   <message><source>the value must be JSON for the subject %1; to send plain text, use --format text</source>
     <translation>der Wert muss JSON für das Subject %1 sein; reinen Text senden Sie mit --format text</translation></message>
   <message><source>this cluster has no templates; save one on the Send page</source>
@@ -3994,6 +4056,8 @@
 </context>
 <context>
   <name>ConnectionTest</name>
+  <message><source>%1 The check failed: %2.</source>
+    <translation>%1 Die Prüfung ist fehlgeschlagen: %2.</translation></message>
   <message><source>%1 expired on %2. This computer's clock says %3.</source>
     <translation>%1 ist am %2 abgelaufen. Die Uhr dieses Computers zeigt %3.</translation></message>
   <message><source>%1 ms</source>
@@ -4014,6 +4078,8 @@
     <translation>Bekannt gegebene Adresse</translation></message>
   <message><source>Ask the cluster's administrator to fix it.</source>
     <translation>Bitten Sie den Administrator des Clusters, das zu beheben.</translation></message>
+  <message><source>Because %1, some features do not work with this connection: ACLs, users, quotas, transactions, disks, feature levels, the quorum, moving partitions, electing leaders, share groups, streams groups and restoring backups (samsa acl, user, quota, transaction, broker disks, broker features, broker quorum, backup restore, and partition except for its list).</source>
+    <translation>Einige Funktionen sind mit dieser Verbindung nicht verfügbar: ACLs, Benutzer, Quotas, Transaktionen, Datenträger, Feature-Level, das Quorum, das Verschieben von Partitionen, die Leader-Wahl, Share-Gruppen, Streams-Gruppen und das Wiederherstellen von Sicherungen (samsa acl, user, quota, transaction, broker disks, broker features, broker quorum, backup restore sowie partition außer list). Grund: %1.</translation></message>
   <message><source>Broker %1, %2</source>
     <translation>Broker %1, %2</translation></message>
   <message><source>Brokers tell clients where to connect, and your login is sent there. Make sure these addresses belong to this cluster.</source>
@@ -4178,6 +4244,8 @@
     <translation>Der Proxy hat die Anmeldung abgelehnt</translation></message>
   <message><source>The reason is shown above.</source>
     <translation>Der Grund steht oben.</translation></message>
+  <message><source>The reason is shown above. If the settings limit TLS versions, cipher suites, curves or signature algorithms, the server must support one of each.</source>
+    <translation>Der Grund steht oben. Wenn die Einstellungen TLS-Versionen, Cipher-Suites, Kurven oder Signaturalgorithmen einschränken, muss der Server jeweils mindestens eine der erlaubten Möglichkeiten unterstützen.</translation></message>
   <message><source>The server closed the connection</source>
     <translation>Der Server hat die Verbindung geschlossen</translation></message>
   <message><source>The server rejected the client certificate</source>
@@ -4188,8 +4256,6 @@
     <translation>Das Zertifikat des Servers ist abgelaufen</translation></message>
   <message><source>The server's certificate is not valid yet</source>
     <translation>Das Zertifikat des Servers ist noch nicht gültig</translation></message>
-  <message><source>The server's reason is shown above.</source>
-    <translation>Die Begründung des Servers steht oben.</translation></message>
   <message><source>The test continues with the others. %1</source>
     <translation>Der Test wird mit den anderen fortgesetzt. %1</translation></message>
   <message><source>These settings cannot be used</source>
@@ -4832,6 +4898,8 @@
     <translation>Die Nachricht hat keinen Wert.</translation></message>
   <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing to send back. Send the original again instead: %1, partition %2, offset %3.</source>
     <translation>Die Share-Gruppe hat die Nachricht nicht kopiert (errors.deadletterqueue.copy.record.enable), daher gibt es nichts zurückzusenden. Senden Sie stattdessen das Original erneut: %1, Partition %2, Offset %3.</translation></message>
+  <message><source>it has no leader</source>
+    <translation>sie hat keinen Leader</translation></message>
   <message><source>masked</source>
     <translation>maskiert</translation></message>
   <message><source>no messages were received, although some were expected</source>
@@ -6287,8 +6355,8 @@
     <translation>Greift mit dieser Wahrscheinlichkeit, etwa 0.02, 2% oder 1/50.</translation></message>
   <message><source>Freezes a broker's process. Healing resumes it.</source>
     <translation>Friert den Prozess eines Brokers ein. Das Beheben setzt ihn fort.</translation></message>
-  <message><source>Give the application this cluster's address, or waive the rule no-client</source>
-    <translation>Der Anwendung die Adresse dieses Clusters geben oder auf die Regel no-client verzichten</translation></message>
+  <message><source>Give the application this cluster's address, or waive the 'no-client' rule</source>
+    <translation>Der Anwendung die Adresse dieses Clusters geben oder auf die Regel „no-client“ verzichten</translation></message>
   <message><source>Give up on a message after a few attempts, and send it to a dead-letter topic</source>
     <translation>Geben Sie eine Nachricht nach einigen Versuchen auf und senden Sie sie an ein Dead-Letter-Topic</translation></message>
   <message><source>Heal the script's faults</source>
@@ -6343,8 +6411,8 @@
     <translation>Kafka beantwortet %1 nicht mit %2, nachdem die Anfrage wirksam wurde; lassen Sie --after weg, ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
   <message><source>Kafka does not answer %1 with %2; add --unrealistic, or choose %3</source>
     <translation>Kafka beantwortet %1 nicht mit %2; ergänzen Sie --unrealistic oder wählen Sie %3</translation></message>
-  <message><source>Keep all messages during the test, or waive the rule unproved</source>
-    <translation>Während des Tests alle Nachrichten aufbewahren oder auf die Regel unproved verzichten</translation></message>
+  <message><source>Keep all messages during the test, or waive the 'unproved' rule</source>
+    <translation>Während des Tests alle Nachrichten aufbewahren oder auf die Regel „unproved“ verzichten</translation></message>
   <message><source>Keep calling %1 after errors</source>
     <translation>Rufen Sie %1 auch nach Fehlern auf</translation></message>
   <message><source>Keep calling %1 after errors, and resume what was paused</source>
@@ -6403,8 +6471,8 @@
     <translation>Macht den Cluster für die Dauer der Störung so unnachsichtig wie Apache Kafka.</translation></message>
   <message><source>Makes the coordinator of a group or transactional ID answer that it is still loading.</source>
     <translation>Lässt den Koordinator einer Gruppe oder Transaktions-ID antworten, dass er noch lädt.</translation></message>
-  <message><source>Match by a unique field, as in 'by orderId', or waive the rule unproved</source>
-    <translation>Über ein eindeutiges Feld zuordnen, etwa mit „by orderId“, oder auf die Regel unproved verzichten</translation></message>
+  <message><source>Match by a unique field, as in 'by orderId', or waive the 'unproved' rule</source>
+    <translation>Über ein eindeutiges Feld zuordnen, etwa mit „by orderId“, oder auf die Regel „unproved“ verzichten</translation></message>
   <message><source>Messages of format %1 (from before Kafka 0.11) are not supported; only record batches of format 2 are.</source>
     <translation>Nachrichten im Format %1 (vor Kafka 0.11) werden nicht unterstützt, sondern nur Record-Batches im Format 2.</translation></message>
   <message><source>Messages wait in %1 from offset %2</source>
@@ -7514,12 +7582,16 @@
     <translation>%1 ist eine Zahl: Vergleichen Sie mit einer Zahl, ohne Anführungszeichen.</translation></message>
   <message><source>%1 is a string: compare it with a string in quotes.</source>
     <translation>%1 ist eine Zeichenkette: Vergleichen Sie mit einer Zeichenkette in Anführungszeichen.</translation></message>
+  <message><source>%1 messages were left out only because a field such as %2 is missing or null.</source>
+    <translation>%1 Nachrichten wurden nur deshalb ausgelassen, weil ein Feld wie %2 fehlt oder null ist.</translation></message>
   <message><source>%1 values could not be read: they are not JSON, so they have no fields to compare.</source>
     <translation>%1 Werte konnten nicht gelesen werden: Sie sind kein JSON und haben daher keine Felder zum Vergleichen.</translation></message>
   <message><source>'%1' is missing</source>
     <translation>„%1“ fehlt</translation></message>
   <message><source>'%1' is not a number</source>
     <translation>„%1“ ist keine Zahl</translation></message>
+  <message><source>1 message was left out only because %1 is missing or null.</source>
+    <translation>1 Nachricht wurde nur deshalb ausgelassen, weil %1 fehlt oder null ist.</translation></message>
   <message><source>1 value could not be read: it is not JSON, so it has no fields to compare.</source>
     <translation>1 Wert konnte nicht gelesen werden: Er ist kein JSON und hat daher keine Felder zum Vergleichen.</translation></message>
   <message><source>A time without an offset is read as UTC when it is compared with a field. For another time zone, add its offset, such as +01:00.</source>
@@ -7530,6 +7602,8 @@
     <translation>Keine der gelesenen Nachrichten hat das Feld %1. Prüfen Sie die Schreibweise. Wenn es in allen fehlen darf, schreiben Sie value.%1.</translation></message>
   <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
     <translation>Nur die ersten 10.000 Elemente einer Liste wurden mit dem anderen Feld verglichen. Das Ergebnis kann für diese Nachricht falsch sein.</translation></message>
+  <message><source>To include such messages, ask for null too, as in (%1 != 5 || %1 == null).</source>
+    <translation>Um solche Nachrichten einzuschließen, prüfen Sie auch auf null, etwa mit (%1 != 5 || %1 == null).</translation></message>
   <message><source>a condition can have at most %1 characters</source>
     <translation>eine Bedingung darf höchstens %1 Zeichen haben</translation></message>
   <message><source>a condition is missing, for example value.amount &gt; 990</source>
@@ -7540,8 +7614,8 @@
     <translation>vor „%1“ fehlt ein Operator, zum Beispiel &amp;&amp; oder ==</translation></message>
   <message><source>brackets or fields are nested more than %1 levels deep</source>
     <translation>Klammern oder Felder sind mehr als %1 Ebenen tief verschachtelt</translation></message>
-  <message><source>did you mean %1? A field of the value with such a name needs value. before it</source>
-    <translation>meinten Sie %1? Heißt ein Feld des Werts so, muss value. davor stehen</translation></message>
+  <message><source>did you mean %1? If you mean a field of the value, start its name with "value."</source>
+    <translation>meinten Sie %1? Wenn Sie ein Feld des Werts meinen, stellen Sie seinem Namen „value.“ voran.</translation></message>
   <message><source>expected a field or a value at the end</source>
     <translation>am Ende wird ein Feld oder ein Wert erwartet</translation></message>
   <message><source>expected a field or a value before '%1'</source>
@@ -7580,8 +7654,28 @@
 </context>
 <context>
   <name>FieldTally</name>
+  <message><source>boolean</source>
+    <translation>Boolean</translation></message>
+  <message><source>date</source>
+    <translation>Datum</translation></message>
+  <message><source>integer</source>
+    <translation>Ganzzahl</translation></message>
+  <message><source>list</source>
+    <translation>Liste</translation></message>
+  <message><source>null</source>
+    <translation>null</translation></message>
+  <message><source>number</source>
+    <translation>Zahl</translation></message>
+  <message><source>object</source>
+    <translation>Objekt</translation></message>
   <message><source>rare and long values are not counted</source>
     <translation>seltene und lange Werte werden nicht gezählt</translation></message>
+  <message><source>text</source>
+    <translation>Text</translation></message>
+  <message><source>there are too many different values to count</source>
+    <translation>es gibt zu viele verschiedene Werte, um sie zu zählen</translation></message>
+  <message><source>time</source>
+    <translation>Zeit</translation></message>
 </context>
 <context>
   <name>FindAnything</name>
@@ -8053,6 +8147,8 @@
     <translation>%1 ist keine Share-Gruppe, daher zählt Kafka ihre Zustellungen nicht.</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 wird noch nicht aufgeführt</translation></message>
+  <message><source>%1 keeps running, and its offsets in topics that it no longer reads are deleted.</source>
+    <translation>%1 läuft weiter. Die Offsets der Gruppe in Topics, die sie nicht mehr liest, werden gelöscht.</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 Nachrichten</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
@@ -8235,8 +8331,8 @@
     <translation>Offsets von %1 zurücksetzen</translation></message>
   <message><source>Reset the offsets of %1</source><comment>done</comment>
     <translation>Offsets von %1 zurückgesetzt</translation></message>
-  <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it.</source>
-    <translation>Den Offset einer Partition setzen: orders:0=42. Der Offset „none“ löscht ihn.</translation></message>
+  <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it, and orders=none deletes all in the topic. A running group can delete those of a topic that it no longer reads.</source>
+    <translation>Den Offset einer Partition setzen: orders:0=42. Der Offset „none“ löscht ihn, und orders=none löscht alle im Topic. Bei einer laufenden Gruppe lassen sich die Offsets eines Topics löschen, das sie nicht mehr liest.</translation></message>
   <message><source>Show a group's offsets, lag and members</source>
     <translation>Offsets, Lag und Mitglieder einer Gruppe anzeigen</translation></message>
   <message><source>Show a share group's messages in flight</source>
@@ -8309,6 +8405,8 @@
     <translation>Rückgängigmachen erstellt die Gruppe samt ihren Offsets neu.</translation></message>
   <message><source>Undo restores the current offsets if the group has not read since.</source>
     <translation>Rückgängigmachen stellt die aktuellen Offsets wieder her, sofern die Gruppe seitdem nicht gelesen hat.</translation></message>
+  <message><source>Undo restores the offsets, but only while the group's consumers are stopped.</source>
+    <translation>„Rückgängig“ stellt die Offsets wieder her, aber nur, solange die Consumer der Gruppe gestoppt sind.</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them.</source>
     <translation>Rückgängigmachen stellt die Start-Offsets wieder her, aber nicht die Bestätigungen danach.</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them: up to %1 would be delivered again.</source>
@@ -8327,6 +8425,8 @@
     <translation>eine Gruppe braucht einen Namen</translation></message>
   <message><source>a group with this name already exists</source>
     <translation>eine Gruppe mit diesem Namen gibt es bereits</translation></message>
+  <message><source>a member of the group still subscribes to %1</source>
+    <translation>ein Mitglied der Gruppe hat %1 noch abonniert</translation></message>
   <message><source>acknowledged</source>
     <translation>bestätigt</translation></message>
   <message><source>an offset cannot be negative; to go back, use --shift-by</source>
@@ -8401,6 +8501,8 @@
     <translation>die Gruppe hat keine Offsets; wählen Sie ein Topic, um ihr welche zu geben</translation></message>
   <message><source>the group is %1; offsets can only be reset while it has no members</source>
     <translation>die Gruppe ist im Zustand %1; Offsets lassen sich nur zurücksetzen, solange sie keine Mitglieder hat</translation></message>
+  <message><source>the group still reads %1 (%2): stop those consumers before deleting its offsets there</source>
+    <translation>die Gruppe liest %1 noch (%2): Stoppen Sie diese Consumer, bevor Sie dort die Offsets der Gruppe löschen</translation></message>
   <message><source>the offset of %1 could not be committed: %2</source>
     <translation>der Offset von %1 konnte nicht committet werden: %2</translation></message>
   <message><source>the offset of %1 could not be read: %2</source>
@@ -10797,6 +10899,8 @@
     <translation>Methode</translation></message>
   <message><source>No field is masked.</source>
     <translation>Kein Feld wird maskiert.</translation></message>
+  <message><source>No message in a sample of %1 has %2. If the name is mistyped, this rule masks nothing.</source>
+    <translation>In einer Stichprobe der Größe %1 enthält keine Nachricht %2. Wenn der Name falsch geschrieben ist, maskiert diese Regel nichts.</translation></message>
   <message><source>No unmasked field of the sample looks personal.</source>
     <translation>Kein unmaskiertes Feld der Stichprobe sieht personenbezogen aus.</translation></message>
   <message><source>Only the rules that apply to this topic.</source>
@@ -10815,6 +10919,8 @@
     <translation>In einem Key, der als %1 gelesen wird, kann Samsa die maskierten Felder nicht sicher finden.</translation></message>
   <message><source>Samsa cannot find the masked fields for certain in a value that reads as %1.</source>
     <translation>In einem Wert, der als %1 gelesen wird, kann Samsa die maskierten Felder nicht sicher finden.</translation></message>
+  <message><source>Samsa could not check that messages have %1, so check its spelling.</source>
+    <translation>Samsa konnte nicht prüfen, ob Nachrichten %1 enthalten. Kontrollieren Sie daher die Schreibweise.</translation></message>
   <message><source>Samsa will apply the new masking rules to %1.</source>
     <translation>Samsa wendet die neuen Maskierungsregeln auf %1 an.</translation></message>
   <message><source>Samsa will stop masking %1.</source>
@@ -11004,6 +11110,17 @@
     <translation>Es gibt immer einen Key</translation></message>
   <message><source>there is no such field</source>
     <translation>Ein solches Feld gibt es nicht</translation></message>
+</context>
+<context>
+  <name>MessageFormat</name>
+  <message><source>%1 is not a placeholder</source>
+    <translation>%1 ist kein Platzhalter</translation></message>
+  <message><source>a placeholder takes no modifier in braces</source>
+    <translation>ein Platzhalter erlaubt keinen Modifikator in geschweiften Klammern</translation></message>
+  <message><source>the template has no placeholder</source>
+    <translation>die Vorlage enthält keinen Platzhalter</translation></message>
+  <message><source>use %k (key), %v or %s (value), %h (headers), %t (topic), %p (partition), %o (offset), %T or %d (timestamp), %K and %V (lengths), %%, \n and \t</source>
+    <translation>verwenden Sie %k (Key), %v oder %s (Wert), %h (Header), %t (Topic), %p (Partition), %o (Offset), %T oder %d (Zeitstempel), %K und %V (Längen), %%, \n und \t</translation></message>
 </context>
 <context>
   <name>Mirrors</name>
@@ -11447,8 +11564,6 @@
     <translation>die JAAS-Anmeldung für %1</translation></message>
   <message><source>the audit log has no failover to %1, so give the time of the failover</source>
     <translation>das Audit-Log enthält kein Failover nach %1, geben Sie daher den Zeitpunkt des Failovers an</translation></message>
-  <message><source>the batch at offset %1 is damaged</source>
-    <translation>der Batch bei Offset %1 ist beschädigt</translation></message>
   <message><source>the checkpoint does not fit</source>
     <translation>der Checkpoint passt nicht</translation></message>
   <message><source>the group can already continue on this cluster.</source>
@@ -12024,6 +12139,8 @@
 </context>
 <context>
   <name>Profiler</name>
+  <message><source>%1 to %2</source>
+    <translation>%1 bis %2</translation></message>
   <message><source>%1, schema %2</source>
     <translation>%1, Schema %2</translation></message>
   <message><source>All committed messages were read: %1.</source>
@@ -12042,8 +12159,8 @@
     <translation>Format</translation></message>
   <message><source>Formats, sizes and partitions</source>
     <translation>Formate, Größen und Partitionen</translation></message>
-  <message><source>It counts formats, sizes, hot keys, and the types, nulls and values of each field.</source>
-    <translation>Der Befehl zählt Formate, Größen, häufige Schlüssel sowie Typen, Nullwerte und Werte jedes Feldes.</translation></message>
+  <message><source>It counts formats, sizes, hot keys, and the types, nulls, values and range of each field.</source>
+    <translation>Der Befehl ermittelt Formate, Größen, häufige Keys sowie Typen, Nullwerte, Werte und Wertebereich jedes Feldes.</translation></message>
   <message><source>Kind</source>
     <translation>Art</translation></message>
   <message><source>Messages read: %1.</source>
@@ -12058,6 +12175,8 @@
     <translation>Null oder fehlt</translation></message>
   <message><source>Offsets</source>
     <translation>Offsets</translation></message>
+  <message><source>Range</source>
+    <translation>Wertebereich</translation></message>
   <message><source>Read about so many of the newest messages.</source>
     <translation>Liest etwa so viele der neuesten Nachrichten.</translation></message>
   <message><source>Read all messages that are not in remote storage.</source>
@@ -13078,30 +13197,20 @@
     <translation>%1, Versionen %2 und %3</translation></message>
   <message><source>%1, versions %2 to %3</source>
     <translation>%1, Versionen %2 bis %3</translation></message>
-  <message><source>%1. If the target does not support transactions, send without them.</source>
-    <translation>%1. Wenn das Ziel keine Transaktionen unterstützt, senden Sie ohne sie.</translation></message>
+  <message><source>%1. If the target or this login cannot use transactions, send without them (--without-transactions).</source>
+    <translation>%1. Wenn das Ziel oder diese Anmeldung keine Transaktionen verwenden kann, senden Sie ohne sie (--without-transactions).</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
     <translation>%1. Um jede Zeile unverändert zu senden, lesen Sie die Datei als Zeilen (--lines)</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1: %2.</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
     <translation>%1; bis zu %2 können doppelt angekommen sein</translation></message>
-  <message><source>%1; without idempotence, a retry may have stored it twice</source>
-    <translation>%1; ohne Idempotenz kann ein erneuter Versuch die Nachricht doppelt gespeichert haben</translation></message>
   <message><source>1 message</source>
     <translation>1 Nachricht</translation></message>
   <message><source>1 partition</source>
     <translation>1 Partition</translation></message>
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>Eine Zelle beginnt mit einem Anführungszeichen, endet aber nicht mit einem. Setzen Sie die ganze Zelle in Anführungszeichen, und verdoppeln Sie die darin enthaltenen.</translation></message>
-  <message><source>A file whose bytes are the key.</source>
-    <translation>Eine Datei, deren Bytes der Key sind.</translation></message>
-  <message><source>A file whose bytes are the value.</source>
-    <translation>Eine Datei, deren Bytes der Wert sind.</translation></message>
-  <message><source>A file with one header on each line, as NAME=VALUE.</source>
-    <translation>Eine Datei mit einem Header pro Zeile, als NAME=VALUE.</translation></message>
-  <message><source>A header as NAME=VALUE.</source>
-    <translation>Ein Header als NAME=VALUE.</translation></message>
   <message><source>A header has no “key”.</source>
     <translation>Ein Header hat kein „key“.</translation></message>
   <message><source>A header has “%1” twice.</source>
@@ -13112,16 +13221,12 @@
     <translation>Ein Header ist kein gültiges JSON.</translation></message>
   <message><source>A message can land in a different partition than earlier ones with its key, and a tombstone then deletes nothing.</source>
     <translation>Eine Nachricht kann in einer anderen Partition landen als frühere mit ihrem Key, und ein Tombstone löscht dann nichts.</translation></message>
-  <message><source>A null value is a tombstone: in a compacted topic it deletes its key.</source>
-    <translation>Ein Null-Wert ist ein Tombstone: In einem Topic mit Compaction löscht er seinen Key.</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>Eine Zeile beginnt mit „Total“. Sie wird wie die anderen gesendet.</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
     <translation>Eine Tabelle kann keine Tombstones kennzeichnen. Werte, die leer oder „null“ sind, werden als Text gesendet und löschen keinen Key.</translation></message>
   <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
     <translation>In %1 ist eine Transaktion offen. Das Senden endet, wo die Transaktion beginnt, und lässt alles aus, was seitdem von irgendeinem Producer in dieselbe Partition geschrieben wurde (insgesamt bis zu %2).</translation></message>
-  <message><source>All consumers of the topic will receive it.</source>
-    <translation>Alle Consumer des Topics werden sie erhalten.</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
     <translation>Ein Apostroph vor einer Zahl oder Formel, wie in '01067, sorgt nur dafür, dass sie in einer Tabellenkalkulation Text bleibt. Er wird nicht gesendet.</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
@@ -13132,8 +13237,6 @@
     <translation>Höchstens %1 Nachricht</translation></message>
   <message><source>At most %1 messages</source>
     <translation>Höchstens %1 Nachrichten</translation></message>
-  <message><source>Cannot be undone.</source>
-    <translation>Kann nicht rückgängig gemacht werden.</translation></message>
   <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
     <translation>Nicht rückgängig zu machen: Einzelne Nachrichten lassen sich nicht aus einem Topic löschen.</translation></message>
   <message><source>Cell %1 is in a column without a name. Put a value that contains the separator in quotes.</source>
@@ -13186,8 +13289,6 @@
     <translation>Es wird ohne Ratenlimit fortgesetzt. Die frühere Version von Samsa, die es begonnen hat, hat nicht festgehalten, ob es eines hatte.</translation></message>
   <message><source>It differs from the console consumer's other lines, probably because a message contains a line break or a tab. %1.</source>
     <translation>Sie weicht von den anderen Zeilen des Console Consumers ab, vermutlich weil eine Nachricht einen Zeilenumbruch oder Tabulator enthält. %1.</translation></message>
-  <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
-    <translation>Sie wurde bereits erneut gesendet. Ein weiteres Senden erzeugt ein Duplikat.</translation></message>
   <message><source>It has no value because rpk ran with --meta-only.</source>
     <translation>Sie hat keinen Wert, weil rpk mit --meta-only lief.</translation></message>
   <message><source>It has no “value”; null writes a tombstone.</source>
@@ -13332,28 +13433,18 @@
     <translation>Die Schemas wurden an einer Stichprobe von %1 der Nachrichten geprüft. Andere können andere Schema-IDs haben.</translation></message>
   <message><source>Searching: %1 of at most %2</source>
     <translation>Suche: %1 von höchstens %2</translation></message>
-  <message><source>Send a null value, which deletes the key in a compacted topic.</source>
-    <translation>Einen Null-Wert senden, der in einem Topic mit Compaction den Key löscht.</translation></message>
   <message><source>Send again</source>
     <translation>Erneut senden</translation></message>
   <message><source>Send again or import</source>
     <translation>Erneut senden oder importieren</translation></message>
-  <message><source>Send message</source>
-    <translation>Nachricht senden</translation></message>
-  <message><source>Send message to %1</source>
-    <translation>Nachricht an %1 senden</translation></message>
   <message><source>Send messages from %1 again</source>
     <translation>Nachrichten aus %1 erneut senden</translation></message>
   <message><source>Send messages from %1 again, to %2</source>
     <translation>Nachrichten aus %1 erneut an %2 senden</translation></message>
-  <message><source>Send one message</source>
-    <translation>Eine Nachricht senden</translation></message>
   <message><source>Sending began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>Das Senden hat ohne Transaktionen begonnen und geht so weiter: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>Das Senden wurde unterbrochen. Consumer mit isolation.level=read_uncommitted, dem Standard der Java-Clients, lesen auch die abgebrochene Transaktion und sehen daher manche Nachrichten möglicherweise doppelt.</translation></message>
-  <message><source>Sent a message to %1</source>
-    <translation>Nachricht an %1 gesendet</translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>Nachrichten aus %1 erneut gesendet</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
@@ -13404,14 +13495,10 @@
     <translation>Die Gruppe %1, die den Fortschritt des Sendens gespeichert hat, konnte nicht gelöscht werden. Sie verschwindet, wenn ihre Offsets ablaufen.</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>Die Header, die den Fehler beschreiben, werden weggelassen. Die Dead Letters bleiben in %1.</translation></message>
-  <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send a file of messages, use samsa import.</source>
-    <translation>Key und Wert werden wie angegeben gesendet. Mit samsa send können Sie sie nach einem Schema kodieren oder Testdaten erzeugen. Eine Datei mit Nachrichten senden Sie mit samsa import.</translation></message>
   <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
     <translation>Der Schlüssel ändert sich, aber jede Nachricht geht in ihre ursprüngliche Partition zurück, in die der neue Schlüssel vielleicht nicht gehört.</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>Der Key passt nicht zu %1: %2</translation></message>
-  <message><source>The key, as text. Without one, the key is null.</source>
-    <translation>Der Key als Text. Ohne Angabe ist der Key null.</translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>Die Keys werden maskiert, behalten aber ihre Partitionen. Sie liegen daher nicht dort, wo ein Producer sie ablegen würde.</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
@@ -13426,8 +13513,6 @@
     <translation>Die Nachricht in Partition %1, Offset %2 hat die Schema-ID %3, die die Registry der Quelle nicht kennt und die auf dem Ziel ein anderes Schema bezeichnet.</translation></message>
   <message><source>The message is withheld, because it could not be masked.</source>
     <translation>Die Nachricht wird zurückgehalten, weil sie nicht maskiert werden konnte.</translation></message>
-  <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
-    <translation>Der Zeitstempel der Nachricht, etwa 2026-11-26T14:00. Ohne Angabe gilt die aktuelle Zeit.</translation></message>
   <message><source>The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no schema registry for the target, so it could not check what they mean there.</source>
     <translation>Die Nachrichten scheinen Schema-IDs zu tragen, die unverändert gesendet werden. Samsa kennt keine Schema Registry für das Ziel und konnte daher nicht prüfen, was sie dort bedeuten.</translation></message>
   <message><source>The messages carry schema IDs, but Samsa knows no schema registry for the source. Add it to the connection (or name it with --registry).</source>
@@ -13440,8 +13525,6 @@
     <translation>Die neuesten Werte in %1 sind binär: Zahlen oder kurze Werte mit Schema. Text passt nicht dazu; wählen Sie für den Wert ein Subject oder Base64.</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>Die Partitionszahl von %1 ist %2, die der Quelle %3. Die Reihenfolge bleibt daher nur unter Nachrichten mit demselben Key erhalten.</translation></message>
-  <message><source>The partition. Without it, the key decides, as in Java's producer.</source>
-    <translation>Die Partition. Ohne Angabe entscheidet der Key, wie beim Java-Producer.</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used.</source>
     <translation>Die auf dem Ziel gespeicherte Position ist abgelaufen, daher wurde die auf diesem Rechner gespeicherte verwendet.</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used. The last batch may have arrived twice.</source>
@@ -13486,16 +13569,14 @@
     <translation>Das Topic nimmt Nachrichten von höchstens %1 an (max.message.bytes), die Quelle bis zu %2: Das Senden endet bei der ersten größeren.</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes); one of these is %2.</source>
     <translation>Das Topic nimmt Nachrichten bis höchstens %1 an (max.message.bytes); eine von diesen hat %2.</translation></message>
-  <message><source>The topic.</source>
-    <translation>Das Topic.</translation></message>
   <message><source>The value does not fit %1: %2</source>
     <translation>Der Wert passt nicht zu %1: %2</translation></message>
-  <message><source>The value, as text.</source>
-    <translation>Der Wert als Text.</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>Es kann weitere geben. Grund: %1.</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
+  <message><source>This login may not use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
+    <translation>Diese Anmeldung darf keine Transaktionen verwenden: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren. Für Transaktionen braucht sie Zugriff auf die Transaktions-IDs und Gruppen, die mit %2 beginnen.</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>Diese Nachricht wurde von der Maskierung zurückgehalten, daher enthält die Datei ihren Inhalt nicht.</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
@@ -13540,8 +13621,6 @@
     <translation>ein bzip2-Archiv: Entpacken Sie es</translation></message>
   <message><source>a copy cannot leave a field visible if its source has masking rules. Add the rule to the source instead</source>
     <translation>eine Kopie kann kein Feld sichtbar lassen, wenn ihre Quelle Maskierungsregeln hat. Fügen Sie die Regel stattdessen der Quelle hinzu</translation></message>
-  <message><source>a partition cannot be negative</source>
-    <translation>eine Partition kann nicht negativ sein</translation></message>
   <message><source>a schema without a name</source>
     <translation>ein Schema ohne Namen</translation></message>
   <message><source>a source and a target topic are needed</source>
@@ -13574,12 +13653,8 @@
     <translation>ein anderer Prozess führt es gerade aus</translation></message>
   <message><source>at most %1</source>
     <translation>höchstens %1</translation></message>
-  <message><source>based on</source>
-    <translation>basiert auf</translation></message>
   <message><source>before %1</source>
     <translation>vor %1</translation></message>
-  <message><source>by key</source>
-    <translation>nach Key</translation></message>
   <message><source>change</source>
     <translation>Änderung</translation></message>
   <message><source>changed fields</source>
@@ -13606,8 +13681,6 @@
     <translation>verworfen, außer denen, die ein Schema nennen</translation></message>
   <message><source>duplicates</source>
     <translation>Duplikate</translation></message>
-  <message><source>empty</source>
-    <translation>leer</translation></message>
   <message><source>encode messages for %1</source>
     <translation>Nachrichten für %1 kodieren</translation></message>
   <message><source>find the schema of the keys of %1</source>
@@ -13632,10 +13705,6 @@
     <translation>aus dem Feld %1; %2 Nachricht hat keinen</translation></message>
   <message><source>from the field %1; %2 messages have none</source>
     <translation>aus dem Feld %1; %2 Nachrichten haben keinen</translation></message>
-  <message><source>give exactly one of VALUE, --value-file and --tombstone</source>
-    <translation>geben Sie genau eines von VALUE, --value-file und --tombstone an</translation></message>
-  <message><source>give only one of --key and --key-file</source>
-    <translation>geben Sie nur eine der Optionen --key und --key-file an</translation></message>
   <message><source>headers</source>
     <translation>Header</translation></message>
   <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
@@ -13672,10 +13741,6 @@
     <translation>beibehalten</translation></message>
   <message><source>kept, because the keys do not show which partitioner placed them</source>
     <translation>beibehalten, weil die Keys nicht zeigen, welcher Partitioner sie verteilt hat</translation></message>
-  <message><source>key</source>
-    <translation>Key</translation></message>
-  <message><source>key %1, value %2</source>
-    <translation>Key %1, Wert %2</translation></message>
   <message><source>key schema</source>
     <translation>Key-Schema</translation></message>
   <message><source>keys</source>
@@ -13720,8 +13785,6 @@
     <translation>keine benennbaren, aber die Bytes unterscheiden sich</translation></message>
   <message><source>nothing</source>
     <translation>nichts</translation></message>
-  <message><source>null</source>
-    <translation>null</translation></message>
   <message><source>offset %1</source>
     <translation>Offset %1</translation></message>
   <message><source>offsets</source>
@@ -13732,8 +13795,6 @@
     <translation>in diesem Tarif von %1 muss das Ziel %2 heißen</translation></message>
   <message><source>original</source>
     <translation>Original</translation></message>
-  <message><source>partition</source>
-    <translation>Partition</translation></message>
   <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
     <translation>Partition %1 bei Offset %2: %3. Nachrichten, die die Quelle inzwischen gelöscht hat, können nicht gesendet werden.</translation></message>
   <message><source>partition %1, offset %2</source>
@@ -13768,10 +13829,6 @@
     <translation>Schema-IDs</translation></message>
   <message><source>semicolon-separated values</source>
     <translation>durch Semikolons getrennte Werte</translation></message>
-  <message><source>send a message</source>
-    <translation>Nachricht senden</translation></message>
-  <message><source>send a message to %1</source>
-    <translation>Nachricht an %1 senden</translation></message>
   <message><source>send to %1</source>
     <translation>an %1 senden</translation></message>
   <message><source>size</source>
@@ -13798,8 +13855,6 @@
     <translation>die Broker haben diese Nachrichten nicht geliefert</translation></message>
   <message><source>the connection has no schema registry; add one to it (or use --registry)</source>
     <translation>die Verbindung hat keine Schema Registry; fügen Sie ihr eine hinzu (oder verwenden Sie --registry)</translation></message>
-  <message><source>the content of messages is not stored, so it must be entered again</source>
-    <translation>der Inhalt von Nachrichten wird nicht gespeichert und muss daher erneut eingegeben werden</translation></message>
   <message><source>the field “%1” holds a list of exported messages: import that list alone (jq .%1), or read the whole object as one value (--values)</source>
     <translation>das Feld „%1“ enthält eine Liste exportierter Nachrichten: Importieren Sie nur diese Liste (jq .%1) oder lesen Sie das ganze Objekt als einen Wert (--values)</translation></message>
   <message><source>the file contains no messages</source>
@@ -13830,8 +13885,6 @@
     <translation>das Ziel hat die gespeicherte Position noch nicht geliefert (%1)</translation></message>
   <message><source>the time of sending</source>
     <translation>der Sendezeitpunkt</translation></message>
-  <message><source>the topic is compacted, so the message needs a key</source>
-    <translation>das Topic nutzt Compaction, daher braucht die Nachricht einen Key</translation></message>
   <message><source>the topic was created, but its partitions have no leaders yet</source>
     <translation>das Topic wurde erstellt, aber seine Partitionen haben noch keine Leader</translation></message>
   <message><source>the value</source>
@@ -13840,8 +13893,6 @@
     <translation>der Wert eines Headers</translation></message>
   <message><source>there are no messages in that range</source>
     <translation>in diesem Bereich gibt es keine Nachrichten</translation></message>
-  <message><source>there is no partition %1</source>
-    <translation>die Partition %1 gibt es nicht</translation></message>
   <message><source>there is no such file</source>
     <translation>diese Datei gibt es nicht</translation></message>
   <message><source>there is no such topic</source>
@@ -13858,8 +13909,8 @@
     <translation>dies ist eine Ausgabe von Kafkas Console Consumer, aber %1. %2</translation></message>
   <message><source>this looks like a consumer's output, with offsets or status lines among the values. %1</source>
     <translation>dies sieht aus wie die Ausgabe eines Consumers, mit Offsets oder Statuszeilen zwischen den Werten. %1</translation></message>
-  <message><source>this looks like a table, but row %1 does not name its columns. Add a header line, such as key,value with the file's separator</source>
-    <translation>dies sieht aus wie eine Tabelle, aber Zeile %1 benennt ihre Spalten nicht. Fügen Sie eine Kopfzeile hinzu, etwa key,value mit dem Trennzeichen der Datei</translation></message>
+  <message><source>this looks like a table, but row %1 could be data that does not name its columns. If it does name them, read the file as a table with a header row (--header-row). If the lines are keys and values, put the line key%2value above them (or use samsa produce --key-separator)</source>
+    <translation>dies sieht aus wie eine Tabelle, aber Zeile %1 könnte Daten statt Spaltennamen enthalten. Wenn sie die Spalten benennt, lesen Sie die Datei als Tabelle mit Kopfzeile (--header-row). Wenn die Zeilen Keys und Werte sind, fügen Sie darüber die Zeile key%2value ein (oder verwenden Sie samsa produce --key-separator)</translation></message>
   <message><source>this looks like exported messages, but Samsa cannot place the column “%1”. Remove the column, or send each row as a JSON object by reading it as a value (--values)</source>
     <translation>das sieht nach exportierten Nachrichten aus, aber Samsa kann die Spalte „%1“ nicht zuordnen. Entfernen Sie die Spalte oder senden Sie jede Zeile als JSON-Objekt, indem Sie sie als Wert lesen (--values)</translation></message>
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
@@ -13876,14 +13927,10 @@
     <translation>unverändert</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
-  <message><source>value</source>
-    <translation>Wert</translation></message>
   <message><source>value schema</source>
     <translation>Wert-Schema</translation></message>
   <message><source>write PARTITION:OFFSET or PARTITION:FIRST-LAST, for example 0:5-9,2:17</source>
     <translation>schreiben Sie PARTITION:OFFSET oder PARTITION:FIRST-LAST, zum Beispiel 0:5-9,2:17</translation></message>
-  <message><source>write each header as NAME=VALUE</source>
-    <translation>schreiben Sie jeden Header als NAME=VALUE</translation></message>
   <message><source>“%1” has no “payload”.</source>
     <translation>„%1“ hat kein „payload“.</translation></message>
   <message><source>“%1” is not a field of a header: it has “key” and “value”.</source>
@@ -14235,6 +14282,8 @@
   <name>Search</name>
   <message><source>an open transaction holds these messages back</source>
     <translation>eine offene Transaktion hält diese Nachrichten zurück</translation></message>
+  <message><source>partition %1 now ends before offset %2, so the topic was created again or has lost messages</source>
+    <translation>Partition %1 endet jetzt vor Offset %2, also wurde das Topic neu erstellt oder hat Nachrichten verloren</translation></message>
 </context>
 <context>
   <name>SearchMessages</name>
@@ -14274,16 +14323,16 @@
     <translation>Partition</translation></message>
   <message><source>Problem</source>
     <translation>Problem</translation></message>
-  <message><source>Read only the last so many offsets of each partition.</source>
-    <translation>Nur so viele letzte Offsets jeder Partition lesen.</translation></message>
+  <message><source>Read only the newest so many messages of the topic.</source>
+    <translation>Nur die angegebene Anzahl der neuesten Nachrichten des Topics lesen.</translation></message>
   <message><source>Read only this partition.</source>
     <translation>Nur diese Partition lesen.</translation></message>
   <message><source>Show a few matching messages, decoded</source>
     <translation>Einige passende Nachrichten dekodiert anzeigen</translation></message>
   <message><source>Show masked fields as they are. The audit log records this.</source>
     <translation>Maskierte Felder im Original anzeigen. Das Audit-Log hält dies fest.</translation></message>
-  <message><source>Stop after so many matches.</source>
-    <translation>Nach so vielen Treffern stoppen.</translation></message>
+  <message><source>Stop after so many matches. The default is 10, or the whole of a tail.</source>
+    <translation>Nach so vielen Treffern stoppen. Standard ist 10, bei tail die gesamte angegebene Anzahl.</translation></message>
   <message><source>Stop after so many seconds.</source>
     <translation>Nach so vielen Sekunden stoppen.</translation></message>
   <message><source>The earliest timestamp, such as "2 h ago".</source>
@@ -15461,11 +15510,13 @@
 </context>
 <context>
   <name>Sql</name>
-  <message><source>%1 calculates with a time. Add an interval, as in + INTERVAL '2 hours', or turn the time into milliseconds with moment()</source>
-    <translation>%1 rechnet mit einer Zeit. Addieren Sie ein Intervall, etwa + INTERVAL '2 hours', oder wandeln Sie die Zeit mit moment() in Millisekunden um</translation></message>
   <message><source>%1 counts milliseconds. To match it as a text, write datetime(%1)</source>
     <translation>%1 zählt Millisekunden. Schreiben Sie datetime(%1) für einen Vergleich als Text</translation></message>
-  <message><source>%1 has a value that is not a number. try_number(x) gives NULL for such a value, replace(x, ',', '.') mends a decimal comma, and moment(x) turns a time into milliseconds</source>
+  <message><source>%1 does arithmetic on a time. Add an interval, as in + INTERVAL '2 hours', or turn the time into milliseconds with moment()</source>
+    <translation>%1 rechnet mit einer Zeit. Addieren Sie ein Intervall, etwa + INTERVAL '2 hours', oder wandeln Sie die Zeit mit moment() in Millisekunden um</translation></message>
+  <message><source>%1 does not name one field. Write a name like customer.id, lines[0].sku, key or headers.trace-id</source>
+    <translation>%1 bezeichnet kein einzelnes Feld. Schreiben Sie einen Namen wie customer.id, lines[0].sku, key oder headers.trace-id</translation></message>
+  <message><source>%1 has a value that is not a number. try_number(x) gives NULL for such a value, replace(x, ',', '.') fixes a decimal comma, and moment(x) turns a time into milliseconds</source>
     <translation>%1 hat einen Wert, der keine Zahl ist. try_number(x) liefert dafür NULL, replace(x, ',', '.') ersetzt ein Dezimalkomma, und moment(x) wandelt eine Zeit in Millisekunden um</translation></message>
   <message><source>%1 has a value that is not a time such as 2026-11-26 14:00. moment(x) reads other spellings</source>
     <translation>%1 hat einen Wert, der keine Zeit wie 2026-11-26 14:00 ist. moment(x) liest andere Schreibweisen</translation></message>
@@ -15473,16 +15524,18 @@
     <translation>%1 hat in den beiden Tabellen verschiedene Typen. Verknüpfen Sie die Tabellen mit ON a.%1 = b.%1</translation></message>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 hat Maskierungsregeln, daher sieht die Abfrage die maskierten Werte.</translation></message>
+  <message><source>%1 has masking rules, so the query sees substitutes for %2. Comparing those with an original finds nothing.</source>
+    <translation>%1 hat Maskierungsregeln, daher sieht die Abfrage Ersatzwerte für %2. Ein Vergleich mit einem Originalwert findet nichts.</translation></message>
   <message><source>%1 has mixed types. Numbers are ordered before times, and times before other texts.</source>
     <translation>%1 hat gemischte Typen. Zahlen werden vor Zeiten einsortiert und Zeiten vor anderen Texten.</translation></message>
   <message><source>%1 holds numbers in quotes, which are ordered as texts. To order them by value, write CAST(%1 AS DECIMAL).</source>
     <translation>%1 enthält Zahlen in Anführungszeichen, die als Text sortiert werden. Um sie nach Wert zu sortieren, schreiben Sie CAST(%1 AS DECIMAL).</translation></message>
-  <message><source>%1 is a list or an object. Take it apart with unnest() or -&gt;&gt;</source>
-    <translation>%1 ist eine Liste oder ein Objekt. Verwenden Sie zum Zerlegen unnest() oder -&gt;&gt;</translation></message>
+  <message><source>%1 is a list or an object. Use unnest() or -&gt;&gt; to read its parts</source>
+    <translation>%1 ist eine Liste oder ein Objekt. Lesen Sie die Bestandteile mit unnest() oder -&gt;&gt;</translation></message>
   <message><source>%1 is a number, and %2 is not</source>
     <translation>%1 ist eine Zahl, %2 aber nicht</translation></message>
-  <message><source>%1 is a text, so it is neither less nor greater than the number %2</source>
-    <translation>%1 ist ein Text und daher weder kleiner noch größer als die Zahl %2</translation></message>
+  <message><source>%1 is a text, so it cannot be compared with the number %2</source>
+    <translation>%1 ist ein Text und lässt sich daher nicht mit der Zahl %2 vergleichen</translation></message>
   <message><source>%1 is a time, and %2 is not. Write it like '2026-11-26 14:00'</source>
     <translation>%1 ist eine Zeit, %2 aber nicht. Schreiben Sie eine Zeit wie '2026-11-26 14:00'</translation></message>
   <message><source>%1 is a time, and %2 is not: %3</source>
@@ -15491,10 +15544,12 @@
     <translation>%1 ist eine Zeit, keine Zahl. moment(%1) liefert ihre Millisekunden</translation></message>
   <message><source>%1 is a time, so it cannot be compared with a length of time. Write it like now() - INTERVAL '1 hour'</source>
     <translation>%1 ist eine Zeit und lässt sich daher nicht mit einer Dauer vergleichen. Schreiben Sie etwa now() - INTERVAL '1 hour'</translation></message>
-  <message><source>%1 is a time, so the number in RANGE has no unit. Write ORDER BY epoch(%1) to count seconds, or ORDER BY date(%1) to count days</source>
-    <translation>%1 ist eine Zeit, daher hat die Zahl in RANGE keine Einheit. Schreiben Sie ORDER BY epoch(%1), um Sekunden zu zählen, oder ORDER BY date(%1), um Tage zu zählen</translation></message>
+  <message><source>%1 is a time, so the number in RANGE has no unit. Write an interval, as in RANGE INTERVAL '1 hour' PRECEDING, or ORDER BY epoch(%1) to count seconds</source>
+    <translation>%1 ist eine Zeit, daher hat die Zahl in RANGE keine Einheit. Schreiben Sie ein Intervall, etwa RANGE INTERVAL '1 hour' PRECEDING, oder ORDER BY epoch(%1), um Sekunden zu zählen</translation></message>
   <message><source>%1 is an object. Name one of its fields, such as %1.%2</source>
     <translation>%1 ist ein Objekt. Nennen Sie eines seiner Felder, etwa %1.%2</translation></message>
+  <message><source>%1 is compared as text because the other side is text, so '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
+    <translation>%1 wird als Text verglichen, weil die andere Seite ein Text ist; '10' ist also kleiner als '9'. Um wie ORDER BY nach Wert zu vergleichen, schreiben Sie CAST(%1 AS DECIMAL).</translation></message>
   <message><source>%1 is neither true nor false. Compare it with a value</source>
     <translation>%1 ist weder true noch false. Vergleichen Sie den Ausdruck mit einem Wert</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
@@ -15503,6 +15558,8 @@
     <translation>%1 ist keine Zeit. Um eine Dauer zu verlängern, addieren Sie Millisekunden</translation></message>
   <message><source>%1 is too large for an integer. Cast it to DECIMAL</source>
     <translation>%1 ist zu groß für eine Ganzzahl. Wandeln Sie den Wert in DECIMAL um</translation></message>
+  <message><source>%1 matches several fields. Write it in the exact case, such as %2</source>
+    <translation>%1 passt auf mehrere Felder. Verwenden Sie die genaue Groß- und Kleinschreibung, etwa %2</translation></message>
   <message><source>%1 may be seconds since 1970, or a duration in milliseconds. Write to_timestamp(x) for a time, or x / 1000.0 for the seconds of a duration</source>
     <translation>%1 kann Sekunden seit 1970 oder eine Dauer in Millisekunden bedeuten. Schreiben Sie to_timestamp(x) für eine Zeit oder x / 1000.0 für die Sekunden einer Dauer</translation></message>
   <message><source>%1 of the %2 sampled messages of %3 could not be read: %4</source>
@@ -15519,22 +15576,22 @@
     <translation>'%1' ist keine Zeit. Schreiben Sie etwa '2026-11-26 14:00' oder moment('2 h ago')</translation></message>
   <message><source>'%1' is not an interval. Write one as '1 day 6 hours', with units from milliseconds to years</source>
     <translation>'%1' ist kein Intervall. Schreiben Sie etwa '1 day 6 hours', mit Einheiten von milliseconds bis years</translation></message>
-  <message><source>-&gt; gives JSON, in which a text has quotes. Write -&gt;&gt; to compare it with %1</source>
-    <translation>-&gt; liefert JSON, in dem Text in Anführungszeichen steht. Schreiben Sie -&gt;&gt; für den Vergleich mit %1</translation></message>
+  <message><source>-&gt; returns JSON, where strings keep their quotes. Write -&gt;&gt; to compare it with %1</source>
+    <translation>-&gt; liefert JSON, in dem Zeichenketten ihre Anführungszeichen behalten. Schreiben Sie -&gt;&gt; für den Vergleich mit %1</translation></message>
   <message><source>A calculation has more than 38 digits, so its result is rounded.</source>
     <translation>Eine Berechnung hat mehr als 38 Stellen, daher wird ihr Ergebnis gerundet.</translation></message>
+  <message><source>A field that was not in the sample is written value-&gt;&gt;'$.name'</source>
+    <translation>Ein Feld, das nicht in der Stichprobe war, schreiben Sie als value-&gt;&gt;'$.name'</translation></message>
   <message><source>A name with a hyphen needs double quotes</source>
     <translation>Ein Name mit Bindestrich braucht doppelte Anführungszeichen</translation></message>
-  <message><source>A text needs single quotes. A field that was not in the sample is written value-&gt;&gt;'$.name'</source>
-    <translation>Ein Text braucht einfache Anführungszeichen. Ein Feld, das nicht in der Stichprobe war, schreiben Sie value-&gt;&gt;'$.name'</translation></message>
+  <message><source>A text needs single quotes</source>
+    <translation>Ein Text braucht einfache Anführungszeichen</translation></message>
   <message><source>An aggregate takes no ORDER BY. Sort its rows first, as in SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</source>
     <translation>Eine Aggregatfunktion erlaubt kein ORDER BY. Sortieren Sie ihre Zeilen vorher, wie in SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</translation></message>
   <message><source>Answer an SQL query over topics with a few rows</source>
     <translation>Eine SQL-Abfrage über Topics mit einigen Zeilen beantworten</translation></message>
-  <message><source>Beside a text, %1 is compared as a text, so that '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
-    <translation>Im Vergleich mit einem Text gilt %1 als Text, sodass '10' kleiner als '9' ist. Um wie ORDER BY nach Wert zu vergleichen, schreiben Sie CAST(%1 AS DECIMAL).</translation></message>
-  <message><source>Beside timestamp, %1 is in your time zone: %2. Fields and date functions use UTC.</source>
-    <translation>Im Vergleich mit timestamp gilt %1 in Ihrer Zeitzone: %2. Felder und Datumsfunktionen verwenden UTC.</translation></message>
+  <message><source>Dividing integers drops the fraction. To keep it, write 1.0 * a / b.</source>
+    <translation>Bei der Division ganzer Zahlen entfallen die Nachkommastellen. Um sie zu behalten, schreiben Sie 1.0 * a / b.</translation></message>
   <message><source>For more rows, raise the limit.</source>
     <translation>Für mehr Zeilen erhöhen Sie das Limit.</translation></message>
   <message><source>In some messages, %1 has a value that is not a number. It counts as NULL.</source>
@@ -15543,12 +15600,14 @@
     <translation>In manchen Nachrichten hat %1 einen Wert, der keine Zeit ist. Er zählt als NULL.</translation></message>
   <message><source>In some messages, %1 is neither true nor false. It counts as NULL.</source>
     <translation>In manchen Nachrichten ist %1 weder true noch false. Der Wert zählt als NULL.</translation></message>
-  <message><source>In some messages, the query compares a text with a number. It is neither less nor greater.</source>
-    <translation>In manchen Nachrichten vergleicht die Abfrage einen Text mit einer Zahl. Er ist weder kleiner noch größer.</translation></message>
+  <message><source>In some messages, the query compares text with a number. Such a comparison counts as false.</source>
+    <translation>In manchen Nachrichten vergleicht die Abfrage Text mit einer Zahl. Ein solcher Vergleich gilt als nicht erfüllt.</translation></message>
   <message><source>Instead of %1, write something like this: %2</source>
     <translation>Schreiben Sie statt %1 etwa Folgendes: %2</translation></message>
   <message><source>Messages read: %1.</source>
     <translation>Gelesene Nachrichten: %1.</translation></message>
+  <message><source>Perhaps you mean %1</source>
+    <translation>Vielleicht meinen Sie %1</translation></message>
   <message><source>Rows</source>
     <translation>Zeilen</translation></message>
   <message><source>SQL ignores case, so it cannot tell the topics %1 apart. Name only one of them</source>
@@ -15589,14 +15648,16 @@
     <translation>Der Wert beginnt wie JSON, ist aber ungültig.</translation></message>
   <message><source>The value of a :parameter, as NAME=VALUE.</source>
     <translation>Der Wert eines :Parameters als NAME=VALUE.</translation></message>
-  <message><source>USING compares %1 as it is spelled. To compare its values, write ON a.%1 = b.%1.</source>
-    <translation>USING vergleicht %1 nach der Schreibweise. Um die Werte zu vergleichen, schreiben Sie ON a.%1 = b.%1.</translation></message>
-  <message><source>Whole numbers divide without a fraction. To keep it, write 1.0 * a / b.</source>
-    <translation>Bei der Division ganzer Zahlen entfallen die Nachkommastellen. Um sie zu behalten, schreiben Sie 1.0 * a / b.</translation></message>
+  <message><source>USING compares %1 exactly as it is written. To compare it by value, write ON a.%1 = b.%1.</source>
+    <translation>USING vergleicht %1 genau nach der Schreibweise. Um nach Wert zu vergleichen, schreiben Sie ON a.%1 = b.%1.</translation></message>
+  <message><source>When compared with timestamp, %1 is read in your time zone, as %2. Fields and date functions use UTC.</source>
+    <translation>Im Vergleich mit timestamp wird %1 in Ihrer Zeitzone gelesen, also als %2. Felder und Datumsfunktionen verwenden UTC.</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>Bei Tiered Storage auch lesen, was nur im Remote-Speicher liegt.</translation></message>
   <message><source>a closing bracket is missing</source>
     <translation>eine schließende Klammer fehlt</translation></message>
+  <message><source>a compared value is not a number. try_number(x) gives NULL for such a value</source>
+    <translation>ein verglichener Wert ist keine Zahl. try_number(x) liefert für einen solchen Wert NULL</translation></message>
   <message><source>a date minus a date is a number of days, which has no parts. Use it as it is</source>
     <translation>die Differenz zweier Datumswerte ist eine Anzahl von Tagen und hat keine Bestandteile. Verwenden Sie sie direkt</translation></message>
   <message><source>a duration has the parts day, hour, minute and second. Its whole length in seconds is extract(epoch FROM shipped - created)</source>
@@ -15615,20 +15676,20 @@
     <translation>ein Perzentil ist eine einzelne Zahl von 0 bis 1, etwa 0.95</translation></message>
   <message><source>a query can only read. Begin it with SELECT or WITH</source>
     <translation>eine Abfrage kann nur lesen. Beginnen Sie sie mit SELECT oder WITH</translation></message>
-  <message><source>a text that is not a number is compared with one. try_number(x) gives NULL for such a text</source>
-    <translation>ein Text, der keine Zahl ist, wird mit einer Zahl verglichen. try_number(x) liefert für einen solchen Text NULL</translation></message>
   <message><source>a time has no part '%1'. It has year, quarter, month, week, day, dow, doy, hour, minute, second and epoch</source>
     <translation>eine Zeit hat keinen Bestandteil '%1'. Es gibt year, quarter, month, week, day, dow, doy, hour, minute, second und epoch</translation></message>
   <message><source>a time must be between the years 1 and 9999</source>
     <translation>eine Zeit muss zwischen den Jahren 1 und 9999 liegen</translation></message>
-  <message><source>a window counts in numbers. Write ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW</source>
-    <translation>ein Fenster rechnet mit Zahlen. Schreiben Sie ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW</translation></message>
+  <message><source>a window needs an interval of a fixed length, such as INTERVAL '30 days'</source>
+    <translation>ein Fenster braucht ein Intervall fester Länge, etwa INTERVAL '30 days'</translation></message>
   <message><source>a wrapped field could not be opened (%1)</source>
     <translation>ein verpacktes Feld ließ sich nicht öffnen (%1)</translation></message>
   <message><source>after ::, write text, integer, decimal, double, boolean, date, timestamp or interval</source>
     <translation>schreiben Sie nach :: text, integer, decimal, double, boolean, date, timestamp oder interval</translation></message>
   <message><source>an expression can have at most %1 terms. Group them in parentheses, or use IN</source>
     <translation>ein Ausdruck darf höchstens %1 Terme haben. Fassen Sie sie in Klammern zusammen, oder verwenden Sie IN</translation></message>
+  <message><source>an interval needs ORDER BY and RANGE in the same window, as in OVER (ORDER BY created RANGE INTERVAL '1 hour' PRECEDING)</source>
+    <translation>ein Intervall braucht ORDER BY und RANGE im selben Fenster, etwa OVER (ORDER BY created RANGE INTERVAL '1 hour' PRECEDING)</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partition zurück</numerusform><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partitionen zurück</numerusform></translation></message>
   <message><source>brackets take one number. Write tags[0] for the first element, tags[-1] for the last, or tags-&gt;&gt;(n) for one that is calculated</source>
@@ -15653,8 +15714,6 @@
     <translation>Partition %1 von %2 konnte nicht vollständig gelesen werden (%3)</translation></message>
   <message><source>reading stopped at the limit of %1</source>
     <translation>das Lesen endete an der Grenze von %1</translation></message>
-  <message><source>several fields are named like %1. Spell it as they do, such as %2</source>
-    <translation>mehrere Felder heißen ähnlich wie %1. Verwenden Sie die genaue Schreibweise, etwa %2</translation></message>
   <message><source>some messages of %1 were deleted while the query ran</source>
     <translation>einige Nachrichten von %1 wurden während der Abfrage gelöscht</translation></message>
   <message><source>the column %1 has different types in the parts of the query. Name the columns instead of writing *</source>
@@ -15667,8 +15726,8 @@
     <translation>die ältesten %1 Offsets von %2 liegen im Remote-Speicher (--remote liest sie, was langsam ist und Kosten verursachen kann)</translation></message>
   <message><source>the parameter :%1 needs a value</source>
     <translation>der Parameter :%1 braucht einen Wert</translation></message>
-  <message><source>the parts of %1 have other types than those of %2. Compare them one by one</source>
-    <translation>die Teile von %1 haben andere Typen als die von %2. Vergleichen Sie sie einzeln</translation></message>
+  <message><source>the parts of %1 and %2 have different types. Compare them one by one</source>
+    <translation>die Teile von %1 und %2 haben unterschiedliche Typen. Vergleichen Sie sie einzeln</translation></message>
   <message><source>the query cannot write its temporary files (%1). Narrow it, or set SQLITE_TMPDIR to a folder with more room</source>
     <translation>die Abfrage kann ihre temporären Dateien nicht schreiben (%1). Grenzen Sie sie ein, oder setzen Sie SQLITE_TMPDIR auf einen Ordner mit mehr Platz</translation></message>
   <message><source>the query has more rows than these %1</source>
@@ -16382,6 +16441,8 @@
 </context>
 <context>
   <name>Text</name>
+  <message><source> To create it, run: %1</source>
+    <translation> Um es zu erstellen, führen Sie aus: %1</translation></message>
   <message><source>%1 (default)</source>
     <translation>%1 (Standard)</translation></message>
   <message><source>%1 contains no messages.</source>
@@ -16398,6 +16459,10 @@
     <translation>%1 wurde gelöscht und neu erstellt</translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>(%Ln internes Topic)</numerusform><numerusform>(%Ln interne Topics)</numerusform></translation></message>
+  <message><source>; did you mean %1?</source>
+    <translation>; meinten Sie %1?</translation></message>
+  <message><source>; to create it, run: %1</source>
+    <translation>; um es zu erstellen, führen Sie aus: %1</translation></message>
   <message><source>A contract is the text of a JSON object with metadata, ruleSet or both.</source>
     <translation>Ein contract ist der Text eines JSON-Objekts mit metadata, ruleSet oder beidem.</translation></message>
   <message><source>A principal has a type and a name, such as User:alice.</source>
@@ -16716,6 +16781,8 @@
     <translation>Broker %1</translation></message>
   <message><source>from %1 to %2</source>
     <translation>vorher %1, nachher %2</translation></message>
+  <message><source>it was renamed or removed; %1</source>
+    <translation>er wurde umbenannt oder entfernt; %1</translation></message>
   <message><source>none</source>
     <translation>keiner</translation></message>
   <message><source>not a text file</source>
@@ -16732,8 +16799,12 @@
     <translation>die Verbindung ist schreibgeschützt</translation></message>
   <message><source>the connection was removed</source>
     <translation>die Verbindung wurde entfernt</translation></message>
+  <message><source>the current cluster %1 (from %2)</source>
+    <translation>der aktuelle Cluster %1 (aus %2)</translation></message>
   <message><source>the default, which the broker does not reveal</source>
     <translation>der Standardwert, den der Broker nicht preisgibt</translation></message>
+  <message><source>there is no topic %1, or this login may not see it</source>
+    <translation>das Topic %1 gibt es nicht, oder diese Anmeldung darf es nicht sehen</translation></message>
   <message><source>this is a production cluster, and it is read-only</source>
     <translation>dies ist ein Produktionscluster, und er ist schreibgeschützt</translation></message>
 </context>
@@ -17420,10 +17491,20 @@
     <translation>%1 und %2 weitere</translation></message>
   <message><source>%1 later</source>
     <translation>%1 später</translation></message>
+  <message><source>%1 messages became dead letters</source>
+    <translation>%1 Nachrichten wurden zu Dead Letters</translation></message>
+  <message><source>%1 messages failed in %2</source>
+    <translation>%1 Nachrichten sind in %2 fehlgeschlagen</translation></message>
   <message><source>%1 messages were found in %2 topics.</source>
     <translation>%1 Nachrichten wurden in %2 Topics gefunden.</translation></message>
   <message><source>%1 messages were found in one topic.</source>
     <translation>%1 Nachrichten wurden in einem Topic gefunden.</translation></message>
+  <message><source>%1, %2 failed again</source>
+    <translation>%1, %2 erneut fehlgeschlagen</translation></message>
+  <message><source>%1, %2 were sent back</source>
+    <translation>%1, %2 wurden zurückgesendet</translation></message>
+  <message><source>%1, 1 was sent back</source>
+    <translation>%1, 1 wurde zurückgesendet</translation></message>
   <message><source>%1, also failed in %2</source>
     <translation>%1, auch fehlgeschlagen in %2</translation></message>
   <message><source>%1, but the search is incomplete.</source>
@@ -17442,6 +17523,10 @@
     <translation>%1.</translation></message>
   <message><source>%1; a message in %2 is not yet read by %3</source>
     <translation>%1; eine Nachricht in %2 wurde von %3 noch nicht gelesen</translation></message>
+  <message><source>1 message became a dead letter</source>
+    <translation>1 Nachricht wurde zum Dead Letter</translation></message>
+  <message><source>1 message failed in %1</source>
+    <translation>1 Nachricht ist in %1 fehlgeschlagen</translation></message>
   <message><source>Arrived in %1</source>
     <translation>Angekommen in %1</translation></message>
   <message><source>Became a dead letter in %1</source>
@@ -17466,6 +17551,8 @@
     <translation>Zuletzt als Tombstone gesehen in %1</translation></message>
   <message><source>Last seen in %1</source>
     <translation>Zuletzt gesehen in %1</translation></message>
+  <message><source>No consumer is running. %1</source>
+    <translation>Es läuft kein Consumer. %1</translation></message>
   <message><source>No message with this ID was found</source>
     <translation>Keine Nachricht mit dieser ID gefunden</translation></message>
   <message><source>Not all consumer groups are known, so others may not have read it yet.</source>
@@ -17514,6 +17601,8 @@
     <translation>Die Gruppe steht einen Offset davor.</translation></message>
   <message><source>Tombstone</source>
     <translation>Tombstone</translation></message>
+  <message><source>What was sent back is not among them. It may be outside the chosen topics or times, lack this ID, or have been deleted.</source>
+    <translation>Was zurückgesendet wurde, ist nicht darunter. Es liegt vielleicht außerhalb der gewählten Topics oder Zeiten, enthält diese ID nicht oder wurde gelöscht.</translation></message>
   <message><source>Withheld</source>
     <translation>Zurückgehalten</translation></message>
   <message><source>a consumer of %1</source>
@@ -18484,6 +18573,8 @@
     <translation>%1 (bei Byte %2 von %3)</translation></message>
   <message><source>%1 (close the program that holds it, or check its permissions)</source>
     <translation>%1 (schließen Sie das Programm, das die Datei geöffnet hält, oder prüfen Sie ihre Berechtigungen)</translation></message>
+  <message><source>%1 (librdkafka %2 cannot log in with Kerberos to Kafka 4.0.0 or Confluent Platform 8.0.0; if the brokers run these, upgrade them, or build Samsa with librdkafka 2.11 or later)</source>
+    <translation>%1 (librdkafka %2 kann sich bei Kafka 4.0.0 und Confluent Platform 8.0.0 nicht mit Kerberos anmelden; wenn die Broker eine dieser Versionen verwenden, aktualisieren Sie sie, oder bauen Sie Samsa mit librdkafka 2.11 oder neuer)</translation></message>
   <message><source>%1 (raise the limit with 'ulimit -n' before starting the cluster)</source>
     <translation>%1 (erhöhen Sie die Grenze mit „ulimit -n“, bevor Sie den Cluster starten)</translation></message>
   <message><source>%1 (reported by %2)</source>
@@ -18538,6 +18629,8 @@
     <translation>%1 ist kein Port</translation></message>
   <message><source>%1 is not a readable PEM file or a directory</source>
     <translation>%1 ist weder eine lesbare PEM-Datei noch ein Verzeichnis</translation></message>
+  <message><source>%1 is not a readable revocation list in PEM format (%2)</source>
+    <translation>%1 ist keine lesbare Zertifikatsperrliste im PEM-Format (%2)</translation></message>
   <message><source>%1 is not an address of this machine</source>
     <translation>%1 ist keine Adresse dieses Rechners</translation></message>
   <message><source>%1 is not an address of this machine (%2)</source>
@@ -18580,6 +18673,8 @@
     <translation>%1; installieren Sie samsa-supervisor neben diesem Programm, oder setzen Sie SAMSA_SUPERVISOR</translation></message>
   <message><source>%1; run `gcloud auth application-default login` again</source>
     <translation>%1; führen Sie `gcloud auth application-default login` erneut aus</translation></message>
+  <message><source>'%1' is not a cipher suite</source>
+    <translation>„%1“ ist keine Cipher-Suite</translation></message>
   <message><source>'%1' is not a security protocol</source>
     <translation>„%1“ ist kein Sicherheitsprotokoll</translation></message>
   <message><source>'%1' is not a valid cluster name: use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter, a digit or '_'</source>
@@ -18776,6 +18871,8 @@
     <translation>advertised.listeners enthält %1, das in listeners fehlt.</translation></message>
   <message><source>alive</source>
     <translation>aktiv</translation></message>
+  <message><source>allow TLSv1.2 or TLSv1.3</source>
+    <translation>erlauben Sie TLSv1.2 oder TLSv1.3</translation></message>
   <message><source>an access key has two parts, its ID and its secret, and one is missing</source>
     <translation>ein Zugriffsschlüssel besteht aus seiner ID und seinem Secret, und eines davon fehlt</translation></message>
   <message><source>an array of %1 elements does not fit into the message</source>
@@ -18990,6 +19087,8 @@
     <translation>node.id und broker.id unterscheiden sich; behalten Sie nur node.id.</translation></message>
   <message><source>node.id must be set to a number that is unique within the cluster.</source>
     <translation>node.id muss eine Zahl sein, die im Cluster eindeutig ist.</translation></message>
+  <message><source>none of these cipher suites is available for the allowed TLS versions; 'openssl ciphers -stdname' lists their names</source>
+    <translation>keine dieser Cipher-Suites ist für die erlaubten TLS-Versionen verfügbar; „openssl ciphers -stdname“ listet die Namen auf</translation></message>
   <message><source>not a number</source>
     <translation>keine Zahl</translation></message>
   <message><source>not authorized to describe log directories</source>
@@ -19334,6 +19433,8 @@
     <translation>das ist nicht der Name eines kubectl-Kontexts</translation></message>
   <message><source>this is too large to be client settings</source>
     <translation>das ist zu groß für Client-Einstellungen</translation></message>
+  <message><source>this librdkafka has an OpenSSL of its own, so Samsa cannot limit its TLS versions or TLS 1.3 cipher suites</source>
+    <translation>diese librdkafka bringt ein eigenes OpenSSL mit, daher kann Samsa ihre TLS-Versionen und Cipher-Suites für TLS 1.3 nicht einschränken</translation></message>
   <message><source>this login cannot see %1</source>
     <translation>diese Anmeldung kann %1 nicht sehen</translation></message>
   <message><source>this machine</source>
@@ -19360,6 +19461,8 @@
     <translation>er wurde mit --racks %1 erstellt</translation></message>
   <message><source>write %1: %2</source>
     <translation>Schreiben von %1: %2</translation></message>
+  <message><source>write OpenSSL's names with colons between them, such as %1</source>
+    <translation>geben Sie die OpenSSL-Namen durch Doppelpunkte getrennt an, etwa %1</translation></message>
   <message><source>wrong master password</source>
     <translation>falsches Master-Passwort</translation></message>
 </context>
@@ -22597,6 +22700,8 @@
     <translation>%1 erneut gesendet</translation></message>
   <message><source>%1 withheld</source>
     <translation>%1 zurückgehalten</translation></message>
+  <message><source>%1, nor could %2 more</source>
+    <translation>%1, ebenso %2 weitere</translation></message>
   <message><source>All of these have been sent again. Select any that you want to send once more.</source>
     <translation>Diese wurden alle erneut gesendet. Wählen Sie die aus, die Sie noch einmal senden möchten.</translation></message>
   <message><source>Connecting to %1</source>
@@ -22609,16 +22714,22 @@
     <translation>Die Dead Letters konnten nicht gelesen werden</translation></message>
   <message><source>Dead letters</source>
     <translation>Dead Letters</translation></message>
+  <message><source>Dead letters may be missing, because %1.</source>
+    <translation>Möglicherweise fehlen Dead Letters. Grund: %1.</translation></message>
   <message><source>Edit as a draft</source>
     <translation>Als Entwurf bearbeiten</translation></message>
   <message><source>Edit this message and send it to its original topic again</source>
     <translation>Diese Nachricht bearbeiten und erneut an ihr ursprüngliches Topic senden</translation></message>
   <message><source>Failed messages</source>
     <translation>Gescheiterte Nachrichten</translation></message>
-  <message><source>Filter by key or error</source>
-    <translation>Nach Key oder Fehler filtern</translation></message>
+  <message><source>Filter by key, value or error</source>
+    <translation>Nach Key, Wert oder Fehler filtern</translation></message>
+  <message><source>It sees only the start of long values.</source>
+    <translation>Von langen Werten sieht der Filter nur den Anfang.</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>Den Namen nach gehen seine gescheiterten Nachrichten an %1.</translation></message>
+  <message><source>Long values of which only the start is listed and filtered: %1</source>
+    <translation>Lange Werte, von denen nur der Anfang angezeigt und gefiltert wird: %1</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>In allen Nachrichten dieses Topics nach Dead Letters suchen</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
@@ -22629,6 +22740,8 @@
     <translation>Kein Dead Letter passt.</translation></message>
   <message><source>No dead letters in %1</source>
     <translation>Keine Dead Letters in %1</translation></message>
+  <message><source>No dead letters in what could be read</source>
+    <translation>Keine Dead Letters im lesbaren Teil</translation></message>
   <message><source>No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share group.</source>
     <translation>Keine Nachricht in %1 hat die Fehler-Header von Spring, Quarkus, Kafka Connect, Kafka Streams oder einer Share-Gruppe.</translation></message>
   <message><source>No recent dead letters in %1</source>
@@ -22669,6 +22782,8 @@
     <translation>Die Nachricht mit allen Feldern anzeigen und mit anderen vergleichen</translation></message>
   <message><source>The dead letters are withheld</source>
     <translation>Die Dead Letters werden zurückgehalten</translation></message>
+  <message><source>The filter sees only the substitutes of masked fields.</source>
+    <translation>Von maskierten Feldern sieht der Filter nur die Ersatzwerte.</translation></message>
   <message><source>The first %1 are listed.</source>
     <translation>Die ersten %1 sind aufgeführt.</translation></message>
   <message><source>The whole topic is already covered</source>
@@ -22685,6 +22800,8 @@
     <translation>Sie konnten nicht maskiert werden, oder die Maskierungsregeln erfassen ihre Fehler-Header. %1</translation></message>
   <message><source>What went wrong</source>
     <translation>Was schiefging</translation></message>
+  <message><source>partition %1 of %2 could not be read (%3)</source>
+    <translation>Partition %1 von %2 konnte nicht gelesen werden (%3)</translation></message>
   <message><source>reading…</source>
     <translation>wird gelesen…</translation></message>
   <message><source>the stack trace</source>
@@ -22746,22 +22863,24 @@
 </context>
 <context>
   <name>ui::deadletters::LetterTable</name>
-  <message><source>%1 · %2</source><comment>partition, offset</comment>
-    <translation>%1 · %2</translation></message>
-  <message><source>Came from</source>
-    <translation>Herkunft</translation></message>
   <message><source>Error message</source>
     <translation>Fehlermeldung</translation></message>
   <message><source>Key</source>
     <translation>Key</translation></message>
-  <message><source>Message</source>
-    <translation>Nachricht</translation></message>
-  <message><source>Partition and offset in the original topic</source>
-    <translation>Partition und Offset im ursprünglichen Topic</translation></message>
+  <message><source>Offset</source>
+    <translation>Offset</translation></message>
+  <message><source>Original offset</source>
+    <translation>Ursprungs-Offset</translation></message>
+  <message><source>Original partition</source>
+    <translation>Ursprungs-Partition</translation></message>
+  <message><source>Partition</source>
+    <translation>Partition</translation></message>
   <message><source>Sent again</source>
     <translation>Erneut gesendet</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
+  <message><source>Value</source>
+    <translation>Wert</translation></message>
 </context>
 <context>
   <name>ui::flow::FlowPage</name>
@@ -24866,7 +24985,7 @@
     <translation>In „Nachrichten“ öffnen</translation></message>
   <message><source>Reading the message</source>
     <translation>Nachricht wird gelesen</translation></message>
-  <message><source>The message at this offset is no dead letter, or masking withholds it.</source>
+  <message><source>The message at this offset is not a dead letter, or masking withholds it.</source>
     <translation>Die Nachricht an diesem Offset ist kein Dead Letter, oder die Maskierung hält sie zurück.</translation></message>
   <message><source>The message could not be read</source>
     <translation>Die Nachricht konnte nicht gelesen werden</translation></message>
@@ -25503,6 +25622,8 @@
     <translation>Die Zahlen stammen von %1.</translation></message>
   <message><source>The profile appears once the cluster is connected.</source>
     <translation>Das Profil erscheint, sobald der Cluster verbunden ist.</translation></message>
+  <message><source>The profile is incomplete: %1.</source>
+    <translation>Das Profil ist unvollständig: %1.</translation></message>
   <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
     <translation>Dieses Topic hat Maskierungsregeln. Geben Sie den Wert daher in die Abfrage unter Nachrichten ein.</translation></message>
   <message><source>sample</source>
@@ -26350,6 +26471,8 @@
   <name>ui::replay::ImportPage</name>
   <message><source>A message without a key gets one from this field of its value, or from this column</source>
     <translation>Eine Nachricht ohne Key erhält ihn aus diesem Feld ihres Werts oder aus dieser Spalte</translation></message>
+  <message><source>A table with a header row</source>
+    <translation>Eine Tabelle mit Kopfzeile</translation></message>
   <message><source>An export of another cluster may carry schema IDs that mean something else on this one</source>
     <translation>Ein Export aus einem anderen Cluster kann Schema-IDs enthalten, die in diesem etwas anderes bezeichnen</translation></message>
   <message><source>Choose a file of messages: JSON, CSV, or another tool's export</source>
@@ -27418,6 +27541,8 @@
 </context>
 <context>
   <name>ui::shell::Tab</name>
+  <message><source>They are incomplete, because %1.</source>
+    <translation>Sie sind unvollständig. Grund: %1.</translation></message>
   <message><source>draft</source>
     <translation>Entwurf</translation></message>
 </context>
@@ -27628,14 +27753,18 @@
     <translation>Über den Cluster</translation></message>
   <message><source>Could not be read. Try again</source>
     <translation>Nicht lesbar. Erneut versuchen</translation></message>
-  <message><source>Fields are found only in topics that have been opened.</source>
-    <translation>Felder werden nur in Topics gefunden, die schon geöffnet wurden.</translation></message>
   <message><source>In every topic</source>
     <translation>In jedem Topic</translation></message>
+  <message><source>Looking for fields…</source>
+    <translation>Felder werden gesucht…</translation></message>
   <message><source>No fields in the sample</source>
     <translation>Keine Felder in der Stichprobe</translation></message>
+  <message><source>No topic or field matches.</source>
+    <translation>Kein Topic und kein Feld passt.</translation></message>
   <message><source>Reading a sample…</source>
     <translation>Stichprobe wird gelesen…</translation></message>
+  <message><source>The fields of %1 of %2 topics were searched. Open a topic to add its fields.</source>
+    <translation>Die Felder von %1 der %2 Topics wurden durchsucht. Öffnen Sie ein Topic, um seine Felder einzubeziehen.</translation></message>
   <message><source>This field is inside a list. Read the list with json_each().</source>
     <translation>Dieses Feld liegt in einer Liste. Lesen Sie die Liste mit json_each().</translation></message>
   <message><source>Topic or field</source>
@@ -27656,6 +27785,8 @@
     <translation>Ganzzahl</translation></message>
   <message><source>list</source>
     <translation>Liste</translation></message>
+  <message><source>masked</source>
+    <translation>maskiert</translation></message>
   <message><source>mixed</source>
     <translation>gemischt</translation></message>
   <message><source>number</source>
@@ -28380,6 +28511,8 @@
     <translation>Alle Zeilen exportieren…</translation></message>
   <message><source>Export failed</source>
     <translation>Export fehlgeschlagen</translation></message>
+  <message numerus="yes"><source>Exported %Ln row(s) to %1.</source>
+    <translation><numerusform>%Ln Zeile nach %1 exportiert.</numerusform><numerusform>%Ln Zeilen nach %1 exportiert.</numerusform></translation></message>
   <message><source>JSON</source>
     <translation>JSON</translation></message>
   <message><source>Markdown</source>

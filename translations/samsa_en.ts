@@ -1129,6 +1129,11 @@
     <translation><numerusform>%n second</numerusform><numerusform>%n seconds</numerusform></translation></message>
 </context>
 <context>
+  <name>ui::widgets::TableView</name>
+  <message numerus="yes"><source>Exported %Ln row(s) to %1.</source>
+    <translation><numerusform>Exported %Ln row to %1.</numerusform><numerusform>Exported %Ln rows to %1.</numerusform></translation></message>
+</context>
+<context>
   <name>widgets::PlanBody</name>
   <message numerus="yes"><source>Keep a copy for %n day(s)</source>
     <translation><numerusform>Keep a copy for %n day</numerusform><numerusform>Keep a copy for %n days</numerusform></translation></message>

@@ -2865,6 +2865,8 @@
     <translation>%1；%2 已送达，另有最多 %3 可能已送达</translation></message>
   <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
     <translation>%1；未使用幂等性，重试可能已造成部分消息重复或顺序改变</translation></message>
+  <message><source>%1; without idempotence, a retry may have stored it twice</source>
+    <translation>%1；未使用幂等性，重试可能已将该消息存储两次</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 不能与 Schema 的选项同时使用</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -2889,6 +2891,10 @@
     <translation>货币代码，例如 EUR</translation></message>
   <message><source>A fictional phone number</source>
     <translation>虚构的电话号码</translation></message>
+  <message><source>A file whose bytes are the key.</source>
+    <translation>以其字节作为键的文件。</translation></message>
+  <message><source>A file whose bytes are the value.</source>
+    <translation>以其字节作为值的文件。</translation></message>
   <message><source>A file whose text is the key.</source>
     <translation>以其文本作为键的文件。</translation></message>
   <message><source>A file whose text is the value.</source>
@@ -2899,6 +2905,8 @@
     <translation>每行一个 NAME=VALUE 形式消息头的文件。</translation></message>
   <message><source>A first name</source>
     <translation>名字</translation></message>
+  <message><source>A header as NAME=VALUE.</source>
+    <translation>消息头，格式为 NAME=VALUE。</translation></message>
   <message><source>A header as NAME=VALUE. The value may have placeholders.</source>
     <translation>NAME=VALUE 形式的消息头。值可包含占位符。</translation></message>
   <message><source>A header's name cannot contain a zero byte.</source>
@@ -2965,6 +2973,10 @@
     <translation>值的写入方式。未指定时，主题有 Schema 则使用 Schema，否则作为文本。</translation></message>
   <message><source>In the key: %1</source>
     <translation>键中：%1</translation></message>
+  <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
+    <translation>该消息已重新发送过。再次发送会产生重复。</translation></message>
+  <message><source>It names a schema already.</source>
+    <translation>该行已指定 Schema。</translation></message>
   <message><source>Kafka or one of its services keeps its own data in this topic, and may fail on other messages.</source>
     <translation>Kafka 或其某个服务在此主题中保存自身数据，遇到其他消息可能会出错。</translation></message>
   <message><source>Like --%1, for the key.</source>
@@ -2987,6 +2999,10 @@
     <translation>发送 null 值，这会在启用压实的主题中删除该键。</translation></message>
   <message><source>Send at most this many messages per second.</source>
     <translation>每秒最多发送的消息数。</translation></message>
+  <message><source>Send lines</source>
+    <translation>逐行发送</translation></message>
+  <message><source>Send lines to %1</source>
+    <translation>逐行发送到 %1</translation></message>
   <message><source>Send masked input even if the cluster is marked production or read-only.</source>
     <translation>即使集群被标记为生产环境或只读，也发送脱敏的输入。</translation></message>
   <message><source>Send message</source>
@@ -2997,6 +3013,8 @@
     <translation>发送消息</translation></message>
   <message><source>Send messages or test data</source>
     <translation>发送消息或测试数据</translation></message>
+  <message><source>Send one message</source>
+    <translation>发送一条消息</translation></message>
   <message><source>Send this many messages. Without a value, they are made up from the schema.</source>
     <translation>发送指定数量的消息。未提供值时，根据 Schema 生成。</translation></message>
   <message><source>Sending to %1</source>
@@ -3027,18 +3045,26 @@
     <translation>字节与原消息不同。</translation></message>
   <message><source>The count must be between 1 and %1.</source>
     <translation>数量必须在 1 到 %1 之间。</translation></message>
+  <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
+    <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需逐行发送或发送文件，请使用 samsa produce 或 samsa import。</translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>键取自 %1，但值中没有该字段。</translation></message>
+  <message><source>The key, as text. Without one, the key is null.</source>
+    <translation>键（文本）。未指定时，键为 null。</translation></message>
   <message><source>The key, written like the value. Without one, the key is null.</source>
     <translation>键，写法与值相同。未指定时键为 null。</translation></message>
   <message><source>The keys of %1 have a schema, so its consumers may fail on plain text.</source>
     <translation>%1 的键有 Schema，因此其消费者遇到纯文本可能会失败。</translation></message>
   <message><source>The listed values in turn</source>
     <translation>依次取所列的值</translation></message>
+  <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
+    <translation>消息的时间戳，例如 2026-11-26T14:00。未指定时使用当前时间。</translation></message>
   <message><source>The messages' timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
     <translation>消息的时间戳，例如 2026-11-26T14:00。未指定时为当前时间。</translation></message>
   <message><source>The number of messages to skip cannot be negative.</source>
     <translation>要跳过的消息数不能为负。</translation></message>
+  <message><source>The partition. Without it, the key decides, as in Java's producer.</source>
+    <translation>分区。未指定时由键决定，与 Java 生产者相同。</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>分区。未指定时由键决定。</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
@@ -3051,8 +3077,12 @@
     <translation>用其 Schema 编码值的 Subject。未指定时使用主题的 Subject。</translation></message>
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>文本为空，但必须是 JSON。</translation></message>
+  <message><source>The topic.</source>
+    <translation>主题。</translation></message>
   <message><source>The topic. A template has its own.</source>
     <translation>主题。模板自带主题。</translation></message>
+  <message><source>The value, as text.</source>
+    <translation>值（文本）。</translation></message>
   <message><source>The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}.</source>
     <translation>值：符合 Schema 的 JSON，或任意文本。可包含 {{uuid}} 等占位符。</translation></message>
   <message><source>The version of the subject. Without it, the latest.</source>
@@ -3087,6 +3117,8 @@
     <translation>命令只接受 NAME=TEXT 形式的消息头；请保存模板并使用 samsa send --template</translation></message>
   <message><source>a message has %1, but the topic's max.message.bytes allows %2</source>
     <translation>有一条消息为 %1，但主题的 max.message.bytes 只允许 %2</translation></message>
+  <message><source>a partition cannot be negative</source>
+    <translation>分区不能为负数</translation></message>
   <message><source>about %1</source>
     <translation>约 %1</translation></message>
   <message><source>an edited message must be valid and have no placeholders; save a template and use samsa send --template</source>
@@ -3095,6 +3127,8 @@
     <translation>已有名为 %1 的模板</translation></message>
   <message><source>any</source>
     <translation>任意</translation></message>
+  <message><source>based on</source>
+    <translation>基于</translation></message>
   <message><source>by key (%1)</source>
     <translation>按消息键（%1）</translation></message>
   <message><source>empty</source>
@@ -3107,6 +3141,10 @@
     <translation>第一个值</translation></message>
   <message><source>give a VALUE, --value-file, --input, --generate, --template or --tombstone</source>
     <translation>请指定 VALUE、--value-file、--input、--generate、--template 或 --tombstone</translation></message>
+  <message><source>give exactly one of VALUE, --value-file and --tombstone</source>
+    <translation>VALUE、--value-file 和 --tombstone 必须且只能给出一个</translation></message>
+  <message><source>give only one of --key and --key-file</source>
+    <translation>--key 和 --key-file 只能指定一个</translation></message>
   <message><source>give only one of --key, --key-file, --key-field and --no-key</source>
     <translation>--key、--key-file、--key-field 和 --no-key 只能指定一个</translation></message>
   <message><source>give only one of VALUE, --value-file, --input and --tombstone</source>
@@ -3115,10 +3153,20 @@
     <translation>消息头 %1：%2</translation></message>
   <message><source>headers</source>
     <translation>消息头</translation></message>
+  <message><source>it does not fit the schema</source>
+    <translation>该行不符合 Schema</translation></message>
+  <message><source>it does not have the key separator</source>
+    <translation>该行没有键分隔符</translation></message>
+  <message><source>it is a whole exported message. To send such messages with their keys and headers, use 'samsa import -'. To send each line as a value, add --format text</source>
+    <translation>该行是一条完整的导出消息。要连同键和消息头一起发送此类消息，请使用“samsa import -”。要将每行作为值发送，请加上 --format text</translation></message>
   <message><source>it is larger than 16 MB. To send a file of many messages, use Import</source>
     <translation>文件大于 16 MB。要发送包含多条消息的文件，请使用“导入”</translation></message>
+  <message><source>it is longer than %1</source>
+    <translation>该行长度超过 %1</translation></message>
   <message><source>it is not a regular file</source>
     <translation>它不是常规文件</translation></message>
+  <message><source>it is not base64</source>
+    <translation>该行不是 Base64 编码</translation></message>
   <message><source>it is not text. To send its bytes as they are, choose the format Base64 first</source>
     <translation>它不是文本。要原样发送其字节，请先选择 Base64 格式</translation></message>
   <message><source>it needs a name</source>
@@ -3131,6 +3179,8 @@
     <translation>键的第 %1 行：%2</translation></message>
   <message><source>line %1 of the value: %2</source>
     <translation>值的第 %1 行：%2</translation></message>
+  <message><source>line %1 was not sent: %2</source>
+    <translation>第 %1 行未发送：%2</translation></message>
   <message><source>message %1 does not fit the schema (to see why, plan the same with --skip %2)</source>
     <translation>消息 %1 不符合 Schema（要查看原因，请用 --skip %2 生成同样的计划）</translation></message>
   <message><source>message %1: %2</source>
@@ -3139,10 +3189,14 @@
     <translation>消息</translation></message>
   <message><source>name the topic with --topic</source>
     <translation>请用 --topic 指定主题</translation></message>
+  <message><source>one for each line of the input</source>
+    <translation>输入的每行对应一条</translation></message>
   <message><source>open %1</source>
     <translation>打开 %1</translation></message>
   <message><source>partition</source>
     <translation>分区</translation></message>
+  <message><source>partition %1, offset %2</source>
+    <translation>分区 %1，偏移量 %2</translation></message>
   <message><source>rate</source>
     <translation>速率</translation></message>
   <message><source>read the original message</source>
@@ -3153,6 +3207,8 @@
     <translation>保存模板</translation></message>
   <message><source>seed</source>
     <translation>种子</translation></message>
+  <message><source>send a message</source>
+    <translation>发送消息</translation></message>
   <message><source>send to %1</source>
     <translation>发送到 %1</translation></message>
   <message><source>show this as a command</source>
@@ -3167,6 +3223,10 @@
     <translation>%1 不是 UTF-8；要发送其他字节，请使用 samsa topic send</translation></message>
   <message><source>the content of messages is not stored, so it must be entered again</source>
     <translation>消息内容不会保存，因此必须重新输入</translation></message>
+  <message><source>the input cannot be read: %1</source>
+    <translation>无法读取输入：%1</translation></message>
+  <message><source>the input is compressed or in UTF-16, which samsa import reads</source>
+    <translation>输入经过压缩或采用 UTF-16 编码，可用 samsa import 读取</translation></message>
   <message><source>the input is empty, so there is nothing to send</source>
     <translation>输入为空，没有可发送的内容</translation></message>
   <message><source>the input looks like JSON over several lines, but is not one valid value; to send several such values, use samsa import</source>
@@ -3177,6 +3237,8 @@
     <translation>分区数已更改，键会进入其他分区；请刷新后重新发送</translation></message>
   <message><source>the topic is compacted, so each message needs a key</source>
     <translation>该主题启用了压实，因此每条消息都需要键</translation></message>
+  <message><source>the topic is compacted, so each message needs a key (--key-separator or --key)</source>
+    <translation>该主题启用了压实，因此每条消息都必须有键（--key-separator 或 --key）</translation></message>
   <message><source>the value must be JSON for the subject %1; to send plain text, use --format text</source>
     <translation>值必须是符合 Subject %1 的 JSON；要发送纯文本，请使用 --format text</translation></message>
   <message><source>this cluster has no templates; save one on the Send page</source>
@@ -3994,6 +4056,8 @@
 </context>
 <context>
   <name>ConnectionTest</name>
+  <message><source>%1 The check failed: %2.</source>
+    <translation>%1 校验失败：%2。</translation></message>
   <message><source>%1 expired on %2. This computer's clock says %3.</source>
     <translation>%1 已于 %2 过期。本机时钟为 %3。</translation></message>
   <message><source>%1 ms</source>
@@ -4014,6 +4078,8 @@
     <translation>公布的地址</translation></message>
   <message><source>Ask the cluster's administrator to fix it.</source>
     <translation>请联系集群管理员修复。</translation></message>
+  <message><source>Because %1, some features do not work with this connection: ACLs, users, quotas, transactions, disks, feature levels, the quorum, moving partitions, electing leaders, share groups, streams groups and restoring backups (samsa acl, user, quota, transaction, broker disks, broker features, broker quorum, backup restore, and partition except for its list).</source>
+    <translation>由于%1，此连接无法使用部分功能：ACL、用户、配额、事务、磁盘、特性级别、仲裁、迁移分区、选举 Leader、共享组、Streams 组和恢复备份（samsa acl、user、quota、transaction、broker disks、broker features、broker quorum、backup restore，以及除 list 外的 partition 命令）。</translation></message>
   <message><source>Broker %1, %2</source>
     <translation>Broker %1，%2</translation></message>
   <message><source>Brokers tell clients where to connect, and your login is sent there. Make sure these addresses belong to this cluster.</source>
@@ -4178,6 +4244,8 @@
     <translation>代理拒绝了登录</translation></message>
   <message><source>The reason is shown above.</source>
     <translation>原因见上。</translation></message>
+  <message><source>The reason is shown above. If the settings limit TLS versions, cipher suites, curves or signature algorithms, the server must support one of each.</source>
+    <translation>原因见上。如果配置限制了 TLS 版本、密码套件、曲线或签名算法，服务器必须在每一类中至少支持一种。</translation></message>
   <message><source>The server closed the connection</source>
     <translation>服务器关闭了连接</translation></message>
   <message><source>The server rejected the client certificate</source>
@@ -4188,8 +4256,6 @@
     <translation>服务器证书已过期</translation></message>
   <message><source>The server's certificate is not valid yet</source>
     <translation>服务器证书尚未生效</translation></message>
-  <message><source>The server's reason is shown above.</source>
-    <translation>服务器给出的原因见上。</translation></message>
   <message><source>The test continues with the others. %1</source>
     <translation>将继续测试其余部分。%1</translation></message>
   <message><source>These settings cannot be used</source>
@@ -4832,6 +4898,8 @@
     <translation>该消息没有值。</translation></message>
   <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing to send back. Send the original again instead: %1, partition %2, offset %3.</source>
     <translation>共享组没有复制该消息（errors.deadletterqueue.copy.record.enable），因此没有可发回的内容。请改为重新发送原始消息：%1，分区 %2，偏移量 %3。</translation></message>
+  <message><source>it has no leader</source>
+    <translation>该分区没有 Leader</translation></message>
   <message><source>masked</source>
     <translation>已脱敏</translation></message>
   <message><source>no messages were received, although some were expected</source>
@@ -6287,8 +6355,8 @@
     <translation>以此概率触发，例如 0.02、2% 或 1/50。</translation></message>
   <message><source>Freezes a broker's process. Healing resumes it.</source>
     <translation>冻结 Broker 的进程。修复后会恢复运行。</translation></message>
-  <message><source>Give the application this cluster's address, or waive the rule no-client</source>
-    <translation>为应用配置此集群的地址，或豁免规则 no-client</translation></message>
+  <message><source>Give the application this cluster's address, or waive the 'no-client' rule</source>
+    <translation>为应用配置此集群的地址，或豁免“no-client”规则</translation></message>
   <message><source>Give up on a message after a few attempts, and send it to a dead-letter topic</source>
     <translation>尝试几次后放弃该消息，并将其发送到死信主题</translation></message>
   <message><source>Heal the script's faults</source>
@@ -6343,8 +6411,8 @@
     <translation>Kafka 不会在请求生效后以 %2 响应 %1；请去掉 --after、加上 --unrealistic，或选择 %3</translation></message>
   <message><source>Kafka does not answer %1 with %2; add --unrealistic, or choose %3</source>
     <translation>Kafka 不会以 %2 响应 %1；请加上 --unrealistic，或选择 %3</translation></message>
-  <message><source>Keep all messages during the test, or waive the rule unproved</source>
-    <translation>在测试期间保留所有消息，或豁免规则 unproved</translation></message>
+  <message><source>Keep all messages during the test, or waive the 'unproved' rule</source>
+    <translation>在测试期间保留所有消息，或豁免“unproved”规则</translation></message>
   <message><source>Keep calling %1 after errors</source>
     <translation>出错后继续调用 %1</translation></message>
   <message><source>Keep calling %1 after errors, and resume what was paused</source>
@@ -6403,8 +6471,8 @@
     <translation>在故障期间使集群像 Apache Kafka 一样严格。</translation></message>
   <message><source>Makes the coordinator of a group or transactional ID answer that it is still loading.</source>
     <translation>使组或事务 ID 的协调器返回“仍在加载”。</translation></message>
-  <message><source>Match by a unique field, as in 'by orderId', or waive the rule unproved</source>
-    <translation>按唯一字段匹配（如“by orderId”），或豁免规则 unproved</translation></message>
+  <message><source>Match by a unique field, as in 'by orderId', or waive the 'unproved' rule</source>
+    <translation>按唯一字段匹配（如“by orderId”），或豁免“unproved”规则</translation></message>
   <message><source>Messages of format %1 (from before Kafka 0.11) are not supported; only record batches of format 2 are.</source>
     <translation>不支持格式 %1（Kafka 0.11 之前）的消息；仅支持格式 2 的记录批次。</translation></message>
   <message><source>Messages wait in %1 from offset %2</source>
@@ -7514,12 +7582,16 @@
     <translation>%1 是数字：请与不带引号的数字比较。</translation></message>
   <message><source>%1 is a string: compare it with a string in quotes.</source>
     <translation>%1 是字符串：请与带引号的字符串比较。</translation></message>
+  <message><source>%1 messages were left out only because a field such as %2 is missing or null.</source>
+    <translation>有 %1 条消息仅因 %2 等字段缺失或为 null 而被排除。</translation></message>
   <message><source>%1 values could not be read: they are not JSON, so they have no fields to compare.</source>
     <translation>有 %1 个值无法读取：它们不是 JSON，因此没有可比较的字段。</translation></message>
   <message><source>'%1' is missing</source>
     <translation>缺少“%1”</translation></message>
   <message><source>'%1' is not a number</source>
     <translation>“%1”不是数字</translation></message>
+  <message><source>1 message was left out only because %1 is missing or null.</source>
+    <translation>有 1 条消息仅因 %1 缺失或为 null 而被排除。</translation></message>
   <message><source>1 value could not be read: it is not JSON, so it has no fields to compare.</source>
     <translation>有 1 个值无法读取：它不是 JSON，因此没有可比较的字段。</translation></message>
   <message><source>A time without an offset is read as UTC when it is compared with a field. For another time zone, add its offset, such as +01:00.</source>
@@ -7530,6 +7602,8 @@
     <translation>已读取的消息都没有字段 %1。请检查拼写。如果该字段确实可能在所有消息中都不存在，请写成 value.%1。</translation></message>
   <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
     <translation>列表中只有前 10,000 个元素与另一字段进行了比较，因此该消息的结果可能有误。</translation></message>
+  <message><source>To include such messages, ask for null too, as in (%1 != 5 || %1 == null).</source>
+    <translation>要包含此类消息，请同时匹配 null，例如 (%1 != 5 || %1 == null)。</translation></message>
   <message><source>a condition can have at most %1 characters</source>
     <translation>条件最多只能有 %1 个字符</translation></message>
   <message><source>a condition is missing, for example value.amount &gt; 990</source>
@@ -7540,8 +7614,8 @@
     <translation>“%1”之前缺少运算符，例如 &amp;&amp; 或 ==</translation></message>
   <message><source>brackets or fields are nested more than %1 levels deep</source>
     <translation>括号或字段嵌套超过 %1 层</translation></message>
-  <message><source>did you mean %1? A field of the value with such a name needs value. before it</source>
-    <translation>是否想写 %1？如果值中的字段叫这个名称，需要在前面加上 value.</translation></message>
+  <message><source>did you mean %1? If you mean a field of the value, start its name with "value."</source>
+    <translation>是否想写 %1？如果指的是值中的字段，请在名称前加上“value.”。</translation></message>
   <message><source>expected a field or a value at the end</source>
     <translation>末尾应为字段或值</translation></message>
   <message><source>expected a field or a value before '%1'</source>
@@ -7580,8 +7654,28 @@
 </context>
 <context>
   <name>FieldTally</name>
+  <message><source>boolean</source>
+    <translation>布尔值</translation></message>
+  <message><source>date</source>
+    <translation>日期</translation></message>
+  <message><source>integer</source>
+    <translation>整数</translation></message>
+  <message><source>list</source>
+    <translation>列表</translation></message>
+  <message><source>null</source>
+    <translation>null</translation></message>
+  <message><source>number</source>
+    <translation>数字</translation></message>
+  <message><source>object</source>
+    <translation>对象</translation></message>
   <message><source>rare and long values are not counted</source>
     <translation>罕见值和过长的值未计入</translation></message>
+  <message><source>text</source>
+    <translation>文本</translation></message>
+  <message><source>there are too many different values to count</source>
+    <translation>不同的值太多，无法统计</translation></message>
+  <message><source>time</source>
+    <translation>时间</translation></message>
 </context>
 <context>
   <name>FindAnything</name>
@@ -8053,6 +8147,8 @@
     <translation>%1 不是共享组，因此 Kafka 不统计其投递次数。</translation></message>
   <message><source>%1 is not listed yet</source>
     <translation>%1 尚未列出</translation></message>
+  <message><source>%1 keeps running, and its offsets in topics that it no longer reads are deleted.</source>
+    <translation>%1 将继续运行，其在不再读取的主题中的偏移量将被删除。</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 条消息</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
@@ -8235,8 +8331,8 @@
     <translation>重置 %1 的偏移量</translation></message>
   <message><source>Reset the offsets of %1</source><comment>done</comment>
     <translation>已重置 %1 的偏移量</translation></message>
-  <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it.</source>
-    <translation>设置单个分区的偏移量：orders:0=42。偏移量“none”表示删除。</translation></message>
+  <message><source>Set one partition's offset: orders:0=42. The offset "none" deletes it, and orders=none deletes all in the topic. A running group can delete those of a topic that it no longer reads.</source>
+    <translation>设置单个分区的偏移量：orders:0=42。偏移量“none”表示删除，orders=none 删除该主题中的所有偏移量。运行中的组可以删除其不再读取的主题的偏移量。</translation></message>
   <message><source>Show a group's offsets, lag and members</source>
     <translation>显示组的偏移量、积压和成员</translation></message>
   <message><source>Show a share group's messages in flight</source>
@@ -8309,6 +8405,8 @@
     <translation>撤销会重新创建该组及其偏移量。</translation></message>
   <message><source>Undo restores the current offsets if the group has not read since.</source>
     <translation>如果该组此后没有读取，撤销会恢复当前的偏移量。</translation></message>
+  <message><source>Undo restores the offsets, but only while the group's consumers are stopped.</source>
+    <translation>撤销可以恢复偏移量，但仅限该组的消费者已停止时。</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them.</source>
     <translation>撤销会恢复起始偏移量，但不会恢复其后的确认。</translation></message>
   <message><source>Undo restores the start offsets, but not the acknowledgements after them: up to %1 would be delivered again.</source>
@@ -8327,6 +8425,8 @@
     <translation>组需要名称</translation></message>
   <message><source>a group with this name already exists</source>
     <translation>已存在同名的组</translation></message>
+  <message><source>a member of the group still subscribes to %1</source>
+    <translation>该组仍有成员订阅 %1</translation></message>
   <message><source>acknowledged</source>
     <translation>已确认</translation></message>
   <message><source>an offset cannot be negative; to go back, use --shift-by</source>
@@ -8401,6 +8501,8 @@
     <translation>该组没有偏移量；请选择一个主题来为其设置偏移量</translation></message>
   <message><source>the group is %1; offsets can only be reset while it has no members</source>
     <translation>该组的状态为 %1；只有在没有成员时才能重置偏移量</translation></message>
+  <message><source>the group still reads %1 (%2): stop those consumers before deleting its offsets there</source>
+    <translation>该组仍在读取 %1（%2）：请先停止这些消费者，再删除该组在其中的偏移量</translation></message>
   <message><source>the offset of %1 could not be committed: %2</source>
     <translation>无法提交 %1 的偏移量：%2</translation></message>
   <message><source>the offset of %1 could not be read: %2</source>
@@ -10797,6 +10899,8 @@
     <translation>方法</translation></message>
   <message><source>No field is masked.</source>
     <translation>没有字段被脱敏。</translation></message>
+  <message><source>No message in a sample of %1 has %2. If the name is mistyped, this rule masks nothing.</source>
+    <translation>在 %1 条消息的样本中，没有消息含有 %2。如果名称拼写有误，此规则不会对任何内容脱敏。</translation></message>
   <message><source>No unmasked field of the sample looks personal.</source>
     <translation>样本中没有疑似个人信息的未脱敏字段。</translation></message>
   <message><source>Only the rules that apply to this topic.</source>
@@ -10815,6 +10919,8 @@
     <translation>在按 %1 读取的键中，Samsa 无法确切找到要脱敏的字段。</translation></message>
   <message><source>Samsa cannot find the masked fields for certain in a value that reads as %1.</source>
     <translation>在按 %1 读取的值中，Samsa 无法确切找到要脱敏的字段。</translation></message>
+  <message><source>Samsa could not check that messages have %1, so check its spelling.</source>
+    <translation>Samsa 无法确认消息中是否含有 %1，请检查拼写。</translation></message>
   <message><source>Samsa will apply the new masking rules to %1.</source>
     <translation>Samsa 将对 %1 应用新的脱敏规则。</translation></message>
   <message><source>Samsa will stop masking %1.</source>
@@ -11004,6 +11110,17 @@
     <translation>始终有键</translation></message>
   <message><source>there is no such field</source>
     <translation>没有此字段</translation></message>
+</context>
+<context>
+  <name>MessageFormat</name>
+  <message><source>%1 is not a placeholder</source>
+    <translation>%1 不是占位符</translation></message>
+  <message><source>a placeholder takes no modifier in braces</source>
+    <translation>占位符不支持花括号中的修饰符</translation></message>
+  <message><source>the template has no placeholder</source>
+    <translation>模板中没有占位符</translation></message>
+  <message><source>use %k (key), %v or %s (value), %h (headers), %t (topic), %p (partition), %o (offset), %T or %d (timestamp), %K and %V (lengths), %%, \n and \t</source>
+    <translation>请使用 %k（键）、%v 或 %s（值）、%h（消息头）、%t（主题）、%p（分区）、%o（偏移量）、%T 或 %d（时间戳）、%K 和 %V（长度）、%%、\n 和 \t</translation></message>
 </context>
 <context>
   <name>Mirrors</name>
@@ -11447,8 +11564,6 @@
     <translation>%1 的 JAAS 登录配置</translation></message>
   <message><source>the audit log has no failover to %1, so give the time of the failover</source>
     <translation>审计日志中没有故障转移到 %1 的记录，请指定故障转移的时间</translation></message>
-  <message><source>the batch at offset %1 is damaged</source>
-    <translation>偏移量 %1 处的批次已损坏</translation></message>
   <message><source>the checkpoint does not fit</source>
     <translation>检查点不匹配</translation></message>
   <message><source>the group can already continue on this cluster.</source>
@@ -12024,6 +12139,8 @@
 </context>
 <context>
   <name>Profiler</name>
+  <message><source>%1 to %2</source>
+    <translation>%1 至 %2</translation></message>
   <message><source>%1, schema %2</source>
     <translation>%1，Schema %2</translation></message>
   <message><source>All committed messages were read: %1.</source>
@@ -12042,8 +12159,8 @@
     <translation>格式</translation></message>
   <message><source>Formats, sizes and partitions</source>
     <translation>格式、大小和分区</translation></message>
-  <message><source>It counts formats, sizes, hot keys, and the types, nulls and values of each field.</source>
-    <translation>该命令统计格式、大小、热点键，以及每个字段的类型、空值和取值。</translation></message>
+  <message><source>It counts formats, sizes, hot keys, and the types, nulls, values and range of each field.</source>
+    <translation>该命令统计格式、大小、热点键，以及每个字段的类型、空值、取值和范围。</translation></message>
   <message><source>Kind</source>
     <translation>类型</translation></message>
   <message><source>Messages read: %1.</source>
@@ -12058,6 +12175,8 @@
     <translation>为空或缺失</translation></message>
   <message><source>Offsets</source>
     <translation>偏移量</translation></message>
+  <message><source>Range</source>
+    <translation>范围</translation></message>
   <message><source>Read about so many of the newest messages.</source>
     <translation>读取大约这么多条最新消息。</translation></message>
   <message><source>Read all messages that are not in remote storage.</source>
@@ -13078,30 +13197,20 @@
     <translation>%1，版本 %2 和 %3</translation></message>
   <message><source>%1, versions %2 to %3</source>
     <translation>%1，版本 %2 至 %3</translation></message>
-  <message><source>%1. If the target does not support transactions, send without them.</source>
-    <translation>%1。如果目标不支持事务，请不使用事务发送。</translation></message>
+  <message><source>%1. If the target or this login cannot use transactions, send without them (--without-transactions).</source>
+    <translation>%1。如果目标或此登录身份无法使用事务，请不使用事务发送（--without-transactions）。</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
     <translation>%1。要原样发送每一行，请按行读取文件（--lines）</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1：%2。</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
     <translation>%1；最多可能有 %2 条重复到达</translation></message>
-  <message><source>%1; without idempotence, a retry may have stored it twice</source>
-    <translation>%1；未使用幂等性，重试可能已将该消息存储两次</translation></message>
   <message><source>1 message</source>
     <translation>1 条消息</translation></message>
   <message><source>1 partition</source>
     <translation>1 个分区</translation></message>
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>有单元格以引号开头却未以引号结尾。请给整个单元格加引号，并将其中的引号写两次。</translation></message>
-  <message><source>A file whose bytes are the key.</source>
-    <translation>以其字节作为键的文件。</translation></message>
-  <message><source>A file whose bytes are the value.</source>
-    <translation>以其字节作为值的文件。</translation></message>
-  <message><source>A file with one header on each line, as NAME=VALUE.</source>
-    <translation>每行一个 NAME=VALUE 形式消息头的文件。</translation></message>
-  <message><source>A header as NAME=VALUE.</source>
-    <translation>消息头，格式为 NAME=VALUE。</translation></message>
   <message><source>A header has no “key”.</source>
     <translation>有消息头缺少“key”。</translation></message>
   <message><source>A header has “%1” twice.</source>
@@ -13112,16 +13221,12 @@
     <translation>有消息头不是有效的 JSON。</translation></message>
   <message><source>A message can land in a different partition than earlier ones with its key, and a tombstone then deletes nothing.</source>
     <translation>消息可能与同键的早期消息落入不同分区，届时墓碑消息不会删除任何内容。</translation></message>
-  <message><source>A null value is a tombstone: in a compacted topic it deletes its key.</source>
-    <translation>null 值是墓碑消息：在启用压实的主题中会删除其键。</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>有一行以“Total”开头。它将与其他行一样发送。</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
     <translation>表格无法标记墓碑消息。空值或“null”会作为文本发送，不会删除任何键。</translation></message>
   <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
     <translation>%1 中有未完成的事务。发送将在该事务开始处结束，此后任何生产者写入同一分区的内容都不会发送（总计最多 %2）。</translation></message>
-  <message><source>All consumers of the topic will receive it.</source>
-    <translation>该主题的所有消费者都会收到此消息。</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
     <translation>数字或公式前的撇号（如 '01067）仅用于使其在电子表格中保持为文本，不会被发送。</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
@@ -13132,8 +13237,6 @@
     <translation>最多 %1 条消息</translation></message>
   <message><source>At most %1 messages</source>
     <translation>最多 %1 条消息</translation></message>
-  <message><source>Cannot be undone.</source>
-    <translation>无法撤销。</translation></message>
   <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
     <translation>无法撤销：不能从主题中删除单条消息。</translation></message>
   <message><source>Cell %1 is in a column without a name. Put a value that contains the separator in quotes.</source>
@@ -13186,8 +13289,6 @@
     <translation>将不限速继续。开始此重放的旧版 Samsa 未记录是否限速。</translation></message>
   <message><source>It differs from the console consumer's other lines, probably because a message contains a line break or a tab. %1.</source>
     <translation>它与控制台消费者的其他行不同，可能是因为消息中含有换行符或制表符。%1。</translation></message>
-  <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
-    <translation>该消息已重新发送过。再次发送会产生重复。</translation></message>
   <message><source>It has no value because rpk ran with --meta-only.</source>
     <translation>它没有值，因为 rpk 运行时带有 --meta-only。</translation></message>
   <message><source>It has no “value”; null writes a tombstone.</source>
@@ -13332,28 +13433,18 @@
     <translation>Schema 检查基于 %1 条消息的样本。其他消息可能有不同的 Schema ID。</translation></message>
   <message><source>Searching: %1 of at most %2</source>
     <translation>正在搜索：%1 / 最多 %2</translation></message>
-  <message><source>Send a null value, which deletes the key in a compacted topic.</source>
-    <translation>发送 null 值，这会在启用压实的主题中删除该键。</translation></message>
   <message><source>Send again</source>
     <translation>重新发送</translation></message>
   <message><source>Send again or import</source>
     <translation>重新发送或导入</translation></message>
-  <message><source>Send message</source>
-    <translation>发送消息</translation></message>
-  <message><source>Send message to %1</source>
-    <translation>发送消息到 %1</translation></message>
   <message><source>Send messages from %1 again</source>
     <translation>重新发送 %1 中的消息</translation></message>
   <message><source>Send messages from %1 again, to %2</source>
     <translation>将 %1 中的消息重新发送到 %2</translation></message>
-  <message><source>Send one message</source>
-    <translation>发送一条消息</translation></message>
   <message><source>Sending began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>发送开始时未使用事务，并将照此继续：崩溃后最多 %1 条消息可能重复到达，但不会丢失。</translation></message>
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此可能重复看到部分消息。</translation></message>
-  <message><source>Sent a message to %1</source>
-    <translation>已发送一条消息到 %1</translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>已重新发送 %1 中的消息</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
@@ -13404,14 +13495,10 @@
     <translation>无法删除保存发送进度的组 %1。其偏移量过期后，该组会消失。</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>描述失败的消息头会被省略。死信仍保留在 %1 中。</translation></message>
-  <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send a file of messages, use samsa import.</source>
-    <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需发送消息文件，请使用 samsa import。</translation></message>
   <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
     <translation>键会改变，但每条消息仍会回到原分区，新键可能不属于该分区。</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>键不符合 %1：%2</translation></message>
-  <message><source>The key, as text. Without one, the key is null.</source>
-    <translation>键（文本）。未指定时，键为 null。</translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>键已脱敏但保留原分区，因此不会位于生产者会放置的位置。</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
@@ -13426,8 +13513,6 @@
     <translation>分区 %1、偏移量 %2 处的消息带有 Schema ID %3，源端的 Registry 不认识该 ID，而它在目标上表示另一个 Schema。</translation></message>
   <message><source>The message is withheld, because it could not be masked.</source>
     <translation>该消息无法脱敏，因此不予显示。</translation></message>
-  <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
-    <translation>消息的时间戳，例如 2026-11-26T14:00。未指定时使用当前时间。</translation></message>
   <message><source>The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no schema registry for the target, so it could not check what they mean there.</source>
     <translation>这些消息似乎带有 Schema ID，ID 将按原样发送。目标没有已知的 Schema Registry，因此 Samsa 无法检查它们在目标上的含义。</translation></message>
   <message><source>The messages carry schema IDs, but Samsa knows no schema registry for the source. Add it to the connection (or name it with --registry).</source>
@@ -13440,8 +13525,6 @@
     <translation>%1 中最新的值是二进制的：数字，或带 Schema 的短值。文本与它们不匹配，请为值选择 Subject 或 base64。</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>%1 的分区数为 %2，而源为 %3，因此只有键相同的消息之间能保持顺序。</translation></message>
-  <message><source>The partition. Without it, the key decides, as in Java's producer.</source>
-    <translation>分区。未指定时由键决定，与 Java 生产者相同。</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used.</source>
     <translation>目标上保存的位置已过期，因此使用了本机保存的位置。</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used. The last batch may have arrived twice.</source>
@@ -13486,16 +13569,14 @@
     <translation>该主题接受的消息最大为 %1（max.message.bytes），而源最大为 %2：遇到第一条更大的消息时发送将停止。</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes); one of these is %2.</source>
     <translation>该主题接受的消息最大为 %1（max.message.bytes）；其中一条为 %2。</translation></message>
-  <message><source>The topic.</source>
-    <translation>主题。</translation></message>
   <message><source>The value does not fit %1: %2</source>
     <translation>值不符合 %1：%2</translation></message>
-  <message><source>The value, as text.</source>
-    <translation>值（文本）。</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>可能还有更多，原因：%1。</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
+  <message><source>This login may not use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
+    <translation>此登录身份无权使用事务：崩溃后最多可能有 %1 条消息重复到达，但不会丢失消息。要使用事务，需要有权访问以 %2 开头的事务 ID 和组。</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>此消息因脱敏而被隐去，文件中没有其内容。</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
@@ -13540,8 +13621,6 @@
     <translation>bzip2 压缩包：请先解压</translation></message>
   <message><source>a copy cannot leave a field visible if its source has masking rules. Add the rule to the source instead</source>
     <translation>源有脱敏规则时，复制不能让字段保持可见。请改为将规则添加到源</translation></message>
-  <message><source>a partition cannot be negative</source>
-    <translation>分区不能为负数</translation></message>
   <message><source>a schema without a name</source>
     <translation>未命名的 Schema</translation></message>
   <message><source>a source and a target topic are needed</source>
@@ -13574,12 +13653,8 @@
     <translation>另一个进程正在运行它</translation></message>
   <message><source>at most %1</source>
     <translation>最多 %1</translation></message>
-  <message><source>based on</source>
-    <translation>基于</translation></message>
   <message><source>before %1</source>
     <translation>%1 之前</translation></message>
-  <message><source>by key</source>
-    <translation>按消息键</translation></message>
   <message><source>change</source>
     <translation>更改</translation></message>
   <message><source>changed fields</source>
@@ -13606,8 +13681,6 @@
     <translation>丢弃，指明 Schema 的除外</translation></message>
   <message><source>duplicates</source>
     <translation>重复消息</translation></message>
-  <message><source>empty</source>
-    <translation>空</translation></message>
   <message><source>encode messages for %1</source>
     <translation>为 %1 编码消息</translation></message>
   <message><source>find the schema of the keys of %1</source>
@@ -13632,10 +13705,6 @@
     <translation>取自字段 %1；%2 条消息没有键</translation></message>
   <message><source>from the field %1; %2 messages have none</source>
     <translation>取自字段 %1；%2 条消息没有键</translation></message>
-  <message><source>give exactly one of VALUE, --value-file and --tombstone</source>
-    <translation>VALUE、--value-file 和 --tombstone 必须且只能给出一个</translation></message>
-  <message><source>give only one of --key and --key-file</source>
-    <translation>--key 和 --key-file 只能指定一个</translation></message>
   <message><source>headers</source>
     <translation>消息头</translation></message>
   <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
@@ -13672,10 +13741,6 @@
     <translation>保留</translation></message>
   <message><source>kept, because the keys do not show which partitioner placed them</source>
     <translation>保持不变，因为无法从键看出使用了哪种分区器</translation></message>
-  <message><source>key</source>
-    <translation>键</translation></message>
-  <message><source>key %1, value %2</source>
-    <translation>键 %1，值 %2</translation></message>
   <message><source>key schema</source>
     <translation>键 Schema</translation></message>
   <message><source>keys</source>
@@ -13720,8 +13785,6 @@
     <translation>无法指出具体字段，但字节不同</translation></message>
   <message><source>nothing</source>
     <translation>无内容</translation></message>
-  <message><source>null</source>
-    <translation>null</translation></message>
   <message><source>offset %1</source>
     <translation>偏移量 %1</translation></message>
   <message><source>offsets</source>
@@ -13732,8 +13795,6 @@
     <translation>在此 %1 套餐中，目标必须命名为 %2</translation></message>
   <message><source>original</source>
     <translation>原始消息</translation></message>
-  <message><source>partition</source>
-    <translation>分区</translation></message>
   <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
     <translation>分区 %1，偏移量 %2：%3。源端此后已删除的消息无法发送。</translation></message>
   <message><source>partition %1, offset %2</source>
@@ -13768,10 +13829,6 @@
     <translation>Schema ID</translation></message>
   <message><source>semicolon-separated values</source>
     <translation>分号分隔的值</translation></message>
-  <message><source>send a message</source>
-    <translation>发送消息</translation></message>
-  <message><source>send a message to %1</source>
-    <translation>向 %1 发送消息</translation></message>
   <message><source>send to %1</source>
     <translation>发送到 %1</translation></message>
   <message><source>size</source>
@@ -13798,8 +13855,6 @@
     <translation>Broker 未返回这些消息</translation></message>
   <message><source>the connection has no schema registry; add one to it (or use --registry)</source>
     <translation>该连接没有 Schema Registry；请为其添加一个（或使用 --registry）</translation></message>
-  <message><source>the content of messages is not stored, so it must be entered again</source>
-    <translation>消息内容不会保存，因此必须重新输入</translation></message>
   <message><source>the field “%1” holds a list of exported messages: import that list alone (jq .%1), or read the whole object as one value (--values)</source>
     <translation>字段“%1”含有导出消息的列表：请单独导入该列表（jq .%1），或将整个对象作为一个值读取（--values）</translation></message>
   <message><source>the file contains no messages</source>
@@ -13830,8 +13885,6 @@
     <translation>目标尚未返回已保存的位置（%1）</translation></message>
   <message><source>the time of sending</source>
     <translation>发送时间</translation></message>
-  <message><source>the topic is compacted, so the message needs a key</source>
-    <translation>该主题启用了压实，因此消息必须有键</translation></message>
   <message><source>the topic was created, but its partitions have no leaders yet</source>
     <translation>主题已创建，但其分区还没有 Leader</translation></message>
   <message><source>the value</source>
@@ -13840,8 +13893,6 @@
     <translation>消息头的值</translation></message>
   <message><source>there are no messages in that range</source>
     <translation>该范围内没有消息</translation></message>
-  <message><source>there is no partition %1</source>
-    <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such file</source>
     <translation>没有此文件</translation></message>
   <message><source>there is no such topic</source>
@@ -13858,8 +13909,8 @@
     <translation>这是 Kafka 控制台消费者的输出，但%1。%2</translation></message>
   <message><source>this looks like a consumer's output, with offsets or status lines among the values. %1</source>
     <translation>这看起来是消费者的输出，值之间夹杂着偏移量或状态行。%1</translation></message>
-  <message><source>this looks like a table, but row %1 does not name its columns. Add a header line, such as key,value with the file's separator</source>
-    <translation>这看起来是表格，但第 %1 行没有给出列名。请添加表头行，例如 key,value（使用该文件的分隔符）</translation></message>
+  <message><source>this looks like a table, but row %1 could be data that does not name its columns. If it does name them, read the file as a table with a header row (--header-row). If the lines are keys and values, put the line key%2value above them (or use samsa produce --key-separator)</source>
+    <translation>这看起来是表格，但第 %1 行可能是数据而非列名。如果确实是列名，请将文件作为带表头行的表格读取（--header-row）。如果各行是键和值，请在最前面加上一行 key%2value（或使用 samsa produce --key-separator）</translation></message>
   <message><source>this looks like exported messages, but Samsa cannot place the column “%1”. Remove the column, or send each row as a JSON object by reading it as a value (--values)</source>
     <translation>这看起来像导出的消息，但 Samsa 无法识别列“%1”。请删除该列，或将每行按值读取，作为 JSON 对象发送（--values）</translation></message>
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
@@ -13876,14 +13927,10 @@
     <translation>不变</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
-  <message><source>value</source>
-    <translation>值</translation></message>
   <message><source>value schema</source>
     <translation>值 Schema</translation></message>
   <message><source>write PARTITION:OFFSET or PARTITION:FIRST-LAST, for example 0:5-9,2:17</source>
     <translation>请写成 PARTITION:OFFSET 或 PARTITION:FIRST-LAST，例如 0:5-9,2:17</translation></message>
-  <message><source>write each header as NAME=VALUE</source>
-    <translation>请将每个消息头写成 NAME=VALUE</translation></message>
   <message><source>“%1” has no “payload”.</source>
     <translation>“%1”没有“payload”。</translation></message>
   <message><source>“%1” is not a field of a header: it has “key” and “value”.</source>
@@ -14235,6 +14282,8 @@
   <name>Search</name>
   <message><source>an open transaction holds these messages back</source>
     <translation>未结束的事务阻挡了这些消息</translation></message>
+  <message><source>partition %1 now ends before offset %2, so the topic was created again or has lost messages</source>
+    <translation>分区 %1 现在的末尾位于偏移量 %2 之前，说明该主题已被重新创建或丢失了消息</translation></message>
 </context>
 <context>
   <name>SearchMessages</name>
@@ -14274,16 +14323,16 @@
     <translation>分区</translation></message>
   <message><source>Problem</source>
     <translation>问题</translation></message>
-  <message><source>Read only the last so many offsets of each partition.</source>
-    <translation>只读取每个分区最后这么多个偏移量。</translation></message>
+  <message><source>Read only the newest so many messages of the topic.</source>
+    <translation>只读取主题中指定数量的最新消息。</translation></message>
   <message><source>Read only this partition.</source>
     <translation>只读取此分区。</translation></message>
   <message><source>Show a few matching messages, decoded</source>
     <translation>显示少量解码后的匹配消息</translation></message>
   <message><source>Show masked fields as they are. The audit log records this.</source>
     <translation>显示已脱敏字段的原始值。审计日志会记录此操作。</translation></message>
-  <message><source>Stop after so many matches.</source>
-    <translation>达到此匹配数后停止。</translation></message>
+  <message><source>Stop after so many matches. The default is 10, or the whole of a tail.</source>
+    <translation>达到此匹配数后停止。默认为 10；指定 tail 时为其全部消息。</translation></message>
   <message><source>Stop after so many seconds.</source>
     <translation>达到此秒数后停止。</translation></message>
   <message><source>The earliest timestamp, such as "2 h ago".</source>
@@ -15461,11 +15510,13 @@
 </context>
 <context>
   <name>Sql</name>
-  <message><source>%1 calculates with a time. Add an interval, as in + INTERVAL '2 hours', or turn the time into milliseconds with moment()</source>
-    <translation>%1 对时间进行了运算。请加上时间间隔（如 + INTERVAL '2 hours'），或用 moment() 将时间转为毫秒</translation></message>
   <message><source>%1 counts milliseconds. To match it as a text, write datetime(%1)</source>
     <translation>%1 是毫秒数。要将其作为文本匹配，请写成 datetime(%1)</translation></message>
-  <message><source>%1 has a value that is not a number. try_number(x) gives NULL for such a value, replace(x, ',', '.') mends a decimal comma, and moment(x) turns a time into milliseconds</source>
+  <message><source>%1 does arithmetic on a time. Add an interval, as in + INTERVAL '2 hours', or turn the time into milliseconds with moment()</source>
+    <translation>%1 对时间进行了算术运算。请加上时间间隔（如 + INTERVAL '2 hours'），或用 moment() 将时间转为毫秒</translation></message>
+  <message><source>%1 does not name one field. Write a name like customer.id, lines[0].sku, key or headers.trace-id</source>
+    <translation>%1 不是单个字段的名称。请写成 customer.id、lines[0].sku、key 或 headers.trace-id 这样的名称</translation></message>
+  <message><source>%1 has a value that is not a number. try_number(x) gives NULL for such a value, replace(x, ',', '.') fixes a decimal comma, and moment(x) turns a time into milliseconds</source>
     <translation>%1 含有不是数字的值。try_number(x) 对此类值返回 NULL，replace(x, ',', '.') 可修正用作小数点的逗号，moment(x) 可将时间转为毫秒</translation></message>
   <message><source>%1 has a value that is not a time such as 2026-11-26 14:00. moment(x) reads other spellings</source>
     <translation>%1 含有不是时间（如 2026-11-26 14:00）的值。moment(x) 可解析其他写法</translation></message>
@@ -15473,16 +15524,18 @@
     <translation>%1 在两个表中的类型不同。请用 ON a.%1 = b.%1 连接两表</translation></message>
   <message><source>%1 has masking rules, so the query sees its masked values.</source>
     <translation>%1 有脱敏规则，因此查询看到的是脱敏后的值。</translation></message>
+  <message><source>%1 has masking rules, so the query sees substitutes for %2. Comparing those with an original finds nothing.</source>
+    <translation>%1 设有脱敏规则，因此查询看到的是 %2 的替代值。将其与原始值比较不会有任何结果。</translation></message>
   <message><source>%1 has mixed types. Numbers are ordered before times, and times before other texts.</source>
     <translation>%1 含有多种类型。排序时数字在时间之前，时间在其他文本之前。</translation></message>
   <message><source>%1 holds numbers in quotes, which are ordered as texts. To order them by value, write CAST(%1 AS DECIMAL).</source>
     <translation>%1 含有带引号的数字，它们会按文本排序。要按数值排序，请写成 CAST(%1 AS DECIMAL)。</translation></message>
-  <message><source>%1 is a list or an object. Take it apart with unnest() or -&gt;&gt;</source>
-    <translation>%1 是列表或对象。请用 unnest() 或 -&gt;&gt; 将其拆开</translation></message>
+  <message><source>%1 is a list or an object. Use unnest() or -&gt;&gt; to read its parts</source>
+    <translation>%1 是列表或对象。请用 unnest() 或 -&gt;&gt; 读取其中的内容</translation></message>
   <message><source>%1 is a number, and %2 is not</source>
     <translation>%1 是数字，而 %2 不是</translation></message>
-  <message><source>%1 is a text, so it is neither less nor greater than the number %2</source>
-    <translation>%1 是文本，因此既不小于也不大于数字 %2</translation></message>
+  <message><source>%1 is a text, so it cannot be compared with the number %2</source>
+    <translation>%1 是文本，因此无法与数字 %2 比较</translation></message>
   <message><source>%1 is a time, and %2 is not. Write it like '2026-11-26 14:00'</source>
     <translation>%1 是时间，而 %2 不是。时间的写法如 '2026-11-26 14:00'</translation></message>
   <message><source>%1 is a time, and %2 is not: %3</source>
@@ -15491,10 +15544,12 @@
     <translation>%1 是时间，不是数字。moment(%1) 可返回其毫秒数</translation></message>
   <message><source>%1 is a time, so it cannot be compared with a length of time. Write it like now() - INTERVAL '1 hour'</source>
     <translation>%1 是时间，无法与时长比较。写法如 now() - INTERVAL '1 hour'</translation></message>
-  <message><source>%1 is a time, so the number in RANGE has no unit. Write ORDER BY epoch(%1) to count seconds, or ORDER BY date(%1) to count days</source>
-    <translation>%1 是时间，因此 RANGE 中的数字没有单位。按秒计请写 ORDER BY epoch(%1)，按天计请写 ORDER BY date(%1)</translation></message>
+  <message><source>%1 is a time, so the number in RANGE has no unit. Write an interval, as in RANGE INTERVAL '1 hour' PRECEDING, or ORDER BY epoch(%1) to count seconds</source>
+    <translation>%1 是时间，因此 RANGE 中的数字没有单位。请写成时间间隔（如 RANGE INTERVAL '1 hour' PRECEDING），或用 ORDER BY epoch(%1) 按秒计</translation></message>
   <message><source>%1 is an object. Name one of its fields, such as %1.%2</source>
     <translation>%1 是对象。请指定其中一个字段，如 %1.%2</translation></message>
+  <message><source>%1 is compared as text because the other side is text, so '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
+    <translation>由于另一侧是文本，%1 按文本比较，因此 '10' 小于 '9'。要像 ORDER BY 那样按数值比较，请写成 CAST(%1 AS DECIMAL)。</translation></message>
   <message><source>%1 is neither true nor false. Compare it with a value</source>
     <translation>%1 既不是 true 也不是 false。请将其与某个值比较</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
@@ -15503,6 +15558,8 @@
     <translation>%1 不是时间。要增加时长，请加上毫秒数</translation></message>
   <message><source>%1 is too large for an integer. Cast it to DECIMAL</source>
     <translation>%1 超出了整数范围。请将其转换为 DECIMAL</translation></message>
+  <message><source>%1 matches several fields. Write it in the exact case, such as %2</source>
+    <translation>%1 匹配多个字段。请使用准确的大小写，如 %2</translation></message>
   <message><source>%1 may be seconds since 1970, or a duration in milliseconds. Write to_timestamp(x) for a time, or x / 1000.0 for the seconds of a duration</source>
     <translation>%1 可能是自 1970 年起的秒数，也可能是以毫秒计的时长。要得到时间，请写 to_timestamp(x)；要得到时长的秒数，请写 x / 1000.0</translation></message>
   <message><source>%1 of the %2 sampled messages of %3 could not be read: %4</source>
@@ -15519,22 +15576,22 @@
     <translation>'%1' 不是时间。时间的写法如 '2026-11-26 14:00' 或 moment('2 h ago')</translation></message>
   <message><source>'%1' is not an interval. Write one as '1 day 6 hours', with units from milliseconds to years</source>
     <translation>'%1' 不是时间间隔。写法如 '1 day 6 hours'，单位可从 milliseconds 到 years</translation></message>
-  <message><source>-&gt; gives JSON, in which a text has quotes. Write -&gt;&gt; to compare it with %1</source>
-    <translation>-&gt; 返回 JSON，其中的文本带引号。要与 %1 比较，请使用 -&gt;&gt;</translation></message>
+  <message><source>-&gt; returns JSON, where strings keep their quotes. Write -&gt;&gt; to compare it with %1</source>
+    <translation>-&gt; 返回 JSON，其中的字符串保留引号。要与 %1 比较，请使用 -&gt;&gt;</translation></message>
   <message><source>A calculation has more than 38 digits, so its result is rounded.</source>
     <translation>某项计算超过 38 位数字，因此结果已舍入。</translation></message>
+  <message><source>A field that was not in the sample is written value-&gt;&gt;'$.name'</source>
+    <translation>样本中没有的字段请写成 value-&gt;&gt;'$.name'</translation></message>
   <message><source>A name with a hyphen needs double quotes</source>
     <translation>带连字符的名称需要加双引号</translation></message>
-  <message><source>A text needs single quotes. A field that was not in the sample is written value-&gt;&gt;'$.name'</source>
-    <translation>文本需要加单引号。样本中没有的字段请写成 value-&gt;&gt;'$.name'</translation></message>
+  <message><source>A text needs single quotes</source>
+    <translation>文本需要加单引号</translation></message>
   <message><source>An aggregate takes no ORDER BY. Sort its rows first, as in SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</source>
     <translation>聚合函数不接受 ORDER BY。请先对行排序，如 SELECT key, string_agg(status, ', ') FROM (SELECT * FROM orders ORDER BY timestamp) GROUP BY key</translation></message>
   <message><source>Answer an SQL query over topics with a few rows</source>
     <translation>对主题执行 SQL 查询并返回少量行</translation></message>
-  <message><source>Beside a text, %1 is compared as a text, so that '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
-    <translation>与文本比较时，%1 按文本处理，因此 '10' 小于 '9'。要像 ORDER BY 那样按数值比较，请写成 CAST(%1 AS DECIMAL)。</translation></message>
-  <message><source>Beside timestamp, %1 is in your time zone: %2. Fields and date functions use UTC.</source>
-    <translation>与 timestamp 比较时，%1 按您的时区解析：%2。字段和日期函数使用 UTC。</translation></message>
+  <message><source>Dividing integers drops the fraction. To keep it, write 1.0 * a / b.</source>
+    <translation>整数相除会舍去小数部分。要保留小数，请写成 1.0 * a / b。</translation></message>
   <message><source>For more rows, raise the limit.</source>
     <translation>如需更多行，请提高上限。</translation></message>
   <message><source>In some messages, %1 has a value that is not a number. It counts as NULL.</source>
@@ -15543,12 +15600,14 @@
     <translation>在部分消息中，%1 的值不是时间，按 NULL 处理。</translation></message>
   <message><source>In some messages, %1 is neither true nor false. It counts as NULL.</source>
     <translation>在部分消息中，%1 既不是 true 也不是 false，按 NULL 处理。</translation></message>
-  <message><source>In some messages, the query compares a text with a number. It is neither less nor greater.</source>
-    <translation>在部分消息中，查询将文本与数字进行了比较。文本既不小于也不大于数字。</translation></message>
+  <message><source>In some messages, the query compares text with a number. Such a comparison counts as false.</source>
+    <translation>在部分消息中，查询将文本与数字进行了比较。此类比较的结果视为假。</translation></message>
   <message><source>Instead of %1, write something like this: %2</source>
     <translation>请将 %1 改为类似这样的写法：%2</translation></message>
   <message><source>Messages read: %1.</source>
     <translation>已读取的消息：%1。</translation></message>
+  <message><source>Perhaps you mean %1</source>
+    <translation>您可能想写 %1</translation></message>
   <message><source>Rows</source>
     <translation>行</translation></message>
   <message><source>SQL ignores case, so it cannot tell the topics %1 apart. Name only one of them</source>
@@ -15589,14 +15648,16 @@
     <translation>该值的开头像 JSON，但不是有效的 JSON。</translation></message>
   <message><source>The value of a :parameter, as NAME=VALUE.</source>
     <translation>:参数 的值，格式为 NAME=VALUE。</translation></message>
-  <message><source>USING compares %1 as it is spelled. To compare its values, write ON a.%1 = b.%1.</source>
-    <translation>USING 按字面写法比较 %1。要按值比较，请写成 ON a.%1 = b.%1。</translation></message>
-  <message><source>Whole numbers divide without a fraction. To keep it, write 1.0 * a / b.</source>
-    <translation>整数相除会舍去小数部分。要保留小数，请写成 1.0 * a / b。</translation></message>
+  <message><source>USING compares %1 exactly as it is written. To compare it by value, write ON a.%1 = b.%1.</source>
+    <translation>USING 严格按字面写法比较 %1。要按值比较，请写成 ON a.%1 = b.%1。</translation></message>
+  <message><source>When compared with timestamp, %1 is read in your time zone, as %2. Fields and date functions use UTC.</source>
+    <translation>与 timestamp 比较时，%1 按您的时区解析为 %2。字段和日期函数使用 UTC。</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>使用分层存储时，也读取仅位于远程存储中的内容。</translation></message>
   <message><source>a closing bracket is missing</source>
     <translation>缺少右括号</translation></message>
+  <message><source>a compared value is not a number. try_number(x) gives NULL for such a value</source>
+    <translation>参与比较的某个值不是数字。try_number(x) 对此类值返回 NULL</translation></message>
   <message><source>a date minus a date is a number of days, which has no parts. Use it as it is</source>
     <translation>两个日期相减得到的是天数，没有可提取的部分。请直接使用</translation></message>
   <message><source>a duration has the parts day, hour, minute and second. Its whole length in seconds is extract(epoch FROM shipped - created)</source>
@@ -15615,20 +15676,20 @@
     <translation>百分位须为 0 到 1 之间的单个数字，如 0.95</translation></message>
   <message><source>a query can only read. Begin it with SELECT or WITH</source>
     <translation>查询只能读取。请以 SELECT 或 WITH 开头</translation></message>
-  <message><source>a text that is not a number is compared with one. try_number(x) gives NULL for such a text</source>
-    <translation>将不是数字的文本与数字进行了比较。try_number(x) 对此类文本返回 NULL</translation></message>
   <message><source>a time has no part '%1'. It has year, quarter, month, week, day, dow, doy, hour, minute, second and epoch</source>
     <translation>时间没有 '%1' 这一部分。可用的有 year、quarter、month、week、day、dow、doy、hour、minute、second 和 epoch</translation></message>
   <message><source>a time must be between the years 1 and 9999</source>
     <translation>时间必须在 1 年到 9999 年之间</translation></message>
-  <message><source>a window counts in numbers. Write ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW</source>
-    <translation>窗口范围按数字计算。请写成 ORDER BY epoch(created) RANGE BETWEEN 3600 PRECEDING AND CURRENT ROW</translation></message>
+  <message><source>a window needs an interval of a fixed length, such as INTERVAL '30 days'</source>
+    <translation>窗口需要固定长度的时间间隔，如 INTERVAL '30 days'</translation></message>
   <message><source>a wrapped field could not be opened (%1)</source>
     <translation>无法打开一个被封装的字段（%1）</translation></message>
   <message><source>after ::, write text, integer, decimal, double, boolean, date, timestamp or interval</source>
     <translation>请在 :: 之后写 text、integer、decimal、double、boolean、date、timestamp 或 interval</translation></message>
   <message><source>an expression can have at most %1 terms. Group them in parentheses, or use IN</source>
     <translation>一个表达式最多只能有 %1 项。请用括号分组，或使用 IN</translation></message>
+  <message><source>an interval needs ORDER BY and RANGE in the same window, as in OVER (ORDER BY created RANGE INTERVAL '1 hour' PRECEDING)</source>
+    <translation>使用时间间隔时，同一窗口中必须有 ORDER BY 和 RANGE，如 OVER (ORDER BY created RANGE INTERVAL '1 hour' PRECEDING)</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
   <message><source>brackets take one number. Write tags[0] for the first element, tags[-1] for the last, or tags-&gt;&gt;(n) for one that is calculated</source>
@@ -15653,8 +15714,6 @@
     <translation>%2 的分区 %1 未能完整读取（%3）</translation></message>
   <message><source>reading stopped at the limit of %1</source>
     <translation>读取在达到 %1 的上限时停止</translation></message>
-  <message><source>several fields are named like %1. Spell it as they do, such as %2</source>
-    <translation>有多个字段的名称与 %1 相近。请使用准确的拼写，如 %2</translation></message>
   <message><source>some messages of %1 were deleted while the query ran</source>
     <translation>%1 的部分消息在查询期间被删除</translation></message>
   <message><source>the column %1 has different types in the parts of the query. Name the columns instead of writing *</source>
@@ -15667,8 +15726,8 @@
     <translation>%2 最早的 %1 个偏移量位于远程存储（--remote 可读取它们，但速度慢且可能产生费用）</translation></message>
   <message><source>the parameter :%1 needs a value</source>
     <translation>参数 :%1 需要一个值</translation></message>
-  <message><source>the parts of %1 have other types than those of %2. Compare them one by one</source>
-    <translation>%1 各部分的类型与 %2 的不同。请逐一比较</translation></message>
+  <message><source>the parts of %1 and %2 have different types. Compare them one by one</source>
+    <translation>%1 与 %2 各部分的类型不同。请逐一比较</translation></message>
   <message><source>the query cannot write its temporary files (%1). Narrow it, or set SQLITE_TMPDIR to a folder with more room</source>
     <translation>查询无法写入临时文件（%1）。请缩小查询范围，或把 SQLITE_TMPDIR 设为空间更大的文件夹</translation></message>
   <message><source>the query has more rows than these %1</source>
@@ -16382,6 +16441,8 @@
 </context>
 <context>
   <name>Text</name>
+  <message><source> To create it, run: %1</source>
+    <translation>要创建该主题，请运行：%1</translation></message>
   <message><source>%1 (default)</source>
     <translation>%1（默认）</translation></message>
   <message><source>%1 contains no messages.</source>
@@ -16398,6 +16459,10 @@
     <translation>%1 已被删除并重新创建</translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>（%Ln 个内部主题）</numerusform></translation></message>
+  <message><source>; did you mean %1?</source>
+    <translation>；是否想写 %1？</translation></message>
+  <message><source>; to create it, run: %1</source>
+    <translation>；要创建该主题，请运行：%1</translation></message>
   <message><source>A contract is the text of a JSON object with metadata, ruleSet or both.</source>
     <translation>contract 是 JSON 对象的文本，包含 metadata、ruleSet 或两者。</translation></message>
   <message><source>A principal has a type and a name, such as User:alice.</source>
@@ -16716,6 +16781,8 @@
     <translation>Broker %1</translation></message>
   <message><source>from %1 to %2</source>
     <translation>从 %1 改为 %2</translation></message>
+  <message><source>it was renamed or removed; %1</source>
+    <translation>该集群已被重命名或移除；%1</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
   <message><source>not a text file</source>
@@ -16732,8 +16799,12 @@
     <translation>连接为只读</translation></message>
   <message><source>the connection was removed</source>
     <translation>连接已被移除</translation></message>
+  <message><source>the current cluster %1 (from %2)</source>
+    <translation>当前集群 %1（来自 %2）</translation></message>
   <message><source>the default, which the broker does not reveal</source>
     <translation>默认值（Broker 未公开）</translation></message>
+  <message><source>there is no topic %1, or this login may not see it</source>
+    <translation>主题 %1 不存在，或此登录身份无权查看</translation></message>
   <message><source>this is a production cluster, and it is read-only</source>
     <translation>这是生产环境集群，且为只读</translation></message>
 </context>
@@ -17420,10 +17491,20 @@
     <translation>%1 及另外 %2 个</translation></message>
   <message><source>%1 later</source>
     <translation>%1后</translation></message>
+  <message><source>%1 messages became dead letters</source>
+    <translation>%1 条消息成为死信</translation></message>
+  <message><source>%1 messages failed in %2</source>
+    <translation>%1 条消息在 %2 中失败</translation></message>
   <message><source>%1 messages were found in %2 topics.</source>
     <translation>在 %2 个主题中找到 %1 条消息。</translation></message>
   <message><source>%1 messages were found in one topic.</source>
     <translation>在 1 个主题中找到 %1 条消息。</translation></message>
+  <message><source>%1, %2 failed again</source>
+    <translation>%1，%2 条再次失败</translation></message>
+  <message><source>%1, %2 were sent back</source>
+    <translation>%1，%2 条已发回</translation></message>
+  <message><source>%1, 1 was sent back</source>
+    <translation>%1，1 条已发回</translation></message>
   <message><source>%1, also failed in %2</source>
     <translation>%1，在 %2 中也失败了</translation></message>
   <message><source>%1, but the search is incomplete.</source>
@@ -17442,6 +17523,10 @@
     <translation>%1。</translation></message>
   <message><source>%1; a message in %2 is not yet read by %3</source>
     <translation>%1；%2 中有一条消息尚未被 %3 读取</translation></message>
+  <message><source>1 message became a dead letter</source>
+    <translation>1 条消息成为死信</translation></message>
+  <message><source>1 message failed in %1</source>
+    <translation>1 条消息在 %1 中失败</translation></message>
   <message><source>Arrived in %1</source>
     <translation>已到达 %1</translation></message>
   <message><source>Became a dead letter in %1</source>
@@ -17466,6 +17551,8 @@
     <translation>最后以墓碑消息出现于 %1</translation></message>
   <message><source>Last seen in %1</source>
     <translation>最后出现于 %1</translation></message>
+  <message><source>No consumer is running. %1</source>
+    <translation>没有正在运行的消费者。%1</translation></message>
   <message><source>No message with this ID was found</source>
     <translation>未找到含有此 ID 的消息</translation></message>
   <message><source>Not all consumer groups are known, so others may not have read it yet.</source>
@@ -17514,6 +17601,8 @@
     <translation>该组距此消息还差 1 个偏移量。</translation></message>
   <message><source>Tombstone</source>
     <translation>墓碑消息</translation></message>
+  <message><source>What was sent back is not among them. It may be outside the chosen topics or times, lack this ID, or have been deleted.</source>
+    <translation>发回的消息不在其中，可能不在所选的主题或时间范围内、不含此 ID，或已被删除。</translation></message>
   <message><source>Withheld</source>
     <translation>不予显示</translation></message>
   <message><source>a consumer of %1</source>
@@ -18484,6 +18573,8 @@
     <translation>%1（位于第 %2 字节，共 %3 字节）</translation></message>
   <message><source>%1 (close the program that holds it, or check its permissions)</source>
     <translation>%1（请关闭占用该文件的程序，或检查其权限）</translation></message>
+  <message><source>%1 (librdkafka %2 cannot log in with Kerberos to Kafka 4.0.0 or Confluent Platform 8.0.0; if the brokers run these, upgrade them, or build Samsa with librdkafka 2.11 or later)</source>
+    <translation>%1（librdkafka %2 无法通过 Kerberos 登录 Kafka 4.0.0 或 Confluent Platform 8.0.0；如果 Broker 运行的是这些版本，请升级 Broker，或使用 librdkafka 2.11 或更高版本构建 Samsa）</translation></message>
   <message><source>%1 (raise the limit with 'ulimit -n' before starting the cluster)</source>
     <translation>%1（请在启动集群前用“ulimit -n”提高上限）</translation></message>
   <message><source>%1 (reported by %2)</source>
@@ -18538,6 +18629,8 @@
     <translation>%1 不是端口</translation></message>
   <message><source>%1 is not a readable PEM file or a directory</source>
     <translation>%1 既不是可读的 PEM 文件，也不是目录</translation></message>
+  <message><source>%1 is not a readable revocation list in PEM format (%2)</source>
+    <translation>%1 不是可读取的 PEM 格式证书吊销列表（%2）</translation></message>
   <message><source>%1 is not an address of this machine</source>
     <translation>%1 不是本机的地址</translation></message>
   <message><source>%1 is not an address of this machine (%2)</source>
@@ -18580,6 +18673,8 @@
     <translation>%1；请将 samsa-supervisor 安装在本程序旁，或设置 SAMSA_SUPERVISOR</translation></message>
   <message><source>%1; run `gcloud auth application-default login` again</source>
     <translation>%1；请重新运行 `gcloud auth application-default login`</translation></message>
+  <message><source>'%1' is not a cipher suite</source>
+    <translation>“%1”不是密码套件</translation></message>
   <message><source>'%1' is not a security protocol</source>
     <translation>“%1”不是安全协议</translation></message>
   <message><source>'%1' is not a valid cluster name: use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter, a digit or '_'</source>
@@ -18776,6 +18871,8 @@
     <translation>advertised.listeners 包含 %1，但 listeners 中没有它。</translation></message>
   <message><source>alive</source>
     <translation>存活</translation></message>
+  <message><source>allow TLSv1.2 or TLSv1.3</source>
+    <translation>请允许 TLSv1.2 或 TLSv1.3</translation></message>
   <message><source>an access key has two parts, its ID and its secret, and one is missing</source>
     <translation>访问密钥由 ID 和 Secret 两部分组成，现缺少其中之一</translation></message>
   <message><source>an array of %1 elements does not fit into the message</source>
@@ -18990,6 +19087,8 @@
     <translation>node.id 与 broker.id 不一致；请只保留 node.id。</translation></message>
   <message><source>node.id must be set to a number that is unique within the cluster.</source>
     <translation>node.id 必须设为集群内唯一的数字。</translation></message>
+  <message><source>none of these cipher suites is available for the allowed TLS versions; 'openssl ciphers -stdname' lists their names</source>
+    <translation>这些密码套件均不适用于允许的 TLS 版本；可用“openssl ciphers -stdname”列出套件名称</translation></message>
   <message><source>not a number</source>
     <translation>不是数字</translation></message>
   <message><source>not authorized to describe log directories</source>
@@ -19334,6 +19433,8 @@
     <translation>这不是 kubectl 上下文的名称</translation></message>
   <message><source>this is too large to be client settings</source>
     <translation>内容过大，不可能是客户端配置</translation></message>
+  <message><source>this librdkafka has an OpenSSL of its own, so Samsa cannot limit its TLS versions or TLS 1.3 cipher suites</source>
+    <translation>此 librdkafka 自带 OpenSSL，因此 Samsa 无法限制其 TLS 版本或 TLS 1.3 密码套件</translation></message>
   <message><source>this login cannot see %1</source>
     <translation>此登录身份看不到 %1</translation></message>
   <message><source>this machine</source>
@@ -19360,6 +19461,8 @@
     <translation>创建时使用了 --racks %1</translation></message>
   <message><source>write %1: %2</source>
     <translation>写入 %1：%2</translation></message>
+  <message><source>write OpenSSL's names with colons between them, such as %1</source>
+    <translation>请使用 OpenSSL 的名称，并以冒号分隔，如 %1</translation></message>
   <message><source>wrong master password</source>
     <translation>主密码错误</translation></message>
 </context>
@@ -22597,6 +22700,8 @@
     <translation>%1 条已重新发送</translation></message>
   <message><source>%1 withheld</source>
     <translation>%1 条不予显示</translation></message>
+  <message><source>%1, nor could %2 more</source>
+    <translation>%1，另有 %2 个分区也无法读取</translation></message>
   <message><source>All of these have been sent again. Select any that you want to send once more.</source>
     <translation>这些消息都已重新发送。如需再发一次，请选中相应消息。</translation></message>
   <message><source>Connecting to %1</source>
@@ -22609,16 +22714,22 @@
     <translation>无法读取死信</translation></message>
   <message><source>Dead letters</source>
     <translation>死信</translation></message>
+  <message><source>Dead letters may be missing, because %1.</source>
+    <translation>可能缺少部分死信，因为%1。</translation></message>
   <message><source>Edit as a draft</source>
     <translation>作为草稿编辑</translation></message>
   <message><source>Edit this message and send it to its original topic again</source>
     <translation>编辑此消息并重新发送到其原主题</translation></message>
   <message><source>Failed messages</source>
     <translation>失败的消息</translation></message>
-  <message><source>Filter by key or error</source>
-    <translation>按键或错误筛选</translation></message>
+  <message><source>Filter by key, value or error</source>
+    <translation>按键、值或错误筛选</translation></message>
+  <message><source>It sees only the start of long values.</source>
+    <translation>对于较长的值，筛选只匹配开头部分。</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>从名称判断，其失败的消息会进入 %1。</translation></message>
+  <message><source>Long values of which only the start is listed and filtered: %1</source>
+    <translation>仅列出并筛选开头部分的长值：%1</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>在此主题的所有消息中查找死信</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
@@ -22629,6 +22740,8 @@
     <translation>没有匹配的死信。</translation></message>
   <message><source>No dead letters in %1</source>
     <translation>%1 中没有死信</translation></message>
+  <message><source>No dead letters in what could be read</source>
+    <translation>已读取的部分中没有死信</translation></message>
   <message><source>No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share group.</source>
     <translation>%1 中没有消息带有 Spring、Quarkus、Kafka Connect、Kafka Streams 或共享组的错误消息头。</translation></message>
   <message><source>No recent dead letters in %1</source>
@@ -22669,6 +22782,8 @@
     <translation>显示消息的所有字段，并与其他消息比较</translation></message>
   <message><source>The dead letters are withheld</source>
     <translation>死信已被隐藏</translation></message>
+  <message><source>The filter sees only the substitutes of masked fields.</source>
+    <translation>对于已脱敏的字段，筛选只匹配替代值。</translation></message>
   <message><source>The first %1 are listed.</source>
     <translation>仅列出前 %1 条。</translation></message>
   <message><source>The whole topic is already covered</source>
@@ -22685,6 +22800,8 @@
     <translation>它们无法脱敏，或脱敏规则覆盖了其错误消息头。%1</translation></message>
   <message><source>What went wrong</source>
     <translation>出错原因</translation></message>
+  <message><source>partition %1 of %2 could not be read (%3)</source>
+    <translation>无法读取 %2 的分区 %1（%3）</translation></message>
   <message><source>reading…</source>
     <translation>正在读取…</translation></message>
   <message><source>the stack trace</source>
@@ -22746,22 +22863,24 @@
 </context>
 <context>
   <name>ui::deadletters::LetterTable</name>
-  <message><source>%1 · %2</source><comment>partition, offset</comment>
-    <translation>%1 · %2</translation></message>
-  <message><source>Came from</source>
-    <translation>来源</translation></message>
   <message><source>Error message</source>
     <translation>错误信息</translation></message>
   <message><source>Key</source>
     <translation>键</translation></message>
-  <message><source>Message</source>
-    <translation>消息</translation></message>
-  <message><source>Partition and offset in the original topic</source>
-    <translation>在原主题中的分区和偏移量</translation></message>
+  <message><source>Offset</source>
+    <translation>偏移量</translation></message>
+  <message><source>Original offset</source>
+    <translation>原偏移量</translation></message>
+  <message><source>Original partition</source>
+    <translation>原分区</translation></message>
+  <message><source>Partition</source>
+    <translation>分区</translation></message>
   <message><source>Sent again</source>
     <translation>已重新发送</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
+  <message><source>Value</source>
+    <translation>值</translation></message>
 </context>
 <context>
   <name>ui::flow::FlowPage</name>
@@ -24866,7 +24985,7 @@
     <translation>在“消息”中打开</translation></message>
   <message><source>Reading the message</source>
     <translation>正在读取消息</translation></message>
-  <message><source>The message at this offset is no dead letter, or masking withholds it.</source>
+  <message><source>The message at this offset is not a dead letter, or masking withholds it.</source>
     <translation>此偏移量处的消息不是死信，或因脱敏而不予显示。</translation></message>
   <message><source>The message could not be read</source>
     <translation>无法读取消息</translation></message>
@@ -25503,6 +25622,8 @@
     <translation>统计时间：%1。</translation></message>
   <message><source>The profile appears once the cluster is connected.</source>
     <translation>连接集群后将显示概况。</translation></message>
+  <message><source>The profile is incomplete: %1.</source>
+    <translation>数据概况不完整：%1。</translation></message>
   <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
     <translation>该主题有脱敏规则，请在“消息”的查询中输入该值。</translation></message>
   <message><source>sample</source>
@@ -26350,6 +26471,8 @@
   <name>ui::replay::ImportPage</name>
   <message><source>A message without a key gets one from this field of its value, or from this column</source>
     <translation>没有键的消息将从其值的此字段或此列获取键</translation></message>
+  <message><source>A table with a header row</source>
+    <translation>带表头行的表格</translation></message>
   <message><source>An export of another cluster may carry schema IDs that mean something else on this one</source>
     <translation>其他集群的导出文件所带的 Schema ID 在此集群上可能另有所指</translation></message>
   <message><source>Choose a file of messages: JSON, CSV, or another tool's export</source>
@@ -27418,6 +27541,8 @@
 </context>
 <context>
   <name>ui::shell::Tab</name>
+  <message><source>They are incomplete, because %1.</source>
+    <translation>这些数据不完整，因为%1。</translation></message>
   <message><source>draft</source>
     <translation>草稿</translation></message>
 </context>
@@ -27628,14 +27753,18 @@
     <translation>关于集群</translation></message>
   <message><source>Could not be read. Try again</source>
     <translation>无法读取。重试</translation></message>
-  <message><source>Fields are found only in topics that have been opened.</source>
-    <translation>只能在已展开过的主题中查找字段。</translation></message>
   <message><source>In every topic</source>
     <translation>所有主题共有</translation></message>
+  <message><source>Looking for fields…</source>
+    <translation>正在查找字段…</translation></message>
   <message><source>No fields in the sample</source>
     <translation>样本中没有字段</translation></message>
+  <message><source>No topic or field matches.</source>
+    <translation>没有匹配的主题或字段。</translation></message>
   <message><source>Reading a sample…</source>
     <translation>正在读取样本…</translation></message>
+  <message><source>The fields of %1 of %2 topics were searched. Open a topic to add its fields.</source>
+    <translation>已搜索 %2 个主题中 %1 个的字段。展开主题即可加入其字段。</translation></message>
   <message><source>This field is inside a list. Read the list with json_each().</source>
     <translation>此字段位于列表中。请用 json_each() 读取该列表。</translation></message>
   <message><source>Topic or field</source>
@@ -27656,6 +27785,8 @@
     <translation>整数</translation></message>
   <message><source>list</source>
     <translation>列表</translation></message>
+  <message><source>masked</source>
+    <translation>已脱敏</translation></message>
   <message><source>mixed</source>
     <translation>混合</translation></message>
   <message><source>number</source>
@@ -28380,6 +28511,8 @@
     <translation>导出所有行…</translation></message>
   <message><source>Export failed</source>
     <translation>导出失败</translation></message>
+  <message numerus="yes"><source>Exported %Ln row(s) to %1.</source>
+    <translation><numerusform>已将 %Ln 行导出到 %1。</numerusform></translation></message>
   <message><source>JSON</source>
     <translation>JSON</translation></message>
   <message><source>Markdown</source>
