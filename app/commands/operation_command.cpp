@@ -62,7 +62,7 @@ models::workbench::ClusterAddress localAddress(const QString& given) {
 /// list is right.
 bool lacksRows(const models::operations::Operation& operation, const models::operations::Answer& answer) {
     static const QStringList lists =
-        QStringLiteral("group list,transaction list,broker disks,connector list").split(u',');
+        QStringLiteral("group list,transaction list,partition list,broker disks,connector list").split(u',');
     static const QRegularExpression byRights(QStringLiteral("this login|authoriz"),
                                              QRegularExpression::CaseInsensitiveOption);
     return lists.contains(operation.id) && std::ranges::any_of(answer.sections, [](const auto& section) {
@@ -96,6 +96,8 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     models::workbench::Workbench workbench(common::commandLineOptions());
     auto address = parsed.address();
     address.onlyIdentity = !operation.needs.cluster() || operation.needs.onlySavedSettings();
+    if (operation.id == u"connection test" && !arguments.has(QStringLiteral("name")))
+        address.onlyIdentity = false; // It tests the cluster of the options, with its login.
     address.onlyServices = operation.needs.service && !operation.needs.kafka;
     if (operation.needs.service) {
         address.connect = arguments.text(QStringLiteral("connect"));

@@ -201,6 +201,8 @@ private:
         const QString text = QString::fromUtf8(value);
         if (m_spelling == u"--partition" && (value == "keep" || value == "key"))
             return m_syntax.named(u"--placement"_s);
+        if (m_spelling == u"-c" && m_syntax.command == u"consume" && text.toLongLong() > 0) // It is kcat's count.
+            return m_syntax.named(u"--limit"_s);
         const bool isSetting = m_spelling == u"--config"
                                    ? setting.match(text).hasMatch() && !QFileInfo::exists(text)
                                    : m_spelling == u"-c" && setting.match(text).capturedLength(1) > 0;

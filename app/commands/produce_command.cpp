@@ -100,7 +100,8 @@ Syntax produceSyntax() {
     Syntax syntax{.command = u"produce"_s,
                   .summary = Text::tr("Send each line of standard input as a message, as soon as it comes. Values and "
                                       "keys are encoded with the topic's schemas, if it has any. Empty lines are left "
-                                      "out. The command asks nothing, and stops at the first line that cannot be sent. "
+                                      "out, and a line may end with CRLF. The command asks nothing, and stops at the "
+                                      "first line that cannot be sent. "
                                       "For a table, or for the output of samsa consume --json, use samsa import."),
                   .examples = {{u"orders"_s}, {u"prices"_s, u"-K"_s, u":"_s, u"-Z"_s, u"-H"_s, u"source=web"_s}}};
     addTopic(syntax, "The topic.");
@@ -118,7 +119,8 @@ Syntax produceSyntax() {
         .alias("--reader-property");
     for (const auto& parameter : models::compose::schemaParameters(false) + models::compose::schemaParameters(true))
         syntax.addParameter(parameter);
-    syntax.add("--allow-masked", "Send masked input even if the cluster is marked production or read-only.");
+    syntax.add("--allow-masked", "Send input that is marked as masked even if the cluster is marked production or "
+                                 "read-only. Plain values, as samsa consume prints them, have no such mark.");
     return withCommonOptions(syntax, true);
 }
 

@@ -36,11 +36,15 @@ MatchPrinter::MatchPrinter(const Request& request, const QString& topic, const m
     , m_isTerminal(platform::isTerminal(platform::kStandardOutput))
     , m_workers(wire::TopicScan::kWorkersMax)
     , m_sorts(request.tail.has_value()) {
-    for (auto& worker : m_workers) {
+    for (auto& worker : m_workers)
         worker.message.topic = m_topic;
-        if (masks.appliesTo(topic))
+    maskWith(masks, decoders);
+}
+
+void MatchPrinter::maskWith(const masking::Masks& masks, const models::search::Decoders& decoders) {
+    if (const QString topic = QString::fromStdString(m_topic); masks.appliesTo(topic))
+        for (auto& worker : m_workers)
             worker.masker = std::make_unique<masking::Masker>(masks, topic, decoders.key, decoders.value);
-    }
 }
 
 void MatchPrinter::append(std::string& lines, const messages::MessageView& message) {

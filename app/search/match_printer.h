@@ -18,6 +18,8 @@ public:
     void flush(int worker) override;
     void problem(const models::wire::ScanProblem& problem) override;
     void remoteData(qint64 offsets) override;
+    /// Call it between two reads. Rules that do not apply to the topic leave the earlier ones in force.
+    void maskWith(const models::masking::Masks& masks, const models::search::Decoders& decoders);
     /// Writes the lines that are waiting for more.
     void tick();
     /// Call it when the stored messages have been read. It writes a tail, which was kept back to be sorted by time.

@@ -16,6 +16,7 @@
 #include "models/search/trace.h"
 #include "models/sql/topic_source.h"
 
+#include <QDeadlineTimer>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
@@ -124,10 +125,14 @@ public:
         const auto end =
             withProgress(isTalkative() ? line : nullptr, [this] { return m_run->run(m_topic, m_options); });
         m_printer->finishStored();
+        if (end && m_request.tail && m_request.tail->count > 0 && !m_request.pattern.isEmpty() && !m_request.quiet)
+            printToStderr(u"searched only the newest %1 of %2; leave out --tail to search them all"_s.arg(
+                many(m_run->progress().scanned, "message", "messages"), m_topic));
         return conclude(end);
     }
 
     Result<void> readNew() {
+        takeNewMasks();
         auto end = withProgress(nullptr, [this] { return m_run->readNew(m_topic, m_options); });
         m_printer->tick();
         if (!end && !m_totals.interrupted && end.error().code != ErrorCode::NotFound &&
@@ -176,21 +181,38 @@ private:
         m_decoders = {std::make_shared<serdes::Decoder>(key, schemas, m_topic),
                       std::make_shared<serdes::Decoder>(value, schemas, m_topic), std::make_shared<serdes::Unread>()};
         pattern.setDecoders(m_decoders);
-        masking::Masks masks;
+        m_cluster = &cluster;
         if (!m_request.count)
-            masks = TRY(masking::masksForReading(cluster.context(), m_topic, m_request.showOriginals));
-        if (masks.appliesTo(m_topic) && m_request.format && !m_request.quiet) // Only JSON marks each line.
-            printToStderr(u"%1 has masking rules, so these are not the original messages"_s.arg(m_topic));
+            m_masks = TRY(masking::masksForReading(cluster.context(), m_topic, m_request.showOriginals));
+        announceMasks();
         auto scan = TRY(wire::TopicScan::open(config));
         if (scan->route() == wire::TopicScan::Route::Librdkafka && !m_request.quiet)
             printToStderr(u"reading through librdkafka, which is slower: %1"_s.arg(scan->routeReason()));
         chooseOptions(config);
         if (m_request.latest)
             m_hasAllKeys = TRY(keepLatest(cluster, m_topic, m_options));
-        m_printer.emplace(m_request, m_topic, m_decoders, masks);
+        m_printer.emplace(m_request, m_topic, m_decoders, m_masks);
         m_printer->onClosed = [this] { stop(); };
         m_run.emplace(std::move(scan), std::move(pattern), *m_printer);
         return {};
+    }
+
+    void announceMasks() const {
+        if (m_masks.appliesTo(m_topic) && m_request.format && !m_request.quiet) // Only JSON marks each line.
+            printToStderr(u"%1 has masking rules, so these are not the original messages"_s.arg(m_topic));
+    }
+
+    /// A topic may be followed for days, and get a masking rule meanwhile.
+    void takeNewMasks() {
+        if (m_request.showOriginals || !m_masksAreFresh.hasExpired())
+            return;
+        m_masksAreFresh.setRemainingTime(500ms);
+        const auto masks = masking::masksForReading(m_cluster->context(), m_topic, false);
+        if (!masks || !masks->problem.isEmpty() || masks->rulesFor(m_topic) == m_masks.rulesFor(m_topic))
+            return;
+        m_masks = *masks;
+        m_printer->maskWith(m_masks, m_decoders);
+        announceMasks();
     }
 
     void chooseOptions(const client::ClientConfig& config) {
@@ -281,6 +303,9 @@ private:
     const Request& m_request;
     const QString m_topic;
     Totals& m_totals;
+    workbench::Cluster* m_cluster = nullptr;
+    masking::Masks m_masks;
+    QDeadlineTimer m_masksAreFresh;
     models::search::Decoders m_decoders;
     models::search::SearchOptions m_options;
     std::optional<MatchPrinter> m_printer;

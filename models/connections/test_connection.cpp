@@ -42,13 +42,18 @@ PlainCell resultCell(wire::StepState state) {
 }
 
 Result<operations::Answer> testConnection(const operations::Arguments& arguments, const operations::Context& context) {
-    const auto profiles = TRY(savedConnections(context));
-    const auto profile = TRY(findConnection(profiles, arguments.text(u"name"_s)));
+    const bool isSaved = arguments.has(u"name"_s);
+    ConnectionProfile profile;
+    profile.name = context.cluster().name;
+    if (isSaved)
+        profile = TRY(findConnection(TRY(savedConnections(context)), arguments.text(u"name"_s)));
+    else if (context.cluster().key.isEmpty())
+        return fail(ErrorCode::Invalid, {}, Text::tr("name a saved connection (or give -c, -b or -F)"));
     const auto fetch = [&]() -> Result<NamedSecrets> {
         auto* secrets = TRY(context.backend<secrets::SecretClient>());
         return secrets->fetch(profile.place, profile.id);
     };
-    const auto config = TRY(resolveConfig(profile, fetch));
+    const auto config = TRY(isSaved ? resolveConfig(profile, fetch) : context.cluster().config);
     const auto outcome = wire::ConnectionTest(config).run();
 
     operations::Answer answer;
@@ -80,7 +85,7 @@ Result<operations::Answer> testConnection(const operations::Arguments& arguments
     if (const auto warning = client::tlsWarning(config, profile.name))
         answer.notes.append(*warning);
 
-    if (!outcome.clusterId.isEmpty() && outcome.clusterId != profile.clusterId) {
+    if (isSaved && !outcome.clusterId.isEmpty() && outcome.clusterId != profile.clusterId) {
         auto* database = TRY(context.backend<store::Database>());
         if (const auto stored = storeClusterId(*database, profile.id, outcome.clusterId).result(); !stored)
             answer.notes.append(Text::tr("The cluster's ID could not be saved: %1").arg(stored.error().why));
@@ -91,11 +96,13 @@ Result<operations::Answer> testConnection(const operations::Arguments& arguments
 } // namespace
 
 void declareTestConnection(operations::Registry& registry) {
+    auto name = connectionParameter();
+    name.required = false;
     registry.add({.id = u"connection test"_s,
                   .title = Text::tr("Test a saved connection"),
                   .description = Text::tr("Tries the route, names, ports, TLS, the login, every broker, Connect, "
                                           "ksqlDB and Prometheus, and names the step that fails."),
-                  .parameters = {connectionParameter()},
+                  .parameters = {name},
                   .needs = {},
                   .examples = {{u"staging"_s}},
                   .query = testConnection,

@@ -139,8 +139,10 @@ QString appendPart(std::string& to, std::string_view name, const serdes::Part& p
     to += "\":";
     const auto reading = decoder->write(part, to, false, serdes::SchemaSource::Wait::Yes);
     const auto rest = part.bytes.substr(static_cast<std::size_t>(reading.begin));
-    if (reading.hasTree && !reading.doubt.isEmpty())
-        appendJsonText(to += name == "Key" ? ",\"keyDoubt\":" : ",\"valueDoubt\":", reading.doubt.toStdString());
+    const QString doubt =
+        reading.doubt.isEmpty() && reading.guessed && decoding.keepsText ? reading.title() : reading.doubt;
+    if (reading.hasTree && !doubt.isEmpty())
+        appendJsonText(to += name == "Key" ? ",\"keyDoubt\":" : ",\"valueDoubt\":", doubt.toStdString());
     if (reading.hasTree)
         return {};
     if (reading.format == serdes::Format::Json &&
@@ -174,16 +176,18 @@ QString appendDecoded(std::string& to, const client::Record& record, const serde
     return appendDecoded(to, MessageView().assign(record), {&key, &value});
 }
 
-std::string_view decodedText(const serdes::Part& part, const Decoding& decoding, std::string& buffer,
-                             QString& problem) {
+std::string_view decodedText(const serdes::Part& part, const Decoding& decoding, std::string& buffer, QString& problem,
+                             bool showsGuesses) {
     const auto* decoder = decoderOfPart(part, decoding);
     if (decoder == nullptr)
         return part.bytes;
     const auto reading = decoder->write(part, buffer, false, serdes::SchemaSource::Wait::Yes);
+    if (reading.guessed && !showsGuesses)
+        return part.bytes;
     if (reading.hasTree && buffer.starts_with('"')) // A text alone needs no quotes.
         buffer = QJsonDocument::fromJson('[' + QByteArray::fromStdString(buffer) + ']')[0].toString().toStdString();
     if (reading.hasTree)
-        return buffer;
+        return reading.guessed ? buffer += "  (" + reading.title().toStdString() + ')' : buffer;
     if (reading.format != serdes::Format::Hex)
         return part.bytes.substr(static_cast<std::size_t>(reading.begin));
     problem = whyUndecoded(reading);

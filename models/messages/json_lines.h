@@ -48,7 +48,9 @@ QString appendDecoded(std::string& to, const client::Record& record, const serde
                       const serdes::Decoder& value);
 
 /// The part as text: its own bytes, or what `buffer` has received. A part that cannot be decoded sets `problem`.
-std::string_view decodedText(const serdes::Part& part, const Decoding& decoding, std::string& buffer, QString& problem);
+/// A format that is only guessed is decoded and named if `showsGuesses`. Otherwise the part keeps its bytes.
+std::string_view decodedText(const serdes::Part& part, const Decoding& decoding, std::string& buffer, QString& problem,
+                             bool showsGuesses);
 
 using serdes::appendJsonText;
 

@@ -17,6 +17,7 @@ struct PlaceholderWriter {
     const MessageView& message;
     const Decoding& decoding;
     bool escapes;
+    bool isForPeople;
     QString problem = {};
 
     void bytes(std::string_view text) {
@@ -27,7 +28,7 @@ struct PlaceholderWriter {
     }
     void part(bool ofKey) {
         std::string decoded;
-        bytes(decodedText(message.part(ofKey), decoding, decoded, problem));
+        bytes(decodedText(message.part(ofKey), decoding, decoded, problem, isForPeople));
     }
     void headers() {
         for (const auto& header : message.headers) {
@@ -130,7 +131,7 @@ Result<MessageFormat> MessageFormat::parse(std::string_view text) {
 
 QString MessageFormat::append(std::string& to, const MessageView& message, const Decoding& decoding,
                               bool escapes) const {
-    PlaceholderWriter writer{to, message, decoding, escapes};
+    PlaceholderWriter writer{to, message, decoding, escapes, m_pieces.empty()};
     if (m_pieces.empty())
         writer.forPeople();
     else if (!message.isWithheld()) // Its line would look like that of a tombstone.

@@ -39,7 +39,12 @@ int weighCell(const QString& cell, const QStringList& column) {
     const auto holdsForMost = [&column](auto test) {
         return 3 * std::ranges::count_if(column, test) > 2 * column.size();
     };
-    if (column.contains(cell))
+    // These words take the place of a missing number, so they do not name a column of numbers.
+    static const QRegularExpression placeholder(
+        QStringLiteral(
+            R"(^(?:unknown|unbekannt|undefined|unset|missing|empty|pending|tbd|n/?a|nan|inf|nil|null|none)$)"),
+        QRegularExpression::CaseInsensitiveOption);
+    if (column.contains(cell) || cell.contains(placeholder))
         return -1;
     const CellKind kind = kindOfCell(cell);
     int weight = !isUsualName(cell) ? 0 : holdsForMost(isUsualName) ? -1 : 1;

@@ -148,6 +148,9 @@ Result<QList<wire::ScanRange>> SearchRun::rangesIn(const Spans& spans, const QSt
                 m_next.insert(partition, -1);
             continue;
         }
+        if (options.fromOffset > 0 && options.fromOffset < span.begin && !m_times.fromMs)
+            problem({partition, options.fromOffset, span.begin,
+                     Error{ErrorCode::NotFound, topic, Reason::tr("these messages have been deleted")}});
         const qint64 from = std::max(span.begin, options.from.value(partition, options.fromOffset));
         ranges.append({partition, std::min(from, span.end), span.end});
     }

@@ -103,8 +103,10 @@ Result<operations::Answer> describeTopic(const operations::Arguments& arguments,
     for (const int id : silent)
         answer.notes.append(
             Text::tr("Broker %1 does not answer, so it is unknown whether it leads or is in sync.").arg(id));
-    if (const QString why = contents.whyUncounted(); !why.isEmpty())
+    if (const QString why = contents.whyUncounted(); !why.isEmpty()) {
         answer.notes.append(Text::tr("Some offsets are unknown because %1.").arg(why));
+        answer.ok = false;
+    }
     return answer;
 }
 

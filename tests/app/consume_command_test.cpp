@@ -75,7 +75,7 @@ private slots:
         qunsetenv("SAMSA_BROKER");
         const auto port = tests::ClusterHome::freePorts();
         const auto up = tests::samsa(u"cluster up dev --brokers 3 --set log.cleaner.backoff.ms=100 --port %1 --topic "
-                                     "orders:2,payments:2,binary:1,copy:1,live:1,people:1"_s.arg(port)
+                                     "orders:2,payments:2,binary:1,copy:1,live:1,people:1,latin:1,staff:1"_s.arg(port)
                                          .split(u' '));
         QVERIFY2(up.code == 0, up.err);
         m_servers = u"127.0.0.1:%1,127.0.0.1:%2"_s.arg(port).arg(port + 1).toUtf8();
@@ -108,6 +108,7 @@ private slots:
         QCOMPARE(printedBy("consume -C -t orders -o -1 -e -f %p:%o,"), "0:1,1:1,");
         QCOMPARE(printedBy("consume orders -p 1 --offset 1 --num 5 -f %o"), "1");
         QCOMPARE(printedBy("consume orders -o end -e"), "");
+        QCOMPARE(printedBy("consume orders -p 0 -c 1"), "{\"n\":1}\n");
         QCOMPARE(onDev("consume orders -o beginning -J").out.count("{\"topic\":\"orders\""), 4);
         for (const auto& [line, advice] : {std::pair("consume orders --group billing", "samsa group describe"),
                                            {"consume orders -o s@1700000000000", "--from"},
@@ -198,6 +199,33 @@ private slots:
         QCOMPARE(onDev("consume people").out.count('\n'), 1); // An empty line would look like a tombstone.
         QVERIFY(printedBy("consume people --show-originals").contains("ada@mail.test"));
     }
+
+    void aFollowerTakesANewMask() {
+        StampedWriter writer(m_servers);
+        tests::TerminalRun terminal(wordsOnDev("consume staff --follow"));
+        QVERIFY2(terminal.answer("Ctrl+C", ""), terminal.screen());
+        QCOMPARE(onDev("mask add staff value.email --yes").code, 0);
+        QVERIFY2(terminal.answer("has masking rules", ""), terminal.screen());
+        writer.send("staff", 0, "k", R"({"email":"eve@mail.test"})");
+        QVERIFY2(terminal.answer("@example.com", "\x03") && !terminal.screen().contains("mail.test"),
+                 terminal.screen());
+    }
+
+    void aPipeGetsNoGuess() {
+        StampedWriter(m_servers).send("latin", 0, "k", "caf\xe9", 0, 3); // Four bytes may be a number.
+        QCOMPARE(printedBy("consume latin -n 1"), "caf\xe9\n");
+        QVERIFY(onDev("consume latin -n 1 --json").json().value(u"valueDoubt").toString().contains(u"guessed"));
+    }
+
+    void saysWhatItLeftOut() {
+        const auto tail = onDev("consume orders --tail 1 --text nothing");
+        QVERIFY2(tail.out.isEmpty() && tail.err.contains("only the newest 1 message"), tail.err);
+        QCOMPARE(onDev("topic purge latin --offset 0:2 --yes").code, 0);
+        const auto deleted = onDev("consume latin -o 1 -f %o");
+        QVERIFY2(deleted.code == 3 && deleted.out == "2" && deleted.err.contains("deleted"), deleted.err);
+    }
+
+    void testsAConnectionThatIsNotSaved() { QVERIFY(printedBy("connection test").contains("3 brokers")); }
 
     void closedPipeEndsItQuietly() {
         // Nothing is written after the first line, so only a look at the pipe can end it.

@@ -262,7 +262,8 @@ private slots:
 
     void aRowThatCouldBeDataIsNoHeaderUnlessTheUserSaysSo() {
         for (const char separator : {'|', ',', ';', '\t'})
-            for (QByteArray text : {"sku-1|apple\nsku-2|pear\nsku-3|plum\n", "alice|admin\nbob|guest\ncarol|guest\n",
+            for (QByteArray text : {"sku-1|apple\nsku-2|pear\nsku-3|plum\n", "alice|unknown\nbob|30\ncarol|41\n",
+                                    "ERROR|none\nINFO|1\nWARN|2\n", "alice|admin\nbob|guest\ncarol|guest\n",
                                     "a7f|apple|red\n9c1|pear|green\nb22|plum|blue\n", "7|2020\n8|15\n9|16\n",
                                     "a|1|2|3\nb|4|5|6\nc|7|8|9\n", "name|Anna\ncity|Bern\ncountry|CH\n",
                                     "anna@a.test|on\nben@b.test|off\nc@c.test|on\n"})
