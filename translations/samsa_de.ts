@@ -4707,6 +4707,8 @@
     <translation>ksqlDB</translation></message>
   <message><source>name</source>
     <translation>Name</translation></message>
+  <message><source>name a saved connection (or give -c, -b or -F)</source>
+    <translation>nennen Sie eine gespeicherte Verbindung (oder geben Sie -c, -b oder -F an)</translation></message>
   <message><source>no addresses</source>
     <translation>keine Adressen</translation></message>
   <message><source>not needed</source>
@@ -14331,7 +14333,7 @@
     <translation>Einige passende Nachrichten dekodiert anzeigen</translation></message>
   <message><source>Show masked fields as they are. The audit log records this.</source>
     <translation>Maskierte Felder im Original anzeigen. Das Audit-Log hält dies fest.</translation></message>
-  <message><source>Stop after so many matches. The default is 10, or the whole of a tail.</source>
+  <message><source>Stop after so many matches. The default is 10, or all messages of the tail if there is one.</source>
     <translation>Nach so vielen Treffern stoppen. Standard ist 10, bei tail die gesamte angegebene Anzahl.</translation></message>
   <message><source>Stop after so many seconds.</source>
     <translation>Nach so vielen Sekunden stoppen.</translation></message>
@@ -19399,6 +19401,8 @@
     <translation>es gibt kein Tiered Storage</translation></message>
   <message><source>there is no vault</source>
     <translation>es gibt keinen Tresor</translation></message>
+  <message><source>these messages have been deleted</source>
+    <translation>diese Nachrichten wurden gelöscht</translation></message>
   <message><source>these messages have since been deleted</source>
     <translation>diese Nachrichten wurden inzwischen gelöscht</translation></message>
   <message><source>they would take over 512 MB to read</source>

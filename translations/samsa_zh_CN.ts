@@ -4707,6 +4707,8 @@
     <translation>ksqlDB</translation></message>
   <message><source>name</source>
     <translation>名称</translation></message>
+  <message><source>name a saved connection (or give -c, -b or -F)</source>
+    <translation>请指定一个已保存的连接（或提供 -c、-b 或 -F）</translation></message>
   <message><source>no addresses</source>
     <translation>无地址</translation></message>
   <message><source>not needed</source>
@@ -14331,7 +14333,7 @@
     <translation>显示少量解码后的匹配消息</translation></message>
   <message><source>Show masked fields as they are. The audit log records this.</source>
     <translation>显示已脱敏字段的原始值。审计日志会记录此操作。</translation></message>
-  <message><source>Stop after so many matches. The default is 10, or the whole of a tail.</source>
+  <message><source>Stop after so many matches. The default is 10, or all messages of the tail if there is one.</source>
     <translation>达到此匹配数后停止。默认为 10；指定 tail 时为其全部消息。</translation></message>
   <message><source>Stop after so many seconds.</source>
     <translation>达到此秒数后停止。</translation></message>
@@ -19399,6 +19401,8 @@
     <translation>没有分层存储</translation></message>
   <message><source>there is no vault</source>
     <translation>没有保险库</translation></message>
+  <message><source>these messages have been deleted</source>
+    <translation>这些消息已被删除</translation></message>
   <message><source>these messages have since been deleted</source>
     <translation>这些消息已被删除</translation></message>
   <message><source>they would take over 512 MB to read</source>
