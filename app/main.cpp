@@ -24,7 +24,7 @@ constexpr std::array<std::string_view, 4> kAddressOptions{"-b", "--bootstrap-ser
 bool isCommandOption(std::string_view word) {
     constexpr std::array<std::string_view, 8> kLong{
         "--help", "--cluster", "--bootstrap-server", "--brokers", "--command-config", "--registry", "--json", "--yes"};
-    return std::ranges::count(kLong, std::string_view(word.data(), std::min(word.find('='), word.size()))) > 0 ||
+    return std::ranges::count(kLong, std::string_view(word.begin(), std::ranges::find(word, '='))) > 0 ||
            (word.size() == 2 && word != "-v") || (word.size() > 2 && word[1] >= 'A' && word[1] <= 'Z');
 }
 

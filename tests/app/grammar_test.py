@@ -64,7 +64,7 @@ class GrammarTest(unittest.TestCase):
         """The parser reports the first mistake, so it must get as far as a last, unknown option. Nothing runs."""
         with ThreadPoolExecutor(4) as pool:
             outcomes = list(pool.map(lambda line: samsa([*line[0].split(), *line[1], "--zzzzzz"]), lines))
-        for (name, words), outcome in zip(lines, outcomes):
+        for (name, words), outcome in zip(lines, outcomes, strict=True):
             with self.subTest(command=name, words=words):
                 message = f"unknown option --zzzzzz; see 'samsa {name} --help'"
                 self.assertEqual((outcome.returncode, outcome.stderr), (2, f"samsa: {message}\n"))

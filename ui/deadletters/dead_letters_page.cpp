@@ -94,7 +94,7 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     makeLetterList(below);
     fitColumns(false);
     makeDetails(below);
-    below->setSizes({760, 380});
+    below->setSizes({600, 500});
     below->setStretchFactor(0, 3);
     below->setStretchFactor(1, 2);
     split->addWidget(below);
