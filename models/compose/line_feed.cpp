@@ -130,7 +130,7 @@ Result<void> LineFeed::store(std::string_view text, bool isBase64, std::optional
     if (!bytes)
         bytes.emplace();
     bytes->resize(std::ssize(text));
-    std::ranges::copy(text, bytes->data());
+    text.copy(bytes->data(), text.size());
     if (isBase64)
         bytes = replay::bytesOfBase64(*bytes);
     return bytes ? Result<void>() : refuse(Text::tr("it is not base64"));

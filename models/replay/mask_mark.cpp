@@ -5,7 +5,8 @@
 namespace models::replay {
 
 QStringList takeMaskMark(QByteArray& json) {
-    if (!json.contains("\"masked"))
+    // This runs for every message, and is several times faster than QByteArray's search.
+    if (!std::string_view(json.constData(), static_cast<std::size_t>(json.size())).contains("masked"))
         return {};
     static const QRegularExpression mark(QStringLiteral(
         R"re((,\s*)?(?<!\\)"masked(?:(Fields)"\s*:|"\s*:\s*\[?)\s*"((?:key|value|headers)\b(?:[^"\\]|\\.)*)"(\s*,)?)re"));
