@@ -89,9 +89,11 @@ private:
             return std::unexpected(FieldNameProblem{Problem::ExpectedName, begin});
         if (isBracket) {
             bool fits = false;
-            const int index = QByteArrayView(digits).toInt(&fits);
+            const qint64 index = QByteArrayView(digits).toLongLong(&fits);
+            if (m_isLoose && !fits)
+                return std::unexpected(FieldNameProblem{Problem::ExpectedName, begin});
             step.kind = PathStep::Kind::Index;
-            step.index = static_cast<std::size_t>(fits ? index : INT_MAX);
+            step.index = static_cast<std::size_t>(fits && index < INT_MAX ? index : INT_MAX);
         }
         return step;
     }

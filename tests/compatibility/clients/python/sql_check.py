@@ -384,7 +384,7 @@ class OwnTopics(unittest.TestCase):
         self.assertTrue(done.returncode == 1 and "999" in done.stderr and "quotes" not in done.stderr, done.stderr)
 
     def test_an_index_beyond_64_bits_is_not_the_first_element(self):
-        self.assertEqual(rows_of(sql("SELECT '[7]'->>'$[99999999999999999999]'")), [[None]])
+        self.assertIn("is not a path", sql("SELECT '[7]'->>'$[99999999999999999999]'").stderr)
 
     def test_a_number_may_hide_in_what_cannot_be_decoded(self):
         fill("sql.unknown", [b"\0\0\0\x03\xe7\xce\x49\xff\xff"])
