@@ -1,6 +1,7 @@
 #include "models/client/bulk_producer.h"
 
 #include "models/base/reason.h"
+#include "models/client/message_groups.h"
 #include "models/client/native.h"
 #include "models/client/producer.h"
 
@@ -22,6 +23,18 @@ struct BulkProducer::Private {
     std::optional<Error> failure;
     Arrivals arrivals;
     std::atomic<qint64> refused = 0;
+    std::optional<MessageGroups> groups;
+    qint64 groupedBytesMax = 0; ///< librdkafka cannot refuse a message of this size as too large.
+    qint64 sentSingly = 0;
+
+    Result<void> handOverGroups() {
+        if (const auto error = groups ? groups->handOver(topic) : RD_KAFKA_RESP_ERR_NO_ERROR; error != 0) {
+            failed(native::withFatalReason(
+                handle, native::makeError(Attempt::tr("send to %1").arg(topicName), error, nullptr)));
+            return std::unexpected(*firstFailure());
+        }
+        return {};
+    }
 
     void noteReport(const rd_kafka_message_t& message) {
         // The errors above zero are the brokers'.
@@ -125,6 +138,9 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     d->topicName = options.topic;
     d->topic = rd_kafka_topic_new(d->handle, options.topic.toUtf8().constData(), nullptr);
     d->plan = plan;
+    if (const auto partitioner = partitionerOf(config); partitioner && options.groupsMessages)
+        d->groups.emplace(*partitioner);
+    d->groupedBytesMax = std::min(options.messageBytesMax / 2, MessageGroups::kBytesMax);
     const bool named = d->topic != nullptr;
     auto made = std::unique_ptr<BulkProducer>(new BulkProducer(std::move(d)));
     if (!named)
@@ -188,6 +204,9 @@ Result<void> BulkProducer::begin() {
         d->arrivals.clear();
         d->refused = 0;
     }
+    // Earlier messages have arrived by now, so none that still waits for its partition can be overtaken.
+    if (constexpr qint64 kWorthGrouping = 1000; d->groups && d->sentSingly >= kWorthGrouping)
+        d->groups->refresh(d->handle, d->topic);
     if (d->transactional)
         if (auto* error = rd_kafka_begin_transaction(d->handle))
             return d->take(Attempt::tr("begin a transaction"), error);
@@ -212,6 +231,14 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
                                 const QString& topic) {
     if (const auto error = cannotSend(record))
         return std::unexpected(*error);
+    if (const int place = d->groups && partition < 0 && topic.isEmpty() ? d->groups->partitionOf(record) : -1;
+        place >= 0) {
+        partition = place;
+        if (record.headers.isEmpty() && record.sizeBytes() <= d->groupedBytesMax && d->groups->add(record, place))
+            return {};
+    }
+    TRY(d->handOverGroups());
+    ++d->sentSingly;
     auto* const to = d->topicOf(topic);
     if (to == nullptr)
         return fail(ErrorCode::Invalid, Attempt::tr("send to %1").arg(topic),
@@ -262,6 +289,7 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
 
 Result<void> BulkProducer::commit(const QString& group, const QList<CommittedOffset>& offsets, std::chrono::milliseconds timeout) {
     const int ms = static_cast<int>(timeout.count());
+    TRY(d->handOverGroups());
     if (!d->transactional) {
         const auto error = rd_kafka_flush(d->handle, ms);
         if (const auto failure = d->firstFailure())
@@ -297,6 +325,7 @@ Result<void> BulkProducer::commit(const QString& group, const QList<CommittedOff
 }
 
 Result<void> BulkProducer::abort(std::chrono::milliseconds timeout) {
+    d->groups.reset();
     if (!d->transactional) {
         rd_kafka_purge(d->handle, RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
         rd_kafka_poll(d->handle, 0);

@@ -21,6 +21,8 @@ public:
         /// Batches wait until they are full or the commit sends them. It needs limits that are known to hold.
         bool fillsBatches = false;
         bool reportsArrivals = false; ///< It costs a report for each message.
+        /// The caller does not mind if small messages get the current time, and a portion fits the queue.
+        bool groupsMessages = false;
     };
     static Result<std::unique_ptr<BulkProducer>> open(const ApprovedPlan& plan, const ClientConfig& config, const Options& options);
     ~BulkProducer() override; ///< what was not committed does not arrive (with transactions), or may have (without)

@@ -220,7 +220,8 @@ Result<QString> runSend(const SendMessages& change, std::optional<qint64> messag
                                                               .transactionalId = {},
                                                               .messageBytesMax = messageBytesMax.value_or(1 << 20),
                                                               .idempotent = idempotent,
-                                                              .fillsBatches = change.lines && messageBytesMax}));
+                                                              .fillsBatches = change.lines && messageBytesMax,
+                                                              .groupsMessages = change.lines != nullptr}));
         wasIdempotent = producer->idempotent();
         if (change.lines)
             change.lines->rewind();

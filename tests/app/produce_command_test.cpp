@@ -74,6 +74,28 @@ private slots:
         QVERIFY(stored(u"many"_s, u"%s"_s) == lines);
     }
 
+    /// After the first portion, Samsa places the keys itself and hands the messages over in groups.
+    void manyKeysArePlacedAsKcatPlacesThem() {
+        QByteArray lines;
+        for (int i = 0; i < 120'000; ++i) {
+            const QByteArray value = i == 100'000 ? QByteArray(700'000, 'x') : QByteArray::number(i);
+            lines += QByteArray::number(i % 977) + ':' + (i % 50 == 1 ? QByteArray() : value) + '\n';
+        }
+        for (const QString& topic : {u"ours"_s, u"kcats"_s})
+            QCOMPARE(command(u"topic create %1 --partitions 5 -y -c dev"_s.arg(topic)).code, 0);
+        QCOMPARE(command(u"produce ours -K : -Z -c dev"_s, lines).out, "Sent to ours: 120,000 messages\n");
+        const QString kcat = u"-PZ -K : -X partitioner=murmur2 -X enable.idempotence=true -t kcats -b "_s + m_servers;
+        QCOMPARE(tests::run(u"kcat"_s, kcat.split(u' '), lines).code, 0);
+        const auto sorted = [this](const QString& topic) {
+            auto messages = stored(topic, u"%p %o %k %S %s"_s).split('\n');
+            std::ranges::sort(messages);
+            return messages;
+        };
+        const auto ours = sorted(u"ours"_s);
+        QCOMPARE(ours.size(), 120'001);
+        QVERIFY(ours == sorted(u"kcats"_s));
+    }
+
     void aLineIsSentAsItComesAndAnInterruptDropsHalfALine() {
         QVERIFY(create(u"live"_s));
         QProcess producer;

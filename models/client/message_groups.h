@@ -1,0 +1,88 @@
+#pragma once
+// Inside models/client: hands small messages to librdkafka in groups by partition, which halves its processor time.
+// Such messages cannot have headers, and their timestamp is the time of the handover. One thread uses it.
+
+#include "models/client/kafka_types.h"
+#include "models/client/partitioner.h"
+
+#include <QDeadlineTimer>
+#include <librdkafka/rdkafka.h>
+#include <map>
+
+namespace models::client {
+
+class MessageGroups {
+public:
+    static constexpr qint64 kBytesMax = 1 << 20;
+
+    explicit MessageGroups(Partitioner partitioner)
+        : m_partitioner(partitioner) {
+        m_bytes.reserve(kBytesMax);
+    }
+
+    /// Reads the topic's partitions again every few seconds, because it may get more.
+    void refresh(rd_kafka_t* handle, rd_kafka_topic_t* topic) {
+        const rd_kafka_metadata_t* metadata = nullptr;
+        if (!m_fresh.hasExpired())
+            return;
+        m_fresh.setRemainingTime(std::chrono::seconds(10));
+        if (rd_kafka_metadata(handle, 0, topic, &metadata, 1000) != RD_KAFKA_RESP_ERR_NO_ERROR)
+            return;
+        const auto partitions = metadata->topic_cnt == 1
+                                    ? std::span(metadata->topics->partitions, metadata->topics->partition_cnt)
+                                    : std::span<rd_kafka_metadata_partition_t>();
+        const bool areLed = std::ranges::none_of(partitions, [](const auto& each) { return each.leader < 0; });
+        m_partitions = areLed ? static_cast<int>(partitions.size()) : 0;
+        rd_kafka_metadata_destroy(metadata);
+    }
+
+    /// Returns -1 if librdkafka must choose. It keeps messages without a key away from partitions without a leader.
+    [[nodiscard]] int partitionOf(const Record& record) const {
+        if (m_partitions == 0 || (record.key && record.key->isEmpty()))
+            return -1;
+        return record.key ? partitionOfKey(m_partitioner, *record.key, m_partitions)
+                          : static_cast<int>(m_handovers % static_cast<unsigned>(m_partitions));
+    }
+
+    /// Returns false if the message does not fit before the next handover.
+    bool add(const Record& record, int partition) {
+        if (std::ssize(m_bytes) + record.sizeBytes() > kBytesMax)
+            return false;
+        const auto keep = [this](const std::optional<QByteArray>& bytes, void*& data, std::size_t& size) {
+            if (!bytes)
+                return;
+            data = m_bytes.data() + m_bytes.size();
+            size = static_cast<std::size_t>(bytes->size());
+            m_bytes.append(bytes->constData(), size);
+        };
+        auto& message = m_groups[partition].emplace_back();
+        keep(record.key, message.key, message.key_len);
+        keep(record.value, message.payload, message.len);
+        return true;
+    }
+
+    /// Returns the first refusal. Nothing is handed over after that group.
+    rd_kafka_resp_err_t handOver(rd_kafka_topic_t* topic) {
+        auto refusal = RD_KAFKA_RESP_ERR_NO_ERROR;
+        m_handovers += m_groups.empty() ? 0 : 1;
+        for (auto& [partition, messages] : std::exchange(m_groups, {})) {
+            const auto count = static_cast<int>(messages.size());
+            if (rd_kafka_produce_batch(topic, partition, RD_KAFKA_MSG_F_COPY, messages.data(), count) < count) {
+                refusal = std::ranges::find_if(messages, [](const auto& each) { return each.err != 0; })->err;
+                break;
+            }
+        }
+        m_bytes.clear();
+        return refusal;
+    }
+
+private:
+    const Partitioner m_partitioner;
+    int m_partitions = 0;
+    QDeadlineTimer m_fresh;
+    unsigned m_handovers = 0;
+    std::string m_bytes; ///< The messages point into it, so it never grows beyond what is reserved.
+    std::map<int, std::vector<rd_kafka_message_t>> m_groups;
+};
+
+} // namespace models::client
