@@ -20,15 +20,12 @@ void ReplayControl::stop() {
     m_changed.notify_all();
 }
 bool ReplayControl::paused() const {
-    const std::lock_guard lock(m_mutex);
     return m_paused;
 }
 bool ReplayControl::stopping() const {
-    const std::lock_guard lock(m_mutex);
     return m_stopping;
 }
 qint64 ReplayControl::rate() const {
-    const std::lock_guard lock(m_mutex);
     return m_rate;
 }
 Progress ReplayControl::progress() const {
@@ -45,7 +42,7 @@ void ReplayControl::waitWhilePaused() {
 }
 bool ReplayControl::waitFor(std::chrono::milliseconds time) {
     std::unique_lock lock(m_mutex);
-    m_changed.wait_for(lock, time, [this] { return m_stopping; });
+    m_changed.wait_for(lock, time, [this] { return m_stopping.load(); });
     return !m_stopping;
 }
 

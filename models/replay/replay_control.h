@@ -4,6 +4,7 @@
 #include "models/base/error.h"
 #include "models/replay/replay_store.h"
 
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
@@ -41,11 +42,11 @@ public:
     bool waitFor(std::chrono::milliseconds time);
 
 private:
-    mutable std::mutex m_mutex; ///< guards all below
+    mutable std::mutex m_mutex; ///< Guards all writes. The worker reads the atomics for every message.
     std::condition_variable m_changed;
-    bool m_paused = false;
-    bool m_stopping = false;
-    qint64 m_rate = 0;
+    std::atomic<bool> m_paused = false;
+    std::atomic<bool> m_stopping = false;
+    std::atomic<qint64> m_rate = 0;
     Progress m_progress;
 };
 

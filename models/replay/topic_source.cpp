@@ -39,10 +39,12 @@ public:
         if (m_queue.empty())
             return m_state;
         auto& [front, bytes] = m_queue.front();
-        const auto count = std::min<qsizetype>(front.size(), recordsMax);
-        records = QList<client::Record>(std::make_move_iterator(front.begin()),
-                                        std::make_move_iterator(front.begin() + count));
-        front.remove(0, count);
+        if (front.size() <= recordsMax) {
+            records = std::exchange(front, {});
+        } else {
+            records = front.first(recordsMax);
+            front.remove(0, recordsMax);
+        }
         if (front.isEmpty()) {
             m_bytes -= bytes;
             m_queue.pop_front();
@@ -56,30 +58,33 @@ private:
     /// librdkafka sends one batch of a partition at a time, so the partitions must take turns in small pieces.
     static constexpr int kFetchBytesMax = 1536 << 10;
     static constexpr std::size_t kQueuedBytesMax = 8 << 20;
+    static constexpr int kPieceRecords = 1000; ///< The replay asks for so many, and then gets them without a copy.
 
     Result<void> take(int worker, const wire::ScanBatch& batch) override {
-        QList<client::Record> records;
+        std::vector<std::pair<QList<client::Record>, std::size_t>> pieces;
         wire::RecordCursor cursor(batch);
         bool whole = true;
         for (wire::RawRecord record; cursor.next(record);) {
-            records.append(wire::recordOf(batch, record));
-            whole = whole && records.last().headers.size() == record.headerCount;
+            if (pieces.empty() || pieces.back().first.size() == kPieceRecords)
+                pieces.emplace_back().first.reserve(std::min(batch.recordCount, kPieceRecords));
+            auto& [records, bytes] = pieces.back();
+            whole = records.emplace_back(wire::recordOf(batch, record)).headers.size() == record.headerCount && whole;
+            bytes += record.body.size() + sizeof(client::Record);
         }
         if (cursor.broken() || !whole)
             finish(State::Broken);
-        m_owner.mask(records, m_maskers.at(static_cast<std::size_t>(worker))); // Meanwhile the replay's thread sends.
-        const std::size_t bytes =
-            batch.records.size() + sizeof(client::Record) * static_cast<std::size_t>(records.size());
+        for (auto& [records, bytes] : pieces) // Meanwhile the replay's thread sends.
+            m_owner.mask(records, m_maskers.at(static_cast<std::size_t>(worker)));
         std::unique_lock lock(m_mutex);
         m_changed.wait(lock, [this] { return m_bytes < kQueuedBytesMax || m_state != State::Reading; });
         if (m_state == State::Broken) {
             lock.unlock();
             m_scan->cancel();
-        } else if (!records.isEmpty()) {
-            m_bytes += bytes;
-            m_queue.emplace_back(std::move(records), bytes);
-            m_changed.notify_all();
+            return {};
         }
+        for (auto& piece : pieces)
+            m_bytes += m_queue.emplace_back(std::move(piece)).second;
+        m_changed.notify_all();
         return {};
     }
     void problem(const wire::ScanProblem&) override { finish(State::Broken); }
@@ -95,7 +100,7 @@ private:
     std::array<std::unique_ptr<masking::Masker>, wire::TopicScan::kWorkersMax> m_maskers; ///< By the scan's worker.
     std::condition_variable m_changed;
     std::mutex m_mutex;                                                ///< guards the three below
-    std::deque<std::pair<QList<client::Record>, std::size_t>> m_queue; ///< batches with their sizes
+    std::deque<std::pair<QList<client::Record>, std::size_t>> m_queue; ///< pieces with their sizes
     std::size_t m_bytes = 0;
     State m_state = State::Reading;
     std::thread m_thread;
