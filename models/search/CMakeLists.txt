@@ -8,3 +8,5 @@ samsa_qt_library(models_search
   PRIVATE_LINKS fmt::fmt simdjson::simdjson PkgConfig::RE2
   PCH none) # RE2 asks for -pthread, which is a definition that the others do not have
 target_compile_definitions(models_search PRIVATE $<$<CONFIG:Release>:NDEBUG>) # simdjson checks itself at every token otherwise
+# In a batch of files, GCC reaches its limit for inlining before it comes to the loops over messages.
+target_compile_options(models_search PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=100>)

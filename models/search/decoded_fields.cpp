@@ -76,7 +76,7 @@ bool FieldFinder::field(std::string_view name) {
     const auto& step = (*m_path)[m_seen.size() - 1];
     const bool wanted = step.kind == PathStep::Kind::Field && serdes::answersTo(name, step.name);
     if (wanted)
-        m_seen.back() = true;
+        m_seen.back() = 1;
     return wanted;
 }
 
@@ -88,7 +88,7 @@ bool FieldFinder::element(std::size_t index) {
     const auto& step = (*m_path)[m_seen.size() - 1];
     const bool wanted = step.kind == PathStep::Kind::Any || (step.kind == PathStep::Kind::Index && step.index == index);
     if (wanted)
-        m_seen.back() = true;
+        m_seen.back() = 1;
     return wanted;
 }
 
@@ -115,7 +115,7 @@ void FieldFinder::open(bool object, const serdes::ValueSpan& spot) {
         return;
     }
     if (!isPresent()) {
-        m_seen.push_back(false);
+        m_seen.push_back(0);
         return;
     }
     m_inside = 1;
@@ -131,7 +131,7 @@ void FieldFinder::open(bool object, const serdes::ValueSpan& spot) {
 
 void FieldFinder::close(qsizetype end) {
     if (m_inside == 0) {
-        if (!m_seen.back())
+        if (m_seen.back() == 0)
             take({});
         m_seen.pop_back();
         return;

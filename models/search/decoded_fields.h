@@ -47,7 +47,7 @@ private:
     std::string_view m_message;
     const std::vector<PathStep>* m_path = nullptr;
     bool m_raw = false;
-    std::vector<bool> m_seen; ///< of each open group on the way: whether it had what the next step asks for
+    std::vector<char> m_seen; ///< of each open group on the way: whether it had what the next step asks for
     std::vector<Scalar> m_values;
     std::deque<std::string> m_texts; ///< of values that are not written as they are compared; used again
     std::size_t m_textsUsed = 0;

@@ -27,10 +27,28 @@ struct Need {
     bool isAscii = true;    ///< else JSON in another encoding has other bytes for it
     bool isNested = false;  ///< Then it may be in a field that is base64.
     bool mayBeTime = false; ///< which Connect writes as a number
-    [[nodiscard]] bool isMet(const wire::RawRecord& record) const {
-        const auto bytes = ofKey ? record.key : record.value;
-        return text.isIn(bytes) || bytes.find('\\') != std::string_view::npos ||
-               (isNested && serdes::mayHaveEncodedField(bytes));
+    /// With a bound, the text is a field's name, and some field of that name must have a number that fulfils `op`.
+    std::optional<double> bound = {};
+    Op op = Op::Equal;
+
+    [[nodiscard]] bool isMet(std::string_view bytes) const {
+        return (bound ? mayHaveNumber(bytes) : text.isIn(bytes)) || bytes.contains('\\') ||
+               ((isNested || serdes::mayBeEnvelope(bytes)) && serdes::mayHaveEncodedField(bytes));
+    }
+    /// It leaves all to the parser but plain numbers that are on the wrong side of the bound even as doubles.
+    [[nodiscard]] bool mayHaveNumber(std::string_view json) const {
+        const bool allowsLess = op == Op::Less || op == Op::LessEqual;
+        const bool allowsMore = op == Op::Greater || op == Op::GreaterEqual;
+        bool isNamed = false;
+        for (std::size_t at = 0; (at = text.find(json, at)) != std::string_view::npos; isNamed = true) {
+            for (at += text.text().size(); at < json.size() && (json[at] == ':' || json[at] == ' ');)
+                ++at;
+            double number = 0;
+            if (platform::realFromChars(json.data() + at, json.data() + json.size(), number).ec != std::errc() ||
+                (number < *bound ? allowsLess : number <= *bound || allowsMore))
+                return true;
+        }
+        return !isNamed;
     }
 };
 
@@ -76,19 +94,33 @@ struct Verdict {
     const Operand* missing = nullptr;
 };
 
-/// The longest one of those that all have to be there; none where there is no such text.
-std::optional<Need> needOf(const Program& program, int index) { // as deep as the condition: bounded by the parser
+/// The longest one of those that all have to be there, with a bound or without. The parser bounds the depth.
+std::optional<Need> needOf(const Program& program, int index, bool withBound) {
     const auto& node = program.nodes[static_cast<std::size_t>(index)];
     if (node.op == Op::And) {
-        auto left = needOf(program, node.left), right = needOf(program, node.right);
+        auto left = needOf(program, node.left, withBound), right = needOf(program, node.right, withBound);
         return right && (!left || right->text.text().size() > left->text.text().size()) ? right : left;
     }
-    if (node.op != Op::Equal && node.op != Op::Contains && node.op != Op::StartsWith && node.op != Op::EndsWith)
+    const bool orders = node.op >= Op::Less && node.op <= Op::GreaterEqual;
+    const bool seeks = node.op >= Op::Contains && node.op <= Op::EndsWith;
+    if (node.op != Op::Equal && !(withBound ? orders : seeks))
         return std::nullopt;
     const auto& place = program.operands[static_cast<std::size_t>(node.left)];
     const auto& literal = program.operands[static_cast<std::size_t>(node.right)];
     const bool inJson = (place.kind == Operand::Kind::Key || place.kind == Operand::Kind::Value) && !place.path.empty();
-    if (!inJson || literal.kind != Operand::Kind::Literal || literal.literal.kind != Scalar::Kind::Text || literal.name.empty())
+    if (!inJson || literal.kind != Operand::Kind::Literal)
+        return std::nullopt;
+    if (withBound) {
+        const PathStep& last = place.path.back(); // A CloudEvent's `data` also goes by other names.
+        if (!literal.literal.isNumber() || last.kind != PathStep::Kind::Field || last.name == "data")
+            return std::nullopt;
+        return Need{.text = TextFinder('"' + last.name + '"'),
+                    .ofKey = place.kind == Operand::Kind::Key,
+                    .isNested = place.path.size() > 1,
+                    .bound = literal.literal.asNumber(),
+                    .op = node.op};
+    }
+    if (literal.literal.kind != Scalar::Kind::Text || literal.name.empty())
         return std::nullopt;
     const std::string needed = node.op == Op::Equal ? neededToEqual(literal) : literal.name;
     if (needed.empty())
@@ -107,7 +139,8 @@ struct Evaluator::Private {
     Private(const Expression& of, const Decoders& decoders)
         : expression(of)
         , program(expression.program())
-        , need(needOf(program, program.root()))
+        , need(needOf(program, program.root(), false))
+        , numberNeed(needOf(program, program.root(), true))
         , converter(decoders) {
         if (decoders)
             decoded.emplace(decoders);
@@ -127,7 +160,7 @@ struct Evaluator::Private {
 
     Expression expression; ///< keeps the program
     const Program& program;
-    std::optional<Need> need;
+    std::optional<Need> need, numberNeed;
     const TextConverter converter;
     std::vector<serdes::EnvelopePath> envelopePaths; ///< One for each operand.
     struct BareName {
@@ -529,16 +562,14 @@ const Evaluator::SkipCounts& Evaluator::aside() const {
 bool Evaluator::matches(const wire::RawRecord& record, int partition) {
     if (d->needsValue && !d->decoded && !record.value.empty() && !mayHaveFields(record.value))
         ++d->aside.withoutFields;
-    const auto lacksNeed = [&] {
-        if (!d->need || d->need->isMet(record))
-            return false;
+    const auto lacks = [&](const Need& need) {
+        const auto bytes = need.ofKey ? record.key : record.value;
         // Other formats write texts in other ways.
-        const auto bytes = d->need->ofKey ? record.key : record.value;
-        return !d->decoded || (isPlainJson(bytes) && !d->decoded->hasProgram(d->need->ofKey) &&
-                               !(d->need->mayBeTime && serdes::isConnectEnvelope(bytes)) &&
-                               (d->need->isAscii || simdjson::validate_utf8(bytes)));
+        return (!d->decoded || (isPlainJson(bytes) && !d->decoded->hasProgram(need.ofKey))) && !need.isMet(bytes) &&
+               (!d->decoded || (!(need.mayBeTime && serdes::isConnectEnvelope(bytes)) &&
+                                (need.isAscii || simdjson::validate_utf8(bytes))));
     };
-    if (d->unseen.empty() && lacksNeed())
+    if (d->unseen.empty() && ((d->need && lacks(*d->need)) || (d->numberNeed && lacks(*d->numberNeed))))
         return false;
     if (d->decoded)
         d->decoded->next();

@@ -275,6 +275,10 @@ private slots:
         QVERIFY(!matches("value.payload.id == 7", R"({"id":7,"source":{},"op":"c"})"));
         QVERIFY(!matches("value.id == 7", R"({"payload":{"id":7}})"));
         QVERIFY(matches("value.id == 1", R"({"schema":{},"payload":{"id":7},"id":1})"));
+        // The payload is {"id":7,"to":"Prague"} in base64, so the bytes show neither the text nor the number.
+        for (const char* condition : {"value.to == 'Prague'", "value.id > 6"})
+            QVERIFY2(matches(condition, R"({"schema":{"id":1},"payload":"eyJpZCI6NywidG8iOiJQcmFndWUifQ=="})"),
+                     condition);
     }
 
     void jsonBehindASchemasNumberIsJson() {

@@ -180,6 +180,15 @@ private slots:
         row("web, and no JSON", "value.source == \"web\"", false);
         row("web, and no JSON", "value contains \"web\"", true);
         row("", "value.source == \"web\"", false);
+        // A number on the wrong side of the bound must not hide another field of that name.
+        for (const char* value : {R"({"in":{"n":1},"n":7})", R"({"n":1,"n" : 0.7e1})", R"({"in":{"n":1},"n":"7"})",
+                                  R"({"in":{"n":1},"\u006e":7})", "{\"in\":{\"n\":1},\"n\"\n:\t7}"})
+            for (const char* condition : {"value.n > 6", "value.n >= 7", "value.n == 7"})
+                row(value, condition, true);
+        row(R"({"in":{"n":9},"n":-7})", "value.n < -6 && value.n <= -7", true);
+        row(R"({"in":{"n":9},"n":1})", "value.n > 6", false);
+        row(R"({"n":9007199254740993})", "value.n > 9007199254740992", true);
+        row(R"({"all":[{"n":1},{"n":9}]})", "value.all[*].n > 6", true);
     }
     void findsTextsHoweverTheyAreWritten() {
         QFETCH(QByteArray, value);
