@@ -42,9 +42,11 @@ MatchPrinter::MatchPrinter(const Request& request, const QString& topic, const m
 }
 
 void MatchPrinter::maskWith(const masking::Masks& masks, const models::search::Decoders& decoders) {
-    if (const QString topic = QString::fromStdString(m_topic); masks.appliesTo(topic))
-        for (auto& worker : m_workers)
-            worker.masker = std::make_unique<masking::Masker>(masks, topic, decoders.key, decoders.value);
+    const QString topic = QString::fromStdString(m_topic);
+    for (auto& worker : m_workers)
+        worker.masker = masks.appliesTo(topic)
+                            ? std::make_unique<masking::Masker>(masks, topic, decoders.key, decoders.value)
+                            : nullptr;
 }
 
 void MatchPrinter::append(std::string& lines, const messages::MessageView& message) {

@@ -199,16 +199,20 @@ private:
 
     void announceMasks() const {
         if (m_masks.appliesTo(m_topic) && m_request.format && !m_request.quiet) // Only JSON marks each line.
-            printToStderr(u"%1 has masking rules, so these are not the original messages"_s.arg(m_topic));
+            printToStderr(
+                m_masks.problem.isEmpty()
+                    ? u"%1 has masking rules, so these are not the original messages"_s.arg(m_topic)
+                    : u"the masking rules cannot be read, so messages are withheld: %1"_s.arg(m_masks.problem));
     }
 
-    /// A topic may be followed for days, and get a masking rule meanwhile.
+    /// A topic may be followed for days, and get a masking rule meanwhile. While the rules cannot be read, its
+    /// messages are withheld.
     void takeNewMasks() {
         if (m_request.showOriginals || !m_masksAreFresh.hasExpired())
             return;
         m_masksAreFresh.setRemainingTime(500ms);
         const auto masks = masking::masksForReading(m_cluster->context(), m_topic, false);
-        if (!masks || !masks->problem.isEmpty() || masks->rulesFor(m_topic) == m_masks.rulesFor(m_topic))
+        if (!masks || (masks->problem == m_masks.problem && masks->rulesFor(m_topic) == m_masks.rulesFor(m_topic)))
             return;
         m_masks = *masks;
         m_printer->maskWith(m_masks, m_decoders);
