@@ -8,6 +8,7 @@
 #include "models/groups/verdict_text.h"
 #include "models/operations/operation.h"
 #include "models/providers/provider_admin.h"
+#include "models/session/cluster_health.h"
 #include "models/session/observer.h"
 #include "models/wire/admin_client.h"
 
@@ -222,6 +223,13 @@ Result<operations::Answer> whyMissing(const QString& id, const Certainty& comple
     return fail(ErrorCode::NotFound, what, Text::tr("there is no such group"));
 }
 
+/// Whether a part of the lag is unknown. As in lists, it does not count that topics may be hidden from the login.
+bool lacksLag(const session::Group& group, const session::Observation& seen) {
+    const auto isKnown = [](const auto& each) { return each.lagCertainty.isUpperBound(); };
+    return !isKnown(group) && (group.error || !std::ranges::all_of(group.partitions, isKnown) ||
+                               !session::assessCluster(seen.brokers.get(), seen.topics.get()).mayHideTopics);
+}
+
 Result<operations::Answer> describeGroup(const operations::Arguments& arguments, operations::Context& context) {
     const QString id = arguments.text(u"group"_s);
     auto* observer = TRY(context.backend<session::Observer>());
@@ -236,6 +244,7 @@ Result<operations::Answer> describeGroup(const operations::Arguments& arguments,
     operations::Answer answer{{{u"group"_s, Text::tr("Group"), summary, {}, true},
                                partitionSection(*group, seen.takenMs),
                                memberSection(*group)}};
+    answer.ok = !lacksLag(*group, seen);
     if (group->type.toLower() == u"streams")
         answer.sections.append({u"topology"_s,
                                 Text::tr("Topology"),

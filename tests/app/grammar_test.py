@@ -156,12 +156,16 @@ class OnAClusterTest(unittest.TestCase):
         self.assertIn("orders", self.out("topic describe orders --config 1"))
         self.assertIn("Nothing to change", self.out("topic create orders --if-not-exists"))
 
-    def test_a_list_that_lacks_a_broker_is_no_success(self):
+    def test_an_answer_that_lacks_a_broker_is_no_success(self):
         start_cluster("three", 3, self.addCleanup)
         self.assertEqual(samsa("broker disks -c three").returncode, 0)
+        for words in ("topic create spread --partitions 3 --replicas 1 -y",
+                      "group reset reader --topic spread --to-latest -y", "group describe reader"):
+            self.assertEqual(samsa(f"{words} -c three").returncode, 0, words)
         self.assertEqual(samsa("cluster kill three 3").returncode, 0)
-        outcome = samsa("broker disks -c three --json")
-        self.assertEqual((outcome.returncode, json.loads(outcome.stdout)["ok"]), (3, False))
+        for words in ("broker disks", "group describe reader"):
+            outcome = samsa(f"{words} -c three --json")
+            self.assertEqual((outcome.returncode, json.loads(outcome.stdout)["ok"]), (3, False), words)
 
     def test_values_mean_what_they_meant(self):
         for options, count in {"-torders -p 0 2": 2, "-p 0 1 orders": 2, "--topic=orders,orders -p [0,1] -p2": 3,
