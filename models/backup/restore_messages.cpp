@@ -8,6 +8,7 @@
 #include "models/backup/restore.h"
 #include "models/backup/saved_schemas.h"
 #include "models/backup/text.h"
+#include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/batch_writer.h"
@@ -83,6 +84,7 @@ struct Sending {
     qint64 batchBytesMax = kBatchBytesMax;
     bool mayChangeProducer = false;
     std::atomic<bool> hasFailed = false;
+    std::atomic<bool> mayHaveStored = false;
     std::mutex mutex = {}; ///< Guards the journal and the member below.
     QElapsedTimer sinceKept = {};
 
@@ -191,6 +193,8 @@ private:
         const auto offset =
             m_writer.write(m_sending.approved, m_leader, {m_sending.topic.target, m_number}, m_batch->build());
         m_batch.reset();
+        if (offset || offset.error().code != ErrorCode::NotAuthorized)
+            m_sending.mayHaveStored = true;
         // A broker that has forgotten the producer may insist on sequence 0. This batch is certainly not stored.
         if (!offset && m_sending.mayChangeProducer && wire::BatchWriter::rejectsSequence(offset.error())) {
             std::tie(m_progress.producerId, m_progress.producerEpoch) = TRY(m_writer.newProducer(m_sending.approved));
@@ -338,7 +342,7 @@ Result<void> sendMessages(const client::ApprovedPlan& approved, operations::Cont
             stalled = QDeadlineTimer(kStallTimeMax);
         }
         if (done || !wire::BatchWriter::mayPass(done.error()) || stalled.hasExpired())
-            return done;
+            return asStep(!sending.mayHaveStored, done);
         TRY(stopper.wait(std::min(100ms * (1 << std::min(failures, 5)), 2000ms)));
     }
 }

@@ -44,9 +44,9 @@ public:
             // Some services cannot change this one later.
             if (const QString policy = m_topic.settingsWith(m_request).value(kPolicy); policy.contains("compact"_L1))
                 made.configs.insert(kPolicy, policy);
-            TRY(asStep(true, m_admin.createTopic(m_approved, made)));
+            TRY(noted(asStep(true, m_admin.createTopic(m_approved, made))));
         }
-        return asSteps(false, persistently([this] { return prepare(); }));
+        return asStep(true, persistently([this] { return prepare(); }));
     }
 
     /// The journal is written only when the groups have been placed.
@@ -64,7 +64,7 @@ public:
             changes.append({value ? ConfigChange::Op::Set : ConfigChange::Op::Reset, name, value.value_or(QString())});
         if (changes.isEmpty())
             return {};
-        TRY(persistently([&] { return m_admin.alterConfigs(m_approved, m_resource, changes); }));
+        TRY(persistently([&] { return alter(changes); }));
         m_journal.putBack.clear();
         return keep();
     }
@@ -83,11 +83,21 @@ public:
     }
 
     QStringList notes;
+    bool mayHaveChanged = false; ///< A change of the topic, its settings or its ACLs was not refused.
 
 private:
     static constexpr auto kPolicy = "cleanup.policy"_L1;
 
     [[nodiscard]] Result<void> keep() const { return writeJournal(m_topic.journalFile, m_journal); }
+
+    Result<void> noted(Result<void> step) {
+        mayHaveChanged = mayHaveChanged || step || !step.error().changedNothing;
+        return step;
+    }
+
+    Result<void> alter(const QList<ConfigChange>& changes) {
+        return noted(asStep(true, m_admin.alterConfigs(m_approved, m_resource, changes)));
+    }
 
     /// Repeats a step while a broker or a leader is away.
     Result<void> persistently(const std::function<Result<void>()>& step) {
@@ -168,9 +178,9 @@ private:
                 changes.append({ConfigChange::Op::Set, name, value});
         }
         // Another release or provider may refuse some of them. The messages matter more.
-        if (!changes.isEmpty() && !m_admin.alterConfigs(m_approved, m_resource, changes))
+        if (!changes.isEmpty() && !alter(changes))
             for (const auto& change : std::exchange(changes, {})) {
-                const auto done = m_admin.alterConfigs(m_approved, m_resource, {change});
+                const auto done = alter({change});
                 if (!done && (!done.error().isRefusal() || m_request.settings.contains(change.name)))
                     return done;
                 done ? changes.append(change) : refused.append(change.name);
@@ -189,7 +199,7 @@ private:
         if (!present) // The plan has said so.
             return {};
         rules.removeIf([&present](const client::AclRule& rule) { return present->contains(rule); });
-        return rules.isEmpty() ? Result<void>() : m_admin.access().createAcls(m_approved, rules, 20s);
+        return rules.isEmpty() ? Result<void>() : noted(m_admin.access().createAcls(m_approved, rules, 20s));
     }
 
     /// Fails before the first message is written if the topic cannot be made to accept all of them.
@@ -227,7 +237,7 @@ private:
         if (changes.isEmpty())
             return {};
         TRY(keep());
-        const auto done = m_admin.alterConfigs(m_approved, m_resource, changes);
+        const auto done = alter(changes);
         if (!done && isRefused(done.error())) {
             m_journal.putBack = before;
             TRY(keep());
@@ -292,7 +302,7 @@ Result<QStringList> restoreTopic(const client::ApprovedPlan& approved, operation
         std::unique_ptr<SchemaTranslation> schemas;
         if (!request.skipped.contains(u"schemas") && !topic.chosen.topic.schemas.isEmpty())
             schemas = TRY(SchemaTranslation::open(context, topic, &approved));
-        auto sent = asSteps(!schemas, run.makeReady(brokers));
+        auto sent = run.makeReady(brokers);
         const bool mustBeAlone =
             !request.appends && std::ranges::all_of(topic.journal.partitions, &PartitionProgress::wasEmpty);
         if (sent)
@@ -303,7 +313,8 @@ Result<QStringList> restoreTopic(const client::ApprovedPlan& approved, operation
             const Error& error = sent ? closed.error() : sent.error();
             return fail(error.code, error.what, error.why + u". "_s + liftedSentence(topic.journal, topic.journalFile));
         }
-        TRY(sent);
+        const bool hasRegistered = schemas && std::ranges::any_of(schemas->plan().steps, &replay::SchemaStep::isNew);
+        TRY(asSteps(!hasRegistered && !run.mayHaveChanged, sent));
     }
     qint64 others = 0;
     for (const auto& partition : std::as_const(topic.journal.partitions)) {

@@ -35,11 +35,11 @@ admin = login("admin", "ssl.cipher.suites=TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA
 (FOLDER / "password").write_text("weak-password")
 (FOLDER / "lines.jsonl").write_text('{"value": "one"}\n')
 for command in ["topic create orders --partitions 2 --replicas 1", "topic create payments --replicas 1",
-                f"import {FOLDER}/lines.jsonl --topic orders",
+                "topic create empty --partitions 2 --replicas 1", f"import {FOLDER}/lines.jsonl --topic orders",
                 "group reset shop --topic orders,payments --to-latest",
                 f"user set weak --password-file {FOLDER}/password",
-                "acl add weak --topic orders,payments --group shop --on-cluster --operation Describe",
-                "acl add weak --topic orders,payments --on-cluster --operation DescribeConfigs",
+                "acl add weak --topic orders,payments,empty --group shop --on-cluster --operation Describe",
+                "acl add weak --topic orders,payments,empty --on-cluster --operation DescribeConfigs",
                 f"backup create {FOLDER}/backup --topic orders"]:
     samsa(*command.split(), *admin, "--yes")
 for command in ["acl list", "user list", "quota list", "broker disks", "broker quorum", "transaction list",
@@ -52,7 +52,8 @@ for command in ["acl add eve --topic orders,payments --operation Read", "acl rem
                 "topic delete orders,payments", "topic set orders,payments retention.ms=1000000",
                 "group reset shop --set orders:0=0 --set payments=none", "partition set-replicas orders --replicas 2",
                 "partition set-replicas orders --replicas 2 --throttle 1MB/s",
-                f"backup restore {FOLDER}/backup --rename orders=restored"]:
+                f"backup restore {FOLDER}/backup --rename orders=restored",
+                f"backup restore {FOLDER}/backup --rename orders=empty"]:
     answer, errors = failure(command, weak)
     check(f"{command} is refused, and not maybe applied", "maybeApplied" not in answer and "uthoriz" in errors + str(answer),
           errors)
@@ -62,3 +63,15 @@ answer, errors = failure("group reset shop --set orders=none --set payments:0=5"
 check("a refused first step changes nothing", "maybeApplied" not in answer, errors)
 answer, errors = failure("group reset shop --set orders:0=7 --set payments:0=5", weak)
 check("a reset that is refused in one of two topics is maybe applied", answer.get("maybeApplied") is True, errors)
+
+samsa("acl", "add", "weak", "--topic", "made", "--operation", "Create", *admin, "--yes")
+samsa("acl", "add", "weak", "--topic", "made", "--operation", "Describe", *admin, "--yes")
+answer, errors = failure(f"backup restore {FOLDER}/backup --rename orders=made", weak)
+check("a restore that has created its topic is maybe applied", answer.get("maybeApplied") is True, errors)
+
+samsa("user", "set", "narrow", "--password-file", FOLDER / "password", *admin, "--yes")
+samsa("group", "reset", "idle", "--topic", "orders", "--to-latest", *admin, "--yes")
+samsa("acl", "add", "narrow", "--topic", "orders", "--group", "idle", "--operation", "Read", *admin, "--yes")
+narrow = login("narrow", "sasl.username=narrow", "sasl.password=weak-password")
+answer = json.loads(samsa("group", "describe", "idle", *narrow, "--json"))
+check("a lag that only rights may hide is no failure", answer["group"]["lag"]["certainty"] != "exact", answer)
