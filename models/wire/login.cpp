@@ -1,9 +1,9 @@
 #include "models/wire/login.h"
 
 #include "embedded-broker/platform/descriptor.h"
+#include "embedded-broker/security/scram.h"
 #include "models/base/reason.h"
 #include "models/base/task.h"
-#include "models/wire/sasl.h"
 
 #include <QStringList>
 #include <algorithm>
@@ -25,10 +25,11 @@ QString loggingIn(const QString& host) {
     return Attempt::tr("log in to %1").arg(host);
 }
 
+/// RFC 4616
 class PlainLogin final : public Login {
 public:
     explicit PlainLogin(const Security& security)
-        : m_message(plainMessage(security.username, security.password)) {}
+        : m_message('\0' + security.username + '\0' + security.password) {}
     Result<QByteArray> first(Deadline) override { return m_message; }
     Result<std::optional<QByteArray>> next(const QByteArray&, Deadline) override { return std::nullopt; }
 
@@ -36,25 +37,40 @@ private:
     QByteArray m_message;
 };
 
+/// The engine's client checks the broker's nonce, limits its iterations, and verifies that it knows the password.
 class ScramLogin final : public Login {
 public:
     explicit ScramLogin(const Security& security)
-        : m_client(security.sasl, security.username, security.password, ScramClient::freshNonce()) {}
-    Result<QByteArray> first(Deadline) override { return m_client.first(); }
+        : m_client(*broker::security::scramMechanism(mechanismOf(security)), security.username.toStdString(),
+                   security.password.toStdString()) {}
+    Result<QByteArray> first(Deadline) override { return QByteArray::fromStdString(m_client.first()); }
     Result<std::optional<QByteArray>> next(const QByteArray& answer, Deadline) override {
-        if (m_proved) {
-            TRY(m_client.finish(answer));
+        if (answer.startsWith("e="))
+            return failure(Reason::tr("the broker says %1").arg(QString::fromUtf8(answer.mid(2, 200))));
+        if (std::exchange(m_proved, true)) {
+            if (!m_client.finish(answer.toStdString()))
+                return failure(Reason::tr("the broker could not prove that it knows the password"));
             return std::nullopt;
         }
-        m_proved = true;
-        return optional(m_client.next(answer));
+        const auto proof = m_client.final(answer.toStdString());
+        if (!proof) {
+            const QString detail = QString::fromStdString(proof.error().message).chopped(1); // It ends in a full stop.
+            return failure(
+                QStringLiteral("%1. %2").arg(Reason::tr("the broker's response is not valid SCRAM"), detail));
+        }
+        return QByteArray::fromStdString(*proof);
     }
 
 private:
-    ScramClient m_client;
+    static std::unexpected<Error> failure(const QString& why) {
+        return fail(ErrorCode::AuthenticationFailed, Attempt::tr("log in with SCRAM"), why);
+    }
+
+    broker::security::ScramClient m_client;
     bool m_proved = false;
 };
 
+/// RFC 7628
 class TokenLogin final : public Login {
 public:
     TokenLogin(const Security& security, QString host, int cancelFd)
@@ -64,7 +80,10 @@ public:
     Result<QByteArray> first(Deadline deadline) override {
         auto token = TRY(m_tokens->token({deadline, m_cancelFd}));
         m_token = std::move(token);
-        return bearerMessage(m_token);
+        QByteArray message = QByteArray("n,,") + kEnd + "auth=Bearer " + m_token.text + kEnd;
+        for (const auto& [name, value] : std::as_const(m_token.extensions).asKeyValueRange())
+            message += name.toUtf8() + '=' + value.toUtf8() + kEnd;
+        return QByteArray(message + kEnd);
     }
     Result<std::optional<QByteArray>> next(const QByteArray& answer, Deadline) override {
         if (!m_givenUp && answer.isEmpty())
@@ -72,13 +91,15 @@ public:
         // What is wrong comes as a challenge; its error comes with the answer to this, and no answer to it is a
         // success.
         if (!std::exchange(m_givenUp, true))
-            return bearerGiveUp();
+            return QByteArray(1, kEnd);
         refused();
         return fail(ErrorCode::AuthenticationFailed, loggingIn(m_host), Reason::tr("the broker rejected the token"));
     }
     void refused() override { m_tokens->refused(m_token); }
 
 private:
+    static constexpr char kEnd = '\x01';
+
     std::shared_ptr<tokens::TokenSource> m_tokens;
     tokens::Token m_token;
     QString m_host;

@@ -23,7 +23,6 @@
 #include "models/sql/json_fields.h"
 #include "models/state/saved_plan.h"
 #include "models/state/state_file.h"
-#include "models/wire/sasl.h"
 #include "tests/fuzz/fuzzer.h"
 #include "ui/shell/location.h"
 
@@ -183,13 +182,6 @@ bool parseConnection(std::string_view input) {
     return any(connections::parsePasted(text), network::Route::parse(text));
 }
 
-/// A broker's two messages of a SCRAM login.
-bool parseScramReplies(std::string_view input) {
-    wire::ScramClient scram(wire::Security::Sasl::ScramSha256, "alice", "secret", "a");
-    (void)scram.next(bytesOf(takeField(input)));
-    return scram.finish(bytesOf(input)).has_value();
-}
-
 /// All that a SOCKS5 proxy says. It waits in a pair of sockets, which have no address.
 bool parseProxyReplies(std::string_view input) {
     const auto [ours, proxy] = platform::socketPair();
@@ -211,7 +203,6 @@ Seeds connectionSeeds() {
             "ssh://me@example.org",
             "kubernetes://prod/kafka?cluster=shop",
             "bootstrap\\u002eservers=a.example.org:9093,\\\n  b.example.org:9093\nclient.id=a\\tb\n",
-            joinFields({"r=ab,s=c2FsdA==,i=4096", "v=joKcTQ4hQSCdOxhu9dN4tXEJkuXVkbA+CCpBci9NdQQ="}),
             "\5\2\1\0\5\0\0\3\1p\0\7"s};
 }
 
@@ -254,7 +245,7 @@ std::vector<Entry> entries() {
             {"imports", parseImport, importSeeds},
             {"placeholders", parseDraft, draftSeeds},
             {"state-files", parseState, stateSeeds},
-            {"connections", anyOf<parseConnection, parseScramReplies, parseProxyReplies>, connectionSeeds},
+            {"connections", anyOf<parseConnection, parseProxyReplies>, connectionSeeds},
             {"words", parseWords, wordSeeds}};
 }
 
