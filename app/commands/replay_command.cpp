@@ -10,6 +10,7 @@
 #include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
 #include "app/common/open_cluster.h"
+#include "app/common/progress_line.h"
 #include "app/common/terminal.h"
 #include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/terminal.h"
@@ -18,13 +19,12 @@
 #include "models/replay/edits.h"
 #include "models/replay/replay_messages.h"
 
+#include <QDeadlineTimer>
 #include <QFile>
 #include <QFileInfo>
 #include <QStringDecoder>
 #include <algorithm>
 #include <cstdio>
-#include <future>
-#include <thread>
 
 namespace app::commands {
 namespace {
@@ -225,35 +225,18 @@ bool agreed(const Parsed& parsed, const models::operations::Plan& plan) {
     return std::fgets(answer, sizeof answer, stdin) != nullptr && (answer[0] == 'y' || answer[0] == 'Y');
 }
 
-/// Prints a line every two seconds while it exists. Planning can take long, too: it may have to read a large file, or
-/// check the timestamps of a large topic.
-class ProgressLines {
-public:
-    enum class Stage { Planning, Sending };
-
-    ProgressLines(const Parsed& parsed, replay::ReplayControl& control, Stage stage) {
-        if (parsed.has("quiet"))
+/// Prints a line every two seconds while the result exists. A terminal gets whole lines too, because the reason for a
+/// wait may be wider than it.
+common::ProgressLine printProgress(const Parsed& parsed, const std::function<QString()>& line) {
+    constexpr std::chrono::seconds kPause{2};
+    return common::ProgressLine({}, [=, isQuiet = parsed.has("quiet"), due = QDeadlineTimer(kPause)]() mutable {
+        if (isQuiet || !due.hasExpired())
             return;
-        m_thread = std::thread([&control, stage, ended = m_over.get_future()] {
-            while (ended.wait_for(std::chrono::seconds(2)) == std::future_status::timeout) {
-                const auto progress = control.progress();
-                if (stage == Stage::Sending)
-                    printLines(progressLine(progress));
-                else if (!progress.waitingFor.isEmpty())
-                    printLines(progress.waitingFor);
-            }
-        });
-    }
-    ~ProgressLines() {
-        m_over.set_value();
-        if (m_thread.joinable())
-            m_thread.join();
-    }
-
-private:
-    std::promise<void> m_over;
-    std::thread m_thread;
-};
+        due = QDeadlineTimer(kPause);
+        if (const QString text = line(); !text.isEmpty())
+            printLines(text);
+    });
+}
 
 int printReport(const replay::Report& report) {
     for (const auto& note : report.notes)
@@ -301,7 +284,8 @@ public:
         const auto pipeline = TRY(m_target->pipeline());
         const auto change = TRY(changeOf(order));
         const auto plan = TRY([&] {
-            const ProgressLines lines(m_parsed, m_context->control, ProgressLines::Stage::Planning);
+            // Planning may have to read a large file, or check the timestamps of a large topic.
+            const auto lines = printProgress(m_parsed, [this] { return m_context->control.progress().waitingFor; });
             return pipeline.plan(change);
         }());
         if (std::ranges::all_of(m_context->parts, &replay::Prepared::done)) {
@@ -365,7 +349,7 @@ private:
                 printLines(u"stopping after the current batch"_qs);
                 m_context->control.stop();
             });
-            const ProgressLines lines(m_parsed, m_context->control, ProgressLines::Stage::Sending);
+            const auto lines = printProgress(m_parsed, [this] { return progressLine(m_context->control.progress()); });
             return common::unlockAndApply(*m_target, plan, unlock);
         }();
         if (!applied) {

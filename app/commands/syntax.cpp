@@ -224,11 +224,4 @@ models::workbench::ClusterAddress Parsed::address() const {
             .registryUrl = builtIn.text(u"registry"_s)};
 }
 
-std::vector<std::string> Parsed::strings(const char* name) const {
-    std::vector<std::string> all;
-    for (const auto& each : texts(name))
-        all.push_back(each.toStdString());
-    return all;
-}
-
 } // namespace app::commands

@@ -103,7 +103,6 @@ struct Parsed {
     [[nodiscard]] QString text(const char* name) const { return own.text(QLatin1String(name)); }
     [[nodiscard]] QStringList texts(const char* name) const { return own.texts(QLatin1String(name)); }
     [[nodiscard]] std::string string(const char* name) const { return own.bytes(QLatin1String(name)).toStdString(); }
-    [[nodiscard]] std::vector<std::string> strings(const char* name) const;
     /// A COUNT, a NUMBER, a SIZE in bytes, or a TIME in milliseconds since 1970.
     [[nodiscard]] qint64 number(const char* name, qint64 otherwise = 0) const {
         return has(name) ? text(name).toLongLong() : otherwise;

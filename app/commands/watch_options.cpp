@@ -55,26 +55,7 @@ Syntax watchSyntax() {
 models::Result<int> runWatch(const Parsed& parsed) {
     auto cluster = parsed.address();
     cluster.connect = parsed.text("connect");
-    return watch::run({.cluster = cluster,
-                       .name = parsed.string("name"),
-                       .only = parsed.strings("only"),
-                       .lags = parsed.strings("lag"),
-                       .stalled = parsed.strings("stalled"),
-                       .stopped = parsed.strings("stopped"),
-                       .limits = parsed.strings("limit"),
-                       .durations = parsed.strings("for"),
-                       .silences = parsed.strings("silence"),
-                       .webhookFile = parsed.string("webhook-file"),
-                       .webhookFormat = parsed.string("webhook-format"),
-                       .headersFile = parsed.string("webhook-headers-file"),
-                       .heartbeat = parsed.string("heartbeat"),
-                       .stateInterval = parsed.has("state-interval") ? parsed.string("state-interval") : "10s",
-                       .metrics = parsed.string("metrics"),
-                       .metricsLabels = parsed.strings("metrics-label"),
-                       .noAlerts = parsed.has("no-alerts"),
-                       .state = parsed.has("state"),
-                       .testWebhook = parsed.has("test-webhook"),
-                       .once = parsed.has("once")});
+    return watch::run(parsed.own, cluster);
 }
 
 } // namespace app::commands

@@ -23,8 +23,7 @@ auto badOption(const std::string& option, const QString& why) {
 }
 
 /// Splits at the last '=', because a group's name may contain one. Without any, the name is empty.
-std::pair<QString, QString> nameAndValue(const std::string& argument) {
-    const QString text = QString::fromStdString(argument);
+std::pair<QString, QString> nameAndValue(const QString& text) {
     const auto at = text.lastIndexOf(u'=');
     return {text.left(std::max<qsizetype>(at, 0)), text.mid(at + 1)};
 }
@@ -46,7 +45,7 @@ Result<void> addGroupRule(QList<Rule>& rules, Rule rule, const QString& groups) 
 }
 
 /// Calls `apply` for each rule that an argument names, in the order of the arguments.
-Result<void> applyToRules(const std::string& option, const std::vector<std::string>& arguments, QList<Rule>& rules,
+Result<void> applyToRules(const std::string& option, const QStringList& arguments, QList<Rule>& rules,
                           const std::function<Result<void>(Rule&, const QString&)>& apply) {
     for (const auto& argument : arguments) {
         const auto [name, value] = nameAndValue(argument);
@@ -65,16 +64,15 @@ Result<void> applyToRules(const std::string& option, const std::vector<std::stri
     return {};
 }
 
-Result<QList<Rule>> chosenRules(const Options& options, const client::ClientConfig& config) {
-    if (options.noAlerts) {
-        if (!options.only.empty() || !options.lags.empty() || !options.stalled.empty() || !options.stopped.empty())
+Result<QList<Rule>> chosenRules(const Arguments& given, const client::ClientConfig& config) {
+    if (given.has(u"no-alerts"_s)) {
+        if (given.has(u"only"_s) || given.has(u"lag"_s) || given.has(u"stalled"_s) || given.has(u"stopped"_s))
             return badOption("--no-alerts", u"it cannot be combined with --only, --lag, --stalled or --stopped"_s);
         return {};
     }
     const bool hasConnect = !connect::connectClustersOf(config).isEmpty();
-    auto rules = options.only.empty() ? recommendedRules(wire::usesTls(config), hasConnect) : QList<Rule>();
-    for (const auto& each : options.only) {
-        const QString name = QString::fromStdString(each);
+    auto rules = given.has(u"only"_s) ? QList<Rule>() : recommendedRules(wire::usesTls(config), hasConnect);
+    for (const auto& name : given.texts(u"only"_s)) {
         const auto kind = kindNamed(name);
         if (!kind)
             return badOption("--only", u"there is no alert named '%1'; see samsa watch --help"_s.arg(name));
@@ -83,70 +81,70 @@ Result<QList<Rule>> chosenRules(const Options& options, const client::ClientConf
                 "--only", u"failed-tasks needs a Connect cluster: add one to the connection, or use --connect URL"_s);
         if (!watchesGroups(*kind))
             rules.append(defaultRule(*kind));
-        else if (kind == Kind::Lag && options.lags.empty())
+        else if (kind == Kind::Lag && !given.has(u"lag"_s))
             return badOption("--only", u"lag needs --lag GROUP=LIMIT"_s);
-        else if (kind != Kind::Lag && (kind == Kind::Stalled ? options.stalled : options.stopped).empty())
+        else if (!given.has(nameOf(*kind)))
             return badOption("--only", u"%1 needs --%1 GROUP; '*' means all groups"_s.arg(name));
     }
-    for (const auto& argument : options.lags) {
+    for (const auto& argument : given.texts(u"lag"_s)) {
         const auto [group, limit] = nameAndValue(argument);
         auto rule = withThreshold(defaultRule(Kind::Lag), limit);
         if (group.isEmpty() || !rule)
             return badOption("--lag", u"expected GROUP=LIMIT, such as billing=10000 or billing=5min"_s);
         TRY(addGroupRule(rules, *rule, group));
     }
-    for (const auto& groups : options.stalled)
-        TRY(addGroupRule(rules, defaultRule(Kind::Stalled), QString::fromStdString(groups)));
-    for (const auto& groups : options.stopped)
-        TRY(addGroupRule(rules, defaultRule(Kind::Stopped), QString::fromStdString(groups)));
+    for (const auto& groups : given.texts(u"stalled"_s))
+        TRY(addGroupRule(rules, defaultRule(Kind::Stalled), groups));
+    for (const auto& groups : given.texts(u"stopped"_s))
+        TRY(addGroupRule(rules, defaultRule(Kind::Stopped), groups));
     return rules;
 }
 
 /// Reads a secret from the file, if one is named, or else from the variable.
-Result<QString> takeSecret(const std::string& option, const std::string& path, const char* variable) {
+Result<QString> takeSecret(const std::string& option, const QString& path, const char* variable) {
     QString inherited = qEnvironmentVariable(variable);
     qunsetenv(variable); // ssh and kinit must not inherit it
-    if (path.empty())
+    if (path.isEmpty())
         return inherited;
-    QFile file(QString::fromStdString(path));
+    QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) // the name is not repeated: it may be the secret, passed by mistake
         return badOption(option, file.errorString());
     return QString::fromUtf8(file.read(kSecretFileBytesMax));
 }
 
-Result<std::optional<Webhook>> webhookOf(const Options& options) {
-    const QString url = TRY(takeSecret("--webhook-file", options.webhookFile, "SAMSA_WEBHOOK_URL"));
-    const QString headers = TRY(takeSecret("--webhook-headers-file", options.headersFile, "SAMSA_WEBHOOK_HEADERS"));
+Result<std::optional<Webhook>> webhookOf(const Arguments& given) {
+    const QString file = given.text(u"webhook-file"_s), headersFile = given.text(u"webhook-headers-file"_s);
+    const QString format = given.text(u"webhook-format"_s), heartbeat = given.text(u"heartbeat"_s);
+    const QString url = TRY(takeSecret("--webhook-file", file, "SAMSA_WEBHOOK_URL"));
+    const QString headers = TRY(takeSecret("--webhook-headers-file", headersFile, "SAMSA_WEBHOOK_HEADERS"));
     Webhook webhook{PayloadFormat::Json, url.trimmed()};
-    if (options.webhookFile.empty() && webhook.url.isEmpty()) {
-        if (options.testWebhook || !options.webhookFormat.empty() || !options.headersFile.empty() ||
-            !options.heartbeat.empty())
+    if (file.isEmpty() && webhook.url.isEmpty()) {
+        if (given.has(u"test-webhook"_s) || !format.isEmpty() || !headersFile.isEmpty() || !heartbeat.isEmpty())
             return badOption("webhook", u"set SAMSA_WEBHOOK_URL or use --webhook-file"_s);
         return std::nullopt;
     }
     TRY(checkWebhookUrl(webhook.url));
     webhook.headers = TRY(parseWebhookHeaders(headers));
-    webhook.heartbeatMs = TRY(parseHeartbeat(QString::fromStdString(options.heartbeat)));
-    if (options.webhookFormat.empty())
+    webhook.heartbeatMs = TRY(parseHeartbeat(heartbeat));
+    if (format.isEmpty())
         webhook.format = formatForUrl(webhook.url);
-    else if (options.webhookFormat != "json")
-        webhook.format = options.webhookFormat == "slack" ? PayloadFormat::Slack : PayloadFormat::Teams;
+    else if (format != u"json")
+        webhook.format = format == u"slack" ? PayloadFormat::Slack : PayloadFormat::Teams;
     return webhook;
 }
 
-Result<MetricsSettings> metricsSettingsOf(const Options& options) {
+Result<MetricsSettings> metricsSettingsOf(const Arguments& given) {
     static const QRegularExpression address(uR"(^(?:(?:\[([^\]]+)\]|([^:\s]*)):)?(\d{1,5})\z)"_s);
     static const QRegularExpression labelName(uR"(^(?!__)[a-zA-Z_][a-zA-Z0-9_]*\z)"_s);
-    const auto match = address.match(QString::fromStdString(options.metrics));
+    const auto match = address.match(given.text(u"metrics"_s));
     const auto port = match.captured(3).toUShort();
     if (port == 0)
         return badOption("--metrics", u"expected HOST:PORT, such as localhost:9308 or 0.0.0.0:9308"_s);
     QString host = match.captured(1) + match.captured(2);
     if (host.isEmpty()) // ":9308" means all addresses, as it does for Prometheus's exporters.
-        host = options.metrics.starts_with(':') ? u"0.0.0.0"_s : u"localhost"_s;
+        host = given.text(u"metrics"_s).startsWith(u':') ? u"0.0.0.0"_s : u"localhost"_s;
     MetricsSettings settings{host.toStdString(), port};
-    for (const auto& argument : options.metricsLabels) {
-        const QString text = QString::fromStdString(argument);
+    for (const auto& text : given.texts(u"metrics-label"_s)) {
         const QString name = text.section(u'=', 0, 0);
         const QString value = text.section(u'=', 1);
         if (!labelName.match(name).hasMatch() || value.isEmpty())
@@ -165,35 +163,37 @@ Result<MetricsSettings> metricsSettingsOf(const Options& options) {
 
 } // namespace
 
-Result<Settings> settingsOf(const Options& options) {
+Result<Settings> settingsOf(const Arguments& given) {
     Settings settings;
-    if (const QString& url = options.cluster.connect; !url.isEmpty() && !connect::isAddress(url))
+    if (const QString url = given.text(u"connect"_s); !url.isEmpty() && !connect::isAddress(url))
         return badOption("--connect",
                          u"expected a URL; the connection's own Connect clusters are watched without it"_s);
-    settings.webhook = TRY(webhookOf(options));
-    if (options.noAlerts && settings.webhook)
+    settings.webhook = TRY(webhookOf(given));
+    if (given.has(u"no-alerts"_s) && settings.webhook)
         return badOption("--no-alerts", u"a webhook is set, but without alerts nothing would be posted to it"_s);
-    if (!options.metrics.empty() || options.noAlerts || !options.metricsLabels.empty()) {
-        if (options.once || options.testWebhook)
+    if (!given.text(u"metrics"_s).isEmpty() || given.has(u"no-alerts"_s) || given.has(u"metrics-label"_s)) {
+        if (given.has(u"once"_s) || given.has(u"test-webhook"_s))
             return badOption("--metrics", u"it cannot be combined with --once or --test-webhook"_s);
-        settings.metrics = TRY(metricsSettingsOf(options));
+        settings.metrics = TRY(metricsSettingsOf(given));
     }
-    if (options.state) {
-        settings.stateIntervalMs = parseDuration(QString::fromStdString(options.stateInterval)).value_or(0);
+    if (given.has(u"state"_s)) {
+        const QString interval = given.has(u"state-interval"_s) ? given.text(u"state-interval"_s) : u"10s"_s;
+        settings.stateIntervalMs = parseDuration(interval).value_or(0);
         if (settings.stateIntervalMs < 1000 || settings.stateIntervalMs > 86'400'000)
             return badOption("--state-interval", u"expected a duration from 1s to 1d"_s);
     }
     return settings;
 }
 
-Result<void> chooseRules(Settings& settings, const Options& options, const operations::ClusterInfo& cluster) {
+Result<void> chooseRules(Settings& settings, const Arguments& given, const ClusterAddress& address,
+                         const operations::ClusterInfo& cluster) {
     settings.client = cluster.config;
-    settings.name = QString::fromStdString(options.name);
+    settings.name = given.text(u"name"_s);
     if (settings.name.isEmpty())
-        settings.name = (options.cluster.isEmpty() ? cluster.name : options.cluster.name).isEmpty()
+        settings.name = (address.isEmpty() ? cluster.name : address.name).isEmpty()
                             ? settings.client.servers().value(0, u"Kafka"_s)
                             : cluster.name;
-    settings.rules = TRY(chosenRules(options, settings.client));
+    settings.rules = TRY(chosenRules(given, settings.client));
 
     const auto setLimit = [](Rule& rule, const QString& text) -> Result<void> {
         rule = TRY(withThreshold(rule, text));
@@ -207,10 +207,10 @@ Result<void> chooseRules(Settings& settings, const Options& options, const opera
         settings.silenceMs[rule.id()] = TRY(parseDuration(text));
         return {};
     };
-    TRY(applyToRules("--limit", options.limits, settings.rules, setLimit));
-    TRY(applyToRules("--for", options.once ? std::vector<std::string>{"0"} : options.durations, settings.rules,
+    TRY(applyToRules("--limit", given.texts(u"limit"_s), settings.rules, setLimit));
+    TRY(applyToRules("--for", given.has(u"once"_s) ? QStringList{u"0"_s} : given.texts(u"for"_s), settings.rules,
                      setDuration));
-    TRY(applyToRules("--silence", options.silences, settings.rules, setSilence));
+    TRY(applyToRules("--silence", given.texts(u"silence"_s), settings.rules, setSilence));
     return {};
 }
 

@@ -86,7 +86,7 @@ int testWebhook(const Settings& settings) {
     return loop.exec() == 0 && printEvent(event) ? kOk : kFailure;
 }
 
-int checkOnce(Monitor& monitor, const Options& options) {
+int checkOnce(Monitor& monitor, const Arguments& given) {
     const auto& session = monitor.clusterSession();
     const QDeadlineTimer firstReadings(kFirstReadingTimeout);
     const QDeadlineTimer firstVerdicts(kFirstVerdictTimeout);
@@ -97,13 +97,13 @@ int checkOnce(Monitor& monitor, const Options& options) {
     };
     QEventLoop loop;
     QObject::connect(&monitor, &Monitor::evaluated, &loop, [&] {
-        const bool awaitsState = options.state && !firstReadings.hasExpired() && isStateAwaited(session);
+        const bool awaitsState = given.has(u"state"_s) && !firstReadings.hasExpired() && isStateAwaited(session);
         if (!awaitsState && std::ranges::none_of(monitor.rules(), isAwaited))
             loop.quit();
     });
     loop.exec();
     // Like certificates without TLS, a quorum that the cluster does not describe is checked only on request.
-    if (const auto& brokers = session.brokers(); options.only.empty() && brokers && !brokers->pending &&
+    if (const auto& brokers = session.brokers(); !given.has(u"only"_s) && brokers && !brokers->pending &&
                                                  brokers->quorum.state == session::QuorumState::NotVisible) {
         common::printToStderr(u"the quorum is not checked because %1"_s.arg(brokers->quorum.reason));
         monitor.removeRule(nameOf(Kind::Quorum));
@@ -115,7 +115,7 @@ int checkOnce(Monitor& monitor, const Options& options) {
         if (!printStatus(monitor, watched))
             return kFailure;
     }
-    if (options.state && !printState(monitor))
+    if (given.has(u"state"_s) && !printState(monitor))
         return kFailure;
     return monitor.count(Status::Ok) == monitor.rules().size() ? kOk : kNotOk;
 }
@@ -169,27 +169,27 @@ void feed(MetricsServer& server, const Monitor& monitor, QTimer& timer) {
 
 } // namespace
 
-Result<int> run(const Options& options) {
+Result<int> run(const Arguments& given, const ClusterAddress& address) {
     common::setMessagePrefix("samsa watch");
     // The exit code of a failure depends on the step that failed.
     const auto failed = [](const Error& error, ErrorCode code = ErrorCode::Invalid) {
         return fail(code, error.what, error.why);
     };
-    auto settings = settingsOf(options);
+    auto settings = settingsOf(given);
     if (!settings)
         return failed(settings.error());
     workbench::Workbench workbench(common::commandLineOptions());
     std::shared_ptr<workbench::Cluster> opened;
-    if (!options.cluster.isEmpty() || !options.testWebhook) {
-        const auto found = common::openCluster(workbench, options.cluster);
+    if (!address.isEmpty() || !given.has(u"test-webhook"_s)) {
+        const auto found = common::openCluster(workbench, address);
         if (!found)
-            return failed(found.error(), options.cluster.name.isEmpty() ? ErrorCode::Invalid : found.error().code);
+            return failed(found.error(), address.name.isEmpty() ? ErrorCode::Invalid : found.error().code);
         opened = *found;
     }
-    if (const auto chosen = chooseRules(*settings, options, opened ? opened->info() : operations::ClusterInfo());
+    if (const auto chosen = chooseRules(*settings, given, address, opened ? opened->info() : operations::ClusterInfo());
         !chosen)
         return failed(chosen.error());
-    if (options.testWebhook)
+    if (given.has(u"test-webhook"_s))
         return testWebhook(*settings);
 
     MetricsServer metricsServer;
@@ -212,8 +212,8 @@ Result<int> run(const Options& options) {
         if (const qint64 ms = settings->silenceMs.value(rule.id()); ms > 0)
             monitor.silence(rule.id(), QDateTime::currentMSecsSinceEpoch() + ms);
     }
-    if (options.once)
-        return checkOnce(monitor, options);
+    if (given.has(u"once"_s))
+        return checkOnce(monitor, given);
     monitor.webhookSender().setWebhook(settings->webhook);
     QTimer metricsTimer;
     if (settings->metrics)

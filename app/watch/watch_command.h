@@ -6,6 +6,6 @@
 namespace app::watch {
 
 /// With --once, returns kNotOk if an alert is firing or could not be checked.
-models::Result<int> run(const Options& options);
+models::Result<int> run(const Arguments& given, const ClusterAddress& address);
 
 } // namespace app::watch

@@ -226,10 +226,11 @@ private slots:
     }
 
     void optionsAreChecked() {
-        const auto hostOf = [](const std::string& address, const std::vector<std::string>& labels = {}) {
-            app::watch::Options options;
-            options.metrics = address;
-            options.metricsLabels = labels;
+        const auto hostOf = [](const char* address, const QByteArrayList& labels = {}) {
+            app::watch::Arguments options;
+            options.addBytes(u"metrics"_s, address);
+            for (const auto& label : labels)
+                options.addBytes(u"metrics-label"_s, label);
             const auto settings = app::watch::settingsOf(options);
             return settings ? QString::fromStdString(settings->metrics->host) : settings.error().what;
         };
