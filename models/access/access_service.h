@@ -2,6 +2,7 @@
 // The ACLs and SCRAM users of one connected cluster, asked again while somebody looks. Interface thread; the questions run on a thread of their own,
 // so nothing here waits for a broker.
 
+#include "models/base/repeated_read.h"
 #include "models/base/snapshot.h"
 #include "models/client/access_types.h"
 #include "models/session/cluster_session.h"
@@ -10,6 +11,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <stop_token>
 
 class QTimer;
 
@@ -38,7 +40,7 @@ enum class PartState {
 class AccessService : public QObject {
     Q_OBJECT
 public:
-    /// Asks and answers once, on any thread. Null: nobody is asked (tests, that call take()).
+    /// Takes the place of the brokers in tests. It answers at most once, on the interface thread.
     using Source = std::function<void(const client::ClientConfig& config, std::function<void(AccessResults)> answer)>;
 
     explicit AccessService(session::ClusterSession* session, QObject* parent = nullptr);
@@ -56,33 +58,36 @@ public:
     [[nodiscard]] QString providerName() const;
     /// Null data before the first good answer. Errors by part: "rules", "users".
     [[nodiscard]] const Snapshot<AccessSnapshot>& snapshot() const { return m_snapshot; }
-    [[nodiscard]] PartState rulesState() const { return m_rulesState; }
-    [[nodiscard]] PartState usersState() const { return m_usersState; }
+    [[nodiscard]] PartState rulesState() const { return m_rules.state; }
+    [[nodiscard]] PartState usersState() const { return m_users.state; }
     /// Wall clock of the last good answer; 0 = none.
-    [[nodiscard]] qint64 rulesTakenMs() const { return m_rulesTakenMs; }
-    [[nodiscard]] qint64 usersTakenMs() const { return m_usersTakenMs; }
-    [[nodiscard]] std::optional<Error> rulesError() const { return m_rulesError; }
-    [[nodiscard]] std::optional<Error> usersError() const { return m_usersError; }
+    [[nodiscard]] qint64 rulesTakenMs() const { return m_rules.takenMs; }
+    [[nodiscard]] qint64 usersTakenMs() const { return m_users.takenMs; }
+    [[nodiscard]] std::optional<Error> rulesError() const { return m_rules.error; }
+    [[nodiscard]] std::optional<Error> usersError() const { return m_users.error; }
 
 signals:
     void changed();
 
 private:
-    struct Round;
+    struct Part {
+        PartState state = PartState::Unknown;
+        qint64 takenMs = 0;
+        std::optional<Error> error;
+    };
+
     void ask();
+    void cancel();
     void forget();
 
     session::ClusterSession* m_session;
     QTimer* m_timer;
     Source m_source;
-    std::shared_ptr<Round> m_round; ///< under way; a new connection lets it go
-    bool m_rerunPending = false;    ///< asked for while one was under way
+    RepeatedRead m_read;
+    std::stop_source m_stop; ///< Ends the calls of the running attempt.
     bool m_watched = false;
     Snapshot<AccessSnapshot> m_snapshot;
-    PartState m_rulesState = PartState::Unknown;
-    PartState m_usersState = PartState::Unknown;
-    qint64 m_rulesTakenMs = 0, m_usersTakenMs = 0;
-    std::optional<Error> m_rulesError, m_usersError;
+    Part m_rules, m_users;
 };
 
 } // namespace models::access

@@ -2,8 +2,6 @@
 
 #include "models/base/task.h"
 
-#include <QElapsedTimer>
-
 namespace models::changes {
 
 Poller::Poller(ChangeService* cluster, operations::Query query, operations::Arguments arguments, QObject* parent,
@@ -17,8 +15,7 @@ Poller::Poller(ChangeService* cluster, operations::Query query, operations::Argu
 Poller::~Poller() = default;
 
 void Poller::release() {
-    m_running.reset();
-    m_due = {};
+    m_read.drop();
 }
 
 void Poller::setQuery(operations::Query query, operations::Arguments arguments) {
@@ -28,32 +25,27 @@ void Poller::setQuery(operations::Query query, operations::Arguments arguments) 
 }
 
 void Poller::refresh() {
-    m_again = true;
+    m_read.request();
     poll();
 }
 
 void Poller::poll() {
-    if (m_running || !(m_again || m_due.hasExpired()) || (m_needs.kafka && !m_cluster->target().connected()))
+    if (!m_read.isDue() || (m_needs.kafka && !m_cluster->target().connected()))
         return;
-    m_again = false;
-    m_running = std::make_unique<QObject>();
-    QElapsedTimer took;
-    took.start();
     task::run(
-        m_running.get(),
+        this,
         [query = m_query, arguments = m_arguments, context = m_cluster->queryContext()]() mutable {
             return query(arguments, context);
         },
-        [this, took](const Result<operations::Answer>& answer) {
-            m_running.release()->deleteLater(); // It is delivering this call.
-            m_due.setRemainingTime(std::clamp<qint64>(took.elapsed() * 10, 2000, 15'000));
+        m_read.begin([this](const Result<operations::Answer>& answer) {
+            m_read.pause(std::clamp<qint64>(m_read.elapsedMs() * 10, 2000, 15'000));
             m_error = answer ? std::nullopt : std::optional(answer.error());
             if (answer)
                 emit answered(*answer);
             emit finished();
-            if (m_again)
+            if (m_read.isRequested())
                 poll();
-        },
+        }),
         task::Lane::Blocking);
 }
 

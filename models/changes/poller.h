@@ -1,10 +1,9 @@
 #pragma once
 // Repeats a query for as long as a page calls poll(). Use it on the interface thread.
 
+#include "models/base/repeated_read.h"
 #include "models/changes/change_service.h"
 #include "models/operations/operation.h"
-
-#include <QDeadlineTimer>
 
 namespace models::changes {
 
@@ -38,10 +37,8 @@ private:
     operations::Query m_query;
     operations::Arguments m_arguments;
     operations::Needs m_needs;
-    std::unique_ptr<QObject> m_running; ///< Receives the answer of the running query.
-    QDeadlineTimer m_due;
+    RepeatedRead m_read;
     std::optional<Error> m_error;
-    bool m_again = false;
 };
 
 } // namespace models::changes

@@ -5,7 +5,6 @@
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
-#include <QElapsedTimer>
 
 namespace models::flow {
 
@@ -60,8 +59,8 @@ void FlowFeed::setWatching(const QObject* page, bool watching) {
 }
 
 void FlowFeed::refresh() {
-    for (auto& [source, schedule] : m_schedules)
-        schedule.runsAgain = true;
+    for (auto& [source, read] : m_reads)
+        read.request();
     poll();
 }
 
@@ -101,42 +100,35 @@ void FlowFeed::poll() {
         takeGroups();
     }
     for (const Source source : std::as_const(m_sources)) {
-        const Schedule& schedule = m_schedules[source];
         const auto prerequisite = prerequisiteOf(source);
         const bool isReady = (!prerequisite || m_inputs.states.value(*prerequisite).answeredMs > 0) &&
                              (!needsKafka(source) || m_changes->target().connected());
-        if (isReady && !schedule.isRunning && (schedule.runsAgain || schedule.due.hasExpired()))
+        if (isReady && m_reads[source].isDue())
             start(source);
     }
 }
 
 void FlowFeed::start(Source source) {
-    m_schedules[source] = {.due = {}, .isRunning = true};
+    RepeatedRead& read = m_reads[source];
     if (!m_inputs.states.contains(source))
         m_inputs.states.insert(source, {});
-    QElapsedTimer took;
-    took.start();
     task::run(
         this,
         [source, before = inputs(), context = m_changes->queryContext()]() mutable {
             return readSource(source, before, context);
         },
-        [this, source, took, generation = m_generation](const Result<Update>& answer) {
-            if (generation != m_generation)
-                return;
+        read.begin([this, source, &read](const Result<Update>& answer) {
             const auto connectorsBefore = m_inputs.connectors.connectors.size();
             record(m_inputs, source, answer, QDateTime::currentMSecsSinceEpoch());
             if (m_inputs.connectors.connectors.size() > connectorsBefore)
-                m_schedules[Source::ConnectTopics].runsAgain = true;
+                m_reads[Source::ConnectTopics].request();
             // A source that is slow to answer is asked less often.
             const qint64 longestMs = source == Source::Writes ? kLongestWritesIntervalMs : kLongestIntervalMs;
-            const qint64 backoffMs = answer ? std::min(took.elapsed() * 5, longestMs) : 0;
-            Schedule& schedule = m_schedules[source];
-            schedule.isRunning = false;
-            schedule.due.setRemainingTime(std::max<qint64>(intervalOf(source).count(), backoffMs));
+            const qint64 backoffMs = answer ? std::min(read.elapsedMs() * 5, longestMs) : 0;
+            read.pause(std::max<qint64>(intervalOf(source).count(), backoffMs));
             poll();
             emit changed();
-        },
+        }),
         task::Lane::Blocking);
 }
 
@@ -147,8 +139,7 @@ void FlowFeed::stop() {
 }
 
 void FlowFeed::forget() {
-    ++m_generation;
-    m_schedules.clear();
+    m_reads.clear();
     m_inputs = {};
 }
 

@@ -2,9 +2,9 @@
 // Keeps the inputs of one cluster's graph up to date while a page shows it, and asks nothing otherwise. Each source
 // runs on a thread of its own, so none holds up another. Use it on the interface thread.
 
+#include "models/base/repeated_read.h"
 #include "models/flow/sources.h"
 
-#include <QDeadlineTimer>
 #include <QPointer>
 #include <QSet>
 #include <QTimer>
@@ -36,12 +36,6 @@ signals:
     void changed(); ///< A source has answered or failed, or a second has passed.
 
 private:
-    struct Schedule {
-        QDeadlineTimer due;
-        bool isRunning = false;
-        bool runsAgain = false;
-    };
-
     FlowFeed(session::ClusterSession* session, changes::ChangeService* changes);
     void takeGroups();
     void sampleTopicRates();
@@ -57,8 +51,7 @@ private:
     QTimer m_linger;
     Inputs m_inputs;
     QList<Source> m_sources;
-    std::map<Source, Schedule> m_schedules;
-    quint64 m_generation = 0; ///< Raising it drops the answers that are on their way.
+    std::map<Source, RepeatedRead> m_reads;
 };
 
 } // namespace models::flow

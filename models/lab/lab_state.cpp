@@ -56,7 +56,6 @@ void LabState::setCaller(Caller caller) {
 }
 
 void LabState::forget() {
-    ++m_generation;
     m_content = {};
     m_slots = {};
     m_faultTimer->stop();
@@ -93,11 +92,9 @@ void LabState::askInEnglish(const QString& call, const QJsonObject& arguments, Q
 
 void LabState::poll(Part part) {
     Slot& polled = m_slots.at(static_cast<std::size_t>(part));
-    if (!polled.due.hasExpired())
-        return;
-    if (!polled.asking)
+    if (polled.read.isDue())
         return refresh(part);
-    if (polled.error)
+    if (!polled.read.isRunning() || polled.read.elapsedMs() < kOverdueMs || polled.error)
         return;
     // The call itself waits for minutes, and what is shown must not pass as current for that long.
     polled.error = Error{ErrorCode::TimedOut, m_cluster, tr("its supervisor has not answered for 10 s")};
@@ -106,11 +103,9 @@ void LabState::poll(Part part) {
 
 void LabState::refresh(Part part) {
     const auto index = static_cast<std::size_t>(part);
-    if (std::exchange(m_slots.at(index).asking, true)) {
-        m_slots.at(index).again = true;
-        return;
-    }
-    m_slots.at(index).due.setRemainingTime(kOverdueMs);
+    Slot& asked = m_slots.at(index);
+    if (asked.read.isRunning())
+        return asked.read.request();
     QJsonObject arguments;
     if (part == Part::Timeline) {
         arguments.insert(u"limit", kEntriesMax / 5);
@@ -118,21 +113,17 @@ void LabState::refresh(Part part) {
             arguments.insert(u"after", m_content.timeline.last().id);
     }
     ask(QLatin1String(kPartCalls[index].name), arguments, this,
-        [this, part, index, generation = m_generation](const Result<QJsonObject>& answer) {
-            if (generation != m_generation)
-                return;
-            Slot& answered = m_slots.at(index);
-            answered.asking = false;
-            answered.due.setRemainingTime(answer ? kPartCalls[index].everyMs : kRetryMs);
-            answered.error = answer ? std::nullopt : std::optional(answer.error());
+        asked.read.begin([this, part, index, &asked](const Result<QJsonObject>& answer) {
+            asked.read.pause(answer ? kPartCalls[index].everyMs : kRetryMs);
+            asked.error = answer ? std::nullopt : std::optional(answer.error());
             if (answer) {
-                answered.arrivedMs = QDateTime::currentMSecsSinceEpoch();
+                asked.arrivedMs = QDateTime::currentMSecsSinceEpoch();
                 take(part, *answer);
             }
-            if (std::exchange(answered.again, false))
+            if (asked.read.isRequested())
                 refresh(part);
             emit changed(part);
-        });
+        }));
 }
 
 void LabState::take(Part part, const QJsonObject& answer) {

@@ -3,9 +3,9 @@
 // a visible page polls. Use it on the interface thread; the calls run on workers.
 
 #include "models/base/error.h"
+#include "models/base/repeated_read.h"
 #include "models/lab/lab_values.h"
 
-#include <QDeadlineTimer>
 #include <QObject>
 #include <array>
 #include <atomic>
@@ -75,8 +75,7 @@ signals:
 
 private:
     struct Slot {
-        bool asking = false, again = false;
-        QDeadlineTimer due;
+        RepeatedRead read;
         qint64 arrivedMs = 0;
         std::optional<Error> error;
     };
@@ -88,7 +87,6 @@ private:
     Caller m_caller;
     Content m_content;
     std::array<Slot, 7> m_slots;
-    int m_generation = 0; ///< Answers to calls from before forget() are dropped.
     std::shared_ptr<std::atomic<int>> m_pending = std::make_shared<std::atomic<int>>(0);
     QTimer* m_faultTimer;
 };
