@@ -8,7 +8,6 @@
 #include "models/groups/verdict_text.h"
 #include "models/operations/operation.h"
 #include "models/providers/provider_admin.h"
-#include "models/session/cluster_health.h"
 #include "models/session/observer.h"
 #include "models/wire/admin_client.h"
 
@@ -223,11 +222,12 @@ Result<operations::Answer> whyMissing(const QString& id, const Certainty& comple
     return fail(ErrorCode::NotFound, what, Text::tr("there is no such group"));
 }
 
-/// Whether a part of the lag is unknown. As in lists, it does not count that topics may be hidden from the login.
-bool lacksLag(const session::Group& group, const session::Observation& seen) {
-    const auto isKnown = [](const auto& each) { return each.lagCertainty.isUpperBound(); };
-    return !isKnown(group) && (group.error || !std::ranges::all_of(group.partitions, isKnown) ||
-                               !session::assessCluster(seen.brokers.get(), seen.topics.get()).mayHideTopics);
+/// Whether a part of the lag could not be read. It does not count that the group may read more than can be seen.
+bool lacksLag(const session::Group& group) {
+    const auto wasRead = [](const session::GroupPartition& each) {
+        return each.lagCertainty.isUpperBound() || (each.end >= 0 && each.committed > each.end);
+    };
+    return !group.lagCertainty.isUpperBound() && (group.error || !std::ranges::all_of(group.partitions, wasRead));
 }
 
 Result<operations::Answer> describeGroup(const operations::Arguments& arguments, operations::Context& context) {
@@ -244,7 +244,7 @@ Result<operations::Answer> describeGroup(const operations::Arguments& arguments,
     operations::Answer answer{{{u"group"_s, Text::tr("Group"), summary, {}, true},
                                partitionSection(*group, seen.takenMs),
                                memberSection(*group)}};
-    answer.ok = !lacksLag(*group, seen);
+    answer.ok = !lacksLag(*group);
     if (group->type.toLower() == u"streams")
         answer.sections.append({u"topology"_s,
                                 Text::tr("Topology"),

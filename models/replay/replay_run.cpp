@@ -345,7 +345,8 @@ private:
 
     /// One portion, from reading to the checkpoint.
     Result<void> portion() {
-        m_progress.phase = Progress::Phase::Sending;
+        if (std::exchange(m_progress.phase, Progress::Phase::Sending) != Progress::Phase::Sending)
+            tell();
         qint64 messages = 0, bytes = 0;
         const qint64 messagesMax = m_prepared.transactional ? m_scale * kChunkMessages : kPlainChunkMessages;
         const auto began = Clock::now(), until = began + kChunkTime;
