@@ -19193,8 +19193,6 @@
     <translation>auf die Adresse muss ein Host wie host.docker.internal oder HOST:PORT folgen, nicht „%1“</translation></message>
   <message><source>the answer has no valid access_token</source>
     <translation>die Antwort enthält kein gültiges access_token</translation></message>
-  <message><source>the broker asks for %1 iterations; %2 to %3 are supported</source>
-    <translation>der Broker verlangt %1 Iterationen; unterstützt werden %2 bis %3</translation></message>
   <message><source>the broker closed the connection</source>
     <translation>der Broker hat die Verbindung geschlossen</translation></message>
   <message><source>the broker closed the connection during the TLS handshake: is this its TLS port?</source>
@@ -19219,8 +19217,6 @@
     <translation>der Broker hat das Token abgelehnt</translation></message>
   <message><source>the broker requires a SASL security layer, which is not supported; use TLS</source>
     <translation>der Broker verlangt eine SASL-Sicherheitsschicht, die nicht unterstützt wird; verwenden Sie TLS</translation></message>
-  <message><source>the broker returned the wrong nonce</source>
-    <translation>der Broker hat die falsche Nonce zurückgegeben</translation></message>
   <message><source>the broker returns no more messages</source>
     <translation>der Broker liefert keine weiteren Nachrichten</translation></message>
   <message><source>the broker returns no more messages, although it reported offsets up to %1</source>
@@ -19235,8 +19231,6 @@
     <translation>die Antwort des Brokers ist leer</translation></message>
   <message><source>the broker's response is not valid SCRAM</source>
     <translation>die Antwort des Brokers ist kein gültiges SCRAM</translation></message>
-  <message><source>the broker's salt is invalid</source>
-    <translation>das Salt des Brokers ist ungültig</translation></message>
   <message><source>the checksum of a batch is wrong</source>
     <translation>die Prüfsumme eines Batches ist falsch</translation></message>
   <message><source>the client ID is missing</source>

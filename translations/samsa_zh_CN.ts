@@ -19193,8 +19193,6 @@
     <translation>地址后面必须是主机（如 host.docker.internal）或 HOST:PORT，不能是“%1”</translation></message>
   <message><source>the answer has no valid access_token</source>
     <translation>响应中没有有效的 access_token</translation></message>
-  <message><source>the broker asks for %1 iterations; %2 to %3 are supported</source>
-    <translation>Broker 要求迭代 %1 次；支持的范围是 %2 到 %3</translation></message>
   <message><source>the broker closed the connection</source>
     <translation>Broker 关闭了连接</translation></message>
   <message><source>the broker closed the connection during the TLS handshake: is this its TLS port?</source>
@@ -19219,8 +19217,6 @@
     <translation>Broker 拒绝了令牌</translation></message>
   <message><source>the broker requires a SASL security layer, which is not supported; use TLS</source>
     <translation>Broker 要求使用不受支持的 SASL 安全层；请使用 TLS</translation></message>
-  <message><source>the broker returned the wrong nonce</source>
-    <translation>Broker 返回了错误的 nonce</translation></message>
   <message><source>the broker returns no more messages</source>
     <translation>Broker 不再返回消息</translation></message>
   <message><source>the broker returns no more messages, although it reported offsets up to %1</source>
@@ -19235,8 +19231,6 @@
     <translation>Broker 的响应为空</translation></message>
   <message><source>the broker's response is not valid SCRAM</source>
     <translation>Broker 的响应不是有效的 SCRAM</translation></message>
-  <message><source>the broker's salt is invalid</source>
-    <translation>Broker 的盐值无效</translation></message>
   <message><source>the checksum of a batch is wrong</source>
     <translation>某个批次的校验和错误</translation></message>
   <message><source>the client ID is missing</source>
