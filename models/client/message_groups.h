@@ -6,6 +6,7 @@
 #include "models/client/partitioner.h"
 
 #include <QDeadlineTimer>
+#include <QRandomGenerator>
 #include <librdkafka/rdkafka.h>
 #include <map>
 
@@ -37,11 +38,19 @@ public:
     }
 
     /// Returns -1 if librdkafka must choose. It keeps messages without a key away from partitions without a leader.
-    [[nodiscard]] int partitionOf(const Record& record) const {
+    int partitionOf(const Record& record) {
         if (m_partitions == 0 || (record.key && record.key->isEmpty()))
             return -1;
-        return record.key ? partitionOfKey(m_partitioner, *record.key, m_partitions)
-                          : static_cast<int>(m_handovers % static_cast<unsigned>(m_partitions));
+        if (record.key)
+            return partitionOfKey(m_partitioner, *record.key, m_partitions);
+        // The partitions take turns by bytes, as with Java's producer.
+        constexpr qint64 kTurnBytes = 16 << 10, kOverheadBytes = 8;
+        if (m_turnBytes >= kTurnBytes) {
+            m_turnBytes = 0;
+            ++m_turn;
+        }
+        m_turnBytes += record.sizeBytes() + kOverheadBytes;
+        return static_cast<int>(m_turn % m_partitions);
     }
 
     /// Returns false if the message does not fit before the next handover.
@@ -64,7 +73,6 @@ public:
     /// Returns the first refusal. Nothing is handed over after that group.
     rd_kafka_resp_err_t handOver(rd_kafka_topic_t* topic) {
         auto refusal = RD_KAFKA_RESP_ERR_NO_ERROR;
-        m_handovers += m_groups.empty() ? 0 : 1;
         for (auto& [partition, messages] : std::exchange(m_groups, {})) {
             const auto count = static_cast<int>(messages.size());
             if (rd_kafka_produce_batch(topic, partition, RD_KAFKA_MSG_F_COPY, messages.data(), count) < count) {
@@ -80,7 +88,7 @@ private:
     const Partitioner m_partitioner;
     int m_partitions = 0;
     QDeadlineTimer m_fresh;
-    unsigned m_handovers = 0;
+    qint64 m_turn = QRandomGenerator::global()->generate(), m_turnBytes = 0;
     std::string m_bytes; ///< The messages point into it, so it never grows beyond what is reserved.
     std::map<int, std::vector<rd_kafka_message_t>> m_groups;
 };

@@ -96,6 +96,20 @@ private slots:
         QVERIFY(ours == sorted(u"kcats"_s));
     }
 
+    void manyLinesWithoutAKeyAreSpreadEvenly() {
+        QByteArray lines;
+        for (qint64 i = 0; i < 400'000; ++i)
+            lines += QByteArray::number(10'000'000'000'000 + i) + '\n';
+        for (const QString& words : {u"spread"_s, u"headed -H a=b"_s}) {
+            const QString topic = words.section(u' ', 0, 0);
+            QCOMPARE(command(u"topic create %1 --partitions 2 -y -c dev"_s.arg(topic)).code, 0);
+            QCOMPARE(command(u"produce %1 -c dev"_s.arg(words), lines).code, 0);
+            // librdkafka places the first 80,000 by chance.
+            const auto inFirst = stored(topic, u"%p"_s).count('0');
+            QVERIFY2(inFirst > 155'000 && inFirst < 245'000, QByteArray::number(inFirst));
+        }
+    }
+
     void aLineIsSentAsItComesAndAnInterruptDropsHalfALine() {
         QVERIFY(create(u"live"_s));
         QProcess producer;
