@@ -329,6 +329,11 @@ void narrowToRewinds(Dice& dice, Plan& plan) {
     for (auto& client : plan.clients)
         if (dice.chance(60))
             client.set("pause", 0);
+    // A snapshot may also be taken while a voter of a dynamic quorum has no disk.
+    if (dice.chance(25)) {
+        plan.cluster.set("dynamicQuorum", 1);
+        plan.steps[1].set("after", dice.between(1000, 3000)).verb = "lose-disk";
+    }
 }
 
 /// Turns some rewinds into resets, and lets some producers backfill old records.
