@@ -208,15 +208,16 @@ private slots:
         QVERIFY2(terminal.answer("has masking rules", ""), terminal.screen());
         writer.send("staff", 0, "k", R"({"email":"eve@mail.test"})");
         QVERIFY2(terminal.answer("@example.com", ""), terminal.screen());
-        const auto renameRules = [](const QString& from, const QString& to) {
-            const QString script = u"import sqlite3, sys; sqlite3.connect(sys.argv[1], 60).execute(sys.argv[2])"_s;
+        const auto setMethod = [](const QString& method) {
+            const QString script =
+                u"import sqlite3, sys; sqlite3.connect(sys.argv[1], 60).executescript(sys.argv[2])"_s;
             return tests::run(u"python3"_s, {u"-c"_s, script, qEnvironmentVariable("SAMSA_HOME") + u"/samsa.db"_s,
-                                             u"ALTER TABLE %1 RENAME TO %2"_s.arg(from, to)})
+                                             u"UPDATE mask_rule SET method = '%1' WHERE topic = 'staff'"_s.arg(method)})
                 .code;
         };
-        QCOMPARE(renameRules(u"mask_rule"_s, u"hidden"_s), 0);
+        QCOMPARE(setMethod(u"unheard-of"_s), 0);
         const bool hasNoticed = terminal.answer("rules cannot be read", "\x03");
-        QCOMPARE(renameRules(u"hidden"_s, u"mask_rule"_s), 0);
+        QCOMPARE(setMethod(u"hide"_s), 0);
         QVERIFY2(hasNoticed && !terminal.screen().contains("mail.test"), terminal.screen());
     }
 
