@@ -214,6 +214,9 @@ private:
         const auto masks = masking::masksForReading(m_cluster->context(), m_topic, false);
         if (!masks || (masks->problem == m_masks.problem && masks->rulesFor(m_topic) == m_masks.rulesFor(m_topic)))
             return;
+        // A deleted database looks like one without rules, so the last rule stays until the command is started again.
+        if (m_masks.problem.isEmpty() && !masks->appliesTo(m_topic))
+            return;
         m_masks = *masks;
         m_printer->maskWith(m_masks, m_decoders);
         announceMasks();
