@@ -1,0 +1,58 @@
+#pragma once
+// The problems of one cluster, open and ended. Whoever finds a problem reports it here, and everything that shows or
+// announces problems reads them here. It has no clock. Interface thread.
+
+#include "models/timeline/problem.h"
+
+#include <QObject>
+#include <memory>
+
+namespace models::metrics {
+class History;
+}
+
+namespace models::timeline {
+
+class ProblemLog : public QObject {
+    Q_OBJECT
+public:
+    explicit ProblemLog(QObject* parent = nullptr);
+    ~ProblemLog() override;
+
+    /// Reads the problems that earlier runs saved for this cluster, and saves every change from now on.
+    void attach(const std::shared_ptr<metrics::History>& history, const QString& cluster);
+    /// Forgets all problems in memory, because the session leads to another cluster now.
+    void clear();
+
+    /// The problem is there now. This opens a record, or updates the open one of the same kind and subject, which keeps
+    /// its ID and start. Only the kind, subject, cause, severity, start, amount and partitions of `seen` are read.
+    void report(const Problem& seen, qint64 nowMs);
+    /// The subject was seen to be fine. Its problem ends when that has lasted. Report nothing while it is unknown.
+    void reportFine(Problem::Kind kind, const QString& subject, qint64 nowMs);
+    /// `seen` has all problems of this kind that are there now, so every other subject is fine.
+    void reportAll(Problem::Kind kind, const QList<Problem>& seen, qint64 nowMs);
+    /// Moves every time, after the wall clock went back.
+    void shift(qint64 byMs);
+    /// A muted problem leaves the counts and raises no alert. A time of 0 unmutes it.
+    void mute(const QList<qint64>& ids, qint64 untilMs);
+
+    /// Oldest first, with the muted ones.
+    [[nodiscard]] QList<Problem> open() const;
+    /// The problems that have ended and overlap [fromMs, toMs), the one that began last first.
+    [[nodiscard]] QList<Problem> ended(qint64 fromMs, qint64 toMs) const;
+    /// The open problem of this kind, or null. Any of the four kinds of a group's progress finds the same problem. The
+    /// pointer is valid until the next change.
+    [[nodiscard]] const Problem* find(Problem::Kind kind, const QString& subject) const;
+
+signals:
+    void began(const models::timeline::Problem& problem);
+    void finished(const models::timeline::Problem& problem);
+    /// A problem began, ended, changed its kind or cause, or was muted; or the saved ones have been read.
+    void changed();
+
+private:
+    struct Private;
+    const std::unique_ptr<Private> m_private;
+};
+
+} // namespace models::timeline
