@@ -19,7 +19,7 @@ struct CauseWords {
     const char* text;
 };
 /// In the order of Cause.
-constexpr std::array<CauseWords, 13> kCauseWords{{
+constexpr std::array<CauseWords, 14> kCauseWords{{
     {"none", QT_TRANSLATE_NOOP("Diagnosis", "keeping up")},
     {"unknown", QT_TRANSLATE_NOOP("Diagnosis", "not known yet")},
     {"harmless", QT_TRANSLATE_NOOP("Diagnosis", "no emergency")},
@@ -33,6 +33,7 @@ constexpr std::array<CauseWords, 13> kCauseWords{{
     {"open-transaction", QT_TRANSLATE_NOOP("Diagnosis", "open transaction")},
     {"unavailable", QT_TRANSLATE_NOOP("Diagnosis", "unavailable")},
     {"throttled", QT_TRANSLATE_NOOP("Diagnosis", "may be throttled")},
+    {"expired", QT_TRANSLATE_NOOP("Diagnosis", "messages expired")},
 }};
 
 QJsonValue textOrNull(const QString& text) {
@@ -61,14 +62,17 @@ QString stateOf(Cause cause) {
     if (!isAlarming(cause))
         return cause == Cause::Unknown ? u"off"_s : u"ok"_s;
     const bool readsNothing = cause == Cause::Stuck || cause == Cause::OpenTransaction || cause == Cause::Unavailable;
-    return readsNothing ? u"error"_s : u"warning"_s;
+    return readsNothing || cause == Cause::Expired ? u"error"_s : u"warning"_s;
 }
 
 QString Diagnosis::headline() const {
-    QStringList sentences;
-    for (const auto& finding : findings)
-        sentences.append(finding.sentence);
-    return sentences.join(u' ');
+    return first().sentence;
+}
+
+QList<Finding> Diagnosis::otherCauses() const {
+    QList<Finding> others = findings.mid(1);
+    others.removeIf([](const Finding& each) { return each.cause == Cause::None || each.cause == Cause::Unknown; });
+    return others;
 }
 
 const PartitionVerdict* Diagnosis::verdictOf(const client::TopicPartition& partition) const {
@@ -104,11 +108,11 @@ QJsonObject toJson(const Estimate& estimate) {
 }
 
 QJsonObject summaryJson(const Diagnosis& diagnosis) {
-    QJsonArray causes;
-    QStringList evidence;
-    for (const auto& finding : diagnosis.findings) {
+    QJsonArray causes{nameOf(diagnosis.cause())};
+    QStringList evidence{diagnosis.first().evidence};
+    for (const auto& finding : diagnosis.otherCauses()) {
         causes.append(nameOf(finding.cause));
-        evidence.append(finding.evidence);
+        evidence << finding.sentence << finding.evidence;
     }
     return {{u"cause"_s, nameOf(diagnosis.cause())},
             {u"causes"_s, causes},

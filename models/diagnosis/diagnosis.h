@@ -25,6 +25,7 @@ enum class Cause {
     OpenTransaction,
     Unavailable,
     Throttled,
+    Expired, ///< Messages were deleted before the group read them. No partition has it as its verdict.
 };
 /// The word for programs, such as "slow-member".
 QString nameOf(Cause cause);
@@ -57,6 +58,8 @@ struct Finding {
     QString memberId = {};
     QString transactionalId = {};
     int broker = -1;
+    /// Stuck: the consumer has crashed at that offset again and again, so the message is the likely cause.
+    bool crashesAtMessage = false;
     bool operator==(const Finding&) const = default;
 };
 
@@ -71,7 +74,7 @@ struct Estimate {
     Kind kind = Kind::Unknown;
     qint64 earliestMs = -1;
     qint64 latestMs = -1;
-    QString text = {};   ///< For a card: "in 4 min to 6 min", "Not at this rate" or "Not known yet".
+    QString text = {};   ///< For a card: "in about 5 min", "Never", "Not at this rate" or "Not known yet".
     QString detail = {}; ///< The line below it, which may be empty: "orders-1 is stalled".
     bool operator==(const Estimate&) const = default;
 };
@@ -99,7 +102,8 @@ struct MemberLag {
 struct Diagnosis {
     QString group = {};
     QString topic = {}; ///< If it is set, everything below is about this topic alone.
-    /// Never empty. The gravest comes first. None and Unknown come alone.
+    /// Never empty. The gravest comes first. Expired is an extra first finding, and is never alone. Otherwise, None
+    /// and Unknown come alone.
     QList<Finding> findings = {Finding{}};
     Figure lag = {};
     /// Messages a second over the recent past. Reading is measured by committed offsets.
@@ -110,12 +114,16 @@ struct Diagnosis {
     QList<PartitionVerdict> partitions = {}; ///< By topic and partition.
     QList<MemberLag> members = {};           ///< The largest lag comes first. Empty for a share group.
     qint64 takenMs = 0;
-    qint64 watchedMs = 0; ///< How long the history is.
+    qint64 watchedMs = 0; ///< For how long Samsa has watched the group without a break.
     bool operator==(const Diagnosis&) const = default;
 
     [[nodiscard]] const Finding& first() const { return findings.first(); }
     [[nodiscard]] Cause cause() const { return first().cause; }
-    /// The sentences of all findings.
+    /// The first finding about how the group reads, which is never Expired.
+    [[nodiscard]] const Finding& progress() const { return findings.at(cause() == Cause::Expired ? 1 : 0); }
+    /// The findings after the first that name a cause, so without None and Unknown.
+    [[nodiscard]] QList<Finding> otherCauses() const;
+    /// The sentence of the first finding.
     [[nodiscard]] QString headline() const;
     /// Returns null if the group does not read the partition.
     [[nodiscard]] const PartitionVerdict* verdictOf(const client::TopicPartition& partition) const;
