@@ -168,6 +168,10 @@ void HeaderBar::showTools(QWidget* tools) {
     }
 }
 
+static int widthOfTools(const PageHeader& header) {
+    return header.tools != nullptr ? header.tools->minimumSizeHint().width() : 0;
+}
+
 static QStringList textsOf(const QList<Action*>& actions) {
     QStringList texts;
     for (const auto* action : actions)
@@ -179,7 +183,8 @@ static QStringList textsOf(const QList<Action*>& actions) {
 /// into the line costs more than all else.
 bool HeaderBar::shows(const PageHeader& header) const {
     if (header.actions.size() != m_shown.size() || m_primary != header.primary || m_tools != header.tools ||
-        header.quiet.size() != m_quiet.size() || m_textScale != theme::of(this).textScale)
+        header.quiet.size() != m_quiet.size() || m_textScale != theme::of(this).textScale ||
+        m_toolsWidth != widthOfTools(header))
         return false;
     for (qsizetype i = 0; i < m_shown.size(); ++i)
         if (m_shown[i] != header.actions[i])
@@ -199,6 +204,7 @@ void HeaderBar::show(const PageHeader& header, const QList<HeaderSubTab>& subTab
     m_last = {header.title, header.crumb, header.crumbLocation, header.pills};
     m_buttonTexts = textsOf(header.actions);
     m_textScale = theme::of(this).textScale;
+    m_toolsWidth = widthOfTools(header);
     const bool crumb = !header.crumb.isEmpty();
     m_crumbAction->setText(header.crumb);
     m_crumbLocation = header.crumbLocation;

@@ -74,6 +74,7 @@ private:
     PageHeader m_last; ///< its texts and places
     QStringList m_buttonTexts;
     double m_textScale = 0;
+    int m_toolsWidth = 0;
 };
 
 } // namespace ui::shell

@@ -18,7 +18,17 @@ struct Problem {
     Location place;         ///< Where the button leads. The sidebar shows `badge` at the entry of this place.
     /// The problems of this kind at the same sidebar entry, as a count with a word: "1 stalled", "12 failed".
     QString badge = {};
+    int count = 1;              ///< How many problems it stands for. Many of one kind are folded into one.
+    QList<qint64> records = {}; ///< Their IDs in the cluster's ProblemLog. Without any, it cannot be muted.
+    bool beganEarlier = false;  ///< It began before `sinceMs`, when Samsa was not watching.
     bool operator==(const Problem&) const = default;
 };
+
+inline int countOf(const QList<Problem>& problems) {
+    int count = 0;
+    for (const Problem& problem : problems)
+        count += problem.count;
+    return count;
+}
 
 } // namespace ui::shell

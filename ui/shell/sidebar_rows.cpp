@@ -85,7 +85,7 @@ QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry&
     }
     if (!problems.isEmpty() && !rows.isEmpty()) {
         SidebarRow& overview = rows.first();
-        overview.tip = overview.note = Sidebar::tr("%n problem(s)", nullptr, static_cast<int>(problems.size()));
+        overview.tip = overview.note = Sidebar::tr("%Ln problem(s)", nullptr, countOf(problems));
         overview.tone = problems.first().tone;
     }
     return rows;
