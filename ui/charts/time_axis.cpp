@@ -3,8 +3,22 @@
 #include <QDateTime>
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace ui::charts {
+namespace {
+
+/// The span grows in a few steps, because each new span redraws every point.
+qint64 spanAtAge(qint64 ageMs, qint64 defaultSpanMs) {
+    constexpr qint64 kGrowingSpanMaxMs = 900'000;
+    if (defaultSpanMs <= kGrowingSpanMaxMs)
+        for (const qint64 spanMs : {60'000, 120'000, 300'000, 600'000})
+            if (ageMs <= spanMs)
+                return std::min(spanMs, defaultSpanMs);
+    return defaultSpanMs;
+}
+
+} // namespace
 
 TimeAxis::TimeAxis(QObject* parent) : QObject(parent), m_nowMs(QDateTime::currentMSecsSinceEpoch()), m_endMs(m_nowMs) {}
 
@@ -12,11 +26,8 @@ void TimeAxis::tick(qint64 nowMs) {
     m_nowMs = nowMs;
     if (m_live) {
         m_endMs = nowMs;
-        if (!m_spanChosen) {
-            constexpr qint64 kYoungestSpanMs = 3000;
-            const qint64 age = m_startMs > 0 ? nowMs - m_startMs : m_defaultSpanMs;
-            m_spanMs = std::min(std::max(age, kYoungestSpanMs), m_defaultSpanMs);
-        }
+        if (!m_spanChosen)
+            m_spanMs = m_startMs > 0 ? spanAtAge(nowMs - m_startMs, m_defaultSpanMs) : m_defaultSpanMs;
     }
     emit moved();
 }
@@ -33,11 +44,9 @@ void TimeAxis::setLive(bool live) {
 
 void TimeAxis::reset() {
     m_spanChosen = false;
-    m_spanMs = m_defaultSpanMs;
-    if (m_live)
-        tick(m_nowMs);
-    else
-        setLive(true);
+    if (!std::exchange(m_live, true))
+        emit liveChanged(true);
+    tick(m_nowMs);
 }
 
 void TimeAxis::setDefaultSpan(qint64 spanMs) {
@@ -45,11 +54,20 @@ void TimeAxis::setDefaultSpan(qint64 spanMs) {
     reset();
 }
 
+void TimeAxis::setRange(qint64 fromMs, qint64 toMs) {
+    m_spanChosen = true;
+    m_spanMs = std::clamp(toMs - fromMs, kSpanMinMs, kSpanMaxMs);
+    m_endMs = toMs;
+    if (std::exchange(m_live, false))
+        emit liveChanged(false);
+    emit moved();
+}
+
 void TimeAxis::zoom(double factor, qint64 aroundMs) {
     const qint64 before = m_spanMs;
     m_spanChosen = true;
-    m_spanMs = std::clamp(static_cast<qint64>(std::llround(static_cast<double>(m_spanMs) * factor)),
-                          std::min(kSpanMinMs, before), kSpanMaxMs);
+    m_spanMs = std::clamp(static_cast<qint64>(std::llround(static_cast<double>(m_spanMs) * factor)), kSpanMinMs,
+                          kSpanMaxMs);
     if (!m_live && before > 0) {
         const double share = static_cast<double>(m_endMs - aroundMs) / static_cast<double>(before);
         m_endMs = std::min(m_nowMs, aroundMs + static_cast<qint64>(share * static_cast<double>(m_spanMs)));
@@ -59,7 +77,6 @@ void TimeAxis::zoom(double factor, qint64 aroundMs) {
 
 void TimeAxis::pan(qint64 byMs) {
     const qint64 end = m_endMs + byMs;
-    m_spanChosen = true;
     if (end >= m_nowMs) {
         setLive(true);
         return;

@@ -13,7 +13,8 @@ class TimeAxis : public QObject {
 public:
     explicit TimeAxis(QObject* parent = nullptr);
 
-    /// Nothing was measured before. A live axis that nobody zoomed starts there, so a young chart uses its whole width.
+    /// Nothing was measured before. Until a default span of up to 15 minutes has filled, the axis shows 1, 2, 5 or 10
+    /// minutes of it, so that the first lines can be seen.
     void setDataStart(qint64 startMs) { m_startMs = startMs; }
     /// The present moves on; live charts follow. Wall clock, milliseconds.
     void tick(qint64 nowMs);
@@ -30,6 +31,11 @@ public:
     void zoom(double factor, qint64 aroundMs);
     /// Shows this much time, and returns to it on reset().
     void setDefaultSpan(qint64 spanMs);
+    [[nodiscard]] qint64 defaultSpanMs() const { return m_defaultSpanMs; }
+    /// Whether the axis is live, and nobody has zoomed it.
+    [[nodiscard]] bool showsDefaultSpan() const { return m_live && !m_spanChosen; }
+    /// Holds the axis on this stretch of the past, until reset().
+    void setRange(qint64 fromMs, qint64 toMs);
     /// Moves what is seen; holds it, or goes live again where the present is reached.
     void pan(qint64 byMs);
 
@@ -54,7 +60,7 @@ private:
     qint64 m_cursorMs = -1;
     qint64 m_startMs = 0;
     bool m_live = true;
-    bool m_spanChosen = false; ///< zoomed or panned by the user
+    bool m_spanChosen = false; ///< The user zoomed or chose a range.
 };
 
 } // namespace ui::charts
