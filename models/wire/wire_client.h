@@ -67,6 +67,16 @@ struct CoordinatedGroups {
     QHash<QString, Result<QList<client::CommittedOffset>>> committed;
 };
 
+/// Saves requests for groups that rarely change. The default asks about everything.
+struct GroupSelection {
+    /// The states of groups, by ID. A group is not described, nor are its offsets read, while it is listed in that
+    /// state.
+    QHash<QString, QString> skipped = {};
+    /// An earlier list of this broker, which is used instead of a new one. If all its groups are skipped, a new list is
+    /// requested anyway, so that an answer always comes from the broker.
+    QList<client::GroupListing> listed = {};
+};
+
 /// A partition whose replicas are being moved.
 struct Reassignment {
     client::TopicPartition partition;
@@ -101,11 +111,14 @@ public:
     Answer<Quorum> quorum(const Address& broker, RequestTimeout patience);
     /// All topics with ids, brokers with racks: what librdkafka needs three requests for.
     Answer<client::ClusterMetadata> metadata(const Address& broker, RequestTimeout patience);
+    /// The same without any topics, so the response is small on every cluster.
+    Answer<client::ClusterMetadata> brokers(const Address& broker, RequestTimeout patience);
     /// Of partitions that this broker leads.
     Answer<QList<client::OffsetResult>> listOffsets(const Address& broker, const QList<client::OffsetQuery>& queries,
                                                     RequestTimeout patience, bool committed = false);
     /// Consumer groups, classic and new.
-    Answer<CoordinatedGroups> groups(const Address& broker, int brokerId, RequestTimeout patience);
+    Answer<CoordinatedGroups> groups(const Address& broker, int brokerId, RequestTimeout patience,
+                                     const GroupSelection& selection = {});
     /// All that are under way. Of any broker with KRaft; with ZooKeeper all but the controller fail with
     /// kNotController.
     Answer<QList<Reassignment>> reassignments(const Address& broker, RequestTimeout patience);

@@ -122,10 +122,15 @@ public:
     GroupRound(const GroupRound&) = delete;
     GroupRound& operator=(const GroupRound&) = delete;
 
-    void list();
+    void start(const GroupSelection& selection = {});
 
 private:
+    [[nodiscard]] bool isSkipped(const client::GroupListing& listing) const {
+        const auto skipped = m_skipped.constFind(listing.id);
+        return skipped != m_skipped.cend() && *skipped == listing.state;
+    }
     void takeList(const protocol::ListGroupsResponse& answer);
+    void askAboutListed();
     void describeClassic(const QStringList& ids);
     void describeNew(const QStringList& ids);
     template <class Response, class Request>
@@ -167,12 +172,19 @@ private:
     const client::Node m_self;
     const std::chrono::milliseconds m_timeout;
     broker::Function<void(Result<CoordinatedGroups>)> m_done;
+    QHash<QString, QString> m_skipped;
     CoordinatedGroups m_groups;
     std::optional<Error> m_error;
     QStringList m_oneByOne; ///< whose offsets are asked for singly, and have not been yet
 };
 
-void GroupRound::list() {
+void GroupRound::start(const GroupSelection& selection) {
+    m_skipped = selection.skipped;
+    if (!std::ranges::all_of(selection.listed, [this](const auto& listing) { return isSkipped(listing); })) {
+        m_groups.listings = selection.listed;
+        askAboutListed();
+        return;
+    }
     ask<protocol::ListGroupsResponse>(protocol::ListGroupsRequest{}, Attempt::tr("list groups"), {},
                                       [this](const protocol::ListGroupsResponse& answer) { takeList(answer); });
 }
@@ -182,20 +194,25 @@ void GroupRound::takeList(const protocol::ListGroupsResponse& answer) {
         m_error = kafkaError(Attempt::tr("list groups"), answer.errorCode);
         return;
     }
+    for (const auto& from : answer.groups)
+        if (const auto listing = listingOf(from))
+            m_groups.listings.append(*listing);
+    askAboutListed();
+}
+
+void GroupRound::askAboutListed() {
     QStringList classic, fresh, share, streams, all;
-    for (const auto& from : answer.groups) {
-        const auto listing = listingOf(from);
-        if (!listing)
+    for (const auto& listing : std::as_const(m_groups.listings)) {
+        if (isSkipped(listing))
             continue;
-        m_groups.listings.append(*listing);
-        const QString type = listing->type.toLower();
+        const QString type = listing.type.toLower();
         (type == u"consumer"  ? fresh
          : type == u"share"   ? share
          : type == u"streams" ? streams
                               : classic)
-            .append(listing->id);
+            .append(listing.id);
         if (type != u"share")
-            all.append(listing->id);
+            all.append(listing.id);
     }
     if (!share.isEmpty()) {
         describeOthers<protocol::ShareGroupDescribeResponse, protocol::ShareGroupDescribeRequest>(share);
@@ -307,9 +324,10 @@ void GroupRound::fetchNextCommitted() {
 
 } // namespace
 
-client::Answer<CoordinatedGroups> WireClient::groups(const Address& broker, int brokerId, RequestTimeout patience) {
+client::Answer<CoordinatedGroups> WireClient::groups(const Address& broker, int brokerId, RequestTimeout patience,
+                                                     const GroupSelection& selection) {
     auto promise = promised<CoordinatedGroups>();
-    std::make_shared<GroupRound>(m_runtime, broker, brokerId, patience, promise)->list();
+    std::make_shared<GroupRound>(m_runtime, broker, brokerId, patience, promise)->start(selection);
     return promise.future;
 }
 
@@ -328,7 +346,7 @@ AllGroups allGroups(const client::ClientConfig& config) {
         rounds.push_back(promise.future);
         std::make_shared<GroupRound>(router.runtime(), Address{node.host, node.port}, node.id,
                                      RequestRouter::kWaitTimeout, promise)
-            ->list();
+            ->start();
     }
     AllGroups all;
     for (const auto& topic : metadata.topics)

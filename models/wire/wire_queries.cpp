@@ -80,6 +80,16 @@ client::Answer<client::ClusterMetadata> WireClient::metadata(const Address& brok
         [](const Response& answer) -> Result<client::ClusterMetadata> { return metadataOf(answer); });
 }
 
+client::Answer<client::ClusterMetadata> WireClient::brokers(const Address& broker, RequestTimeout patience) {
+    protocol::MetadataRequest request;
+    request.topics.emplace(); // In version 0, an empty list would stand for all topics.
+    request.allowAutoTopicCreation = false;
+    using Response = protocol::MetadataResponse;
+    return answered<Response>(
+        *m_runtime, broker, std::move(request), Attempt::tr("metadata"), patience, {.first = 1},
+        [](const Response& answer) -> Result<client::ClusterMetadata> { return metadataOf(answer); });
+}
+
 protocol::ListOffsetsRequest offsetsRequest(const QList<client::OffsetQuery>& queries,
                                             std::chrono::milliseconds timeout, bool committed) {
     protocol::ListOffsetsRequest request;

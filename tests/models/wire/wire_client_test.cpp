@@ -8,6 +8,7 @@
 
 using namespace models;
 using namespace models::wire;
+using namespace Qt::StringLiterals;
 using tests::WireBroker;
 
 namespace {
@@ -47,6 +48,36 @@ private slots:
             QCOMPARE(committed->at(0).offset, i);
             QCOMPARE(committed->at(1).offset, 1000 + i);
         }
+    }
+    void skipsGroupsWhileTheirStateIsUnchanged() {
+        WireBroker broker; // It lists its groups without a state.
+        broker.groups = {{"busy", {{0, 1}}}, {"changed", {{0, 2}}}, {"quiet", {{0, 3}}}};
+        broker.start();
+        WireClient client({QString::fromStdString(broker.address()), {}, {}});
+        const GroupSelection selection{.skipped = {{u"quiet"_s, {}}, {u"changed"_s, u"Stable"_s}}};
+        const auto groups = client.groups(addressOf(broker), 1, std::chrono::seconds(10), selection).result();
+        QVERIFY(groups.has_value());
+        QCOMPARE(groups->listings.size(), 3);
+        QCOMPARE(groups->descriptions.size(), 2);
+        QCOMPARE(groups->committed.size(), 2);
+        QVERIFY(!groups->committed.contains(u"quiet"_s));
+    }
+    void reusesAListUnlessNothingElseWouldBeAsked() {
+        WireBroker broker;
+        broker.groups = {{"old", {{0, 1}}}, {"new", {{0, 2}}}};
+        broker.start();
+        WireClient client({QString::fromStdString(broker.address()), {}, {}});
+        GroupSelection selection{.listed = {{u"old"_s, {}, u"Classic"_s}}};
+        const auto reused = client.groups(addressOf(broker), 1, std::chrono::seconds(10), selection).result();
+        QVERIFY(reused.has_value());
+        QCOMPARE(reused->listings.size(), 1);
+        QCOMPARE(reused->committed.keys(), QStringList{u"old"_s});
+
+        selection.skipped.insert(u"old"_s, {});
+        const auto listed = client.groups(addressOf(broker), 1, std::chrono::seconds(10), selection).result();
+        QVERIFY(listed.has_value());
+        QCOMPARE(listed->listings.size(), 2);
+        QCOMPARE(listed->committed.keys(), QStringList{u"new"_s});
     }
     void cancelledItFailsAtOnce() {
         WireBroker broker;
