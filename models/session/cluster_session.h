@@ -78,6 +78,10 @@ public:
     void setClientConfig(const client::ClientConfig& config);
     /// Asks everything again now.
     void refresh();
+    /// A large cluster is rarely asked about quiet topics and groups. These calls have one asked about in every round
+    /// for the next minute, so a page repeats them with each snapshot that it shows.
+    void lookAtTopic(const QString& topic);
+    void lookAtGroup(const QString& group);
 
     [[nodiscard]] SessionState state() const { return m_state; }
     /// Why it is Failed or Stale; empty otherwise.
