@@ -4,7 +4,9 @@
 #include "models/client/kafka_types.h"
 
 #include <QList>
+#include <QMap>
 #include <limits>
+#include <optional>
 
 namespace models::timeline {
 
@@ -47,6 +49,8 @@ struct Problem {
     /// partitions and dead letters: their largest number. For the other problems of a group: its largest lag.
     double amount = 0;
     QList<client::TopicPartition> partitions = {}; ///< Those of a group that it concerns.
+    /// Expired: the offsets up to which this record and earlier ones have counted the group's losses.
+    QMap<client::TopicPartition, qint64> lostUpTo = {};
     bool operator==(const Problem&) const = default;
 
     [[nodiscard]] bool isOpen() const { return endMs == 0; }
@@ -57,6 +61,8 @@ struct Problem {
 
 /// The word for programs and for the database, such as "broker-down".
 QString nameOf(Problem::Kind kind);
+/// Returns nothing for a word that this version does not know.
+std::optional<Problem::Kind> problemKindOf(const QString& name);
 /// A word or two for a row, such as "Stalled". It is translated.
 QString labelOf(const Problem& problem);
 /// One translated sentence that names the subject. It is in the past tense if the problem has ended.

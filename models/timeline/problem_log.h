@@ -21,16 +21,22 @@ public:
 
     /// Reads the problems that earlier runs saved for this cluster, and saves every change from now on.
     void attach(const std::shared_ptr<metrics::History>& history, const QString& cluster);
+    /// Whether the saved problems are on their way. Until they arrive, a new problem may turn out to be an old one, so
+    /// `began` is held back.
+    [[nodiscard]] bool isReading() const;
     /// Forgets all problems in memory, because the session leads to another cluster now.
     void clear();
 
     /// The problem is there now. This opens a record, or updates the open one of the same kind and subject, which keeps
-    /// its ID and start. Only the kind, subject, cause, severity, start, amount and partitions of `seen` are read.
+    /// its ID and start. The log itself sets the ID, `seenMs` and the end, and takes the start and the muting only for
+    /// a new record. A start of 0 means now.
     void report(const Problem& seen, qint64 nowMs);
     /// The subject was seen to be fine. Its problem ends when that has lasted. Report nothing while it is unknown.
     void reportFine(Problem::Kind kind, const QString& subject, qint64 nowMs);
     /// `seen` has all problems of this kind that are there now, so every other subject is fine.
     void reportAll(Problem::Kind kind, const QList<Problem>& seen, qint64 nowMs);
+    /// Ends a problem without waiting, because its subject no longer exists.
+    void reportGone(Problem::Kind kind, const QString& subject, qint64 nowMs);
     /// Moves every time, after the wall clock went back.
     void shift(qint64 byMs);
     /// A muted problem leaves the counts and raises no alert. A time of 0 unmutes it.
@@ -43,11 +49,13 @@ public:
     /// The open problem of this kind, or null. Any of the four kinds of a group's progress finds the same problem. The
     /// pointer is valid until the next change.
     [[nodiscard]] const Problem* find(Problem::Kind kind, const QString& subject) const;
+    /// The same for the problem that ended last.
+    [[nodiscard]] const Problem* findEnded(Problem::Kind kind, const QString& subject) const;
 
 signals:
     void began(const models::timeline::Problem& problem);
     void finished(const models::timeline::Problem& problem);
-    /// A problem began, ended, changed its kind or cause, or was muted; or the saved ones have been read.
+    /// A problem began, ended, changed its kind, cause or severity, or was muted; or the saved ones have been read.
     void changed();
 
 private:

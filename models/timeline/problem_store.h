@@ -1,0 +1,18 @@
+#pragma once
+// The problems of a cluster in history.db. These functions run on the database's thread.
+
+#include "models/store/database.h"
+#include "models/timeline/problem.h"
+
+namespace models::timeline {
+
+/// Of the problems that have ended, a cluster keeps this many.
+inline constexpr qsizetype kEndedProblemsMax = 5000;
+
+/// Adds the problems, or replaces those with the same IDs.
+Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems);
+/// Deletes the oldest problems beyond the limit, and returns the others, by their ends. It leaves out the kinds that
+/// only a newer Samsa knows.
+Result<QList<Problem>> readProblems(store::Connection& connection, const QString& cluster);
+
+} // namespace models::timeline
