@@ -1,18 +1,17 @@
 #pragma once
-// Keeps what one cluster's MetricsStore measures, in portions of some seconds. Interface thread; nothing waits for the disk.
+// Passes what one cluster's MetricsStore accepts on to the History, in portions. Interface thread; nothing waits for
+// the disk.
 
 #include "models/metrics/history.h"
 
 #include <QObject>
-
-class QTimer;
 
 namespace models::metrics {
 
 class Recorder : public QObject {
     Q_OBJECT
 public:
-    static constexpr int kFlushEveryMs = 10'000;
+    static constexpr int kFlushEveryMs = 30'000;
     /// `store` must outlive it. Until claim() nothing is written: it is not known yet whether the past under this key is this cluster's.
     Recorder(MetricsStore* store, std::shared_ptr<History> history, const QString& key);
     ~Recorder() override; ///< flushes
@@ -20,10 +19,11 @@ public:
     /// Once it is known which cluster answers under the key. Again, with another one: its predecessor's past is gone.
     void claim(const QString& clusterId);
     [[nodiscard]] const QString& clusterId() const { return m_clusterId; }
-    /// Hands on what was measured, unless the last portion is still being written: then it waits for the next time.
+    /// Hands on what was measured. A timer does this too, but not while the last portion is still being written.
     void flush();
-    [[nodiscard]] bool isWriting() const { return m_writing; }
-    [[nodiscard]] qsizetype waiting() const { return m_waiting.size(); } ///< series with samples that are not handed on yet
+    [[nodiscard]] bool isWriting() const { return m_writes > 0; }
+    /// The number of keys with pieces that have not been handed on yet.
+    [[nodiscard]] qsizetype waiting() const { return m_waiting.size(); }
     void note(const PastEvent& event);
     /// Where this cluster's past is, and under which key: once it is claimed.
     [[nodiscard]] bool isClaimed() const { return m_claimed; }
@@ -32,18 +32,21 @@ public:
     [[nodiscard]] const QString& problem() const { return m_problem; }
 
 private:
-    [[nodiscard]] QList<Samples> take();
-    void noteRound(qint64 timeMs, const QList<std::pair<SeriesKey, double>>& samples);
+    void gather(const QList<Measurement>& measurements);
+    void rewind(qint64 toMs);
+    void follow(const QFuture<Result<void*>>& write);
+
     MetricsStore* m_store;
     std::shared_ptr<History> m_history;
     QString m_key;
     QString m_clusterId;
-    QHash<SeriesKey, QList<std::pair<qint64, double>>> m_waiting;
+    PiecesByKey m_waiting;
+    qint64 m_flushedMs = 0; ///< The store's newest time at the last flush.
+    qint64 m_rewoundToMs = std::numeric_limits<qint64>::max(); ///< The earliest rewind since claim().
     QList<PastEvent> m_eventsWaiting;
     bool m_claimed = false;
-    bool m_writing = false;
+    int m_writes = 0;
     QString m_problem;
-    QTimer* m_timer;
 };
 
 } // namespace models::metrics

@@ -1,21 +1,18 @@
 #pragma once
-// One measured quantity over time: raw samples and a min/max pyramid above them, so that a chart of any span asks for two points a pixel
-// column and gets true extremes. Bounded: each level is a ring; old samples live on in the coarser levels.
-//
-// A missed sample is a gap (NaN), never a zero. Times are wall-clock milliseconds for the axis; they never go back within a series.
+// The pieces of one key that are in memory, and the columns that charts cut from pieces.
+// What was not watched is a gap (NaN), never a zero. Times are milliseconds of the wall clock.
 
-#include <QList>
-#include <QtGlobal>
-#include <array>
+#include "models/metrics/pieces.h"
+
 #include <cmath>
 #include <limits>
-#include <vector>
 
 namespace models::metrics {
 
 inline constexpr double kGap = std::numeric_limits<double>::quiet_NaN();
 
-/// What a column of pixels shows: the extremes and the mean of the samples in [startMs, endMs). NaN in all three = nothing there.
+/// One column of a chart. `mean` is the amount divided by the watched time in [startMs, endMs), and `min` and `max`
+/// are the extremes of the pieces there. All three are NaN in a gap.
 struct Bucket {
     qint64 startMs = 0;
     qint64 endMs = 0;
@@ -25,53 +22,37 @@ struct Bucket {
     [[nodiscard]] bool isGap() const { return std::isnan(min); }
 };
 
+/// The width of a cut's columns: the shortest round step, of at least a second, of which `columns` cover the span.
+qint64 columnStepMs(qint64 spanMs, int columns);
+/// The columns that reach into [fromMs, toMs), oldest first. They are whole and lie on multiples of columnStepMs(),
+/// so the first may begin before `fromMs`, and there may be one more than `columns`. Columns in which nothing was
+/// watched are left out, except for one gap between two columns that have a value.
+QList<Bucket> cutOf(const Pieces& pieces, qint64 fromMs, qint64 toMs, int columns);
+
 class Series {
 public:
-    /// `stepMs`: the expected distance of samples; a hole longer than three of them is drawn as a gap.
-    /// `ringMax`: entries per level.
-    explicit Series(qint64 stepMs = 1000, int ringMax = kRingMax);
+    /// Returns false, and drops the piece, if it begins before the last one ends.
+    bool append(const Piece& piece);
+    /// Thins the pieces by their age at `nowMs`, and forgets the time before `keptFromMs`.
+    void age(qint64 nowMs, qint64 keptFromMs);
+    /// Forgets every piece that begins before `timeMs`.
+    void dropBefore(qint64 timeMs);
+    void rewind(Quantity quantity, qint64 toMs) { rewindPieces(m_pieces, quantity, toMs); }
 
-    /// Samples older than the newest are dropped; value NaN marks a gap.
-    void append(qint64 timeMs, double value);
-
-    [[nodiscard]] bool isEmpty() const { return m_levels[0].ring.empty(); }
-    [[nodiscard]] qint64 firstMs() const; ///< of the oldest that is still known at any level
-    [[nodiscard]] qint64 lastMs() const;
-    [[nodiscard]] qint64 lastValueMs() const { return m_lastValueMs; } ///< of the newest that is no gap; 0 = none
-    [[nodiscard]] double last() const; ///< NaN when the newest is a gap or none
-    /// At most `columns` buckets that cover [fromMs, toMs), oldest first, cut from the coarsest level that is fine enough. Buckets that
-    /// hold nothing are left out, except one gap bucket where samples are missing between two that hold something.
-    [[nodiscard]] QList<Bucket> cut(qint64 fromMs, qint64 toMs, int columns) const;
-    /// The value at the time, from the nearest sample within two steps; NaN = none.
+    [[nodiscard]] const Pieces& pieces() const { return m_pieces; }
+    [[nodiscard]] bool isEmpty() const { return m_pieces.isEmpty(); }
+    [[nodiscard]] qint64 firstMs() const { return isEmpty() ? 0 : m_pieces.first().startMs; }
+    [[nodiscard]] qint64 lastMs() const { return isEmpty() ? 0 : m_pieces.last().endMs; }
+    /// The value of the last piece, however old it is, or NaN if that was not watched.
+    [[nodiscard]] double last() const;
+    [[nodiscard]] QList<Bucket> cut(qint64 fromMs, qint64 toMs, int columns) const {
+        return cutOf(m_pieces, fromMs, toMs, columns);
+    }
+    /// The value of the piece that contains the moment, or NaN.
     [[nodiscard]] double valueAt(qint64 timeMs) const;
 
-    static constexpr int kLevels = 5;      ///< each covers four times the span of the one below
-    static constexpr int kFan = 4;
-    static constexpr int kRingMax = 2048;  ///< entries per level: 34 min raw at 1 s, 6 days at the top
-
 private:
-    struct Entry {
-        qint64 startMs = 0;
-        qint64 endMs = 0;
-        float min = 0, max = 0;
-        double sum = 0;
-        int samples = 0; ///< 0 = gap
-    };
-    struct Level {
-        std::vector<Entry> ring;
-        std::size_t head = 0; ///< index of the oldest
-        int pending = 0;      ///< entries folded into the level above so far, of kFan
-        Entry open;           ///< being filled for the level above
-        [[nodiscard]] std::size_t size() const { return ring.size(); }
-        [[nodiscard]] const Entry& at(std::size_t i) const { return ring[(head + i) % ring.size()]; }
-        void push(const Entry& entry, std::size_t ringMax);
-    };
-    void push(int level, const Entry& entry);
-
-    qint64 m_stepMs;
-    std::size_t m_ringMax;
-    qint64 m_lastValueMs = 0;
-    std::array<Level, kLevels> m_levels;
+    Pieces m_pieces;
 };
 
 /// Turns a growing counter into a rate. A counter that went back (topic made anew, records deleted, broker restarted) or a missing

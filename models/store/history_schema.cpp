@@ -31,6 +31,34 @@ const QList<Migration>& historyMigrations() {
                 PRIMARY KEY (cluster, topic, partition, offset)
             ) STRICT, WITHOUT ROWID;
         )sql"},
+        // docs/files.md describes the blobs. The rows of `sample` are converted, and then deleted, by models/metrics.
+        {2, R"sql(
+            -- Where the pieces of a series begin, and where they end without those in the journal.
+            ALTER TABLE series ADD COLUMN start_ms INTEGER NOT NULL DEFAULT 0;
+            ALTER TABLE series ADD COLUMN end_ms INTEGER NOT NULL DEFAULT 0;
+            UPDATE series SET
+                start_ms = coalesce((SELECT min(slot) FROM sample WHERE series = id AND level = 4) * 3600000, 0),
+                end_ms = coalesce((SELECT max(slot) FROM sample WHERE series = id AND level = 0) * 1000 + 1000,
+                                  (SELECT max(slot) FROM sample WHERE series = id AND level = 1) * 10000 + 10000,
+                                  (SELECT max(slot) FROM sample WHERE series = id AND level = 2) * 60000 + 60000,
+                                  (SELECT max(slot) FROM sample WHERE series = id AND level = 3) * 900000 + 900000,
+                                  (SELECT max(slot) FROM sample WHERE series = id AND level = 4) * 3600000 + 3600000, 0);
+            UPDATE series SET start_ms = coalesce((SELECT min(slot) * 1000 FROM sample
+                WHERE series = id AND level = 0 AND slot < start_ms / 1000 + 3600), start_ms);
+            -- The newest pieces of all series of a cluster, in one row for each write.
+            CREATE TABLE journal (
+                id INTEGER PRIMARY KEY, cluster TEXT NOT NULL, start_ms INTEGER NOT NULL, end_ms INTEGER NOT NULL, data BLOB NOT NULL
+            ) STRICT;
+            -- Older pieces of a cluster that are thinned together. Tier 0 is as measured.
+            CREATE TABLE block (
+                id INTEGER PRIMARY KEY, cluster TEXT NOT NULL, tier INTEGER NOT NULL, start_ms INTEGER NOT NULL, end_ms INTEGER NOT NULL
+            ) STRICT;
+            -- The pieces of one series in one block. The ID is that of the block times 2^32, plus that of the series.
+            CREATE TABLE chunk (id INTEGER PRIMARY KEY, data BLOB NOT NULL) STRICT;
+            -- These two belong to models/timeline. The end of a problem is 0 while it is open.
+            CREATE TABLE timeline (cluster TEXT PRIMARY KEY, saved_ms INTEGER NOT NULL, data BLOB NOT NULL) STRICT;
+            CREATE TABLE problem (cluster TEXT NOT NULL, id INTEGER NOT NULL, end_ms INTEGER NOT NULL, data TEXT NOT NULL, PRIMARY KEY (cluster, id)) STRICT, WITHOUT ROWID;
+        )sql"},
     };
     return all;
 }
