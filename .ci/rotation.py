@@ -6,10 +6,11 @@ import pathlib
 import shutil
 import subprocess
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 
 RECORD = pathlib.Path(".ci/passed")
+GUARDS = pathlib.Path(".ci/guards")
 REPEATABLE = 75  # With this exit code, a command says that only a foreign program or a time limit has failed.
 INCOMPLETE = 77  # The command has left out something that this machine cannot do.
 HEADING = """\
@@ -30,15 +31,28 @@ class Part:
     commands: list[str]  # If the builds succeed, every command runs, also after one has failed.
     release: str = ""  # The targets that it needs from the release build.
     build: str = ""
+    guards: list[str] = field(default_factory=list)  # A change in one of these folders makes the part due.
 
     def builds(self) -> list[str]:
         shared = f"app/setup --tests && app/build extended {self.release}" if self.release else ""
         return [each for each in (shared, self.build) if each]
 
 
+def rows_of(path: pathlib.Path) -> list[list[str]]:
+    lines = path.read_text().splitlines() if path.exists() else []
+    return [line.split() for line in lines if line.strip() and not line.startswith("#")]
+
+
+def with_guards(parts: list[Part]) -> list[Part]:
+    """Gives each part the folders that it guards, and returns the parts in the order of that table."""
+    by_name, guards = {part.name: part for part in parts}, {name: folders for name, *folders in rows_of(GUARDS)}
+    if unguarded := [name for name in by_name if not guards.get(name)]:
+        raise SystemExit(f"extended: {GUARDS} names no folders for the part '{unguarded[0]}'; add a line for it")
+    return [replace(by_name[name], guards=folders) for name, folders in guards.items() if name in by_name]
+
+
 def read_record() -> Record:
-    lines = RECORD.read_text().splitlines() if RECORD.exists() else []
-    rows = [line.split() for line in lines if line.strip() and not line.startswith("#")]
+    rows = rows_of(RECORD)
     if any("=" not in word for row in rows for word in row[1:]):
         raise SystemExit(f"extended: {RECORD} is damaged; after a merge conflict, keep the newer line of each part")
     return {name: dict(word.split("=", 1) for word in words) for name, *words in rows}
@@ -62,6 +76,14 @@ def clean_commit() -> str:
 
 def has_failed_unchanged(entry: dict[str, str]) -> bool:
     return "failed" in entry and git("diff", "--quiet", entry["failed"], "--", ".", f":!{RECORD}").returncode == 0
+
+
+def is_due(part: Part, record: Record) -> bool:
+    """A pass at a commit that this clone lacks proves nothing about this tree, so it does not count."""
+    entry = record.get(part.name, {})
+    if "passed" not in entry or "failed" in entry:
+        return True
+    return git("diff", "--quiet", entry["passed"], "--", *part.guards, ":!*.md").returncode != 0
 
 
 def minutes_of(part: Part, record: Record) -> int:
@@ -165,13 +187,16 @@ def run_parts(parts: list[Part], budget: float) -> int:
             break
     print("", *(run.summary() for run in runs), sep="\n")
     if left_out:
-        print(f"{len(left_out)} parts did not run. The oldest of them: {', '.join(left_out[:8])}")
+        print(f"{len(left_out)} parts did not run. The first of them: {', '.join(left_out[:8])}")
     return 0 if runs and all(run.result == "passed" for run in runs) else 1
 
 
 def main(parts: list[Part], description: str, words: list[str]) -> int:
     parser = argparse.ArgumentParser(".ci/extended", description=description, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="PART", help="run these parts, or choose among them")
+    parser.add_argument("--due", action="store_true", help=(
+        "list the parts whose folders have changed since they last passed, the most important first;\n"
+        "with --for, run those of them that fit"))
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--for", dest="budget", type=int, metavar="MINUTES", help="run the oldest parts that fit")
     mode.add_argument("--list", action="store_true", help="list the parts, the oldest first")
@@ -181,16 +206,21 @@ def main(parts: list[Part], description: str, words: list[str]) -> int:
     if unknown := [name for name in options.names if name not in by_name]:
         parser.error(f"there is no part '{unknown[0]}'; --list names the parts")
     chosen = [by_name[name] for name in options.names] or parts
-    if options.list:
-        print(*(describe(part, record) for part in oldest_first(chosen, record)), sep="\n")
+    if options.budget is not None and options.budget < 1:
+        parser.error("--for needs a number of minutes above zero")
+    if options.due:
+        chosen = [part for part in chosen if is_due(part, record)]
+    in_turn = chosen if options.due else oldest_first(chosen, record)
+    if not chosen:
+        print("No part is due.")
     elif options.commands:
         print(*("\n".join([f"# {part.name}", *part.builds(), *part.commands]) for part in chosen), sep="\n")
     elif options.budget is not None:
-        if options.budget < 1:
-            parser.error("--for needs a number of minutes above zero")
-        return run_parts(oldest_first(chosen, record), options.budget)
+        return run_parts(in_turn, options.budget)
+    elif options.list or options.due:
+        print(*(describe(part, record) for part in in_turn), sep="\n")
     elif options.names:
         return run_parts(chosen, math.inf)
     else:
-        parser.error("give --for MINUTES, or name parts; all of them together take many hours")
+        parser.error("give --due or --for MINUTES, or name parts; all of them together take many hours")
     return 0

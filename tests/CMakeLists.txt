@@ -59,7 +59,8 @@ function(samsa_test NAME)
   add_test(NAME ${NAME} COMMAND ${NAME} ${ARG_ARGS})
   set_tests_properties(${NAME} PROPERTIES LABELS "${ARG_LABEL}" ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
   if(ARG_TIMEOUT)
-    set_tests_properties(${NAME} PROPERTIES TIMEOUT ${ARG_TIMEOUT})
+    # A new build folder has no measured times, so the limit tells ctest which tests to start first.
+    set_tests_properties(${NAME} PROPERTIES TIMEOUT ${ARG_TIMEOUT} COST ${ARG_TIMEOUT})
     # Qt Test would otherwise end any function after five minutes.
     set_property(TEST ${NAME} APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000")
   endif()
@@ -86,7 +87,7 @@ if(SAMSA_BUILD_DESKTOP)
   add_subdirectory(ui)
 endif()
 add_subdirectory(fuzz)
-add_subdirectory(bench)
+add_subdirectory(bench EXCLUDE_FROM_ALL)
 # Drivers that spend their time waiting for brokers.
 foreach(target IN ITEMS test_kill_rounds kill_rounds kill_transactions disk_rounds fake-broker first-hits interface-turns loop-turns)
   if(TARGET ${target})

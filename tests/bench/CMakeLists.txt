@@ -1,4 +1,5 @@
 # Measurements, run by hand: figures, not verdicts.
+# These programs are not in `all`. Each script builds those that it needs, and the target tests/bench/all builds every one.
 add_executable(storage_sync storage_sync.cpp)
 target_link_libraries(storage_sync PRIVATE project_options project_warnings broker_storage broker_net broker_protocol)
 

@@ -6,6 +6,7 @@ import os
 import pathlib
 import statistics
 import subprocess
+import sys
 import tempfile
 import time
 
@@ -13,6 +14,11 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ.get("SAMSA_BUILD", ROOT / "build/release")) / "bin"
 SAMSA = BIN / "samsa"
 Run = collections.namedtuple("Run", "seconds cpu megabytes output")
+
+
+def build(target):
+    """Builds a benchmark's own program, which tests/run leaves out."""
+    subprocess.run(["cmake", "--build", BIN.parent, "--target", target], check=True, stdout=sys.stderr)
 
 
 @contextlib.contextmanager

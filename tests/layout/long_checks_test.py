@@ -65,9 +65,52 @@ class ExtendedTest(InRepository):
         parts = part("new"), part("old", minutes=50), part("slow"), part("large", minutes=6), part("never")
         self.assertEqual(self.extended(*parts, words=["--for", "5"]), 0)
         self.assertEqual(ran(), ["never", "old", "new"])
-        self.assertIn("The oldest of them: large, slow", self.output.getvalue())
+        self.assertIn("The first of them: large, slow", self.output.getvalue())
         self.assertEqual({name: entry["passed"] for name, entry in rotation.read_record().items()},
                          {"never": self.commit, "old": self.commit, "new": self.commit, "slow": "a"})
+
+    def due(self, *parts):
+        with contextlib.redirect_stdout(io.StringIO()) as listing:
+            self.assertEqual(self.extended(*parts, words=["--due"]), 0)
+        lines = listing.getvalue().splitlines()
+        return [] if lines == ["No part is due."] else [line.split()[0] for line in lines]
+
+    def test_a_part_is_due_once_a_folder_that_it_guards_has_changed(self):
+        parts = part("disks", guards=["storage", "raft"]), part("walks", guards=["ui"])
+        self.assertEqual(self.due(*parts), ["disks", "walks"])
+        self.assertEqual(ran(), [])
+        self.extended(*parts)
+        for path in ("docs/picture.png", "raft/README.md", "raft-tools/main.cpp"):
+            write(path, "")
+        commit()
+        self.assertEqual(self.due(*parts), [])
+        write("raft/log/segment.cpp", "")
+        commit()
+        self.assertEqual(self.due(*parts), ["disks"])
+        self.extended(parts[0])
+        self.assertEqual(self.due(*parts), [])
+        write("raft/log/segment.cpp", "a change that is not committed")
+        self.assertEqual(self.due(*parts), ["disks"])
+
+    def test_a_failure_or_an_unknown_commit_makes_a_part_due(self):
+        passed = {"passed": self.commit, "at": "2027-01-01T00:00"}
+        rotation.write_record({"fine": passed, "failed": passed | {"failed": self.commit},
+                               "unknown": passed | {"passed": "0123456789ab"}})
+        self.assertEqual(self.due(*(part(name, guards=["ui"]) for name in ("fine", "failed", "unknown"))),
+                         ["failed", "unknown"])
+
+    def test_due_parts_run_in_the_order_of_their_table(self):
+        write(".ci/guards", "# Data\nkills storage\ndisks raft\n\nwalks ui\n")
+        parts = rotation.with_guards([part("walks"), part("disks"), part("kills")])
+        commit()
+        self.extended(*parts[:2])
+        write("storage/log.cpp", "")
+        commit()
+        self.assertEqual(self.extended(*parts, words=["--due", "--for", "5"]), 0)
+        self.assertEqual(ran()[2:], ["kills", "walks"])
+        self.assertEqual(self.extended(*parts, words=["--due", "--for", "5"]), 0)
+        self.assertEqual(len(ran()), 4)
+        self.assertRaisesRegex(SystemExit, "no folders for the part 'new'", rotation.with_guards, [part("new")])
 
     def test_time_that_is_spent_is_gone(self):
         self.extended(part("first"), part("second"), words=["--for", "1"])

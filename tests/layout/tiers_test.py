@@ -65,6 +65,16 @@ class TiersTest(unittest.TestCase):
         parts = re.findall(r"^# (\S+)$", EXTENDED, re.MULTILINE)
         self.assertCountEqual(parts, set(parts))
 
+    def test_the_guards_name_what_exists(self):
+        rows = [line.split() for line in code(ROOT / ".ci/guards").splitlines() if line.strip()]
+        parts = {"found", *re.findall(r"^# (\S+)$", EXTENDED, re.MULTILINE)}  # Without a finding, there is no part `found`.
+        self.assertCountEqual([name for name, *_ in rows], parts)
+        self.assertEqual([path for _, *paths in rows for path in paths if not (ROOT / path).exists()], [])
+
+    def test_every_long_label_is_run(self):
+        labels = set(re.findall(r"LABELS? (long-[\w-]+)", CMAKE))
+        self.assertEqual(labels, set(re.findall(r"ctest .*-L (long-[\w-]+)", EXTENDED)))
+
     def test_the_table_names_what_exists(self):
         paths = re.findall(r"tests/compatibility/[\w./-]+", FOREIGN + STEPS)
         self.assertEqual([path for path in paths if not (ROOT / path).exists()], [])

@@ -26,3 +26,4 @@ add_test(NAME swarm_cases COMMAND sh -c "exec \"$0\" --variants 10 *.plan" $<TAR
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/cases")
 add_test(NAME planted_faults_apply COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/plant" --check)
 set_tests_properties(swarm_seeds swarm_windows_disks swarm_repeats swarm_cases planted_faults_apply PROPERTIES LABELS simulation TIMEOUT 600)
+set_tests_properties(swarm_seeds PROPERTIES COST 600)

@@ -91,7 +91,10 @@ offscreen() { QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 "$@"; }
 remote_story() { SAMSA_STORY_CLUSTER=$SAMSA_HOME/cluster.json SAMSA_TEST_PICTURES=$work offscreen "$bin/app_story_remote_test"; }
 
 # An operator's 24 tasks in the window. The log compares their steps with those of Kafka's tools.
-operator_tasks() { SAMSA_TEST_ENGINE=$engine SAMSA_TEST_KAFKA_HOME=$KAFKA_HOME offscreen "$bin/app_operator_tasks_test"; }
+operator_tasks() {
+  app/build compatibility app_operator_tasks_test || return
+  SAMSA_TEST_ENGINE=$engine SAMSA_TEST_KAFKA_HOME=$KAFKA_HOME offscreen "$bin/app_operator_tasks_test"
+}
 
 # Compaction scenarios wait for the log cleaner, so they run beside the others. Those that change the whole cluster run alone.
 scenarios() {

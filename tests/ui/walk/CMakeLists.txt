@@ -7,14 +7,14 @@ samsa_test(ui_walk_test LABEL widgets WIDGETS TIMEOUT 900 SOURCES walk_test.cpp 
     finder_states.cpp LIBS app_desktop test_layout)
 foreach(language de zh_CN)
   add_test(NAME ui_walk_test_${language} COMMAND ui_walk_test everywhere theLab)
-  set_tests_properties(ui_walk_test_${language} PROPERTIES LABELS widgets TIMEOUT 900
+  set_tests_properties(ui_walk_test_${language} PROPERTIES LABELS long-walks TIMEOUT 900
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;SAMSA_TEST_LANGUAGE=${language}")
 endforeach()
 add_test(NAME ui_walk_test_large_text COMMAND ui_walk_test everywhere theLab)
-set_tests_properties(ui_walk_test_large_text PROPERTIES LABELS widgets TIMEOUT 900
+set_tests_properties(ui_walk_test_large_text PROPERTIES LABELS widgets TIMEOUT 900 COST 900
   ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;SAMSA_TEST_LANGUAGE=de;SAMSA_TEST_TEXT_SCALE=1.5")
 foreach(scale 1.25 2)
   add_test(NAME ui_walk_test_${scale} COMMAND ui_walk_test)
-  set_tests_properties(ui_walk_test_${scale} PROPERTIES LABELS widgets TIMEOUT 900
+  set_tests_properties(ui_walk_test_${scale} PROPERTIES LABELS long-walks TIMEOUT 900
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;QT_SCALE_FACTOR=${scale}")
 endforeach()
