@@ -13,6 +13,7 @@
 #include "ui/widgets/fields.h"
 #include "ui/widgets/flow_layout.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/name_column.h"
 #include "ui/widgets/state_view.h"
 
 #include <QDateTime>
@@ -104,6 +105,8 @@ QWidget* AccessPage::makeRules(QWidget* parent) {
                                   {QStringLiteral("operation"), 110}, {QStringLiteral("says"), 70}, {QStringLiteral("host"), 110}, {QStringLiteral("note"), 190}},
         QStringLiteral("note"));
     m_table->setNarrow({{QStringLiteral("principal"), 150}, {QStringLiteral("name"), 150}, {QStringLiteral("note"), 160}}, {QStringLiteral("host"), QStringLiteral("match")});
+    widgets::NameColumn::add(m_table, RuleTableModel::PrincipalColumn);
+    widgets::NameColumn::add(m_table, RuleTableModel::NameColumn);
     m_table->setEmptyText(tr("No ACL matches."));
     m_table->setCellStyle([this](const QModelIndex& index) {
         widgets::CellStyle look;

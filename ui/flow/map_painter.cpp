@@ -123,8 +123,11 @@ public:
             paintIcon(iconOf(node.kind), QPointF(line.left(), line.top() + m_unit));
             title.setLeft(line.left() + 22 * m_unit);
         }
-        paintText(node.isTopic() ? m_mono : m_strong, isUnknown ? m_theme.ink2 : m_theme.ink, title,
-                  models::format::inOrder(node.name), Qt::ElideMiddle);
+        const QFont& nameFont = node.isTopic() ? m_mono : m_strong;
+        QString name = models::format::inOrder(node.name);
+        if (theme::textWidth(nameFont, name) > title.width())
+            name = (node.isTopic() ? m_scene.topicNames : m_scene.otherNames).elided(name);
+        paintText(nameFont, isUnknown ? m_theme.ink2 : m_theme.ink, title, name, Qt::ElideMiddle);
         line = {line.left(), line.bottom(), line.width(), 16 * m_unit};
         paintText(m_small, m_theme.ink2, line, summaryOf(node), Qt::ElideRight);
         line.translate(0, line.height());

@@ -88,6 +88,12 @@ MapScene makeScene(const models::flow::Graph& graph, double textScale, const Map
         layOutWithRoom(scene);
     }
     scene.headings = headingsOf(scene);
+    QStringList topics;
+    QStringList others;
+    for (const auto& node : graph.nodes)
+        (node.isTopic() ? topics : others).append(node.name);
+    scene.topicNames = widgets::ShortNames::ofMost(topics);
+    scene.otherNames = widgets::ShortNames::ofMost(others);
     return scene;
 }
 

@@ -4,6 +4,7 @@
 
 #include "models/flow/layout.h"
 #include "models/flow/selection.h"
+#include "ui/widgets/short_names.h"
 
 #include <QPainterPath>
 
@@ -16,6 +17,8 @@ struct MapScene {
     models::flow::LayoutInput input = {};
     models::flow::Layout layout = {};
     QStringList headings = {}; ///< By column.
+    widgets::ShortNames topicNames = {}; ///< These shorten the names that do not fit into their nodes.
+    widgets::ShortNames otherNames = {};
 
     /// The node as it is drawn, which is lower than its room unless it has a status.
     [[nodiscard]] QRectF boxOf(int node) const;

@@ -12,6 +12,7 @@
 #include "ui/widgets/chosen_row.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/many.h"
+#include "ui/widgets/name_column.h"
 #include "ui/widgets/state_view.h"
 
 #include <QJsonDocument>
@@ -110,6 +111,7 @@ QWidget* GroupsPage::makeList() {
             look.face = theme::Face::Medium;
         return look;
     });
+    widgets::NameColumn::add(m_table, GroupTableModel::IdColumn);
     m_table->setEmptyText(tr("No group matches the filter."));
     m_table->setRowMenu([this](QMenu* menu, const QString&) {
         menu->addAction(m_alert);

@@ -12,6 +12,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/many.h"
+#include "ui/widgets/name_column.h"
 #include "ui/widgets/plain_table_view.h"
 #include "ui/widgets/state_view.h"
 
@@ -34,6 +35,7 @@ TopicsPage::TopicsPage(shell::PageContext& context, models::session::ClusterSess
     m_prefixCard = prefixCard;
     m_prefixes = new widgets::PlainTableView(tr("Prefixes"), models::topics::prefixTable({}, false),
                                              {{u"topics"_s, 70}, {u"size"_s, 84}}, u"prefix"_s, prefixCard);
+    widgets::NameColumn::add(m_prefixes, 0);
     prefixCard->fill(m_prefixes);
     prefixCard->setFixedWidth(300);
     auto* card = new widgets::Card(this);

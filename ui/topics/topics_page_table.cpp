@@ -7,6 +7,7 @@
 #include "models/topics/topic_table_model.h"
 #include "ui/topics/topic_actions.h"
 #include "ui/topics/topics_page.h"
+#include "ui/widgets/name_column.h"
 #include "ui/widgets/table_view.h"
 
 #include <QGuiApplication>
@@ -39,6 +40,7 @@ void TopicsPage::setUpTable() {
                                {u"state"_s, 240}},
                               u"state"_s);
     m_table->setAccessibleName(tr("Topics"));
+    widgets::NameColumn::add(m_table, TopicTableModel::NameColumn);
     m_table->setCellStyle([this](const QModelIndex& index) {
         widgets::CellStyle look;
         if (index.column() == TopicTableModel::RecentColumn) {

@@ -1,5 +1,6 @@
 #include "ui/widgets/short_names.h"
 
+#include <QMap>
 #include <algorithm>
 
 namespace ui::widgets {
@@ -26,6 +27,15 @@ ShortNames::ShortNames(const QStringList& all) {
     const QString end = first.right(std::min(sharedAtEnd, droppedMax - m_prefix.size()));
     if (const qsizetype dot = end.indexOf(u'.'); dot >= 0)
         m_suffix = end.mid(dot);
+}
+
+ShortNames ShortNames::ofMost(const QStringList& all) {
+    QMap<QString, QStringList> families;
+    for (const auto& name : all)
+        if (name.size() > kShortLengthMax)
+            families[name.left(name.indexOf(u'.'))].append(name);
+    const auto largest = std::ranges::max_element(families, {}, &QStringList::size);
+    return largest == families.end() ? ShortNames() : ShortNames(*largest);
 }
 
 bool ShortNames::fits(const QString& name) const {

@@ -14,6 +14,9 @@ public:
     ShortNames() = default;
     /// Nothing is dropped if there is only one name, or if none is longer than kShortLengthMax.
     explicit ShortNames(const QStringList& all);
+    /// For a list that mixes kinds of names. It shortens the largest family of long names with the same first part.
+    /// Use it with elided(), which shows which names were shortened.
+    static ShortNames ofMost(const QStringList& all);
     bool operator==(const ShortNames&) const = default;
 
     /// No name becomes empty, and no two of `all` become equal. A name that does not fit the pattern stays whole.

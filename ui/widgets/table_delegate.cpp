@@ -4,6 +4,7 @@
 #include "models/base/snapshot_table_model.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
+#include "ui/widgets/name_column.h"
 #include "ui/widgets/pill.h"
 #include "ui/widgets/table_view.h"
 
@@ -79,6 +80,8 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     // above.
     const bool isDocument = text.size() > 512 || text.startsWith(u'{') || text.startsWith(u'[');
     const bool name = !numeric && !isDocument && (face == theme::Face::Medium || face == theme::Face::Mono);
+    if (name && theme::textWidth(font, line) > box.width())
+        line = NameColumn::shortened(m_view, index.column(), line);
     QString shown = theme::elided(font, line, name ? Qt::ElideMiddle : Qt::ElideRight, box.width());
     const QVariant number = index.data(models::NumberRole);
     // "at least 1 min" is one as well as "9,876"; a text in a column of numbers is none.
