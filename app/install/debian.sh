@@ -1,6 +1,32 @@
 # shellcheck shell=bash
 # Fetches packages of Debian and Ubuntu, for app/setup and app/cross. The caller defines say, die and $build.
 
+# os_field NAME: prints a field of os-release. Tests name another file in OS_RELEASE.
+# shellcheck disable=SC1090 # The file belongs to the system.
+os_field() (unset "$1"; . "${OS_RELEASE:-/etc/os-release}" 2>/dev/null || true; echo "${!1:-}")
+
+# Prints ubuntu or debian for these and for their derivatives, and nothing for other distributions.
+base_distribution() {
+  local family
+  family=" $(os_field ID) $(os_field ID_LIKE) "
+  if [[ $family == *' ubuntu '* || -n $(os_field UBUNTU_CODENAME) ]]; then echo ubuntu
+  elif [[ $family == *' debian '* ]]; then echo debian
+  fi
+}
+
+# at_least VERSION MINIMUM
+at_least() { [ "$(printf '%s\n%s\n' "$2" "$1" | sort -V | head -n1)" = "$2" ]; }
+
+# Derivatives number their releases as they like, so the C library tells which release they are based on.
+refuse_old_release() {
+  local oldest='Debian 12' its_glibc=2.36 glibc
+  if [ "$(base_distribution)" = ubuntu ]; then oldest='Ubuntu 24.04' its_glibc=2.39; fi
+  glibc=$(getconf GNU_LIBC_VERSION)
+  at_least "${glibc#glibc }" "$its_glibc" ||
+    die "$(os_field PRETTY_NAME) is too old to build Samsa, which needs $oldest or later, or a system based on it." \
+      "Nothing was installed. An archive from another machine may run here: see docs/install.md."
+}
+
 # Ubuntu has some libraries under a name with t64 at its end; apt takes either.
 installed() { [[ "$(dpkg-query -W -f='${Status}\n' "$1" "$1t64" 2>/dev/null)" == *'ok installed'* ]]; }
 as_root() {
@@ -10,6 +36,12 @@ as_root() {
 }
 updated=''
 update_once() { if [ -z "$updated" ]; then as_root apt-get -qq update; updated=yes; fi; }
+need_package_lists() { [ -n "$(apt-get indextargets 'Created-By: Packages' 2>/dev/null)" ] || update_once; }
+# offered_version PACKAGE: prints the version that apt would install, without its epoch, or 0 if there is none.
+offered_version() {
+  LC_ALL=C apt-cache policy "$1" 2>/dev/null |
+    awk '$1 == "Candidate:" && $2 ~ /^[0-9]/ { version = $2; sub(/^[0-9]+:/, "", version) } END { print version ? version : 0 }'
+}
 install_missing() {
   local missing=() package
   for package in "$@"; do installed "$package" || missing+=("$package"); done
@@ -28,21 +60,28 @@ mirrors_of() {
     awk -v origin="$1" 'NF == 2 && tolower($1) == origin && !seen[$2]++ { print ($2 ~ /security/), $2 }' | sort -s -k1,1 | cut -d' ' -f2
 }
 
-# fetch_newer FOLDER source|download PACKAGES [SUITE]: fetches source or binary packages into FOLDER, by default from the next
-# release. It uses package lists of its own, so the machine's package sources stay as they are.
+# fetch_newer FOLDER source|tarball|download PACKAGES [SUITE]: fetches packages into FOLDER, by default from the next release:
+# their patched source, their source files as they are, or their binaries.
+# It uses package lists of its own, so the machine's package sources stay as they are.
 fetch_newer() {
-  local folder=$1 verb=$2 package=$3 apt=$1/apt distribution=debian suite="${4:-trixie} main" kind=deb mirror options fetched=''
+  local folder=$1 verb=("$2") package=$3 apt=$1/apt kind=deb-src mirror options fetched=''
+  local distribution=debian suite="${4:-trixie} main" archive=http://deb.debian.org/debian/
   rm -rf "$folder"; mkdir -p "$apt/lists/partial" "$apt/cache/archives/partial"
-  if grep -q '^ID=ubuntu$' /etc/os-release; then distribution=ubuntu suite='resolute universe'; fi
-  if [ "$verb" = source ]; then kind=deb-src; fi
-  [ -n "$(apt-get indextargets 'Created-By: Packages' 2>/dev/null)" ] || update_once
+  if [ "$(base_distribution)" = ubuntu ]; then
+    distribution=ubuntu suite='resolute main universe' archive=http://archive.ubuntu.com/ubuntu/
+  fi
+  case $2 in
+    tarball) verb=(source --download-only);;
+    download) kind=deb;;
+  esac
+  need_package_lists
   options=(-o "Dir::Etc::sourcelist=$apt/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$apt/lists" -o "Dir::Cache=$apt/cache" -o APT::Sandbox::User=root)
   say "fetching $package from ${suite%% *}"
-  echo "no mirror of $distribution is among this machine's package sources" >"$folder/apt.log"
-  for mirror in $(mirrors_of "$distribution"); do
+  # A derivative's mirror may lack the next release, so the distribution's own archive is the last resort.
+  for mirror in $(mirrors_of "$distribution") "$archive"; do
     echo "$kind [signed-by=/usr/share/keyrings/$distribution-archive-keyring.gpg] $mirror $suite" >"$apt/sources.list"
     # shellcheck disable=SC2086 # Each word is a package.
-    if (cd "$folder" && apt-get -qq "${options[@]}" update && apt-get -qq "${options[@]}" "$verb" $package) >"$folder/apt.log" 2>&1; then
+    if (cd "$folder" && apt-get -qq "${options[@]}" update && apt-get -qq "${options[@]}" "${verb[@]}" $package) >"$folder/apt.log" 2>&1; then
       fetched=yes
       break
     fi
@@ -53,9 +92,15 @@ fetch_newer() {
 
 # configure_rdkafka FOLDER PREFIX [CMAKE-OPTION...]: fetches the next release's librdkafka, and configures FOLDER/build.
 configure_rdkafka() {
-  local work=$1 prefix=$2 source launcher=()
-  fetch_newer "$work" source librdkafka
-  source=$(find "$work" -maxdepth 1 -type d -name 'librdkafka-*' | head -n1)
+  local work=$1 prefix=$2 tarball version source launcher=()
+  # Debian's patches are left out: since 2.13.0, they make CMake look for files that only Debian's own build generates.
+  fetch_newer "$work" tarball librdkafka
+  tarball=$(find "$work" -maxdepth 1 -name 'librdkafka_*.orig.tar.*' ! -name '*.asc')
+  [ -f "$tarball" ] || die "librdkafka's source package has no upstream tarball; see $work"
+  version=${tarball##*/librdkafka_}
+  source=$work/librdkafka-${version%.orig.tar.*}
+  mkdir "$source"
+  tar -xf "$tarball" -C "$source" --strip-components=1 --no-same-owner
   say "building $(basename "$source") (about a minute)"
   command -v ccache >/dev/null && launcher=(-DCMAKE_C_COMPILER_LAUNCHER=ccache -DCMAKE_CXX_COMPILER_LAUNCHER=ccache)
   cmake -S "$source" -B "$work/build" -G Ninja -DCMAKE_BUILD_TYPE=Release '-DCMAKE_C_FLAGS_RELEASE=-O2 -DNDEBUG' -DCMAKE_CXX_FLAGS_RELEASE=-DNDEBUG \

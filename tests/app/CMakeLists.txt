@@ -1,4 +1,8 @@
 samsa_test(app_demo_test LABEL unit SOURCES settings_file_test.cpp shop_test.cpp LIBS app_demo)
+if(LINUX)
+  add_test(NAME app_setup_test COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/setup_test.py")
+  set_tests_properties(app_setup_test PROPERTIES LABELS unit)
+endif()
 if(TARGET app_container)
   samsa_test(app_container_test LABEL unit SOURCES container_settings_test.cpp LIBS app_container)
 endif()
