@@ -27,6 +27,9 @@ Result<T> awaited(Start start) {
     return *result;
 }
 
+/// The observer joins no group and commits nothing. Closing it as a consumer would often wait for a second.
+void destroyObserver(rd_kafka_t* kafka) { rd_kafka_destroy_flags(kafka, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE); }
+
 } // namespace
 
 WindowDoor::WindowDoor(const QString& key) {
@@ -93,7 +96,7 @@ Observed observe(const client::ClientConfig& config) {
     for (const auto& [name, value] : settings.asKeyValueRange())
         (void)rd_kafka_conf_set(conf, qPrintable(name), qPrintable(value), nullptr, 0); // It ignores those of services.
     const std::unique_ptr<rd_kafka_t, void (*)(rd_kafka_t*)> kafka(rd_kafka_new(RD_KAFKA_CONSUMER, conf, nullptr, 0),
-                                                                   rd_kafka_destroy);
+                                                                   destroyObserver);
     const rd_kafka_metadata_t* metadata = nullptr;
     if (!kafka || rd_kafka_metadata(kafka.get(), 1, nullptr, &metadata, kDoorPatienceMs) != RD_KAFKA_RESP_ERR_NO_ERROR)
         return {};
