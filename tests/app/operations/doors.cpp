@@ -28,7 +28,9 @@ Result<T> awaited(Start start) {
 }
 
 /// The observer joins no group and commits nothing. Closing it as a consumer would often wait for a second.
-void destroyObserver(rd_kafka_t* kafka) { rd_kafka_destroy_flags(kafka, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE); }
+void destroyObserver(rd_kafka_t* kafka) {
+    rd_kafka_destroy_flags(kafka, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
+}
 
 } // namespace
 
