@@ -1,6 +1,6 @@
 samsa_qt_library(models_diagnosis
   SOURCES diagnose.cpp diagnoser.cpp diagnoser.h diagnosis.cpp examination.cpp forecast.cpp history.cpp inquiry.cpp
-          obstacles.cpp reader.cpp recorder.cpp standstill.cpp surge.cpp throttling.cpp throughput.cpp trail.cpp
+          obstacles.cpp reader.cpp inquirer.cpp standstill.cpp surge.cpp throttling.cpp throughput.cpp
           watch.cpp
   LINKS models_base models_client models_session Qt6::Core
   PRIVATE_LINKS models_maintenance models_operations models_wire)

@@ -2,7 +2,7 @@
 
 #include "models/base/task.h"
 #include "models/diagnosis/diagnose.h"
-#include "models/diagnosis/recorder.h"
+#include "models/diagnosis/inquirer.h"
 #include "models/session/cluster_session.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/wire_client.h"
@@ -19,29 +19,28 @@ constexpr qint64 kSweepEveryMs = 20'000;
 struct Diagnoser::Private {
     struct Summary {
         std::shared_ptr<const Diagnosis> diagnosis;
-        quint64 revision = 0;
+        qint64 changedMs = 0;
+        qint64 takenMs = 0;
     };
 
-    /// Records the session's snapshot, unless that has been done.
-    void catchUp() {
-        const auto& groups = session->groups();
-        if (groups.generation == std::exchange(generation, groups.generation))
+    [[nodiscard]] const timeline::Timeline& seen() const { return *session->timeline(); }
+
+    /// When something last happened to the group that should not wait for its next diagnosis.
+    [[nodiscard]] qint64 changedMs(const QString& group) const {
+        const auto* record = seen().groupOf(group);
+        if (record == nullptr)
+            return 0;
+        return std::max({record->membersChangedMs, record->disturbedMs, record->jumps.value(record->jumps.size() - 1).timeMs});
+    }
+
+    void sweep() {
+        if (isAsking || std::abs(seen().nowMs - sweptMs) < kSweepEveryMs)
             return;
-        if (!groups) { // The session leads to another cluster now.
-            recorder = {};
-            summaries.clear();
-            return;
-        }
-        // A snapshot keeps the time of the one before if some broker did not answer.
-        const bool isDated = groups.takenMs != std::exchange(takenMs, groups.takenMs);
-        recorder.record(*groups, session->topics().data, isDated ? takenMs : QDateTime::currentMSecsSinceEpoch());
-        if (isAsking || std::abs(recorder.nowMs() - sweptMs) < kSweepEveryMs)
-            return;
-        sweptMs = recorder.nowMs();
-        recorder.setSeesTransactions(wire::WireClient::supportsConfig(session->config().client));
-        summaries.removeIf([this](const auto& it) { return sweptMs - it->diagnosis->takenMs > summaryFreshMs(); });
+        sweptMs = seen().nowMs;
+        inquirer.setSeesTransactions(wire::WireClient::supportsConfig(session->config().client));
+        summaries.removeIf([this](const auto& it) { return std::abs(sweptMs - it->takenMs) > summaryFreshMs(); });
         if (canAsk())
-            ask(recorder.takeInquiry());
+            ask(inquirer.takeInquiry(seen()));
     }
 
     /// The more groups there are, the longer a summary is reused.
@@ -65,23 +64,23 @@ struct Diagnoser::Private {
             },
             [this](const Replies& replies) {
                 isAsking = false;
-                recorder.apply(replies);
+                inquirer.apply(replies);
             },
             task::Lane::Blocking);
     }
 
     std::shared_ptr<const Diagnosis> diagnoseNow(const QString& group, const QString& topic) {
-        auto made = std::make_shared<const Diagnosis>(diagnosis::diagnose(recorder.historyOf(group), topic));
-        summaries.insert({group, topic}, {made, recorder.revisionOf(group)});
+        const auto* listed = session->groups() ? session->groups()->find(group) : nullptr;
+        auto made =
+            std::make_shared<const Diagnosis>(diagnosis::diagnose(inquirer.historyOf(seen(), group, listed), topic));
+        summaries.insert({group, topic}, {made, changedMs(group), seen().nowMs});
         return made;
     }
 
     Diagnoser* owner = nullptr;
     session::ClusterSession* session = nullptr;
-    Recorder recorder = {};
+    Inquirer inquirer = {};
     QHash<std::pair<QString, QString>, Summary> summaries = {}; ///< By group and topic.
-    quint64 generation = 0;
-    qint64 takenMs = 0;
     qint64 sweptMs = 0;
     bool isAsking = false;
 };
@@ -89,8 +88,7 @@ struct Diagnoser::Private {
 Diagnoser::Diagnoser(session::ClusterSession* session)
     : QObject(session)
     , m_private(std::make_unique<Private>(Private{this, session})) {
-    connect(session, &session::ClusterSession::groupsChanged, this, [this] { m_private->catchUp(); });
-    m_private->catchUp();
+    connect(session, &session::ClusterSession::observed, this, [this] { m_private->sweep(); });
 }
 
 Diagnoser::~Diagnoser() = default;
@@ -101,24 +99,16 @@ Diagnoser* Diagnoser::of(session::ClusterSession* session) {
 }
 
 Diagnosis Diagnoser::diagnose(const QString& group, const QString& topic) {
-    m_private->catchUp();
     if (m_private->canAsk())
-        m_private->ask(m_private->recorder.takeInquiry(group));
+        m_private->ask(m_private->inquirer.takeInquiry(m_private->seen(), group));
     return *m_private->diagnoseNow(group, topic);
 }
 
 std::shared_ptr<const Diagnosis> Diagnoser::summary(const QString& group, const QString& topic) {
-    m_private->catchUp();
-    const Recorder& recorder = m_private->recorder;
     const auto known = m_private->summaries.value({group, topic});
-    const bool isFresh = known.diagnosis && known.revision == recorder.revisionOf(group) &&
-                         std::abs(recorder.nowMs() - known.diagnosis->takenMs) < m_private->summaryFreshMs();
+    const bool isFresh = known.diagnosis && known.changedMs == m_private->changedMs(group) &&
+                         std::abs(m_private->seen().nowMs - known.takenMs) < m_private->summaryFreshMs();
     return isFresh ? known.diagnosis : m_private->diagnoseNow(group, topic);
-}
-
-QList<RatePoint> Diagnoser::rates(const QString& group, const QString& topic) {
-    m_private->catchUp();
-    return ratesOf(m_private->recorder.historyOf(group), topic);
 }
 
 } // namespace models::diagnosis

@@ -1,5 +1,5 @@
 #pragma once
-// The diagnoses of one session's groups. It records every snapshot, and diagnoses a group only when it is asked to.
+// The diagnoses of one session's groups. It diagnoses a group only when it is asked to.
 // Interface thread.
 
 #include "models/diagnosis/diagnosis.h"
@@ -16,8 +16,7 @@ namespace models::diagnosis {
 class Diagnoser : public QObject {
     Q_OBJECT
 public:
-    /// Returns the session's diagnoser, which the session owns. The first call starts the recording. Its answers
-    /// include a snapshot as soon as ClusterSession::groupsChanged has announced it.
+    /// Returns the session's diagnoser, which the session owns.
     static Diagnoser* of(session::ClusterSession* session);
     ~Diagnoser() override;
 
@@ -27,8 +26,6 @@ public:
     /// For lists, which may ask about every group after every snapshot. The answer is never null. It is reused for
     /// up to half a minute unless the group's members or verdict change, so its figures may be that old.
     [[nodiscard]] std::shared_ptr<const Diagnosis> summary(const QString& group, const QString& topic = {});
-    /// Oldest first, for as long as the group has been recorded, up to half an hour.
-    [[nodiscard]] QList<RatePoint> rates(const QString& group, const QString& topic = {});
 
 private:
     explicit Diagnoser(session::ClusterSession* session);

@@ -1,7 +1,7 @@
 #include "models/diagnosis/watch.h"
 
 #include "models/base/task.h"
-#include "models/diagnosis/recorder.h"
+#include "models/diagnosis/inquirer.h"
 #include "models/diagnosis/text.h"
 #include "models/session/observer.h"
 #include "models/wire/admin_client.h"
@@ -17,14 +17,16 @@ Result<History> watchGroup(session::Observer& observer, const client::ClientConf
                            const std::function<bool(const History&, qint64 watchedMs)>& isEnough) {
     using namespace std::chrono_literals;
     constexpr qint64 kFirstAnswersMs = 10'000;
-    Recorder recorder;
-    recorder.setSeesTransactions(wire::WireClient::supportsConfig(config));
+    Inquirer inquirer;
+    session::Observation last;
+    const auto history = [&] { return inquirer.historyOf(*last.timeline, group, last.groups->find(group)); };
+    inquirer.setSeesTransactions(wire::WireClient::supportsConfig(config));
     const auto admin = std::make_shared<wire::AdminClient>(config);
     const auto endInquiry = qScopeGuard([&admin] { admin->cancel(); });
     std::future<Replies> replies;
     const auto takeReplies = [&](std::chrono::seconds patience) {
         if (replies.valid() && replies.wait_for(patience) == std::future_status::ready)
-            recorder.apply(replies.get());
+            inquirer.apply(replies.get());
     };
     QElapsedTimer watched;
     bool isMissing = false;
@@ -33,13 +35,10 @@ Result<History> watchGroup(session::Observer& observer, const client::ClientConf
             watched.start();
         const auto* found = seen.groups->find(group);
         isMissing = found == nullptr && !seen.groups->pending && seen.groups->completeness.isExact();
-        session::GroupsSnapshot only;
-        if (found != nullptr)
-            only.groups.append(*found);
-        recorder.record(only, seen.topics, seen.takenMs);
+        last = seen;
         // The inquiry has its own thread, because a broker that hangs must not leave a gap in the history.
         takeReplies(0s);
-        if (const Inquiry inquiry = replies.valid() ? Inquiry() : recorder.takeInquiry(group); !inquiry.isEmpty()) {
+        if (const Inquiry inquiry = replies.valid() ? Inquiry() : inquirer.takeInquiry(*seen.timeline, group); !inquiry.isEmpty()) {
             const auto promise = std::make_shared<std::promise<Replies>>();
             replies = promise->get_future();
             task::start([=, nowMs = seen.takenMs] { promise->set_value(inquire(*admin, inquiry, nowMs)); },
@@ -48,12 +47,12 @@ Result<History> watchGroup(session::Observer& observer, const client::ClientConf
         const bool isAwaited = found != nullptr ? found->pending : seen.groups->pending;
         if (isAwaited && watched.elapsed() < kFirstAnswersMs)
             return true;
-        return !isMissing && !isEnough(recorder.historyOf(group), watched.elapsed());
+        return !isMissing && !isEnough(history(), watched.elapsed());
     }));
     if (isMissing)
         return fail(ErrorCode::NotFound, Text::tr("diagnose group %1").arg(group), Text::tr("there is no such group"));
     takeReplies(2s);
-    return recorder.historyOf(group);
+    return history();
 }
 
 } // namespace models::diagnosis

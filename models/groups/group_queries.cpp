@@ -1,7 +1,7 @@
 // `group list` and `group describe`: one look at the groups, through the same code that feeds the window.
 #include "models/base/names.h"
 #include "models/client/admin_types.h"
-#include "models/diagnosis/recorder.h"
+#include "models/diagnosis/inquirer.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/protocol_tables.h"
 #include "models/groups/text.h"

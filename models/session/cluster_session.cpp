@@ -5,8 +5,11 @@
 #include "models/client/route_settings.h"
 #include "models/metrics/metrics_store.h"
 #include "models/metrics/recorder.h"
+#include "models/session/group_verdict.h"
 #include "models/session/poll_thread.h"
 #include "models/session/provider_settings.h"
+#include "models/timeline/problem_log.h"
+#include "models/timeline/timeline_store.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -26,11 +29,8 @@ const QStringList& keepsNames() {
     return names;
 }
 constexpr int kEventsRestored = 500;
-constexpr qint64 kLogEndsEveryMs = 60'000;
-constexpr int kLogEndsMax = 20'000;
-constexpr int kPastLagsMax = 100;                                          ///< groups
-constexpr qint64 kPastLagMs = 10 * 86'400'000LL, kPastLagStepMs = 900'000; ///< how far back, and how fine
-constexpr qint64 kSeedSettlesMs = 5000;
+/// The series are saved more often. After a crash, only the detail of partitions is this old.
+constexpr std::chrono::minutes kSaveTimelineEvery(10);
 
 QString keyOf(const client::ConfigResource& resource) { return QString::number(static_cast<int>(resource.kind)) + u':' + resource.name; }
 
@@ -65,7 +65,8 @@ private:
 
 ClusterSession::ClusterSession(SessionConfig config, QObject* parent)
     : QObject(parent), m_config(std::move(config)), m_relock(new QTimer(this)), m_events(new EventLog(this)),
-      m_metrics(new metrics::MetricsStore(this, m_config.cadence.offsetsMs)) {
+      m_metrics(new metrics::MetricsStore(this)), m_problems(new timeline::ProblemLog(this)),
+      m_timeline(std::make_shared<const timeline::Timeline>()) {
     m_relock->setSingleShot(true);
     connect(m_relock, &QTimer::timeout, this, [this] { setReadOnly(true); });
     connect(m_events, &EventLog::added, this, [this](const Event& event) {
@@ -90,8 +91,7 @@ bool ClusterSession::isOnCharts(const Event& event) const {
 }
 
 ClusterSession::~ClusterSession() {
-    m_logEndsKeptMs = 0; // what is known now, whenever the last time was
-    keepLogEnds();
+    saveTimeline();
     if (m_poll)
         m_poll->stop();
     if (m_handle)
@@ -99,8 +99,16 @@ ClusterSession::~ClusterSession() {
 }
 
 void ClusterSession::setHistory(const std::shared_ptr<metrics::History>& history) {
-    if (m_recorder != nullptr || history == nullptr)
+    if (m_recorder != nullptr)
         return;
+    if (history == nullptr) {
+        if (std::exchange(m_config.awaitsHistory, false) && m_poll)
+            m_poll->resumeFrom(m_timeline);
+        return;
+    }
+    auto* saving = new QTimer(this);
+    connect(saving, &QTimer::timeout, this, &ClusterSession::saveTimeline);
+    saving->start(kSaveTimelineEvery);
     m_recorder = new metrics::Recorder(m_metrics, history, m_config.key);
     for (const auto& event : m_events->events()) // what happened before the history was open
         m_recorder->note(pastOf(event, isOnCharts(event)));
@@ -111,43 +119,33 @@ void ClusterSession::setHistory(const std::shared_ptr<metrics::History>& history
 void ClusterSession::claimHistory() {
     if (m_recorder == nullptr || !m_brokers || m_state != SessionState::Connected)
         return;
+    const bool wasClaimed = m_recorder->isClaimed();
+    const QString before = m_recorder->clusterId();
     m_recorder->claim(m_brokers->clusterId); // at first, and with some services for ever, it is not known
-    if (m_seedRequested == m_connection)
-        return;
-    m_seedRequested = m_connection;
-    m_seededMs = 0;
-    task::then(m_recorder->history()->readLogEnds(m_config.key), this,
-               [this, connection = m_connection](const Result<QList<metrics::LogEnd>>& ends) {
-                   if (!ends || connection != m_connection || !m_poll)
-                       return;
-                   m_poll->seedEnds(*ends);
-                   m_seededMs = QDateTime::currentMSecsSinceEpoch();
+    const bool isAnother = !before.isEmpty() && before != m_recorder->clusterId();
+    if (isAnother)
+        m_problems->clear();
+    if (isAnother || !wasClaimed || m_past == Past::Unread)
+        m_problems->attach(m_recorder->history(), m_config.key);
+    if (m_past == Past::Unread)
+        readTimeline();
+}
+
+void ClusterSession::readTimeline() {
+    m_past = Past::Reading;
+    task::then(timeline::readTimeline(*m_recorder->history(), m_config.key), this,
+               [this](const Result<timeline::Timeline>& saved) {
+                   m_past = Past::Read;
+                   if (saved && !saved->topics.isEmpty())
+                       m_timeline = std::make_shared<const timeline::Timeline>(*saved);
+                   if (m_poll)
+                       m_poll->resumeFrom(m_timeline);
                });
-    // Which groups are behind is known with the first of them.
-    auto once = std::make_shared<QMetaObject::Connection>();
-    *once = connect(this, &ClusterSession::groupsChanged, this, [this, once, connection = m_connection] {
-        if (connection == m_connection && (!m_groups || m_groups->groups.isEmpty()))
-            return;
-        disconnect(*once);
-        if (connection != m_connection)
-            return;
-        QList<metrics::SeriesKey> lags;
-        for (const auto& group : m_groups->groups)
-            if (group.lag != 0 && lags.size() < kPastLagsMax)
-                lags.append({metrics::Quantity::Lag, metrics::Scope::Group, group.id});
-        const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        if (lags.isEmpty())
-            return;
-        task::then(m_recorder->history()->read(m_config.key, lags, now - kPastLagMs, now, kPastLagStepMs), this,
-                   [this, connection](const Result<metrics::Past>& past) {
-                       if (!past || connection != m_connection || !m_poll)
-                           return;
-                       QHash<QString, PastLag> lagsBefore;
-                       for (auto it = past->pieces.cbegin(); it != past->pieces.cend(); ++it)
-                           lagsBefore.insert(it.key().entity, pastLagOf(it.value()));
-                       m_poll->seedLags(lagsBefore);
-                   });
-    });
+}
+
+void ClusterSession::saveTimeline() {
+    if (m_past == Past::Read && m_timeline->nowMs > 0)
+        timeline::saveTimeline(*m_recorder->history(), m_config.key, m_timeline);
 }
 
 void ClusterSession::restoreEvents() {
@@ -164,24 +162,6 @@ void ClusterSession::restoreEvents() {
                    if (!events.isEmpty())
                        m_events->restore(events);
                });
-}
-
-void ClusterSession::keepLogEnds() {
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    if (m_recorder == nullptr || !m_recorder->isClaimed() || !m_groups || now - m_logEndsKeptMs < kLogEndsEveryMs)
-        return;
-    // What was known before must have reached the groups that are shown, or it would be overwritten by less.
-    if (m_seededMs == 0 || m_groups.takenMs < m_seededMs + kSeedSettlesMs)
-        return;
-    m_logEndsKeptMs = now;
-    QList<metrics::LogEnd> ends;
-    for (const auto& group : m_groups->groups)
-        for (const auto& partition : group.partitions)
-            if (partition.arrival.timeMs > 0 &&
-                ends.size() < kLogEndsMax) // at least since then: the end had passed it already
-                ends.append({partition.partition.topic, partition.partition.partition,
-                             partition.position() + (partition.arrival.atLeast ? 1 : 0), partition.arrival.timeMs});
-    m_recorder->history()->keepLogEnds(m_config.key, ends, now);
 }
 
 bool ClusterSession::isReadOnly() const {
@@ -238,6 +218,9 @@ void ClusterSession::setClientConfig(const client::ClientConfig& config) {
     m_configsRequested.clear();
     m_lastAnswerMs = 0;
     m_metrics->clear();
+    m_problems->clear();
+    m_timeline = std::make_shared<const timeline::Timeline>();
+    m_past = Past::Unread;
     m_events->clear();
     emit brokersChanged();
     emit topicsChanged();
@@ -274,6 +257,10 @@ void ClusterSession::connectToCluster() {
             Qt::QueuedConnection);
     });
     setState(SessionState::Connecting);
+    if (m_past != Past::Read && (m_config.awaitsHistory || m_recorder != nullptr))
+        m_poll->awaitPast();
+    else
+        m_poll->resumeFrom(m_timeline);
     m_poll->start();
     door->open(m_poll);
 }
@@ -364,22 +351,48 @@ void ClusterSession::take(std::shared_ptr<Round> round) {
         update(m_topics, round->topics, round->topicErrors, stale ? m_topics.takenMs : now);
     if (groups)
         update(m_groups, round->groups, round->groupErrors, round->groupErrors.isEmpty() ? now : m_groups.takenMs);
+    if (round->recording)
+        takeRecording(*round->recording);
+    if (groups)
+        judge(now, true);
     if (round->state)
         setState(*round->state, round->stateError);
     if (brokers)
         claimHistory();
     for (const auto& event : round->events)
         m_events->add(event);
-    if (!round->samples.isEmpty())
-        m_metrics->addRound(round->sampleMs, round->samples);
+    if (!groups && (topics || round->state))
+        judge(now, false);
     if (brokers)
         emit brokersChanged();
     if (topics)
         emit topicsChanged();
     if (groups)
-        keepLogEnds();
-    if (groups)
         emit groupsChanged();
+}
+
+void ClusterSession::takeRecording(const Recording& recording) {
+    if (recording.timeline->nowMs > 0) // It is empty while the past is being read.
+        m_timeline = recording.timeline;
+    if (recording.clockWentBackMs > 0) {
+        m_metrics->rewind(recording.rewoundToMs);
+        m_problems->shift(-recording.clockWentBackMs);
+    }
+    if (!recording.measurements.isEmpty())
+        m_metrics->add(recording.measurements);
+}
+
+void ClusterSession::judge(qint64 nowMs, bool hasNewGroups) {
+    emit observed(nowMs);
+    if (!hasNewGroups)
+        return;
+    auto problems = m_problems->open();
+    problems.removeIf([](const timeline::Problem& each) { return !each.isOfProgress(); });
+    if (problems.isEmpty())
+        return;
+    auto groups = std::make_shared<GroupsSnapshot>(*m_groups);
+    showProblems(*groups, problems);
+    m_groups.data = std::move(groups);
 }
 
 Snapshot<ConfigSnapshot> ClusterSession::configs(const client::ConfigResource& resource) {

@@ -23,8 +23,14 @@ class History;
 class MetricsStore;
 class Recorder;
 } // namespace models::metrics
+namespace models::timeline {
+class ProblemLog;
+struct Timeline;
+} // namespace models::timeline
 
 namespace models::session {
+
+struct Recording;
 
 enum class SessionState { Idle, Connecting, Connected, Stale, Failed };
 
@@ -46,6 +52,7 @@ struct SessionConfig {
     bool readOnly = false;
     bool production = false;
     Cadence cadence = Cadence::remote();
+    bool awaitsHistory = false; ///< setHistory() will be called, and nothing is recorded before the past is read.
 };
 
 class ClusterSession : public QObject {
@@ -99,7 +106,11 @@ public:
 
     [[nodiscard]] EventLog* events() const { return m_events; }
     [[nodiscard]] metrics::MetricsStore* metrics() const { return m_metrics; }
-    /// From now on what is measured is kept there, and charts show what was kept of this cluster before. Once.
+    /// What has been observed, also by earlier runs. It is never null, and is as new as the snapshots.
+    [[nodiscard]] const std::shared_ptr<const timeline::Timeline>& timeline() const { return m_timeline; }
+    [[nodiscard]] timeline::ProblemLog* problems() const { return m_problems; }
+    /// From now on the timeline, its series and the problems are kept there, and continue what was kept before. Call it
+    /// once. Null says that there will be no history.
     void setHistory(const std::shared_ptr<metrics::History>& history);
     /// For calls of pages and changes; null while Idle.
     [[nodiscard]] std::shared_ptr<client::ClusterHandle> handle() const { return m_handle; }
@@ -114,6 +125,9 @@ signals:
     void brokersChanged();
     void topicsChanged();
     void groupsChanged();
+    /// The snapshots, the timeline or the state are new. It comes before the snapshots are announced, so that problems
+    /// which are reported now show in the groups' verdicts.
+    void observed(qint64 nowMs);
     void configChanged(const models::client::ConfigResource& resource);
 
 private:
@@ -127,7 +141,11 @@ private:
     void noteRetention(const QHash<QString, QList<client::ConfigEntry>>& entries);
     void claimHistory();
     void restoreEvents();
-    void keepLogEnds();
+    void readTimeline();
+    void saveTimeline();
+    void takeRecording(const Recording& recording);
+    /// Emits observed(). If the groups are new, their verdicts then name the open problems.
+    void judge(qint64 nowMs, bool hasNewGroups);
 
     SessionConfig m_config;
     std::shared_ptr<std::atomic<bool>> m_readOnly = std::make_shared<std::atomic<bool>>(m_config.readOnly);
@@ -150,10 +168,10 @@ private:
     EventLog* m_events;
     metrics::MetricsStore* m_metrics;
     metrics::Recorder* m_recorder = nullptr;
-    quint64 m_seedRequested =
-        0; ///< the connection that was told, or is being told, what an earlier run knew of lag in time
-    qint64 m_seededMs = 0;   ///< when it was told; 0 = not yet
-    qint64 m_logEndsKeptMs = 0;
+    timeline::ProblemLog* m_problems;
+    std::shared_ptr<const timeline::Timeline> m_timeline;
+    enum class Past { Unread, Reading, Read };
+    Past m_past = Past::Unread; ///< Of the timeline in the history.
     bool m_eventsRestored = false;
 };
 

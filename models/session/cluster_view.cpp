@@ -1,5 +1,7 @@
 #include "models/session/cluster_view.h"
 
+#include "models/session/group_verdict.h"
+
 #include <QSet>
 #include <algorithm>
 #include <array>
@@ -8,6 +10,21 @@
 namespace models::session {
 
 using client::TopicPartition;
+
+namespace {
+
+void noteOpenTransactions(Group& group, const QHash<client::TopicPartition, qint64>& stableOffsets) {
+    for (auto& each : group.partitions) {
+        const qint64 stable = each.lag > 0 ? stableOffsets.value(each.partition, -1) : -1;
+        // Markers and aborted messages may lie in between. They are not part of a lag that has been counted.
+        const bool isReached = stable <= each.position() + 1 || each.lag <= each.end - stable;
+        if (stable < 0 || stable >= each.end || stable < each.position() || !isReached)
+            continue;
+        each.judgement.openTransactionAt = stable;
+    }
+}
+
+} // namespace
 
 void ClusterView::setMetadata(client::ClusterMetadata metadata, qint64 nowMs) {
     QSet<int> up;
@@ -27,6 +44,7 @@ void ClusterView::setMetadata(client::ClusterMetadata metadata, qint64 nowMs) {
     m_evidence.setBrokers(up, m_known.keys(), nowMs);
     if (metadata.withTopicIds) {
         m_clusterId = metadata.clusterId;
+        m_recorder.noteClusterId(m_clusterId);
         for (const auto& topic : std::as_const(metadata.topics))
             if (!topic.topicId.isEmpty())
                 noteTopicId(topic);
@@ -67,6 +85,7 @@ void ClusterView::noteTopicId(const client::TopicState& topic) {
 
 void ClusterView::setDescription(const client::ClusterDescription& description) {
     m_clusterId = description.clusterId;
+    m_recorder.noteClusterId(m_clusterId);
     for (const auto& node : description.nodes)
         if (auto it = m_known.find(node.id); it != m_known.end())
             it->rack = node.rack;
@@ -77,12 +96,30 @@ void ClusterView::setTopicDetails(const QList<client::TopicState>& topics) {
         m_topicNotes.insert(topic.name, {topic.topicId, topic.internal});
 }
 
-void ClusterView::setCoordinatedGroups(int broker, const wire::CoordinatedGroups& groups, qint64 nowMs) {
-    m_groups.setCoordinated(broker, groups, nowMs, m_readings);
+void ClusterView::setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs,
+                             const timeline::Moment& moment) {
+    m_readings.setOffsets(answers, at, monotonicNs, moment);
+    if (at != client::OffsetAt::Latest)
+        return;
+    for (const auto& answer : answers)
+        if (!answer.error && answer.offset >= 0)
+            m_recorder.noteEnd(answer.partition, m_topicNotes.value(answer.partition.topic).id, answer.offset, moment);
 }
 
-void ClusterView::setCommitted(const QString& group, const Result<QList<client::CommittedOffset>>& committed, qint64 nowMs) {
-    m_groups.setCommitted(group, committed, nowMs, m_readings);
+void ClusterView::setCoordinatedGroups(int broker, const wire::CoordinatedGroups& groups,
+                                       const timeline::Moment& moment) {
+    m_groups.setCoordinated(broker, groups, moment, m_readings);
+}
+
+void ClusterView::setCommitted(const QString& group, const Result<QList<client::CommittedOffset>>& committed,
+                               const timeline::Moment& moment) {
+    m_groups.setCommitted(group, committed, moment, m_readings);
+}
+
+void ClusterView::noteClockStep(qint64 byMs) {
+    m_readings.restartRates();
+    if (byMs < 0)
+        m_recorder.noteClockWentBack(-byMs);
 }
 
 void ClusterView::setRetention(const QHash<QString, TopicRetention>& retention) {
@@ -114,7 +151,17 @@ GroupsSnapshot ClusterView::groups(qint64 nowMs, qint64 monotonicNs) {
     const Visibility visible = visibility();
     m_groups.setHiding(visible.clusterDenied || !visible.hiddenTopics.isEmpty(),
                        visible.clusterDenied || !visible.hiddenGroups.isEmpty());
-    return m_groups.snapshot(nowMs, m_readings, monotonicNs);
+    GroupsSnapshot snapshot = m_groups.snapshot(nowMs, m_readings, m_recorder.timeline(), monotonicNs);
+    for (auto& group : snapshot.groups) {
+        noteOpenTransactions(group, m_stableOffsets);
+        if (const auto moment = m_groups.takeNews(group.id))
+            m_recorder.noteGroup(group, *moment);
+        else
+            m_recorder.noteUnreadGroup(group, nowMs);
+        deriveVerdict(group, m_recorder.timeline(), nowMs);
+    }
+    m_recorder.forgetGoneGroups(snapshot);
+    return snapshot;
 }
 
 QHash<int, QList<TopicPartition>> ClusterView::partitionsByLeader() const {
@@ -200,31 +247,6 @@ BrokersSnapshot ClusterView::brokers(qint64 monotonicNs) const {
         snapshot.brokers.append(broker);
     }
     return snapshot;
-}
-
-QList<std::pair<metrics::SeriesKey, double>> ClusterView::samples(const BrokersSnapshot& brokers, const TopicsSnapshot& topics, qint64 nowMs,
-    qint64 lagFreshMs) const {
-    using metrics::Quantity;
-    using metrics::Scope;
-    QList<std::pair<metrics::SeriesKey, double>> all;
-    const auto value = [](double known) { return known < 0 ? metrics::kGap : known; };
-    all.append({{Quantity::MessagesPerSecond, Scope::Cluster, {}}, value(topics.messagesPerSecond)});
-    all.append({{Quantity::BytesPerSecond, Scope::Cluster, {}}, value(topics.bytesPerSecond)});
-    all.append({{Quantity::BytesOnDisk, Scope::Cluster, {}},
-                topics.leaderSilent > 0 ? metrics::kGap : value(static_cast<double>(topics.bytes))});
-    for (const auto& topic : topics.topics) {
-        all.append({{Quantity::MessagesPerSecond, Scope::Topic, topic.name}, value(topic.messagesPerSecond)});
-        all.append({{Quantity::BytesPerSecond, Scope::Topic, topic.name}, value(topic.bytesPerSecond)});
-    }
-    for (const auto& broker : brokers.brokers) {
-        const QString id = QString::number(broker.id);
-        all.append({{Quantity::MessagesPerSecond, Scope::Broker, id}, value(broker.messagesPerSecond)});
-        all.append({{Quantity::BytesPerSecond, Scope::Broker, id}, value(broker.bytesInPerSecond)});
-        all.append({{Quantity::BytesOnDisk, Scope::Broker, id},
-                    broker.state == BrokerState::Up ? value(static_cast<double>(broker.bytes)) : metrics::kGap});
-    }
-    all.append(m_groups.samples(nowMs, lagFreshMs));
-    return all;
 }
 
 } // namespace models::session

@@ -1,10 +1,11 @@
 #pragma once
-// Inside models/session: gathers what the answers say into snapshots and samples. Pure state, no threads, no clock of its own: testable.
+// Inside models/session: gathers what the answers say into snapshots and the timeline. Pure state, no threads, no clock of its own: testable.
 
 #include "models/client/kafka_types.h"
 #include "models/session/group_tracker.h"
 #include "models/session/health_evidence.h"
 #include "models/session/readings.h"
+#include "models/session/recorder.h"
 #include "models/session/snapshots.h"
 #include "models/session/visibility_tracker.h"
 #include "models/wire/wire_client.h"
@@ -18,9 +19,10 @@ public:
     void setMetadata(client::ClusterMetadata metadata, qint64 nowMs);
     void setDescription(const client::ClusterDescription& description);
     void setTopicDetails(const QList<client::TopicState>& topics);
-    void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs) {
-        m_readings.setOffsets(answers, at, monotonicNs);
-    }
+    void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs,
+                    const timeline::Moment& moment);
+    /// The last stable offsets of the partitions in which a group stands still; -1 where no transaction is open.
+    [[nodiscard]] QHash<client::TopicPartition, qint64>& stableOffsets() { return m_stableOffsets; }
     void setLogDirs(int broker, const wire::LogDirs& dirs, qint64 monotonicNs);
     void
     setRetention(const QHash<QString, TopicRetention>& retention); ///< of some topics; what is known of others stays
@@ -33,16 +35,14 @@ public:
     /// `complete`: what is not among them is gone.
     void setGroups(const QList<client::GroupListing>& listings, bool complete) { m_groups.setGroups(listings, complete); }
     /// All that one broker coordinates.
-    void setCoordinatedGroups(int broker, const wire::CoordinatedGroups& groups, qint64 nowMs);
+    void setCoordinatedGroups(int broker, const wire::CoordinatedGroups& groups, const timeline::Moment& moment);
     void setGroupDescriptions(const QList<client::GroupDescription>& descriptions) { m_groups.setDescriptions(descriptions); }
-    void setCommitted(const QString& group, const Result<QList<client::CommittedOffset>>& committed, qint64 nowMs);
+    void setCommitted(const QString& group, const Result<QList<client::CommittedOffset>>& committed,
+                      const timeline::Moment& moment);
+    /// The wall clock has moved by this much more than time has passed, as it does in a sleep. It may be negative.
+    void noteClockStep(qint64 byMs);
 
-    /// Once a round: where the ends stand of partitions that groups read, for lag in time.
-    void noteEnds(qint64 nowMs, qint64 monotonicNs) { m_readings.noteEnds(nowMs, monotonicNs); }
-
-    /// What an earlier run knew of it, by topic, partition and offset.
-    void seedEnds(const QList<metrics::LogEnd>& ends) { m_readings.seedEnds(ends); }
-    void seedLags(const QHash<QString, PastLag>& past) { m_groups.setPast(past); } ///< by group
+    [[nodiscard]] Recorder& recorder() { return m_recorder; }
 
     [[nodiscard]] HealthEvidence& evidence() { return m_evidence; }
     [[nodiscard]] const HealthEvidence& evidence() const { return m_evidence; }
@@ -65,7 +65,7 @@ public:
     [[nodiscard]] QStringList groupIds() const { return m_groups.ids(); }
 
     [[nodiscard]] QHash<int, QList<wire::BacklogQuery>> takeBacklogQueries(const QSet<int>& busyLeaders, qint64 nowMs) {
-        return m_groups.takeBacklogQueries(busyLeaders, nowMs, m_readings);
+        return m_groups.takeBacklogQueries(busyLeaders, nowMs, m_readings, m_recorder.timeline());
     }
     void countOnly(const QString& group) { m_groups.countOnly(group); }
     void setBacklog(const QList<wire::BacklogPart>& parts, qint64 nowMs) { m_groups.setBacklog(parts, nowMs); }
@@ -73,10 +73,8 @@ public:
     [[nodiscard]] BrokersSnapshot brokers(qint64 monotonicNs) const;
     [[nodiscard]] TopicsSnapshot topics(qint64 monotonicNs) const;
     /// `monotonicNs`: marks groups whose ends were read too long ago; -1 = does not look.
+    /// It also records the groups whose offsets have been read since the last call.
     [[nodiscard]] GroupsSnapshot groups(qint64 nowMs, qint64 monotonicNs = -1);
-    /// One round for the charts, from snapshots just taken.
-    [[nodiscard]] QList<std::pair<metrics::SeriesKey, double>> samples(const BrokersSnapshot& brokers, const TopicsSnapshot& topics, qint64 nowMs,
-        qint64 lagFreshMs) const;
 
     /// Readings count as fresh for this long after they were taken; stretched with the cadence.
     void setFreshness(qint64 offsetsNs, qint64 bytesNs) { m_readings.setFreshness(offsetsNs, bytesNs); }
@@ -114,6 +112,8 @@ private:
     Readings m_readings;
     QHash<client::TopicPartition, QList<int>> m_adding; ///< replicas, while a reassignment is under way
     GroupTracker m_groups;
+    QHash<client::TopicPartition, qint64> m_stableOffsets;
+    Recorder m_recorder;
 };
 
 } // namespace models::session

@@ -45,6 +45,8 @@ EventArea areaOf(EventKind kind) {
     case EventKind::GroupGone:
     case EventKind::GroupHidden:
     case EventKind::GroupVisible:
+    case EventKind::ProblemBegan:
+    case EventKind::ProblemEnded:
     case EventKind::GroupRebalancing:
     case EventKind::GroupStable: return EventArea::Groups;
     case EventKind::ConnectionLost:
@@ -92,6 +94,10 @@ QString nameOf(EventKind kind) {
         return QStringLiteral("GroupHidden");
     case EventKind::GroupVisible:
         return QStringLiteral("GroupVisible");
+    case EventKind::ProblemBegan:
+        return QStringLiteral("ProblemBegan");
+    case EventKind::ProblemEnded:
+        return QStringLiteral("ProblemEnded");
     case EventKind::Note: return QStringLiteral("Note");
     }
     return QStringLiteral("Note");

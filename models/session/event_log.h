@@ -39,6 +39,8 @@ enum class EventKind {
     GroupVisible,
     ConnectionLost,
     ConnectionBack,
+    ProblemBegan,
+    ProblemEnded,
     Note,
 };
 /// The chips of the timeline filter.

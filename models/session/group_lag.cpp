@@ -1,4 +1,4 @@
-// The half of GroupTracker that turns commits, assignments and log ends into lag and verdicts.
+// The half of GroupTracker that turns commits, assignments and log ends into lag.
 #include "models/session/group_tracker.h"
 
 #include "models/session/lag_text.h"
@@ -20,31 +20,41 @@ qint64 readingTimeMs(const Readings::Offsets& reading, qint64 nowMs, qint64 mono
     return monotonicNs < 0 ? nowMs : (nowMs - (monotonicNs - reading.takenNs) / 1'000'000) / 1000 * 1000;
 }
 
-bool hasJustCommitted(const CommitWindow& window, qint64 nowMs) {
-    return !window.commits().empty() && nowMs - window.commits().back().timeMs <= kAheadMs;
+bool isRecentCommit(qint64 committedSinceMs, qint64 nowMs) {
+    return committedSinceMs > 0 && nowMs - committedSinceMs <= kAheadMs;
+}
+
+/// When a message was written, as far as the timeline tells.
+struct Arrival {
+    qint64 timeMs = -1;
+    qint64 seenMs = 0;       ///< When Samsa first saw an end beyond it.
+    bool wasEarlier = false; ///< It was there when Samsa first looked.
+};
+
+Arrival arrivalOf(const timeline::Log* log, qint64 offset, qint64 nowMs) {
+    if (log == nullptr || log->ends.isEmpty())
+        return {.timeMs = nowMs, .seenMs = nowMs, .wasEarlier = true};
+    const auto& points = log->ends.points;
+    const auto after = std::ranges::upper_bound(points, offset, {}, &timeline::Trail::Point::offset);
+    if (after == points.end())
+        return {log->ends.lastMs(), nowMs};
+    if (after == points.begin())
+        return {after->timeMs, after->timeMs, true};
+    return {std::max(std::prev(after)->timeMs, log->ends.timeOf(offset)), after->timeMs};
 }
 
 /// Sets the age of the oldest unread message, from its timestamp or else from when Samsa saw the log grow.
-void dateBacklog(GroupPartition& partition, const Backlog& backlog, const Readings& readings, qint64 nowMs) {
+void dateBacklog(GroupPartition& partition, const Backlog& backlog, const timeline::Timeline& timeline, qint64 nowMs) {
     if (partition.lag == 0) {
         partition.unreadSinceMs = 0;
         return;
     }
-    qint64 firstSeenMs = nowMs;
-    if (const auto* history = readings.offsetHistoryOf(partition.partition)) {
-        const auto seen =
-            std::ranges::upper_bound(history->points(), partition.position(), {}, &OffsetHistory::Point::end);
-        if (seen != history->points().end())
-            firstSeenMs = seen->fromMs;
-        partition.arrival = history->writtenAt(partition.position());
-        if (partition.arrival.timeMs == 0 && !history->points().empty()) // The history is one poll behind the end.
-            partition.arrival.timeMs = history->points().back().untilMs;
-        partition.unreadSinceMs = partition.arrival.timeMs;
-        partition.unreadAtLeast = partition.arrival.atLeast;
-    }
+    const Arrival arrival = arrivalOf(timeline.logOf(partition.partition), partition.position(), nowMs);
+    partition.unreadSinceMs = arrival.timeMs;
+    partition.unreadAtLeast = arrival.wasEarlier;
     // A timestamp from after Samsa first saw the message comes from a wrong clock, and would hide the backlog's age.
-    const qint64 timestampMs = backlog.firstTimestampMs(partition.arrival.atLeast, nowMs);
-    if (timestampMs > 0 && timestampMs <= firstSeenMs + kClockSkewMs) {
+    const qint64 timestampMs = backlog.firstTimestampMs(arrival.wasEarlier, nowMs);
+    if (timestampMs > 0 && timestampMs <= arrival.seenMs + kClockSkewMs) {
         partition.unreadSinceMs = timestampMs;
         partition.unreadAtLeast = false;
     }
@@ -85,6 +95,7 @@ QMap<TopicPartition, GroupPartition> GroupTracker::partitionsOf(const Note& note
             continue;
         auto& partition = partitions[offset.partition];
         partition.committed = offset.offset;
+        partition.leaderEpoch = offset.leaderEpoch;
         partition.lag = offset.lag;
         if (offset.error)
             partition.lagCertainty = Certainty::unknown(
@@ -143,7 +154,7 @@ bool GroupTracker::measure(GroupPartition& partition, Progress& progress, const 
 
     const qint64 readMs = readingTimeMs(*reading, nowMs, monotonicNs);
     if (partition.committed > partition.end) {
-        const bool moving = progress.window.commits().size() > 1 && hasJustCommitted(progress.window, readMs);
+        const bool moving = progress.hasMoved && isRecentCommit(progress.committedSinceMs, readMs);
         if (!moving)
             return unknown(
                 LagText::tr("the committed offset of %1 lies beyond its end").arg(partitionName(partition.partition)));
@@ -164,46 +175,17 @@ bool GroupTracker::measure(GroupPartition& partition, Progress& progress, const 
     return true;
 }
 
-void GroupTracker::record(Note& note, qint64 nowMs, Readings& readings) {
+void GroupTracker::advance(Note& note, qint64 nowMs, const Readings& readings) const {
     auto partitions = partitionsOf(note);
     note.progress.removeIf([&partitions](const auto& it) { return !partitions.contains(it.key()); });
-    FigureSum lag;
-    qint64 committedSum = 0;
-    int committedCount = 0;
     for (auto& partition : partitions) {
         auto& progress = note.progress[partition.partition];
-        if (!measure(partition, progress, readings, nowMs, -1))
+        if (!measure(partition, progress, readings, nowMs, -1) || partition.committed == progress.committed)
             continue;
-        lag.add({partition.lag, partition.lagCertainty});
-        if (partition.end < 0)
-            continue;
-        readings.trail(partition.partition, nowMs, partition.end);
-        if (partition.committed >= 0) {
-            if (std::exchange(progress.endWithoutCommit, -1) >= 0)
-                progress.window = {};
-            progress.window.note(nowMs, partition.committed, std::max<qint64>(0, partition.lag));
-            committedSum += partition.committed;
-            ++committedCount;
-        } else if (partition.lag >= 0) {
-            // Wherever a consumer started, it has to read what was written after Samsa first saw it without a commit.
-            if (progress.endWithoutCommit < 0 || progress.endWithoutCommit > partition.end) {
-                progress.endWithoutCommit = partition.end;
-                progress.window = {};
-            }
-            progress.window.note(nowMs, progress.endWithoutCommit,
-                                 std::min(partition.lag, partition.end - progress.endWithoutCommit));
-        }
+        progress.hasMoved = progress.committed >= 0;
+        progress.committed = partition.committed;
+        progress.committedSinceMs = nowMs;
     }
-    // A partition's first commit would look like a burst of progress.
-    if (std::exchange(note.committedCount, committedCount) != committedCount)
-        note.history.clear();
-    // The sum of only some partitions would look like a lag that leaps.
-    const Figure total = lag.total();
-    if (partitions.isEmpty() || !total.certainty.isUpperBound() || !hiddenLag(note, readings).isExact())
-        return;
-    note.history.push_back({nowMs, total.value, committedSum});
-    while (note.history.size() > 2 && nowMs - note.history.front().timeMs > 60'000)
-        note.history.pop_front();
 }
 
 Certainty GroupTracker::hiddenLag(const Note& note, const Readings& readings) const {
@@ -239,19 +221,18 @@ Certainty GroupTracker::hiddenLag(const Note& note, const Readings& readings) co
     return {};
 }
 
-Assessment GroupTracker::assess(const GroupPartition& partition, const Progress& progress, bool hasReader,
-                                qint64 nowMs) {
-    Assessment assessment = judge(progress.window, partition.lag, hasReader, nowMs);
+Assessment GroupTracker::assess(const GroupPartition& partition, const Progress& progress, qint64 nowMs) {
+    Assessment assessment{.verdict = partition.lag == 0 ? Verdict::Ok : Verdict::Unknown,
+                          .hasReader = !partition.memberId.isEmpty(),
+                          .after = std::max<qint64>(0, partition.lag)};
     if (partition.lagCertainty.kind == Certainty::Kind::Stale) {
-        assessment = {.hasReader = hasReader};
+        assessment = {.hasReader = assessment.hasReader};
     } else if (partition.lag < 0 && partition.committed > partition.end && partition.end >= 0) {
-        if (!hasJustCommitted(progress.window, nowMs)) {
+        if (!isRecentCommit(progress.committedSinceMs, nowMs)) {
             assessment.before = partition.committed;
             assessment.after = partition.end;
         }
     } else if (partition.committed < 0 && partition.lag > 0) {
-        if (assessment.verdict < Verdict::Stall)
-            assessment = {.hasReader = hasReader, .after = partition.lag};
         assessment.uncommitted = true;
     } else if (partition.committed >= 0 && partition.committed < partition.begin) {
         assessment.deletedUnread = partition.begin - partition.committed;
@@ -260,7 +241,8 @@ Assessment GroupTracker::assess(const GroupPartition& partition, const Progress&
     return assessment;
 }
 
-Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, qint64 monotonicNs) {
+Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, const timeline::Timeline& timeline,
+                            qint64 monotonicNs) {
     Group group;
     group.id = note.listing.id;
     group.state = note.description.state.isEmpty() ? note.listing.state : note.description.state;
@@ -273,11 +255,9 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
     group.isReplay = note.isReplay;
     group.hasProtocol = !note.listing.simple;
     group.hasStreamsCommits = note.hasStreamsCommits;
-    group.commitsWithoutMembers = note.commitsWithoutMembers(nowMs);
 
     FigureSum lag;
-    QList<Assessment> assessments;
-    std::optional<Assessment> beyondEnd;
+    bool readsSomething = false;
     auto partitions = partitionsOf(note);
     for (auto& partition : partitions) {
         auto& progress = note.progress[partition.partition];
@@ -286,27 +266,25 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
         if (measure(partition, progress, readings, nowMs, monotonicNs)) {
             lag.add({partition.lag, partition.lagCertainty});
             if (partition.lag >= 0)
-                dateBacklog(partition, progress.backlog, readings, nowMs);
+                dateBacklog(partition, progress.backlog, timeline, nowMs);
             takeOldestBacklog(group, partition);
-            partition.judgement =
-                assess(partition, progress, !partition.memberId.isEmpty() || group.commitsWithoutMembers, nowMs);
+            partition.judgement = assess(partition, progress, nowMs);
             // A share group's start offset trails its acknowledgements. Only a lag beyond the log shows a loss.
             if (auto& lost = partition.judgement.deletedUnread;
                 lost > 0 && group.type.compare(u"share", Qt::CaseInsensitive) == 0)
                 lost = std::clamp<qint64>(partition.lag - (partition.end - partition.begin), 0, lost);
-            assessments.append(partition.judgement);
-            if (partition.judgement.isPastEnd())
-                beyondEnd = partition.judgement;
+            readsSomething = true;
             const bool awaitsOffsets =
                 partition.lag < 0 && leaderOf(partition.partition) >= 0 &&
-                (partition.committed <= partition.end || partition.end < 0 || hasJustCommitted(progress.window, nowMs));
+                (partition.committed <= partition.end || partition.end < 0 ||
+                 isRecentCommit(progress.committedSinceMs, nowMs));
             group.pending =
                 group.pending || awaitsOffsets || (note.listedMs > 0 && progress.backlog.isBeingCounted(partition.end));
         }
         group.partitions.append(partition);
     }
     const Figure total = lag.total();
-    group.lag = assessments.isEmpty() ? -1 : total.value;
+    group.lag = readsSomething ? total.value : -1;
     group.lagCertainty = weakest(total.certainty, hiddenLag(note, readings));
     if (note.committedMs < 0) {
         group.pending = !note.error;
@@ -323,37 +301,13 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
             partition.lagCertainty = weakest(partition.lagCertainty, group.lagCertainty);
             partition.judgement = {.partition = partition.partition};
         }
-        assessments.clear();
     }
-    group.judgement = worstOf(assessments);
-    if (beyondEnd && group.judgement.verdict <= Verdict::Ok)
-        group.judgement = *beyondEnd;
-
-    std::vector<std::array<qint64, 3>> samples;
-    note.hasWholeLag = group.lagCertainty.isUpperBound();
-    if (!note.hasWholeLag)
-        note.history.clear();
-    samples.reserve(note.history.size());
-    for (const auto& point : note.history)
-        samples.push_back({point.timeMs, point.lag, point.committed});
-    group.lagPerSecond = lagGrowth(samples);
-    // Between two checkpoints, a job that commits without members only seems to stand still.
-    auto pace = paceOf(samples, static_cast<int>(group.members.size()));
-    if (pace == GroupPace::Stopped && group.commitsWithoutMembers)
-        pace = GroupPace::Unknown;
-    if (pace != note.pace) {
-        note.firstPace = note.pace == GroupPace::Unknown ? pace : GroupPace::Unknown;
-        note.pace = pace;
-        note.paceSinceMs = nowMs;
-    }
-    group.pace = note.pace;
-    group.paceSinceMs = note.paceSinceMs;
-    reachBack(group, note);
     return group;
 }
 
 QHash<int, QList<wire::BacklogQuery>> GroupTracker::takeBacklogQueries(const QSet<int>& busyLeaders, qint64 nowMs,
-                                                                       const Readings& readings) {
+                                                                       const Readings& readings,
+                                                                       const timeline::Timeline& timeline) {
     constexpr int kBytesPerLeaderMax = 2 << 20;
     std::vector<std::pair<Backlog*, wire::BacklogQuery>> due;
     for (auto& note : m_groups) {
@@ -361,8 +315,7 @@ QHash<int, QList<wire::BacklogQuery>> GroupTracker::takeBacklogQueries(const QSe
             continue;
         for (auto it = note.progress.begin(); it != note.progress.end(); ++it) {
             const auto* reading = readings.offsets(it.key());
-            const auto* history = readings.offsetHistoryOf(it.key());
-            const bool undated = history == nullptr || history->writtenAt(it->backlog.position()).atLeast;
+            const bool undated = arrivalOf(timeline.logOf(it.key()), it->backlog.position(), nowMs).wasEarlier;
             if (const auto query = it->backlog.nextQuery(it.key(), reading ? reading->end : -1, undated, nowMs))
                 due.emplace_back(&it->backlog, *query);
         }

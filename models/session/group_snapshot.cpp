@@ -86,20 +86,21 @@ GroupHealth groupHealth(const Group& group) {
     case Verdict::Unknown:
         break;
     }
-    if (group.pace == GroupPace::FallingBehind)
-        return GroupHealth::LagGrowing;
     // The remaining words are good news, which needs evidence from every partition.
     if (!group.lagCertainty.isUpperBound() || group.judgement.uncommitted)
         return GroupHealth::Unknown;
     switch (group.pace) {
     case GroupPace::CatchingUp: // Without members, the lag may have fallen only because somebody reset the offsets.
         return group.state == u"Empty" && !group.commitsWithoutMembers ? GroupHealth::Unknown : GroupHealth::Recovering;
+    case GroupPace::FallingBehind: // It may be a wave of traffic. If it lasts, it becomes a problem.
+        if (group.lag < kLagWorthAWord)
+            break;
+        return GroupHealth::Lagging;
     case GroupPace::Steady:
         return group.lag >= kLagWorthAWord ? GroupHealth::Lagging : GroupHealth::Fine;
     case GroupPace::UpToDate:
         return GroupHealth::Fine;
-    case GroupPace::Stopped: // for how long it may stand before that is worth a word is Burrow's to say
-    case GroupPace::FallingBehind:
+    case GroupPace::Stopped: // The diagnosis decides when a standstill is a problem.
     case GroupPace::Unknown:
         break;
     }

@@ -4,7 +4,6 @@
 
 #include "models/base/certainty.h"
 #include "models/client/kafka_types.h"
-#include "models/session/offset_history.h"
 #include "models/session/verdict.h"
 
 #include <QList>
@@ -27,8 +26,7 @@ struct GroupPartition {
     Assessment judgement;
     qint64 begin = -1; ///< The first offset that the partition still has.
     Certainty lagCertainty = {};
-    /// When Samsa saw the oldest unread message arrive. `unreadSinceMs` prefers the message's own timestamp.
-    OffsetHistory::Moment arrival = {};
+    int leaderEpoch = -1; ///< Of the commit. Consumers name it, and tools that reset offsets do not.
     bool operator==(const GroupPartition&) const = default;
 
     /// The offset that the group reads next: its commit, or the first offset if it has none or that one was deleted.
@@ -36,7 +34,7 @@ struct GroupPartition {
     [[nodiscard]] Figure lagFigure() const { return {lag, lagCertainty}; }
     [[nodiscard]] Figure timeLagFigure(qint64 nowMs) const;
 };
-/// How a group keeps up, over the last minute of samples.
+/// How a group keeps up, over the last minute.
 enum class GroupPace { Unknown, UpToDate, CatchingUp, Steady, FallingBehind, Stopped };
 struct Group {
     QString id;
@@ -49,10 +47,9 @@ struct Group {
     qint64 lag = -1;
     double lagPerSecond = 0; ///< growth, negative = catching up
     GroupPace pace = GroupPace::Unknown;
-    qint64 paceSinceMs = 0;
     qint64 unreadSinceMs = -1; ///< of the partition that is farthest behind in time, as in GroupPartition
     bool unreadAtLeast = false;
-    Assessment judgement; ///< by Burrow's rules, of the gravest partition
+    Assessment judgement; ///< Of the gravest partition.
     std::optional<Error> error;
     QList<client::Subtopology> topology = {}; ///< of a streams group
     /// Covers `lag` and the verdict. It is "at least" when a partition has no readable end, or when the group may read
@@ -83,9 +80,9 @@ struct Group {
     /// The age of the oldest unread message in milliseconds, or 0 when nothing is unread.
     [[nodiscard]] Figure timeLagFigure(qint64 nowMs) const;
 };
-/// How a group keeps up, in order of severity. Every page shows this one word. It is Burrow's verdict on the group's
-/// worst partition; if that finds nothing wrong, it is the direction of the total lag. Stopped ranks below the problems
-/// of running groups, because clusters collect groups that were stopped on purpose.
+/// How a group keeps up, in order of severity. Every page shows this one word. It names the group's open problem;
+/// without one, it is the direction of the total lag. Stopped ranks below the problems of running groups, because
+/// clusters collect groups that were stopped on purpose.
 enum class GroupHealth { Unknown, Fine, Recovering, Lagging, Stopped, LagGrowing, Stalled, Rewound };
 GroupHealth groupHealth(const Group& group);
 /// Whether the group reads more slowly than messages arrive. A rewound group does not count, because somebody asked it

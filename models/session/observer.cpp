@@ -38,6 +38,8 @@ struct Observer::Look {
         const std::lock_guard lock(mutex);
         if (!isCancelled && (round.state == SessionState::Failed || round.state == SessionState::Stale))
             error = round.stateError;
+        if (round.recording)
+            seen.timeline = round.recording->timeline;
         if (round.brokers) {
             seen.brokers = round.brokers;
             seen.topics = round.topics;

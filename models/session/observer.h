@@ -10,6 +10,10 @@
 #include <memory>
 #include <mutex>
 
+namespace models::timeline {
+struct Timeline;
+}
+
 namespace models::session {
 
 /// What a look found. Whatever had not answered in time is marked as uncertain in the snapshots.
@@ -18,6 +22,7 @@ struct Observation {
     std::shared_ptr<const TopicsSnapshot> topics;   ///< Never null.
     std::shared_ptr<const GroupsSnapshot> groups;   ///< Null unless groups were asked for.
     qint64 takenMs = 0;
+    std::shared_ptr<const timeline::Timeline> timeline = {}; ///< What this look has seen. Never null.
 };
 
 /// The calls block and need no event loop. Thread-safe.

@@ -15,19 +15,6 @@ constexpr int kGroupsPerRound = 50;
 
 constexpr auto kStableOffsetsInterval = 8s;
 
-void noteOpenTransactions(Group& group, const QHash<client::TopicPartition, qint64>& stableOffsets) {
-    for (auto& each : group.partitions) {
-        const qint64 stable = each.lag > 0 ? stableOffsets.value(each.partition, -1) : -1;
-        // Markers and aborted messages may lie in between. They are not part of a lag that has been counted.
-        const bool isReached = stable <= each.position() + 1 || each.lag <= each.end - stable;
-        if (stable < 0 || stable >= each.end || stable < each.position() || !isReached)
-            continue;
-        each.judgement.openTransactionAt = stable;
-        if (group.judgement.partition == each.partition)
-            group.judgement.openTransactionAt = stable;
-    }
-}
-
 } // namespace
 
 void PollThread::pollGroups() {
@@ -77,11 +64,11 @@ void PollThread::pollGroupsPerBroker() {
             [broker](wire::WireClient& client, const wire::Address& address) {
                 return client.groups(address, broker, 3s);
             },
-            [broker](PollThread* self, const Result<wire::CoordinatedGroups>& answer) {
+            [broker, asked = ClockWatch::now()](PollThread* self, const Result<wire::CoordinatedGroups>& answer) {
                 self->m_groupsInFlight.remove(broker);
                 noteError(self->m_groupErrors, QStringLiteral("groups of broker %1").arg(broker), answer);
-                if (answer) {
-                    self->m_view.setCoordinatedGroups(broker, *answer, wallMs());
+                if (const auto moment = ClockWatch::momentOf(asked); answer && moment) {
+                    self->m_view.setCoordinatedGroups(broker, *answer, *moment);
                     self->m_groupsReceived = true;
                 }
                 if (self->m_groupsInFlight.isEmpty() && self->m_groupsReceived)
@@ -105,10 +92,11 @@ void PollThread::pollCommitted() {
             continue;
         m_committedInFlight.insert(id);
         whenDone(m_handle->committedOffsets(id),
-                 [id](PollThread* self, const Result<QList<client::CommittedOffset>>& answer) {
+                 [id, asked = ClockWatch::now()](PollThread* self, const Result<QList<client::CommittedOffset>>& answer) {
                      self->m_committedInFlight.remove(id);
-                     if (answer || answer.error().code != ErrorCode::Cancelled)
-                         self->m_view.setCommitted(id, answer, wallMs());
+                     const auto moment = ClockWatch::momentOf(asked);
+                     if (moment && (answer || answer.error().code != ErrorCode::Cancelled))
+                         self->m_view.setCommitted(id, answer, *moment);
                      if (self->m_committedInFlight.isEmpty())
                          self->publishGroups();
                  });
@@ -120,8 +108,6 @@ void PollThread::publishGroups() {
     auto round = std::make_shared<ClusterSession::Round>();
     m_view.setClusterDenied(includesDenial(m_brokerErrors));
     auto groups = std::make_shared<GroupsSnapshot>(m_view.groups(wallMs(), monotonicNs()));
-    for (auto& group : groups->groups)
-        noteOpenTransactions(group, m_stableOffsets);
     if (m_state != SessionState::Connected)
         markStale(*groups, unansweredSince(m_lastAnswerWallMs));
     round->events = groupEventsBetween(m_groupsBefore.get(), *groups, wallMs());
@@ -161,7 +147,7 @@ void PollThread::pollStableOffsets() {
             if (before.contains(place))
                 still.insert(each.partition);
         }
-    m_stableOffsets.removeIf([&still](auto it) { return !still.contains(it.key()); });
+    m_view.stableOffsets().removeIf([&still](auto it) { return !still.contains(it.key()); });
     std::map<int, QList<client::OffsetQuery>> byLeader;
     for (const auto& partition : std::as_const(still))
         if (const auto* topic = m_topicsBefore->find(partition.topic))
@@ -177,7 +163,7 @@ void PollThread::pollStableOffsets() {
         const auto take = [leader, ends](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
             self->m_stableInFlight.remove(leader);
             for (const auto& each : answer.value_or(QList<client::OffsetResult>()))
-                self->m_stableOffsets.insert(each.partition,
+                self->m_view.stableOffsets().insert(each.partition,
                                              each.offset < ends.value(each.partition) ? each.offset : -1);
         };
         if (leader >= 0 && !m_stableInFlight.contains(leader) && askBroker(leader, ask, take))

@@ -115,12 +115,9 @@ void PollThread::noteClientEvent(const client::ClientEvent& event) {
     });
 }
 
-void PollThread::seedEnds(const QList<metrics::LogEnd>& ends) {
-    post([this, ends] { m_view.seedEnds(ends); });
-}
-
-void PollThread::seedLags(const QHash<QString, PastLag>& past) {
-    post([this, past] { m_view.seedLags(past); });
+void PollThread::resumeFrom(std::shared_ptr<const timeline::Timeline> past) {
+    post([this, past = std::move(past)] { m_view.recorder().resumeFrom(*past, wallMs()); });
+    refresh(); // Whatever was read before has not been recorded.
 }
 
 void PollThread::noteRetention(const QHash<QString, TopicRetention>& retention) {
@@ -140,6 +137,8 @@ void PollThread::run() {
         if (m_stopped)
             break;
         lock.unlock();
+        if (const qint64 stepMs = m_clocks.takeStepMs(ClockWatch::now()); stepMs != 0)
+            m_view.noteClockStep(stepMs);
         for (auto& message : messages)
             message();
         if (m_singleLook && !messages.empty())
@@ -290,12 +289,13 @@ void PollThread::pollOffsets(Clock::time_point now) {
 
 void PollThread::pollOffsetsFrom(int leader, const QList<client::OffsetQuery>& latest,
                                  const QList<client::OffsetQuery>& earliest) {
-    const auto takeBegins = [](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
-        if (answer)
-            self->m_view.setOffsets(*answer, OffsetAt::Earliest, monotonicNs());
+    const auto asked = ClockWatch::now();
+    const auto takeBegins = [asked](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
+        if (const auto moment = ClockWatch::momentOf(asked); answer && moment)
+            self->m_view.setOffsets(*answer, OffsetAt::Earliest, monotonicNs(), *moment);
     };
-    const auto takeEnds = [leader](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
-        self->takeOffsets(leader, answer);
+    const auto takeEnds = [leader, asked](PollThread* self, const Result<QList<client::OffsetResult>>& answer) {
+        self->takeOffsets(leader, asked, answer);
     };
     const auto asking = [](const QList<client::OffsetQuery>& queries) {
         return [queries](wire::WireClient& client, const wire::Address& address) {
@@ -316,11 +316,12 @@ void PollThread::pollOffsetsFrom(int leader, const QList<client::OffsetQuery>& l
     whenDone(m_handle->listOffsets(latest), takeEnds);
 }
 
-void PollThread::takeOffsets(int leader, const Result<QList<client::OffsetResult>>& answer) {
+void PollThread::takeOffsets(int leader, const ClockWatch::Stamp& asked,
+                             const Result<QList<client::OffsetResult>>& answer) {
     m_offsetsInFlight.remove(leader);
     noteError(m_topicErrors, QStringLiteral("offsets of broker %1").arg(leader), answer);
-    if (answer)
-        m_view.setOffsets(*answer, OffsetAt::Latest, monotonicNs());
+    if (const auto moment = ClockWatch::momentOf(asked); answer && moment)
+        m_view.setOffsets(*answer, OffsetAt::Latest, monotonicNs(), *moment);
     // librdkafka may report success without offsets when the leader is gone, so only an offset proves an answer.
     if (!m_client && answer && std::ranges::any_of(*answer, [](const auto& each) { return each.offset >= 0; }))
         noteRequest(leader, answer);
@@ -328,7 +329,6 @@ void PollThread::takeOffsets(int leader, const Result<QList<client::OffsetResult
 
 void PollThread::sample() {
     m_samplePending = false;
-    m_view.noteEnds(wallMs(), monotonicNs());
     publish(clusterRound(true));
 }
 
@@ -344,10 +344,10 @@ std::shared_ptr<ClusterSession::Round> PollThread::clusterRound(bool withSamples
     }
     if (m_state == SessionState::Connected)
         round->events = eventsBetween(m_brokersBefore.get(), *brokers, m_topicsBefore.get(), *topics, wallMs());
-    if (withSamples) {
-        round->sampleMs = wallMs();
-        round->samples = m_view.samples(*brokers, *topics, wallMs(), groupsMs() * 5 / 2 + 1000);
-    }
+    if (m_state == SessionState::Connected)
+        m_view.recorder().noteTopics(*topics, wallMs());
+    if (m_state == SessionState::Connected && withSamples)
+        m_view.recorder().measure(*brokers, *topics, wallMs());
     round->answeredMs = m_lastAnswerWallMs;
     round->awaitsDetails = m_sizes.at == Clock::time_point{} || !m_sizesInFlight.isEmpty() || m_membersInFlight;
     m_brokersBefore = round->brokers = std::move(brokers);
@@ -373,10 +373,10 @@ void PollThread::pollSizes() {
         m_sizesInFlight.insert(broker);
         askBroker(
             broker, [](wire::WireClient& client, const wire::Address& address) { return client.logDirs(address, 5s); },
-            [broker](PollThread* self, const Result<wire::LogDirs>& answer) {
+            [broker, asked = ClockWatch::now()](PollThread* self, const Result<wire::LogDirs>& answer) {
                 self->m_sizesInFlight.remove(broker);
                 noteError(self->m_brokerErrors, QStringLiteral("sizes on broker %1").arg(broker), answer);
-                if (!answer)
+                if (!answer || !ClockWatch::momentOf(asked))
                     return;
                 self->m_view.setLogDirs(broker, *answer, monotonicNs());
                 if (self->m_view.visibilityOf(client::ResourceKind::Topic).isPending())
@@ -400,6 +400,8 @@ void PollThread::publish(std::shared_ptr<ClusterSession::Round> round) {
     for (const auto kind : {client::ResourceKind::Topic, client::ResourceKind::Group})
         m_view.visibilityOf(kind).reword(round->events);
     round->events = gathered(round->events);
+    if (round->topics || round->groups)
+        round->recording = m_view.recorder().take();
     m_publish(std::move(round));
 }
 

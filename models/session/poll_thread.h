@@ -5,6 +5,7 @@
 
 #include "models/base/future_then.h"
 #include "models/client/cluster_handle.h"
+#include "models/session/clock_watch.h"
 #include "models/session/cluster_session.h"
 #include "models/session/cluster_view.h"
 #include "models/wire/wire_client.h"
@@ -31,8 +32,7 @@ struct ClusterSession::Round {
     QList<Event> events;
     /// With `brokers`: a request is under way that no snapshot marks as pending, such as the one for log directories.
     bool awaitsDetails = false;
-    qint64 sampleMs = 0;
-    QList<std::pair<metrics::SeriesKey, double>> samples;
+    std::optional<Recording> recording; ///< It comes with every snapshot.
 };
 
 class PollThread : public std::enable_shared_from_this<PollThread> {
@@ -50,8 +50,10 @@ public:
     void stop();    ///< any thread; returns at once, nothing is published afterwards
     void refresh(); ///< any thread: everything is due now
     void noteClientEvent(const client::ClientEvent& event); ///< any thread
-    void seedEnds(const QList<metrics::LogEnd>& ends);      ///< any thread
-    void seedLags(const QHash<QString, PastLag>& past);     ///< any thread
+    /// Call it before start(). Nothing is then recorded until resumeFrom() is called.
+    void awaitPast() { m_view.recorder().awaitPast(); }
+    /// Continues what an earlier run or connection has recorded. Any thread.
+    void resumeFrom(std::shared_ptr<const timeline::Timeline> past);
     void noteRetention(
         const QHash<QString, TopicRetention>& retention); ///< any thread; topics are published with it at once
     /// The settings of resources of a kind; `names` as WireClient::configs takes them. Any thread; `brokers` are those
@@ -84,7 +86,7 @@ private:
     void pollOffsets(Clock::time_point now);
     void pollOffsetsFrom(int leader, const QList<client::OffsetQuery>& latest,
                          const QList<client::OffsetQuery>& earliest);
-    void takeOffsets(int leader, const Result<QList<client::OffsetResult>>& answer);
+    void takeOffsets(int leader, const ClockWatch::Stamp& asked, const Result<QList<client::OffsetResult>>& answer);
     void pollGroups();
     void pollGroupsPerBroker();
     void pollCommitted();
@@ -177,6 +179,7 @@ private:
     QMap<int, wire::Address> m_brokers;   ///< those that the cluster lists now
     QHash<int, int> m_open;               ///< questions without an answer, by broker
     ClusterView m_view;
+    ClockWatch m_clocks;
     int m_metadataBroker = 0; ///< the turn goes round
     quint64 m_metadataTurn = 0;
     quint64 m_metadataTaken = 0;          ///< an answer of an older turn is old news
@@ -210,7 +213,6 @@ private:
     bool m_samplePending = false;
     Clock::time_point m_sampleDeadline{};
     int m_nextGroup = 0;
-    QHash<client::TopicPartition, qint64> m_stableOffsets;
     QSet<int> m_stableInFlight;
     Clock::time_point m_stableOffsetsAt{};
     QSet<std::pair<client::TopicPartition, qint64>> m_waitingAt; ///< The positions of groups with lag, at that time.

@@ -1,10 +1,10 @@
 #pragma once
-// Inside models/session: what was read of each partition (offsets, sizes, how fast they grow) and when its end stood where. Pure state.
+// Inside models/session: what was read of each partition: its newest offsets and sizes, and how fast they grow.
+// Pure state.
 
 #include "models/client/kafka_types.h"
-#include "models/metrics/history.h"
-#include "models/metrics/metrics_store.h"
-#include "models/session/offset_history.h"
+#include "models/metrics/series.h"
+#include "models/timeline/timeline.h"
 #include "models/wire/wire_client.h"
 
 #include <QHash>
@@ -31,6 +31,7 @@ public:
         qint64 takenNs = 0;
         double rate = metrics::kGap;
         metrics::RateMeter meter;
+        timeline::Moment metered; ///< Of the last end that the meter took.
     };
     struct Size {
         qint64 bytes = -1;
@@ -40,14 +41,11 @@ public:
     };
     using Sizes = QHash<client::TopicPartition, Size>;
 
-    void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs);
+    void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs,
+                    const timeline::Moment& moment);
     void setLogDirs(int broker, const wire::LogDirs& dirs, qint64 monotonicNs);
-    /// Once a round: where the ends stand of partitions that are trailed.
-    void noteEnds(qint64 nowMs, qint64 monotonicNs);
-    /// What an earlier run knew of it, by topic, partition and offset.
-    void seedEnds(const QList<metrics::LogEnd>& ends);
-    /// From now on where its end stands is remembered.
-    void trail(const client::TopicPartition& partition, qint64 nowMs, qint64 end);
+    /// The next rates start from the next readings, because the time since the last ones is not known.
+    void restartRates();
 
     void keepOnly(const QSet<QString>& topics);
     void forgetOffsets(const QString& topic); ///< it was made anew: nothing of the old one may be compared with it
@@ -56,7 +54,6 @@ public:
     [[nodiscard]] const Offsets* offsets(const client::TopicPartition& partition) const;
     [[nodiscard]] const Size* size(int broker, const client::TopicPartition& partition) const;
     [[nodiscard]] const Sizes* sizes(int broker) const;
-    [[nodiscard]] const OffsetHistory* offsetHistoryOf(const client::TopicPartition& partition) const;
     /// kGap where the last reading is too old.
     [[nodiscard]] double rateOf(const client::TopicPartition& partition, bool offline, qint64 monotonicNs) const;
     [[nodiscard]] double byteRateOf(int broker, const client::TopicPartition& partition, qint64 monotonicNs) const;
@@ -72,7 +69,6 @@ public:
 private:
     QHash<client::TopicPartition, Offsets> m_offsets;
     QHash<int, Sizes> m_sizes; ///< by broker
-    QHash<client::TopicPartition, OffsetHistory> m_trails; ///< of partitions that a group has committed in
     qint64 m_offsetsFreshNs = 3'000'000'000;
     qint64 m_bytesFreshNs = 10'000'000'000;
 };

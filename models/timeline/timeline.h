@@ -38,6 +38,7 @@ struct Log {
     Trail ends = {};
     qint64 slackMs = 0; ///< Of the newest end.
     Availability leader = {};
+    qint64 underMinIsrSinceMs = 0;
     qint64 bytes = -1;
     double bytesPerOffset = -1;
     bool operator==(const Log&) const = default;
@@ -148,19 +149,20 @@ struct GroupRecord : GroupState {
 };
 
 struct Timeline {
+    QString clusterId = {};
     QHash<QString, TopicRecord> topics = {};
     QHash<QString, GroupRecord> groups = {};
     qint64 nowMs = 0;                      ///< When the cluster last answered.
     qint64 resumedMs = 0;                  ///< Since when Samsa has watched it without a break.
-    qint64 offsetsDownSinceMs = 0;         ///< Since when a partition of __consumer_offsets has had no leader.
-    QHash<QString, qint64> countedUntilMs; ///< As in TopicRecord, for each broker's ID, and "" for the cluster.
+    qint64 breakMs = 0;                    ///< The middle of the break before that.
+    QHash<QString, qint64> countedUntilMs = {}; ///< As in TopicRecord, for each broker's ID, and "" for the cluster.
     bool operator==(const Timeline&) const = default;
 
     /// These return null for what has not been seen.
     [[nodiscard]] const Log* logOf(const client::TopicPartition& partition) const;
     [[nodiscard]] const GroupRecord* groupOf(const QString& group) const;
     /// The partition of __consumer_offsets that holds the group.
-    [[nodiscard]] client::TopicPartition offsetsPartitionOf(const QString& group) const;
+    [[nodiscard]] const Log* offsetsLogOf(const QString& group) const;
     /// The series of what a group reads, and of what is written for it. An empty topic stands for all of its topics.
     [[nodiscard]] metrics::SeriesKey readKey(const QString& group, const QString& topic = {}) const;
     [[nodiscard]] static metrics::SeriesKey writtenKey(const QString& group, const QString& topic = {});

@@ -64,9 +64,8 @@ void Services::openHistory() {
             if (!opened) {
                 historyProblem = opened.error().why;
                 emit historyFailed(historyProblem);
-                return;
             }
-            history = *opened;
+            history = opened.value_or(nullptr);
             for (auto* session : std::as_const(m_sessions))
                 session->setHistory(history);
         });
@@ -172,11 +171,13 @@ session::ClusterSession* Services::session(const QString& key) {
         config.readOnly = profile->opensReadOnly();
         config.production = profile->production;
     }
+    config.awaitsHistory = historyProblem.isEmpty();
     auto* made = new session::ClusterSession(config, this);
     m_sessions.insert(key, made);
-    made->setHistory(history);
+    if (history)
+        made->setHistory(history);
     prometheus::attachHistory(made);
-    diagnosis::Diagnoser::of(made); // It records the groups before any page asks about them.
+    diagnosis::Diagnoser::of(made); // It finds problems before any page asks about them.
     if (config.local)
         followLocalServices(*this, made);
     startAlerts(made);

@@ -2,6 +2,7 @@
 // Puts a session into a state without a cluster: what pages show of it is then known to the last row.
 
 #include "models/session/cluster_session.h"
+#include "tests/support/recorded_snapshots.h"
 
 namespace models::session {
 
@@ -24,6 +25,12 @@ struct SessionFiller {
         put(session.m_brokers, std::move(brokers));
         put(session.m_topics, std::move(topics));
         put(session.m_groups, std::move(groups));
+        Recorder recorder;
+        if (nowMs >= session.m_timeline->nowMs)
+            recorder.resumeFrom(*session.m_timeline, nowMs);
+        tests::recordSnapshots(recorder, *session.m_groups, *session.m_topics, nowMs);
+        session.m_timeline = recorder.take().timeline;
+        session.judge(nowMs, true);
         emit session.brokersChanged();
         emit session.topicsChanged();
         emit session.groupsChanged();

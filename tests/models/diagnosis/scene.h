@@ -2,7 +2,8 @@
 // A simulated group on one topic or more. It is polled as a session would, and diagnosed after every poll.
 
 #include "models/diagnosis/diagnose.h"
-#include "models/diagnosis/recorder.h"
+#include "models/diagnosis/inquirer.h"
+#include "tests/support/recorded_snapshots.h"
 
 #include <QMap>
 #include <QRandomGenerator>
@@ -86,7 +87,7 @@ struct Scene {
             names.append(nameOf(finding.cause));
         return names;
     }
-    [[nodiscard]] History history() const { return recorder.historyOf(u"billing"_s); }
+    [[nodiscard]] History history() const { return inquirer.historyOf(recorder.timeline(), shown.id, &shown); }
 
     quint32 variant;
     QRandomGenerator random;
@@ -96,7 +97,9 @@ struct Scene {
     bool hasProtocol = true, isCoordinatorDown = false, isStatic = false;
     Replies replies = {.quotas = QList<client::Quota>()};
     qint64 nowMs = kStartMs, nextPollMs = 0;
-    Recorder recorder;
+    session::Recorder recorder;
+    Inquirer inquirer;
+    session::Group shown;
     Diagnosis last;
     QMap<QString, QString> alarms; ///< Every alarming cause that was ever named, with its first wording.
 
@@ -175,8 +178,10 @@ private:
             for (const int each : consumer.partitions)
                 group.partitions[each].memberId = id;
         }
-        recorder.record({.groups = {group}}, topics, nowMs);
-        recorder.apply(replies);
+        shown = group;
+        tests::recordSnapshots(recorder, {.groups = {group}}, *topics, nowMs);
+        recorder.take();
+        inquirer.apply(replies);
         last = diagnose(history());
         for (const auto& finding : std::as_const(last.findings))
             if (isAlarming(finding.cause) && !alarms.contains(nameOf(finding.cause)))

@@ -1,0 +1,34 @@
+#pragma once
+// Inside models/session: what a committed offset that went forward means. Kafka does not say whether a consumer has
+// read the messages in between, a tool has skipped them, or retention has deleted them. Pure.
+
+#include "models/session/group_snapshot.h"
+#include "models/timeline/timeline.h"
+
+namespace models::session {
+
+/// The last steps of a trail of commits, as far as they were observed.
+struct RecentSteps {
+    qint64 largest = 0; ///< In offsets. It is 0 without a step.
+    qint64 apartMs = 0; ///< The shorter of the times between the last three steps. It is 0 without two steps.
+};
+RecentSteps recentStepsOf(const timeline::Trail& commits);
+
+/// Who may have committed.
+enum class Committer {
+    Consumer,
+    Tool,    ///< The group has had no members, and its consumers always join.
+    Unknown, ///< Its consumers never join, and have not been seen to commit lately.
+};
+
+/// The parts of a step, in the order of their offsets. What they leave over cannot be attributed.
+struct Step {
+    qint64 expired = 0;
+    qint64 skipped = 0;
+    qint64 read = 0;
+};
+/// `before` is the group's progress up to the previous reading. `isAfterBreak` says that Samsa has not watched since.
+Step explainStep(const timeline::Progress& before, const GroupPartition& seen, Committer committer, bool isAfterBreak,
+                 qint64 nowMs);
+
+} // namespace models::session

@@ -1,0 +1,80 @@
+#pragma once
+// The only writer of a cluster's timeline. It also derives the series that charts show from it, so that both tell the
+// same story. It has no clock and sends nothing.
+
+#include "models/session/snapshots.h"
+#include "models/timeline/timeline.h"
+
+#include <memory>
+
+namespace models::session {
+
+/// What has been recorded since the last one was taken.
+struct Recording {
+    std::shared_ptr<const timeline::Timeline> timeline; ///< Never null.
+    QList<metrics::Measurement> measurements = {};
+    qint64 clockWentBackMs = 0; ///< By how much the wall clock went back before these measurements,
+    qint64 rewoundToMs = 0;     ///< and to which time.
+};
+
+class Recorder {
+public:
+    /// Records nothing until resumeFrom() is called.
+    void awaitPast() { m_awaitsPast = true; }
+    /// Continues this timeline, unless it is another cluster's.
+    void resumeFrom(const timeline::Timeline& past, qint64 nowMs);
+    void noteClusterId(const QString& id);
+    void noteClockWentBack(qint64 byMs);
+
+    /// `topicId` may be empty.
+    void noteEnd(const client::TopicPartition& partition, const QString& topicId, qint64 end,
+                 const timeline::Moment& moment);
+    /// Notes leaders and sizes, and forgets the topics that are gone. Call it only while the cluster answers.
+    void noteTopics(const TopicsSnapshot& topics, qint64 nowMs);
+    /// The group's offsets and members were true at that moment.
+    void noteGroup(const Group& group, const timeline::Moment& moment);
+    /// Nothing new was read of the group. That is recorded only if something prevents it.
+    void noteUnreadGroup(const Group& group, qint64 nowMs);
+    void forgetGoneGroups(const GroupsSnapshot& groups);
+    /// Extends the series of the cluster, its brokers and its topics as far as every partition has been read.
+    void measure(const BrokersSnapshot& brokers, const TopicsSnapshot& topics, qint64 nowMs);
+
+    [[nodiscard]] const timeline::Timeline& timeline() const { return m_timeline; }
+    Recording take();
+
+private:
+    using Trails = QList<const timeline::Trail*>;
+    /// After a longer silence of the whole cluster, such as a computer's sleep, what happened in between is not known.
+    static constexpr qint64 kBreakMs = 30'000;
+    /// Even a quiet partition or group is read more often than this while Samsa watches it.
+    static constexpr qint64 kReadingsApartMaxMs = 150'000;
+
+    void noteAnswer(qint64 nowMs);
+    /// How many of the newest points a trail keeps as they were observed.
+    [[nodiscard]] qsizetype observedMax() const;
+
+    /// Adds by how much the trails have grown between the two times.
+    void addPieces(const metrics::SeriesKey& key, const Trails& trails, qint64 fromMs, qint64 toMs);
+    /// Adds what was written from `untilMs` on, and moves that time as far as all ends are known. Returns whether that
+    /// was a stretch which Samsa has watched.
+    bool countWritten(const metrics::SeriesKey& key, const Trails& ends, qint64& untilMs);
+    void addLevel(const metrics::SeriesKey& key, qint64 fromMs, qint64 toMs, double level);
+
+    // recorder_groups.cpp
+    struct Visit;
+    void noteCoordinator(timeline::GroupRecord& record) const;
+    void notePartitions(timeline::GroupRecord& record, const Group& group, Visit& visit) const;
+    void noteCommit(timeline::GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
+                    Visit& visit) const;
+    void noteRun(timeline::GroupRecord& record, const Visit& visit) const;
+    void countGroup(timeline::GroupRecord& record, const Group& group, const Visit& visit);
+    void countReading(timeline::GroupRecord& record, const Visit& visit);
+
+    timeline::Timeline m_timeline;
+    Recording m_recording;
+    bool m_awaitsPast = false;
+    int m_partitions = 0;
+    qint64 m_measuredMs = 0; ///< When measure() was last called.
+};
+
+} // namespace models::session

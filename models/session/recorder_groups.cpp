@@ -1,0 +1,366 @@
+// The part of Recorder that notes groups: their members, commits, jumps and runs, and the series of each.
+#include "models/session/commit_step.h"
+#include "models/session/recorder.h"
+
+#include <QMap>
+#include <algorithm>
+
+namespace models::session {
+
+using metrics::Quantity;
+using metrics::Scope;
+using timeline::GroupRecord;
+using timeline::Jump;
+
+/// One reading of a group, and what has been found out about it so far.
+struct Recorder::Visit {
+    qint64 beforeMs = 0; ///< The previous one.
+    qint64 nowMs = 0;
+    bool isAfterBreak = false;
+    bool isUnread = false;
+    bool hasHadMembers = false; ///< At this reading or the previous one.
+    qint64 stillSinceMs = 0;    ///< When an offset had last moved before.
+    qint64 lagBefore = 0;
+    bool hasAdvanced = false;
+    bool hasGoneBack = false;
+    bool isReadingKnown = true; ///< It is known how much was read since the previous one.
+};
+
+namespace {
+
+constexpr qsizetype kDeparturesMax = 100, kJumpsMax = 500, kRunsMax = 48, kMemberlessMax = 5;
+
+template <class T>
+void appendBounded(QList<T>& list, const T& item, qsizetype sizeMax) {
+    list.append(item);
+    if (list.size() > sizeMax)
+        list.removeFirst();
+}
+
+bool isRebalancingState(const QString& state) {
+    return state.endsWith(u"Rebalance") || state == u"Assigning" || state == u"Reconciling";
+}
+
+void noteMembers(GroupRecord& record, const Group& group) {
+    const qint64 nowMs = record.nowMs;
+    if (!std::ranges::equal(std::as_const(record.members), group.members, {}, &timeline::Member::id,
+                            &client::GroupMember::memberId)) {
+        QHash<QString, timeline::Member> before;
+        for (const auto& member : std::exchange(record.members, {}))
+            before.insert(member.id, member);
+        const qint64 newcomersJoinedMs = record.fromMs > 0 ? nowMs : 0;
+        for (const auto& each : group.members) {
+            const qint64 joinedMs =
+                before.contains(each.memberId) ? before.take(each.memberId).joinedMs : newcomersJoinedMs;
+            const QString host = each.host.startsWith(u'/') ? each.host.mid(1) : each.host;
+            record.members.append({each.memberId, each.clientId, each.instanceId, host, joinedMs});
+        }
+        for (auto& member : before) {
+            member.leftMs = nowMs;
+            appendBounded(record.departed, member, kDeparturesMax);
+        }
+        if (!record.rebalancesMs.isEmpty() && record.rebalancesMs.last() == record.rebalancingSinceMs)
+            record.rebalancesMs.removeLast();
+        record.membersChangedMs = nowMs;
+    }
+    if (!isRebalancingState(group.state) || record.isShare) {
+        record.rebalancingSinceMs = 0;
+    } else if (record.rebalancingSinceMs == 0) {
+        record.rebalancingSinceMs = nowMs;
+        if (record.membersChangedMs != nowMs)
+            appendBounded(record.rebalancesMs, nowMs, kDeparturesMax);
+    }
+}
+
+void alignPartitions(GroupRecord& record, const Group& group) {
+    if (std::ranges::equal(std::as_const(record.partitions), group.partitions, {}, &timeline::Progress::partition,
+                           &GroupPartition::partition))
+        return;
+    QHash<client::TopicPartition, timeline::Progress> before;
+    for (const auto& progress : std::exchange(record.partitions, {}))
+        before.insert(progress.partition, progress);
+    for (const auto& seen : group.partitions)
+        record.partitions.append(before.value(seen.partition, {.partition = seen.partition}));
+}
+
+Committer committerOf(const GroupRecord& record, const GroupPartition& seen, bool hasHadMembers) {
+    constexpr qint64 kCommitsApartMaxMs = 30 * 60'000;
+    // A short job may join and leave between two readings, but its commit names the leader's epoch.
+    if (hasHadMembers || seen.leaderEpoch >= 0)
+        return Committer::Consumer;
+    const auto earlier = std::ranges::count_if(
+        record.memberlessMs, [&record](qint64 timeMs) { return record.nowMs - timeMs <= kCommitsApartMaxMs; });
+    if (record.hasProtocol)
+        return earlier >= 2 ? Committer::Consumer : Committer::Tool;
+    return earlier >= 1 ? Committer::Consumer : Committer::Unknown;
+}
+
+/// For how long messages may wait for a commit before they count as not read. Until then, the line of reading waits.
+qint64 commitPatienceMs(const GroupRecord& record) {
+    constexpr qint64 kLeastMs = 15'000, kWithoutCommitsMs = 150'000, kMostMs = 10 * 60'000;
+    if (record.members.isEmpty() && record.hasProtocol && !record.commitsWithoutMembers(record.nowMs))
+        return 0;
+    qint64 apartMs = 0;
+    for (const auto& progress : record.partitions)
+        if (const qint64 ownMs = recentStepsOf(progress.commits).apartMs; ownMs > 0)
+            apartMs = apartMs == 0 ? ownMs : std::min(apartMs, ownMs);
+    return apartMs == 0 ? kWithoutCommitsMs : std::clamp(2 * apartMs, kLeastMs, kMostMs);
+}
+
+} // namespace
+
+void Recorder::noteCoordinator(GroupRecord& record) const {
+    if (const auto* log = m_timeline.offsetsLogOf(record.group)) {
+        record.coordinator = log->leader;
+        record.commitsRefusedSinceMs = log->underMinIsrSinceMs;
+    }
+}
+
+void Recorder::noteUnreadGroup(const Group& group, qint64 nowMs) {
+    const auto* log = m_timeline.offsetsLogOf(group.id);
+    const bool isPrevented = group.error || group.lagCertainty.kind == Certainty::Kind::Stale ||
+                             (log != nullptr && log->leader.downSinceMs > 0);
+    if (m_awaitsPast || !isPrevented)
+        return;
+    // Its trails end where they were last true. The next reading then finds a break if this one has been long.
+    GroupRecord& record = m_timeline.groups[group.id];
+    record.group = group.id;
+    record.nowMs = record.disturbedMs = std::max(record.nowMs, nowMs);
+    record.slackMs = 0;
+    record.readUntilMs = 0;
+    noteCoordinator(record);
+    for (auto& progress : record.partitions) {
+        progress.lag = -1;
+        progress.ownerSinceMs = record.nowMs;
+    }
+}
+
+void Recorder::noteGroup(const Group& group, const timeline::Moment& moment) {
+    if (m_awaitsPast)
+        return;
+    noteAnswer(moment.timeMs);
+    GroupRecord& record = m_timeline.groups[group.id];
+    if (!moment.isClearlyAfter({record.nowMs, record.slackMs}))
+        return;
+    Visit visit{.beforeMs = record.nowMs, .nowMs = moment.timeMs};
+    qint64 lastSeenMs = record.partitions.isEmpty() ? record.nowMs : 0;
+    for (const auto& progress : std::as_const(record.partitions)) {
+        lastSeenMs = std::max(lastSeenMs, progress.commits.lastMs());
+        visit.stillSinceMs = std::max(visit.stillSinceMs, progress.commits.stillSinceMs());
+        visit.lagBefore += std::max<qint64>(0, progress.lag);
+    }
+    visit.isAfterBreak = lastSeenMs < m_timeline.breakMs || visit.nowMs - lastSeenMs > kReadingsApartMaxMs;
+    // The members of a group that could not be read are not known to have left.
+    visit.isUnread = group.error || (group.partitions.isEmpty() && group.pending);
+    visit.hasHadMembers = !record.members.isEmpty() || !group.members.isEmpty();
+
+    record.group = group.id;
+    record.nowMs = moment.timeMs;
+    record.slackMs = moment.slackMs;
+    record.isShare = group.type.compare(u"share", Qt::CaseInsensitive) == 0;
+    record.hasProtocol = group.hasProtocol;
+    noteCoordinator(record);
+    if (visit.isAfterBreak)
+        record.resumedMs = visit.nowMs;
+    if (!visit.isUnread) {
+        noteMembers(record, group);
+        if (record.fromMs == 0)
+            record.fromMs = visit.nowMs;
+        alignPartitions(record, group);
+    }
+    notePartitions(record, group, visit);
+    noteRun(record, visit);
+    countGroup(record, group, visit);
+}
+
+void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& visit) const {
+    const bool isCutOff = visit.isUnread || visit.isAfterBreak || record.coordinator.downSinceMs > 0;
+    if (isCutOff || record.rebalancingSinceMs > 0 || record.commitsRefusedSinceMs > 0)
+        record.disturbedMs = visit.nowMs;
+    visit.isReadingKnown = !visit.isUnread && !visit.isAfterBreak;
+    for (qsizetype i = 0; i < record.partitions.size(); ++i) {
+        timeline::Progress& progress = record.partitions[i];
+        if (visit.isUnread) {
+            progress.lag = -1;
+            progress.ownerSinceMs = visit.nowMs;
+            continue;
+        }
+        const GroupPartition& seen = group.partitions[i];
+        const auto* log = m_timeline.logOf(seen.partition);
+        const bool isSeen = seen.lag >= 0 && seen.lagCertainty.kind < Certainty::Kind::Stale;
+        if (isSeen) {
+            noteCommit(record, progress, seen, visit);
+        } else {
+            progress.lag = -1;
+            visit.isReadingKnown = visit.isReadingKnown && log == nullptr; // Nobody reads a deleted topic.
+        }
+        // While a group rebalances, Kafka may describe its members without their partitions.
+        const bool keepsOwner = record.isShare || (seen.memberId.isEmpty() && record.rebalancingSinceMs > 0);
+        const bool changesOwner = !keepsOwner && progress.memberId != seen.memberId;
+        if (changesOwner)
+            progress.memberId = seen.memberId;
+        const bool isDown = log != nullptr && log->leader.downSinceMs > 0;
+        if (changesOwner || isCutOff || !isSeen || isDown || progress.ownerSinceMs == 0 ||
+            (record.isShare && record.membersChangedMs == visit.nowMs))
+            progress.ownerSinceMs = visit.nowMs;
+    }
+    // A member may have committed just before it left.
+    if (visit.hasHadMembers || visit.hasGoneBack || group.isReplay)
+        record.memberlessMs.clear();
+    else if (visit.hasAdvanced && !visit.isAfterBreak)
+        appendBounded(record.memberlessMs, visit.nowMs, kMemberlessMax);
+}
+
+void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
+                          Visit& visit) const {
+    constexpr qint64 kMarkersMax = 2;
+    constexpr qint64 kResetsApartMs = 2 * 60'000;
+    const qint64 nowMs = visit.nowMs;
+    const bool hasCommit = seen.committed >= 0;
+    timeline::Trail& commits = progress.commits;
+    const qint64 from = commits.last();
+    const auto jump = [&](Jump::Kind kind, qint64 first, qint64 length) {
+        if (length == 0)
+            return;
+        appendBounded(record.jumps, {kind, nowMs, seen.partition, first, first + length}, kJumpsMax);
+        commits = {};
+    };
+    const auto* log = m_timeline.logOf(seen.partition);
+    const bool isOfOldTopic = log != nullptr && !commits.isEmpty() && log->ends.firstMs() > commits.lastMs();
+    qint64 read = 0;
+    if (commits.isEmpty() || isOfOldTopic || hasCommit != progress.hasCommit) {
+        // A first commit tells how much was read only if there was nothing older to start at.
+        if (hasCommit && !commits.isEmpty() && !isOfOldTopic && from <= seen.begin)
+            read = std::max<qint64>(0, seen.committed - seen.begin);
+        else if (hasCommit && seen.committed > seen.begin)
+            visit.isReadingKnown = false;
+        commits = {};
+    } else if (hasCommit && seen.position() < progress.position) {
+        progress.resets = nowMs - progress.resetMs < kResetsApartMs ? progress.resets + 1 : 1;
+        progress.resetMs = nowMs;
+        progress.resetBy = progress.position - seen.position();
+        jump(Jump::Kind::Reset, progress.position, -progress.resetBy);
+        visit.hasGoneBack = true;
+    } else if (hasCommit && record.isShare) {
+        // The end and the lag are read at different times, so their difference may jitter.
+        const qint64 step = std::max({from, seen.committed, seen.end - seen.lag}) - from;
+        read = visit.hasHadMembers ? step : 0;
+        visit.hasAdvanced = visit.hasAdvanced || step > 0;
+    } else if (hasCommit && seen.committed > from) {
+        const Step step =
+            explainStep(progress, seen, committerOf(record, seen, visit.hasHadMembers), visit.isAfterBreak, nowMs);
+        jump(Jump::Kind::Expired, from, step.expired);
+        jump(Jump::Kind::Skip, from + step.expired, step.skipped);
+        read = step.read;
+        visit.isReadingKnown = visit.isReadingKnown && from + step.expired + step.skipped + read == seen.committed;
+        visit.hasAdvanced = true;
+    }
+    if (!hasCommit)
+        commits.note(nowMs, commits.isEmpty() ? seen.end : std::min(commits.last(), seen.end));
+    else if (record.isShare)
+        commits.note(nowMs, std::max({commits.last(), seen.committed, seen.end - seen.lag}));
+    else
+        commits.note(nowMs, seen.committed);
+    commits.thin(observedMax());
+    if (read > 0)
+        progress.reading.note(nowMs, progress.reading.last() + read);
+
+    // Offsets that nobody could count may be transaction markers, which a consumer never commits past.
+    const qint64 waiting = std::min(seen.lag, seen.end - (hasCommit ? seen.committed : commits.last()));
+    if (waiting <= (seen.lagCertainty.isExact() ? 0 : kMarkersMax) && seen.judgement.openTransactionAt < 0)
+        progress.clearMs = nowMs;
+    progress.hasCommit = hasCommit;
+    progress.position = seen.position();
+    progress.lag = seen.lag;
+    progress.unreadSinceMs = seen.unreadAtLeast ? 0 : std::max<qint64>(0, seen.unreadSinceMs);
+    progress.deletedUnread = seen.judgement.deletedUnread;
+    progress.transactionAt = seen.judgement.openTransactionAt;
+}
+
+void Recorder::noteRun(GroupRecord& record, const Visit& visit) const {
+    constexpr qint64 kPauseMinMs = 30'000;
+    constexpr qint64 kInFlightMs = 5000;
+    if (!visit.hasAdvanced)
+        return;
+    if (record.runs.isEmpty() || visit.beforeMs - record.runs.last().toMs >= kPauseMinMs || visit.isAfterBreak) {
+        const qint64 pauseMs = visit.isAfterBreak ? 0 : visit.nowMs - visit.stillSinceMs;
+        appendBounded(record.runs, {visit.nowMs, visit.nowMs, pauseMs}, kRunsMax);
+        record.waitingAtRunStart = visit.lagBefore;
+    }
+    timeline::Run& run = record.runs.last();
+    run.toMs = visit.nowMs;
+    if (run.caughtUp)
+        return;
+    double left = 0;
+    for (const auto& progress : std::as_const(record.partitions))
+        if (const auto* log = m_timeline.logOf(progress.partition); log != nullptr && progress.clearMs < run.fromMs)
+            left += std::max(0.0, log->ends.at(run.fromMs - kInFlightMs) - progress.commits.at(visit.nowMs) - 1);
+    run.caughtUp = left <= static_cast<double>(record.waitingAtRunStart) / 10;
+}
+
+void Recorder::countGroup(GroupRecord& record, const Group& group, const Visit& visit) {
+    Trails ends;
+    for (const auto& progress : std::as_const(record.partitions))
+        if (const auto* log = m_timeline.logOf(progress.partition))
+            ends.append(&log->ends);
+    if (ends.isEmpty())
+        return;
+    countWritten(timeline::Timeline::writtenKey(record.group), ends, record.writtenUntilMs);
+    countReading(record, visit);
+    // The sum of only some partitions would look like a lag that leaps.
+    if (visit.isAfterBreak || visit.isUnread || !group.lagCertainty.isUpperBound())
+        return;
+    addLevel({Quantity::Lag, Scope::Group, record.group}, visit.beforeMs, visit.nowMs, static_cast<double>(group.lag));
+    if (const Figure behind = group.timeLagFigure(visit.nowMs); behind.certainty.isUpperBound())
+        addLevel({Quantity::TimeBehind, Scope::Group, record.group}, visit.beforeMs, visit.nowMs,
+                 static_cast<double>(behind.value));
+}
+
+void Recorder::countReading(GroupRecord& record, const Visit& visit) {
+    if (!visit.isReadingKnown || record.readUntilMs == 0) {
+        for (auto& progress : record.partitions)
+            progress.reading = {{{visit.nowMs, 0}}};
+        record.readUntilMs = visit.nowMs;
+        return;
+    }
+    // A commit stands for the reading since the one before, so the series can grow only as far as every partition has
+    // committed, has had nothing to read, or has been silent for too long.
+    const qint64 patienceMs = commitPatienceMs(record);
+    qint64 toMs = visit.nowMs;
+    Trails all;
+    QMap<QString, Trails> byTopic;
+    for (auto& progress : record.partitions) {
+        timeline::Trail& reading = progress.reading;
+        const bool isWaiting = progress.lag > 0 && progress.clearMs < visit.nowMs;
+        if (const qint64 idleUntilMs = std::max(record.readUntilMs, visit.nowMs - (isWaiting ? patienceMs : 0));
+            idleUntilMs > reading.lastMs())
+            reading.note(idleUntilMs, reading.last());
+        while (reading.points.size() > 1 && reading.points.at(1).timeMs <= record.readUntilMs)
+            reading.points.removeFirst();
+        toMs = std::min(toMs, reading.lastMs());
+        all.append(&reading);
+        byTopic[progress.partition.topic].append(&reading);
+    }
+    if (toMs <= record.readUntilMs)
+        return;
+    const qint64 fromMs = std::exchange(record.readUntilMs, toMs);
+    addPieces(m_timeline.readKey(record.group), all, fromMs, toMs);
+    if (byTopic.size() > 1)
+        for (const auto& [topic, trails] : byTopic.asKeyValueRange())
+            addPieces(m_timeline.readKey(record.group, topic), trails, fromMs, toMs);
+}
+
+void Recorder::forgetGoneGroups(const GroupsSnapshot& groups) {
+    constexpr qint64 kUnlistedMaxMs = 7 * 86'400'000LL;
+    if (m_timeline.groups.size() <= groups.groups.size() || groups.pending)
+        return;
+    QSet<QString> listed;
+    for (const auto& group : groups.groups)
+        listed.insert(group.id);
+    m_timeline.groups.removeIf([&](const auto& it) {
+        const bool isOld = m_timeline.nowMs - it->nowMs > kUnlistedMaxMs;
+        return !listed.contains(it.key()) && (groups.completeness.isExact() || isOld);
+    });
+}
+
+} // namespace models::session
