@@ -5,7 +5,6 @@
 #include "models/diagnosis/text.h"
 
 #include <QMap>
-#include <limits>
 
 namespace models::diagnosis {
 
@@ -325,50 +324,6 @@ Diagnosis diagnose(const History& history, const QString& topic) {
     }
     std::ranges::sort(diagnosis.partitions, std::less(), &PartitionVerdict::partition);
     return diagnosis;
-}
-
-QList<RatePoint> ratesOf(const History& history, const QString& topic) {
-    constexpr qint64 kPointsMax = 200;
-    constexpr qint64 kAveragedMs = 10'000;
-    const Examination examination(history, topic);
-    const Partitions partitions = examination.reported(examination.all());
-    if (partitions.isEmpty() || history.fromMs == 0)
-        return {};
-    // A commit stands for the reading since the one before, so the curve joins the commits with straight lines.
-    QList<Trail> reads;
-    qint64 knownUntilMs = history.nowMs;
-    const qint64 patienceMs = std::max<qint64>(15'000, 2 * Reader{.commits = commitsOf(partitions)}.usualWaitMs());
-    for (const auto* each : partitions) {
-        Trail& read = reads.emplaceBack();
-        for (const auto& point : each->commits.points) {
-            if (!read.isEmpty() && point.offset > read.last()) {
-                const qint64 beganMs =
-                    std::max(point.timeMs - patienceMs, each->log.ends.timeOf(read.last() + 1) - 1000);
-                if (beganMs > read.points.last().timeMs && beganMs < point.timeMs)
-                    read.points.append({beganMs, read.last()});
-            }
-            if (read.isEmpty() || point.offset > read.last())
-                read.points.append(point);
-        }
-        if (const qint64 waitedMs = uncommittedMs(history, *each); waitedMs < patienceMs)
-            knownUntilMs = std::min(knownUntilMs, history.nowMs - waitedMs);
-    }
-    const qint64 fromMs = std::max(history.fromMs, history.nowMs - 30 * 60'000);
-    const qint64 stepMs = std::max<qint64>(2, (history.nowMs - fromMs) / kPointsMax / 1000) * 1000;
-    QList<RatePoint> points;
-    for (qint64 toMs = (fromMs / stepMs + 2) * stepMs; toMs <= history.nowMs; toMs += stepMs) {
-        const qint64 sinceMs = std::max(fromMs, toMs - std::max(stepMs, kAveragedMs));
-        double read = 0;
-        for (const auto& trail : std::as_const(reads))
-            read += trail.at(toMs) - trail.at(sinceMs);
-        const bool isSeen = std::ranges::all_of(partitions, [&](const auto* each) {
-            return each->log.ends.isEmpty() || each->log.ends.points.last().timeMs >= toMs;
-        });
-        constexpr double kGap = std::numeric_limits<double>::quiet_NaN();
-        points.append({toMs, isSeen ? writeRate(partitions, sinceMs, toMs) : kGap,
-                       isSeen && toMs <= knownUntilMs ? read * 1000 / static_cast<double>(toMs - sinceMs) : kGap});
-    }
-    return points;
 }
 
 } // namespace models::diagnosis

@@ -8,8 +8,6 @@ namespace models::diagnosis {
 
 /// With a topic, only what concerns that topic is reported.
 Diagnosis diagnose(const History& history, const QString& topic = {});
-/// Each rate is averaged over the time between two commits, or it would be a row of spikes.
-QList<RatePoint> ratesOf(const History& history, const QString& topic = {});
 
 /// The words of the command that moves the group past its next message in this partition.
 QStringList skipCommand(const QString& group, const PartitionHistory& partition);

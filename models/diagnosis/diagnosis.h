@@ -132,11 +132,4 @@ struct Diagnosis {
 /// "ok", "warning", "error" or "off", as StateRole has it.
 QString stateOf(Cause cause);
 
-/// One point of the chart of messages written against messages read. NaN is a gap.
-struct RatePoint {
-    qint64 timeMs = 0;
-    double written = 0;
-    double read = 0;
-};
-
 } // namespace models::diagnosis

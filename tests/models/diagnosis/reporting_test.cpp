@@ -134,28 +134,13 @@ private slots:
         scene.addPartitions({10});
         scene.addMembers({100});
         scene.watch(30);
-        QVERIFY(scene.recorder.takeInquiry().isEmpty());
+        QVERIFY(scene.inquirer.takeInquiry(scene.recorder.timeline()).isEmpty());
         scene.consumers[0].speed = 1;
         scene.watch(30);
-        const Inquiry inquiry = scene.recorder.takeInquiry();
+        const Inquiry inquiry = scene.inquirer.takeInquiry(scene.recorder.timeline());
         QVERIFY(inquiry.quotas && inquiry.earlierEnds.size() == 1 && inquiry.retention.isEmpty());
-        QVERIFY(scene.recorder.takeInquiry().isEmpty());
-        QCOMPARE(scene.recorder.takeInquiry(u"billing"_s).retention.values(), QStringList{u"orders"_s});
-    }
-
-    void theChartHasNoSpikesAtCommitsAndTheHistoryIsBounded() {
-        Scene scene;
-        scene.addPartitions({20});
-        scene.addMembers({100}, 30'000);
-        scene.watch(600);
-        QVERIFY(scene.history().partitions[0].log.ends.points.size() < 130);
-        int known = 0;
-        for (const auto& point : ratesOf(scene.history()).mid(15))
-            if (!std::isnan(point.read)) {
-                ++known;
-                QVERIFY(std::abs(point.written - 20) < 4 && std::abs(point.read - 20) < 4);
-            }
-        QVERIFY(known > 100);
+        QVERIFY(scene.inquirer.takeInquiry(scene.recorder.timeline()).isEmpty());
+        QCOMPARE(scene.inquirer.takeInquiry(scene.recorder.timeline(), u"billing"_s).retention.values(), QStringList{u"orders"_s});
     }
 
     void aSessionsGroupIsUnknownOnceItIsStale() {

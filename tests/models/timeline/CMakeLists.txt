@@ -1,0 +1,2 @@
+samsa_test(models_timeline_test LABEL unit SOURCES trail_test.cpp
+  LIBS models_timeline)
