@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
 #include "ui/charts/chart_legend.h"
+#include "ui/charts/chart_plot.h"
 #include "ui/charts/chart_table.h"
 #include "ui/charts/time_chart.h"
 #include "ui/theme/style.h"
@@ -50,10 +51,15 @@ QImage TimeChart::picture() {
     wide.resize(kPlotSize);
     wide.m_plot->fit(kPlotSize);
     wide.m_lines = m_lines;
+    wide.m_leftOut = m_leftOut;
+    wide.m_showsTraces = m_showsTraces;
     wide.refresh();
+    wide.m_legend->resize(kPlotSize.width(), wide.m_legend->sizeHint().height());
     const QPixmap plot = wide.m_plot->picture(kScale);
 
-    QImage image(QSize(kPlotSize.width() + 2 * kMargin, kPlotSize.height() + kHeadHeight + 2 * kMargin) * kScale, QImage::Format_RGB32);
+    const int legendTop = kMargin + kHeadHeight + kPlotSize.height() + theme::kGap;
+    QImage image(QSize(kPlotSize.width() + 2 * kMargin, legendTop + wide.m_legend->height() + kMargin) * kScale,
+                 QImage::Format_RGB32);
     image.fill(t.panel);
     QPainter painter(&image);
     painter.setRenderHint(QPainter::Antialiasing);
@@ -71,19 +77,7 @@ QImage TimeChart::picture() {
                                       models::format::clock(m_axis->fromMs(), false),
                                   momentLabel(m_axis->toMs(), m_axis->fromMs()));
     painter.drawText(head.adjusted(titleWidth + 14, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, when);
-    // Names from the right end on, as far as there is room beside the title.
-    int right = head.right();
-    const int least = head.left() + titleWidth + 14 + painter.fontMetrics().horizontalAdvance(when) + 24;
-    for (qsizetype i = m_lines.size(); i-- > 0;) {
-        const QString name = painter.fontMetrics().elidedText(m_lines[i].name, Qt::ElideMiddle, 220);
-        const int width = painter.fontMetrics().horizontalAdvance(name);
-        if (right - width - 16 < least)
-            break;
-        painter.setPen(t.ink2);
-        painter.drawText(QRect(right - width, head.top(), width + 1, head.height()), Qt::AlignVCenter | Qt::TextSingleLine, name);
-        theme::drawBox(&painter, QRectF(right - width - 16, head.center().y() - 1, 10, 3), t.series[static_cast<std::size_t>(m_colours.value(m_lines[i].name)) % t.series.size()], {}, 1.5);
-        right -= width + 34;
-    }
+    wide.m_legend->render(&painter, QPoint(kMargin, legendTop), {}, QWidget::DrawChildren);
     painter.end();
     image.setDotsPerMeterX(static_cast<int>(3780 * kScale)); // not before: fonts are in points
     image.setDotsPerMeterY(static_cast<int>(3780 * kScale));

@@ -1,92 +1,117 @@
 #include "ui/charts/chart_legend.h"
 
+#include "models/base/format.h"
+#include "ui/charts/chart_plot.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 
-#include <QEvent>
+#include <QHelpEvent>
 #include <QPainter>
+#include <QToolTip>
 
 namespace ui::charts {
 namespace {
-constexpr int kDash = 10;
-constexpr int kDashGap = 6;
-constexpr int kEntryGap = 18;
-constexpr int kNameMax = 170, kNameMin = 130; ///< A name that is cut further cannot be recognized.
+
+constexpr int kDashWidth = 10;
+constexpr int kNameIndent = 16;
+constexpr int kLegendColumnGap = 28;
+constexpr int kLegendValueRoom = 90;
+
+int legendRowsFor(qsizetype entries) {
+    return static_cast<int>((entries + 1) / 2);
+}
+
 } // namespace
 
-ChartLegend::ChartLegend(QWidget* parent) : QWidget(parent) { setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); }
+ChartLegend::ChartLegend(QWidget* parent)
+    : QWidget(parent) {
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    setLayoutDirection(Qt::LeftToRight); // Time runs that way in every language.
+}
 
-void ChartLegend::setEntries(const QStringList& names, const QVector<int>& colours) {
-    if (names == m_names && colours == m_colours)
+void ChartLegend::setEntries(const QList<Entry>& entries) {
+    if (entries == m_entries)
         return;
-    m_names = names;
-    m_colours = colours;
-    setToolTip(names.join(QStringLiteral(", ")).toHtmlEscaped());
+    const bool hasSameNames = std::ranges::equal(entries, m_entries, {}, &Entry::name, &Entry::name);
+    m_entries = entries;
+    update();
+    if (hasSameNames)
+        return;
+    QStringList names;
+    for (const auto& entry : entries)
+        names.append(entry.wholeName);
     setAccessibleName(tr("Lines: %1").arg(names.join(QStringLiteral(", "))));
     updateGeometry();
-    update();
 }
 
-int ChartLegend::widthOf(const QString& name, int most) const {
-    return kDash + kDashGap + std::min(most, theme::textWidth(theme::of(this).font(theme::Face::Small), name) + 1);
+void ChartLegend::reserve(int entries) {
+    m_reserved = entries;
+    updateGeometry();
 }
 
-int ChartLegend::widthAt(int most) const {
-    int width = 0;
-    for (const auto& name : m_names)
-        width += widthOf(name, most) + (width > 0 ? kEntryGap : 0);
-    return width;
+int ChartLegend::rowHeight() const {
+    return QFontMetrics(theme::of(this).font(theme::Face::Small)).height() + 5;
+}
+
+/// It does not depend on the values, so that nothing moves when they change.
+int ChartLegend::wantedColumnWidth() const {
+    constexpr int kNameRoomMin = 160;
+    const QFont font = theme::of(this).font(theme::Face::Small);
+    int names = theme::scaled(this, kNameRoomMin);
+    for (const auto& entry : m_entries)
+        names = std::max(names, theme::textWidth(font, entry.name));
+    return kNameIndent + names + theme::scaled(this, kLegendValueRoom);
+}
+
+QRect ChartLegend::rectOf(qsizetype entry) const {
+    const int rows = legendRowsFor(m_entries.size());
+    const int room = m_entries.size() == 1 ? width() : (width() - kLegendColumnGap) / 2;
+    const int column = std::min(room, wantedColumnWidth());
+    return {static_cast<int>(entry / rows) * (column + kLegendColumnGap), static_cast<int>(entry % rows) * rowHeight(),
+            column, rowHeight()};
 }
 
 QSize ChartLegend::sizeHint() const {
-    return {widthAt(kNameMax), std::max(20, QFontMetrics(theme::of(this).font(theme::Face::Small)).height())};
+    const int width = m_entries.size() > 1 ? 2 * wantedColumnWidth() + kLegendColumnGap : wantedColumnWidth();
+    return {width, legendRowsFor(std::max(m_entries.size(), m_reserved)) * rowHeight()};
 }
 
 QSize ChartLegend::minimumSizeHint() const {
-    return {std::min(sizeHint().width(), 130), sizeHint().height()};
+    return {theme::scaled(this, 180), sizeHint().height()};
 }
 
 void ChartLegend::paintEvent(QPaintEvent*) {
     const theme::Theme& t = theme::of(this);
     QPainter painter(this);
-    const QFont font = t.font(theme::Face::Small);
-    // Left to right from where the last one ends at the right edge, whatever the direction of the language: the chart's time does too.
-    qsizetype shown = m_names.size();
-    int most = kNameMax;
-    while (most > kNameMin && widthAt(most) > width())
-        most -= 4;
-    int used = widthAt(most);
-    const auto more = [&] { return tr("and %1 more").arg(m_names.size() - shown); };
-    while (shown > 0 && used + (shown < m_names.size() ? kEntryGap + theme::textWidth(font, more()) : 0) > width())
-        used -= widthOf(m_names[--shown], most) + kEntryGap;
-    if (shown == 0 && !m_names.isEmpty()) { // one name says more than "and 4 more"
-        shown = 1;
-        const int counted = m_names.size() > 1 ? kEntryGap + theme::textWidth(font, more()) : 0;
-        most = std::max(0, width() - counted - kDash - kDashGap);
-        used = widthOf(m_names.first(), most);
-    }
-    const int rest = shown < m_names.size() ? theme::textWidth(font, more()) : 0;
-    int x = width() - std::max(0, used) - (rest > 0 ? rest + (shown > 0 ? kEntryGap : 0) : 0);
-    for (qsizetype i = 0; i < shown; ++i) {
-        const int wide = widthOf(m_names[i], most);
-        const QColor colour = t.series[static_cast<std::size_t>(m_colours.value(i)) % t.series.size()];
-        theme::drawBox(&painter, QRectF(x, height() / 2.0 - 1.5, kDash, 3), colour, {}, 1.5);
-        painter.setPen(t.ink2);
-        theme::drawLine(&painter, font, QRect(x + kDash + kDashGap, 0, wide - kDash - kDashGap, height()),
-                        Qt::AlignVCenter | Qt::AlignLeft,
-                        theme::elided(font, m_names[i], Qt::ElideMiddle, wide - kDash - kDashGap));
-        x += wide + kEntryGap;
-    }
-    if (rest > 0) {
-        painter.setPen(t.ink3);
-        theme::drawLine(&painter, font, QRect(x, 0, rest + 1, height()), Qt::AlignVCenter | Qt::AlignLeft, more());
+    const QFont nameFont = t.font(theme::Face::Small);
+    const QFont valueFont = t.font(theme::Face::SmallMedium);
+    for (qsizetype i = 0; i < m_entries.size(); ++i) {
+        const Entry& entry = m_entries[i];
+        const QRect box = rectOf(i);
+        theme::drawBox(&painter, QRectF(box.left(), box.center().y() - 0.5, kDashWidth, 3), lineColour(t, entry.colour),
+                       {}, 1.5);
+        painter.setPen(t.ink);
+        theme::drawLine(&painter, valueFont, box, Qt::AlignVCenter | Qt::AlignRight, entry.value);
+        const QRect name = box.adjusted(kNameIndent, 0, -theme::textWidth(valueFont, entry.value) - theme::kGap, 0);
+        painter.setPen(entry.colour == kOthersColour ? t.ink3 : t.ink2);
+        theme::drawLine(&painter, nameFont, name, Qt::AlignVCenter | Qt::AlignLeft,
+                        theme::elided(nameFont, models::format::inOrder(entry.name), Qt::ElideMiddle, name.width()));
     }
 }
 
 bool ChartLegend::event(QEvent* event) {
     if (event->type() == QEvent::StyleChange || event->type() == QEvent::FontChange)
         updateGeometry();
-    return QWidget::event(event);
+    if (event->type() != QEvent::ToolTip)
+        return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    for (qsizetype i = 0; i < m_entries.size(); ++i) {
+        if (!rectOf(i).contains(help->pos()))
+            continue;
+        const QString name = models::format::inOrder(m_entries[i].wholeName).toHtmlEscaped();
+        QToolTip::showText(help->globalPos(), QStringLiteral("<nobr>%1</nobr>").arg(name), this, rectOf(i));
+    }
+    return true;
 }
 
 } // namespace ui::charts

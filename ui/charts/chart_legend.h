@@ -1,9 +1,7 @@
 #pragma once
-// The names of a chart's lines with their colours, in one line. Where it is short all are shortened, in the middle;
-// those that still find no room are counted.
+// A chart's lines with their colors and values, in two columns. The tooltip of an entry has its whole name.
 
-#include <QStringList>
-#include <QVector>
+#include <QList>
 #include <QWidget>
 
 namespace ui::charts {
@@ -11,9 +9,19 @@ namespace ui::charts {
 class ChartLegend : public QWidget {
     Q_OBJECT
 public:
+    struct Entry {
+        QString name;
+        QString wholeName;
+        int colour = 0; ///< As lineColour() takes it.
+        QString value = {};
+        bool operator==(const Entry&) const = default;
+    };
+
     explicit ChartLegend(QWidget* parent = nullptr);
-    /// `colours`: index into Theme::series of each name.
-    void setEntries(const QStringList& names, const QVector<int>& colours);
+    void setEntries(const QList<Entry>& entries);
+    [[nodiscard]] const QList<Entry>& entries() const { return m_entries; }
+    /// Keeps the height of this many entries, however few there are.
+    void reserve(int entries);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
@@ -22,10 +30,12 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    [[nodiscard]] int widthOf(const QString& name, int most) const;
-    [[nodiscard]] int widthAt(int most) const; ///< of all, with names of `most` pixels at most
-    QStringList m_names;
-    QVector<int> m_colours;
+    [[nodiscard]] int rowHeight() const;
+    [[nodiscard]] int wantedColumnWidth() const;
+    [[nodiscard]] QRect rectOf(qsizetype entry) const;
+
+    QList<Entry> m_entries;
+    qsizetype m_reserved = 1;
 };
 
 } // namespace ui::charts

@@ -11,7 +11,7 @@
 namespace ui::charts {
 namespace {
 
-constexpr int kTimeLabelDistancePx = 84;
+constexpr int kTimeLabelDistancePx = 64;
 
 class ValueTicker : public QCPAxisTicker {
 public:
@@ -56,7 +56,7 @@ public:
         for (const auto time : all.timesMs) {
             // A label that would be cut at the edge is left out.
             const double x = (static_cast<double>(time - from)) / static_cast<double>(std::max<qint64>(1, to - from)) * widthPx;
-            if (x < distancePx / 4.0 || x > widthPx - distancePx / 4.0)
+            if (x < distancePx / 4.0 || x > widthPx - distancePx / 3.0)
                 continue;
             ticks.append(static_cast<double>(time) / 1000.0);
             if (labels)
@@ -66,6 +66,12 @@ public:
 };
 
 } // namespace
+
+QColor lineColour(const theme::Theme& theme, int colour) {
+    if (colour == kOthersColour)
+        return theme::mix(theme.ink3, theme.panel, 0.75);
+    return theme.series[static_cast<std::size_t>(colour) % theme.series.size()];
+}
 
 class ChartPlot::Surface : public QCustomPlot {
 public:
@@ -85,11 +91,12 @@ public:
             axis->setTickLabelPadding(8);
             axis->grid()->setSubGridVisible(false);
         }
+        xAxis->setTickLabelPadding(10);
         xAxis->grid()->setVisible(false);
         axisRect()->setMinimumMargins(QMargins(46, 13, 5, 10));
         plotLayout()->setMargins(QMargins(0, 0, 0, 0));
         setNoAntialiasingOnDrag(false);
-        setAntialiasedElements(QCP::aePlottables | QCP::aeFills);
+        setAntialiasedElements(QCP::aePlottables);
     }
     QSharedPointer<ValueTicker> values;
     QSharedPointer<TimeTicker> times;
@@ -133,14 +140,12 @@ void ChartPlot::applyTheme() {
     const QPen hairline(t.line, 1);
     m_surface->yAxis->grid()->setPen(hairline);
     m_surface->yAxis->grid()->setZeroLinePen(hairline);
-    m_surface->times->distancePx = std::max(kTimeLabelDistancePx, QFontMetrics(font).horizontalAdvance(QStringLiteral("00:00:00")) + 28);
+    m_surface->times->distancePx =
+        std::max(kTimeLabelDistancePx, QFontMetrics(font).horizontalAdvance(QStringLiteral("00:00:00")) + 16);
     for (int i = 0; i < m_surface->graphCount(); ++i) {
-        const Line& line = m_lines.at(i);
-        const QColor colour = t.series[static_cast<std::size_t>(line.colour) % t.series.size()];
+        // Round joins would be an arc at each point, and look the same.
         m_surface->graph(i)->setPen(
-            QPen(colour, 1.5, Qt::SolidLine, Qt::FlatCap,
-                 Qt::BevelJoin)); // round ones are an arc at each of a thousand points, and look the same
-        m_surface->graph(i)->setBrush(line.filled ? QBrush(theme::mix(colour, t.panel, 0.13)) : QBrush(Qt::NoBrush));
+            QPen(lineColour(t, m_lines.at(i).colour), 1.5, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin));
     }
 }
 
@@ -152,7 +157,6 @@ void ChartPlot::setTime(qint64 fromMs, qint64 toMs) {
 
 void ChartPlot::setScale(const ValueScale& scale, Unit unit) {
     m_scale = scale;
-    m_unit = unit;
     m_surface->values->scale = scale;
     m_surface->values->unit = unit;
 }
@@ -170,15 +174,15 @@ void ChartPlot::setLines(const QVector<Line>& lines) {
         m_surface->removeGraph(m_surface->graphCount() - 1);
     while (m_surface->graphCount() < lines.size()) {
         auto* graph = m_surface->addGraph();
-        graph->setAdaptiveSampling(false); // it gets two points a column already
+        graph->setAdaptiveSampling(false); // It gets fewer points than pixels.
         graph->setSelectable(QCP::stNone);
     }
-    m_lines = lines;
-    for (qsizetype i = 0; i < lines.size(); ++i) {
+    m_lines = {lines.crbegin(), lines.crend()};
+    for (qsizetype i = 0; i < m_lines.size(); ++i) {
         QVector<QCPGraphData> samples;
-        samples.reserve(lines[i].points.size());
-        for (const auto& point : lines[i].points)
-            samples.append({point.key, point.value});
+        samples.reserve(m_lines.at(i).points.size());
+        for (const auto& point : m_lines.at(i).points)
+            samples.append({static_cast<double>(point.timeMs) / 1000, std::min(point.value, m_scale.top)});
         m_surface->graph(static_cast<int>(i))->data()->set(samples, true);
     }
     applyTheme();

@@ -14,21 +14,27 @@ class QPixmap;
 
 namespace ui::charts {
 
+/// The color of the line for all others.
+inline constexpr int kOthersColour = -1;
+/// `colour` is an index into Theme::series, or kOthersColour.
+QColor lineColour(const theme::Theme& theme, int colour);
+
 class ChartPlot : public QWidget {
     Q_OBJECT
 public:
     struct Line {
         QVector<ChartPoint> points;
-        int colour = 0; ///< index into Theme::series
-        bool filled = false;
+        int colour = 0; ///< As lineColour() takes it.
     };
     explicit ChartPlot(QWidget* parent = nullptr);
     ~ChartPlot() override;
 
     void setTime(qint64 fromMs, qint64 toMs);
     void setScale(const ValueScale& scale, Unit unit);
+    [[nodiscard]] const ValueScale& scale() const { return m_scale; }
     /// So many pixels stay free of lines above the top of the scale; at most a third of the plot.
     void setHeadroom(int pixels);
+    /// The first line lies on top. Values above the scale are drawn at its top, so set the scale first.
     void setLines(const QVector<Line>& lines);
     /// Painted over the lines, in this widget's coordinates.
     void setOverlay(std::function<void(QPainter*)> paint);
@@ -59,7 +65,6 @@ private:
     [[nodiscard]] double rangeTop() const; ///< the value at the upper edge
     ValueScale m_scale;
     int m_headroom = 0;
-    Unit m_unit = Unit::Messages;
     qint64 m_fromMs = 0;
     qint64 m_toMs = 1;
 };

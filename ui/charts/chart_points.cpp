@@ -7,64 +7,141 @@
 #include <QDateTime>
 #include <array>
 #include <cmath>
+#include <map>
+#include <numeric>
 
 namespace ui::charts {
 namespace {
 
 bool isBytes(Unit unit) { return unit == Unit::Bytes || unit == Unit::BytesPerSecond; }
 
+ValueScale durationScaleFor(double wantedMs) {
+    static constexpr std::array<double, 15> kStepsSeconds{5,   10,   15,   30,   60,     120,    300,   600,
+                                                          900, 1800, 3600, 7200, 10'800, 21'600, 43'200};
+    constexpr double kStepsMin = 2;
+    constexpr double kStepsMax = 4;
+    constexpr auto kDay = static_cast<double>(models::metrics::kDayMs);
+    const auto found = std::ranges::lower_bound(kStepsSeconds, wantedMs / kStepsMax / 1000);
+    const double step = found != kStepsSeconds.end() ? *found * 1000 : std::ceil(wantedMs / kStepsMax / kDay) * kDay;
+    return {std::max(kStepsMin, std::ceil(wantedMs / step)) * step, step};
+}
+
+/// Rounds to whole seconds, and from ten minutes on to whole minutes.
+QString durationText(double ms, const QLocale& locale) {
+    constexpr double kCoarseFromMs = 10 * models::metrics::kMinuteMs;
+    const qint64 unitMs = ms < kCoarseFromMs ? 1000 : models::metrics::kMinuteMs;
+    const qint64 rounded = std::llround(ms / static_cast<double>(unitMs)) * unitMs;
+    return rounded == 0 ? Text::tr("0 s") : models::format::duration(rounded, locale);
+}
+
 } // namespace
 
-QVector<ChartPoint> pointsOf(const QList<models::metrics::Bucket>& buckets) {
+int columnsFor(qint64 spanMs, int widthPx) {
+    constexpr int kColumnPxMin = 3;
+    constexpr qint64 kColumnMsMin = 5000;
+    constexpr qint64 kColumnsMin = 12;
+    return static_cast<int>(std::max(kColumnsMin, std::min<qint64>(widthPx / kColumnPxMin, spanMs / kColumnMsMin)));
+}
+
+QVector<ChartPoint> pointsOf(const QList<models::metrics::Bucket>& buckets, qint64 nowMs) {
     QVector<ChartPoint> points;
-    points.reserve(buckets.size() * 2);
-    double last = models::metrics::kGap;
-    for (const auto& bucket : buckets) {
-        const double start = static_cast<double>(bucket.startMs) / 1000.0;
+    for (qsizetype i = 0; i < buckets.size() && buckets[i].startMs <= nowMs; ++i) {
+        const auto& bucket = buckets[i];
         if (bucket.isGap()) {
-            points.append({start, models::metrics::kGap});
-            last = models::metrics::kGap;
+            points.append({bucket.startMs, models::metrics::kGap});
             continue;
         }
-        if (bucket.min == bucket.max) {
-            points.append({start, bucket.min});
-            last = bucket.min;
-            continue;
-        }
-        const double half = static_cast<double>(bucket.endMs - bucket.startMs) / 2000.0;
-        // The extreme nearer to where the line comes from stands first.
-        const bool minFirst = std::isnan(last) || std::abs(last - bucket.min) <= std::abs(last - bucket.max);
-        points.append({start, minFirst ? bucket.min : bucket.max});
-        last = minFirst ? bucket.max : bucket.min;
-        points.append({start + half, last});
+        if (i == 0 || buckets[i - 1].isGap())
+            points.append({bucket.startMs, bucket.mean});
+        points.append({std::min(std::midpoint(bucket.startMs, bucket.endMs), nowMs), bucket.mean});
+        if (i + 1 == buckets.size() || buckets[i + 1].isGap())
+            points.append({std::min(bucket.endMs, nowMs), bucket.mean});
     }
     return points;
 }
 
-QList<models::metrics::Bucket> averaged(const QList<models::metrics::Bucket>& buckets) {
-    auto result = buckets;
-    for (qsizetype i = 0; i < buckets.size(); ++i) {
-        double sum = 0;
-        qsizetype count = 0;
-        for (;
-             count <= i && !buckets[i - count].isGap() && buckets[i].endMs - buckets[i - count].startMs <= kRateMeanMs;
-             ++count)
-            sum += buckets[i - count].mean;
-        if (count > 0)
-            result[i].min = result[i].max = result[i].mean = sum / static_cast<double>(count);
-    }
-    return result;
+double drawnValueAt(const QVector<ChartPoint>& points, qint64 timeMs) {
+    const auto after = std::ranges::lower_bound(points, timeMs, {}, &ChartPoint::timeMs);
+    if (after != points.end() && after->timeMs == timeMs)
+        return after->value;
+    if (after == points.begin() || after == points.end())
+        return models::metrics::kGap;
+    const auto before = after - 1;
+    if (std::isnan(before->value) || std::isnan(after->value))
+        return models::metrics::kGap;
+    return timeMs - before->timeMs < after->timeMs - timeMs ? before->value : after->value;
 }
 
-Cut alignedCut(qint64 fromMs, qint64 toMs, int columns) {
-    if (columns <= 0 || toMs <= fromMs)
-        return {};
-    const qint64 width = std::max<qint64>(1, (toMs - fromMs + columns - 1) / columns);
-    Cut cut;
-    cut.fromMs = fromMs - fromMs % width;
-    cut.columns = static_cast<int>((toMs - cut.fromMs + width - 1) / width);
-    cut.toMs = cut.fromMs + cut.columns * width;
-    return cut;
+QVector<ChartPoint> peaksAbove(const QVector<ChartPoint>& points, double top) {
+    QVector<ChartPoint> peaks;
+    bool wasAbove = false;
+    for (const auto& point : points) {
+        const bool isAbove = point.value > top;
+        if (isAbove && !wasAbove)
+            peaks.append(point);
+        else if (isAbove && point.value >= peaks.last().value)
+            peaks.last() = point;
+        wasAbove = isAbove;
+    }
+    return peaks;
+}
+
+QList<Stretch> drawnStretches(const QList<QVector<ChartPoint>>& lines) {
+    QList<Stretch> segments;
+    for (const auto& points : lines)
+        for (qsizetype i = 1; i < points.size(); ++i)
+            if (!std::isnan(points[i - 1].value) && !std::isnan(points[i].value))
+                segments.append({points[i - 1].timeMs, points[i].timeMs});
+    std::ranges::sort(segments, {}, &Stretch::fromMs);
+    QList<Stretch> merged;
+    for (const auto& segment : std::as_const(segments)) {
+        if (merged.isEmpty() || segment.fromMs > merged.last().toMs)
+            merged.append(segment);
+        else
+            merged.last().toMs = std::max(merged.last().toMs, segment.toMs);
+    }
+    return merged;
+}
+
+QList<Stretch> stretchesOutside(const QList<Stretch>& stretches, const Stretch& whole) {
+    QList<Stretch> outside;
+    qint64 fromMs = whole.fromMs;
+    for (const auto& stretch : stretches + QList<Stretch>{{whole.toMs, whole.toMs}}) {
+        if (const qint64 toMs = std::min(stretch.fromMs, whole.toMs); fromMs < toMs)
+            outside.append({fromMs, toMs});
+        fromMs = std::max(fromMs, stretch.toMs);
+    }
+    return outside;
+}
+
+double highestToShow(const QList<QVector<ChartPoint>>& lines, qint64 spanMs, qint64 stepMs) {
+    constexpr qint64 kBriefMsMin = 20'000;
+    constexpr qint64 kBriefPartOfSpan = 30;
+    constexpr qint64 kBriefPartOfMeasured = 3;
+    constexpr double kSpikeTimesTheRest = 4;
+    std::map<qint64, double> highestOfColumn;
+    double current = 0;
+    for (const auto& points : lines) {
+        for (const auto& point : points) {
+            if (std::isnan(point.value))
+                continue;
+            double& highest = highestOfColumn[(point.timeMs - 1) / stepMs];
+            highest = std::max(highest, point.value);
+        }
+        if (!points.isEmpty())
+            current = std::fmax(current, points.last().value);
+    }
+    if (highestOfColumn.empty())
+        return 0;
+    QList<double> values;
+    for (const auto& column : highestOfColumn)
+        values.append(column.second);
+    std::ranges::sort(values, std::greater());
+    const qint64 briefColumns = std::max(kBriefMsMin, spanMs / kBriefPartOfSpan) / stepMs + 1;
+    const double rest = std::max(current, values[std::min(briefColumns, values.size() / kBriefPartOfMeasured)]);
+    if (rest <= 0)
+        return values.first();
+    return *std::ranges::lower_bound(values, kSpikeTimesTheRest * rest, std::greater());
 }
 
 ValueScale scaleFor(double highest, Unit unit, const ValueScale& before) {
@@ -77,6 +154,8 @@ ValueScale scaleFor(double highest, Unit unit, const ValueScale& before) {
     const double raw = std::max(wanted / 4, floor);
     if (before.top >= wanted && before.top > 0 && before.top <= std::max(2 * wanted, floor * 4))
         return before;
+    if (unit == Unit::Duration)
+        return durationScaleFor(wanted);
     const double power = std::pow(10.0, std::floor(std::log10(raw)));
     for (const double factor : kSteps) {
         const bool whole = unit != Unit::Messages || power >= 10 || factor == std::floor(factor);
@@ -93,7 +172,7 @@ QString axisLabel(double value, const ValueScale& scale, Unit unit, const QLocal
     static const std::array<const char*, 6> kBytes{"B", "kB", "MB", "GB", "TB", "PB"};
     if (value < scale.step / 2)
         return locale.toString(0);
-    if (unit == Unit::Milliseconds || unit == Unit::Percent)
+    if (unit == Unit::Milliseconds || unit == Unit::Percent || unit == Unit::Duration)
         return valueText(value, unit, locale);
     // Counts have the units of format::countShort().
     const bool isChinese =
@@ -132,6 +211,8 @@ QString valueText(double value, Unit unit, const QLocale& locale) {
         return Text::tr("%1 ms").arg(locale.toString(value, 'f', value < 10 && value != std::floor(value) ? 1 : 0));
     case Unit::Percent:
         return models::format::percent(value / 100, locale);
+    case Unit::Duration:
+        return durationText(value, locale);
     }
     return {};
 }
@@ -160,8 +241,11 @@ TimeTicks timeTicks(qint64 fromMs, qint64 toMs, int widthPx, int minDistancePx, 
 }
 
 QString timeLabel(qint64 timeMs, qint64 stepMs, const QLocale& locale) {
+    constexpr qint64 kClockChangeMs = 2 * models::metrics::kHourMs; // Daylight saving time moves ticks off midnight.
+    if (stepMs >= models::metrics::kDayMs)
+        return models::format::day(models::zone::at(timeMs + kClockChangeMs).date(), false, locale);
     const auto time = models::zone::at(timeMs);
-    if (stepMs >= 86'400'000)
+    if (time.time() == QTime(0, 0))
         return models::format::day(time.date(), false, locale);
     return time.toString(stepMs >= 60'000 ? QStringLiteral("HH:mm") : QStringLiteral("HH:mm:ss"));
 }

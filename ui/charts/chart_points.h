@@ -10,33 +10,41 @@
 
 namespace ui::charts {
 
-enum class Unit { Messages, MessagesPerSecond, Bytes, BytesPerSecond, Milliseconds, Percent };
+/// A Duration is in milliseconds, too, but reads as "42 min".
+enum class Unit { Messages, MessagesPerSecond, Bytes, BytesPerSecond, Milliseconds, Percent, Duration };
 
-/// A point of a line: seconds since 1970, value; NaN = the line ends here and begins again after.
+/// A value of NaN says that the line ends here, and begins again with the next point.
 struct ChartPoint {
-    double key = 0;
+    qint64 timeMs = 0;
     double value = 0;
 };
 
-/// At most two points for each bucket: its extremes, in the order that keeps the line short. A gap gives one NaN.
-QVector<ChartPoint> pointsOf(const QList<models::metrics::Bucket>& buckets);
-
-/// A rate is counted once a second, so a few messages make it jump. Charts draw its mean over this time.
-inline constexpr qint64 kRateMeanMs = 5000;
-/// Gives each bucket the mean of those that began within kRateMeanMs before it. A gap starts the mean again, and a
-/// bucket that is longer keeps its extremes.
-QList<models::metrics::Bucket> averaged(const QList<models::metrics::Bucket>& buckets);
-
-/// The span of a cut so that columns stand still while the window moves: `from` and `to` lie on multiples of a column's width, and
-/// together they cover [fromMs, toMs) in at most `columns` + 2 columns.
-struct Cut {
+struct Stretch {
     qint64 fromMs = 0;
     qint64 toMs = 0;
-    int columns = 0;
+    bool operator==(const Stretch&) const = default;
+    [[nodiscard]] bool contains(qint64 timeMs) const { return timeMs >= fromMs && timeMs <= toMs; }
 };
-Cut alignedCut(qint64 fromMs, qint64 toMs, int columns);
 
-/// A value axis from 0 to `top` with a line every `step`; four steps.
+/// How many columns a chart cuts. They are a few pixels and a few seconds wide, so that their means make a calm line.
+int columnsFor(qint64 spanMs, int widthPx);
+/// One point with the mean in the middle of each column. A line also reaches the outer edges of its first and last
+/// columns, but not beyond `nowMs`.
+QVector<ChartPoint> pointsOf(const QList<models::metrics::Bucket>& buckets, qint64 nowMs);
+/// The value of the nearest point, or NaN where no line is drawn.
+double drawnValueAt(const QVector<ChartPoint>& points, qint64 timeMs);
+/// The highest point of each part of the line that lies above `top`.
+QVector<ChartPoint> peaksAbove(const QVector<ChartPoint>& points, double top);
+
+/// The stretches in which at least one line is drawn, oldest first.
+QList<Stretch> drawnStretches(const QList<QVector<ChartPoint>>& lines);
+/// The parts of `whole` that lie outside `stretches`, which are in order and do not overlap.
+QList<Stretch> stretchesOutside(const QList<Stretch>& stretches, const Stretch& whole);
+
+/// The highest value that the scale must hold. It leaves out a brief spike that has passed and would flatten the rest.
+double highestToShow(const QList<QVector<ChartPoint>>& lines, qint64 spanMs, qint64 stepMs);
+
+/// A value axis from 0 to `top` with a line every `step`.
 struct ValueScale {
     double top = 4;
     double step = 1;
@@ -56,7 +64,7 @@ struct TimeTicks {
     qint64 stepMs = 0;
 };
 TimeTicks timeTicks(qint64 fromMs, qint64 toMs, int widthPx, int minDistancePx, qint64 offsetFromUtcMs);
-/// "14:03:30" for steps below a minute, "14:03" above, "21 Nov" from a day on.
+/// "14:03:30" for steps below a minute, "14:03" above, "21 Nov" from a day on and at midnight.
 QString timeLabel(qint64 timeMs, qint64 stepMs, const QLocale& locale = QLocale());
 /// "14:03:30"; with the day in front where that is not the day of `nowMs`.
 QString momentLabel(qint64 timeMs, qint64 nowMs, const QLocale& locale = QLocale());

@@ -12,7 +12,7 @@
 namespace ui::charts {
 namespace {
 
-QList<models::Column> columnsFor(const QStringList& names) {
+QList<models::Column> tableColumnsFor(const QStringList& names) {
     QList<models::Column> columns{{QStringLiteral("time"), Text::tr("Time")}};
     for (qsizetype i = 0; i < names.size(); ++i)
         columns.append({QStringLiteral("line%1").arg(i), names[i], true});
@@ -26,7 +26,9 @@ bool ChartTableRow::operator==(const ChartTableRow& other) const {
     return timeMs == other.timeMs && std::equal(values.begin(), values.end(), other.values.begin(), other.values.end(), same);
 }
 
-ChartTableModel::ChartTableModel(const QStringList& names, Unit unit, QObject* parent) : SnapshotTableModel(columnsFor(names), parent), m_unit(unit) {}
+ChartTableModel::ChartTableModel(const QStringList& names, Unit unit, QObject* parent)
+    : SnapshotTableModel(tableColumnsFor(names), parent)
+    , m_unit(unit) {}
 
 QString ChartTableModel::keyOf(const ChartTableRow& row) const { return QString::number(row.timeMs); }
 

@@ -1,23 +1,25 @@
 #pragma once
-// Lines over time, from the series of a MetricsStore. No frame, horizontal hairlines only, the first line with a tint below it; marks
-// of what happened with a word each; the value under the pointer.
+// Lines over time, from the series of a MetricsStore. The time axis is solid where a line has values, and the other
+// stretches are hatched. Marks say what happened.
 //
 //     auto* chart = new TimeChart(tr("Messages per second"), Unit::MessagesPerSecond, session->metrics(), axis, card);
-//     card->head()->addWidget(chart->legend());
 //     card->body()->addWidget(chart, 1);
+//     card->body()->addWidget(chart->legend());
 //     chart->setLines({{tr("orders"), {Quantity::MessagesPerSecond, Scope::Topic, "orders"}}});
 //
-// Wheel or + and -: zoom. Drag or Shift+arrows: another time. Arrows: the cursor. Space: hold. Double click or Home: back to the present. T: the same as
-// a table. P, C: a picture, a CSV file. Follows its TimeAxis; asks for nothing while hidden. Interface thread.
+// Wheel or + and -: zoom. Drag or Shift+arrows: another time. Arrows: the cursor. Space: hold. Double click or Home:
+// back to the present. T: the same as a table. P, C: a picture, a CSV file. Follows its TimeAxis; asks for nothing
+// while hidden. Interface thread.
 
 #include "models/metrics/metrics_store.h"
 #include "models/metrics/past_view.h"
-#include "ui/charts/chart_plot.h"
+#include "ui/charts/chart_points.h"
 #include "ui/charts/time_axis.h"
 
 #include <QHash>
 #include <QPointer>
 #include <QWidget>
+#include <memory>
 
 class QAction;
 class QImage;
@@ -25,10 +27,13 @@ class QImage;
 namespace ui::charts {
 
 class ChartLegend;
+class ChartPlot;
+struct ChartScene;
+struct UnknownStretch;
 
 struct ChartLine {
-    QString name; ///< as in the legend
-    models::metrics::SeriesKey key;
+    QString name;                   ///< The legend drops the parts that the names of topics or groups share.
+    models::metrics::SeriesKey key; ///< The line of an othersKey() is gray.
     bool operator==(const ChartLine&) const = default;
 };
 
@@ -37,16 +42,21 @@ class TimeChart : public QWidget {
 public:
     /// `store` and `axis` must outlive the chart.
     TimeChart(const QString& title, Unit unit, const models::metrics::MetricsStore* store, TimeAxis* axis, QWidget* parent = nullptr);
+    ~TimeChart() override;
 
     void setTitle(const QString& title, Unit unit);
-    /// In this order; the first is filled. A name keeps its colour as long as the chart lives, unless more than six compete.
-    void setLines(const QList<ChartLine>& lines);
+    /// A name keeps its color as long as the chart lives, unless more than six compete. The entities of `leftOut` have
+    /// no line, and do not count in the line of an othersKey().
+    void setLines(const QList<ChartLine>& lines, const QList<models::metrics::SeriesKey>& leftOut = {});
     [[nodiscard]] const QList<ChartLine>& lines() const { return m_lines; }
-    /// The names with their colours, for the head of the card. The chart's; place it once.
-    [[nodiscard]] QWidget* legend() const;
-    /// Index into Theme::series.
+    /// The lines with their values, which are the newest or those under the cursor. Place it once, below the chart. It
+    /// keeps the height of `linesReserved` lines. Without a legend, the values stand beside the cursor.
+    [[nodiscard]] QWidget* legend(int linesReserved = 1);
+    /// "Full names: prod.eu-west-1.*.v1", or nothing if the legend shows whole names.
+    [[nodiscard]] QString namesNote() const;
     /// A small button with all that can be done with the chart, for the head of the card. Place it once.
     [[nodiscard]] QWidget* menuButton();
+    /// An index into Theme::series.
     [[nodiscard]] int colourOf(const QString& name) const { return m_colours.value(name, 0); }
     /// Text in the middle while there is nothing to draw.
     void setEmptyText(const QString& text);
@@ -95,25 +105,17 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    void refresh();
-    void follow();
-    [[nodiscard]] QList<double> newest() const;
-    [[nodiscard]] QList<struct ChartTableRow> rows() const;
     void makeActions();
+    void assignColours(const QList<ChartLine>& before);
+    [[nodiscard]] Stretch shownTime() const;
+    void follow();
+    /// Cuts the lines again, and draws them if that changes a pixel.
+    void refresh();
+    [[nodiscard]] ChartScene cutScene(const Stretch& time, int columns) const;
+    [[nodiscard]] UnknownStretch explain(const Stretch& time) const;
+    void showValues();
+    [[nodiscard]] QList<struct ChartTableRow> rows() const;
     void paintOver(QPainter* painter);
-    struct PlacedMark {
-        models::metrics::Mark mark;
-        double x;
-        QRect word; ///< empty: no room
-    };
-    struct PlacedMarks {
-        QVector<PlacedMark> marks;
-        int rows = 0; ///< of words
-    };
-    [[nodiscard]] PlacedMarks placeMarks(const QRect& plot) const;
-    void paintMarks(QPainter* painter, const QRect& plot) const;
-    void paintSourceNote(QPainter* painter, const QRect& plot) const;
-    void paintCursor(QPainter* painter, const QRect& plot) const;
     void moveCursor(int steps);
 
     QString m_title;
@@ -124,19 +126,16 @@ private:
     ChartPlot* m_plot;
     ChartLegend* m_legend;
     QList<ChartLine> m_lines;
+    QList<models::metrics::SeriesKey> m_leftOut;
     QHash<QString, int> m_colours;
-    QList<QVector<ChartPoint>> m_drawn; ///< The points of each line.
-    ValueScale m_scale{0, 0};
+    const std::unique_ptr<ChartScene> m_scene; ///< What is drawn.
     QString m_emptyText;
     QString m_sourceNote;
-    bool m_paintsSourceNote = true;
-    bool m_empty = true;
-    Cut m_cut; ///< what is drawn, of an axis of m_spanMs
-    qint64 m_spanMs = 0, m_drawnMs = 0;
-    bool m_hasNewSamples = true; ///< measured since then
-    bool m_level = false;        ///< every line has one value from end to end
-    QList<double> m_newest;      ///< of each line
-    bool m_forPicture = false; ///< no cursor, no focus
+    bool m_showsTraces = false;
+    bool m_hasLegend = false;
+    bool m_forPicture = false; ///< It shows whole names, and neither cursor nor focus.
+    qint64 m_cutMs = 0;        ///< The axis's present when the lines were last cut,
+    quint64 m_cutRevision = 0; ///< and the store's revision then.
     qint64 m_describedMs = 0;
     QPointF m_dragFrom;
     bool m_dragging = false;
