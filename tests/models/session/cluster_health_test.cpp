@@ -127,13 +127,17 @@ private slots:
         cluster.dead = {1};
         for (int second = 0; second < 3; ++second) {
             cluster.view.setOffsets({{{u"orders"_s, 2}, 100LL * second, -1, std::nullopt}}, client::OffsetAt::Latest,
-                                    cluster.nowMs * 1'000'000);
+                                    cluster.nowMs * 1'000'000, {cluster.nowMs});
             cluster.pass(1);
+            cluster.view.recorder().noteTopics(cluster.topics, cluster.nowMs);
+            cluster.view.recorder().measure(cluster.brokers, cluster.topics, cluster.nowMs);
         }
         QCOMPARE(cluster.brokers.find(3)->messagesPerSecond, 100.0);
-        for (const auto& [key, value] : cluster.view.samples(cluster.brokers, cluster.topics, cluster.nowMs, 1000))
-            if (key.scope != metrics::Scope::Broker || key.entity == u"1")
-                QVERIFY2(std::isnan(value), qPrintable(key.entity));
+        QSet<QString> measured;
+        for (const auto& [key, piece] : cluster.view.recorder().take().measurements)
+            measured.insert(key.entity);
+        QVERIFY(measured.contains(u"3"_s));
+        QVERIFY(!measured.contains(u"1"_s) && !measured.contains(u"orders"_s) && !measured.contains(QString()));
     }
 
     void oneFailedRequestIsNotADeadBroker() {

@@ -3,6 +3,7 @@
 #include "models/session/cluster_session.h"
 #include "models/session/cluster_view.h"
 #include "models/session/event_diff.h"
+#include "models/session/group_verdict.h"
 #include "models/topics/topic_table_model.h"
 #include "tests/support/test_registry.h"
 
@@ -84,9 +85,9 @@ private slots:
         billing.id = u"billing"_qs;
         view.setGroups({billing}, true);
         for (qint64 second = 1; second <= 30; ++second) {
-            view.setOffsets(offsets(1, 10), OffsetAt::Latest, second * kSecond);
+            view.setOffsets(offsets(1, 10), OffsetAt::Latest, second * kSecond, {second * 1000});
             view.setCommitted(billing.id, QList<client::CommittedOffset>{{{u"orders"_qs, 0}, 25, -1, {}, {}}},
-                              second * 1000);
+                              {second * 1000});
         }
         const auto group = view.groups(30'000).groups.first();
         QVERIFY(groupHealth(group) != GroupHealth::Fine);
@@ -98,11 +99,11 @@ private slots:
         ClusterView view;
         view.setMetadata(clusterOf({1, 2, 3}, 6, {1, 2, 3}), 1000);
         hearFromAll(view);
-        view.setOffsets(offsets(6, 100), OffsetAt::Earliest, kSecond);
-        view.setOffsets(offsets(6, 1000), OffsetAt::Latest, kSecond);
+        view.setOffsets(offsets(6, 100), OffsetAt::Earliest, kSecond, {1000});
+        view.setOffsets(offsets(6, 1000), OffsetAt::Latest, kSecond, {1000});
         QCOMPARE(view.topics(kSecond).messages, 6 * 900);
         QCOMPARE(view.topics(kSecond).messagesPerSecond, -1.0); // one look gives no rate
-        view.setOffsets(offsets(6, 1050), OffsetAt::Latest, 2 * kSecond);
+        view.setOffsets(offsets(6, 1050), OffsetAt::Latest, 2 * kSecond, {2000});
         const auto topics = view.topics(2 * kSecond);
         QCOMPARE(topics.messagesPerSecond, 300.0);
         QCOMPARE(topics.find(QStringLiteral("orders"))->messagesPerSecond, 300.0);
@@ -230,11 +231,12 @@ private slots:
         view.setMetadata(clusterOf({1, 2, 3}, 2, {1, 2, 3}), 0);
         view.setGroups({{QStringLiteral("billing"), QStringLiteral("Stable"), QStringLiteral("Classic"), false}}, true);
         for (int second = 0; second <= 30; ++second) {
-            view.setOffsets(offsets(2, 1000 + second * 100), OffsetAt::Latest, second * kSecond);
+            view.setOffsets(offsets(2, 1000 + second * 100), OffsetAt::Latest, second * kSecond, {second * 1000});
             QList<client::CommittedOffset> committed;
             for (int p = 0; p < 2; ++p)
                 committed.append({{QStringLiteral("orders"), p}, 100 + second * 50, -1, {}, std::nullopt});
-            view.setCommitted(QStringLiteral("billing"), committed, second * 1000);
+            view.setCommitted(QStringLiteral("billing"), committed, {second * 1000});
+            (void)view.groups(second * 1000);
         }
         const auto groups = view.groups(30'000);
         const auto* billing = groups.find(QStringLiteral("billing"));
@@ -253,16 +255,15 @@ private slots:
         for (int p = 0; p < 2; ++p)
             committed.append({{QStringLiteral("orders"), p}, 100, -1, {}, std::nullopt});
         committed.append({{QStringLiteral("gone"), 0}, 100, -1, {}, std::nullopt}); // of a topic that was deleted: nobody waits for it
-        const auto lagSamples = [&view] {
-            const auto samples = view.samples(view.brokers(0), view.topics(0), 1000, 10'000);
-            return std::count_if(samples.begin(), samples.end(), [](const auto& sample) { return sample.first.quantity == metrics::Quantity::Lag; });
+        const auto lagPieces = [&](int answered, qint64 second) {
+            view.setOffsets(offsets(answered, 1000), OffsetAt::Latest, second * kSecond, {second * 1000});
+            view.setCommitted(QStringLiteral("billing"), committed, {second * 1000});
+            (void)view.groups(second * 1000);
+            return std::ranges::count(view.recorder().take().measurements, metrics::Quantity::Lag,
+                                      [](const auto& each) { return each.key.quantity; });
         };
-        view.setOffsets(offsets(1, 1000), OffsetAt::Latest, kSecond); // the other leader has not answered yet
-        view.setCommitted(QStringLiteral("billing"), committed, 1000);
-        QCOMPARE(lagSamples(), 0);
-        view.setOffsets(offsets(2, 1000), OffsetAt::Latest, kSecond);
-        view.setCommitted(QStringLiteral("billing"), committed, 1000);
-        QCOMPARE(lagSamples(), 1);
+        QCOMPARE(lagPieces(1, 1) + lagPieces(1, 2), 0); // The other leader has not answered yet.
+        QCOMPARE(lagPieces(2, 3), 1);
     }
 
     void lagInTime() {
@@ -271,12 +272,14 @@ private slots:
         view.setMetadata(clusterOf({1}, 2, {1}), base);
         view.setGroups({{QStringLiteral("billing"), QStringLiteral("Empty"), QStringLiteral("Classic"), false}}, true);
         // An earlier run saw when offset 40 of the first partition was written.
-        view.seedEnds({{QStringLiteral("orders"), 0, 40, base - 600'000}});
+        timeline::Timeline past;
+        past.topics[QStringLiteral("orders")].partitions = {{.ends = {{{base - 600'000, 40}}}}};
+        view.recorder().resumeFrom(past, base);
         const auto look = [&](int second, qint64 first, qint64 second1) {
-            view.setOffsets(offsets(2, 1000 + second * 100), OffsetAt::Latest, second * kSecond);
+            view.setOffsets(offsets(2, 1000 + second * 100), OffsetAt::Latest, second * kSecond, {base + second * 1000});
             view.setCommitted(QStringLiteral("billing"),
-                QList<client::CommittedOffset>{{{QStringLiteral("orders"), 0}, first, -1, {}, std::nullopt}, {{QStringLiteral("orders"), 1}, second1, -1, {}, std::nullopt}}, base + second * 1000);
-            view.noteEnds(base + second * 1000, second * kSecond);
+                QList<client::CommittedOffset>{{{QStringLiteral("orders"), 0}, first, -1, {}, std::nullopt}, {{QStringLiteral("orders"), 1}, second1, -1, {}, std::nullopt}}, {base + second * 1000});
+            (void)view.groups(base + second * 1000);
         };
         for (int second = 0; second <= 10; ++second)
             look(second, 1250, 40);
@@ -302,14 +305,14 @@ private slots:
         ClusterView view;
         wire::CoordinatedGroups mine;
         mine.listings.append({QStringLiteral("billing"), QStringLiteral("Stable"), QStringLiteral("Classic"), false});
-        view.setCoordinatedGroups(1, mine, 1000);
-        view.setCoordinatedGroups(1, {}, 2000); // the coordinator moved
+        view.setCoordinatedGroups(1, mine, {1000});
+        view.setCoordinatedGroups(1, {}, {2000}); // the coordinator moved
         QCOMPARE(view.groupIds(), QStringList{QStringLiteral("billing")});
-        view.setCoordinatedGroups(2, mine, 3000);
-        view.setCoordinatedGroups(1, {}, 20'000);
+        view.setCoordinatedGroups(2, mine, {3000});
+        view.setCoordinatedGroups(1, {}, {20'000});
         QCOMPARE(view.groupIds(), QStringList{QStringLiteral("billing")});
-        view.setCoordinatedGroups(2, {}, 21'000); // deleted
-        view.setCoordinatedGroups(1, {}, 27'000);
+        view.setCoordinatedGroups(2, {}, {21'000}); // deleted
+        view.setCoordinatedGroups(1, {}, {27'000});
         QVERIFY(view.groupIds().isEmpty());
     }
 
@@ -319,21 +322,21 @@ private slots:
         view.setMetadata(clusterOf({1, 2}, 2, {1, 2}), 0);
         wire::CoordinatedGroups mine;
         mine.listings.append({QStringLiteral("billing"), QStringLiteral("Stable"), QStringLiteral("Classic"), false});
-        view.setCoordinatedGroups(2, {}, 500);
-        view.setCoordinatedGroups(1, mine, 1000);
-        view.setCoordinatedGroups(1, {}, 2000); // handed on to broker 2, which hangs
-        view.setCoordinatedGroups(1, {}, 47'000);
+        view.setCoordinatedGroups(2, {}, {500});
+        view.setCoordinatedGroups(1, mine, {1000});
+        view.setCoordinatedGroups(1, {}, {2000}); // handed on to broker 2, which hangs
+        view.setCoordinatedGroups(1, {}, {47'000});
         QCOMPARE(view.groupIds(), QStringList{QStringLiteral("billing")});
         const auto group = view.groups(47'000).groups.first();
         QCOMPARE(group.lagCertainty.sinceMs, 1000);
         QVERIFY(groupHealth(group) == GroupHealth::Unknown);
-        view.setCoordinatedGroups(2, mine, 48'000);
+        view.setCoordinatedGroups(2, mine, {48'000});
         QCOMPARE(view.groups(48'000).groups.first().lagCertainty.sinceMs, 0);
         // Its coordinator leaves the cluster, and the one that is left does not have the group: deleted meanwhile.
         view.setMetadata(clusterOf({1}, 2, {1, 2}), 0);
-        view.setCoordinatedGroups(1, {}, 49'000);
+        view.setCoordinatedGroups(1, {}, {49'000});
         QCOMPARE(view.groupIds().size(), 1);
-        view.setCoordinatedGroups(1, {}, 60'000);
+        view.setCoordinatedGroups(1, {}, {60'000});
         QVERIFY(view.groupIds().isEmpty());
     }
     /// The same for the end of what it reads: "lag 0" of a minute ago says nothing.
@@ -341,10 +344,10 @@ private slots:
         ClusterView view;
         view.setMetadata(clusterOf({1, 2, 3}, 2, {1, 2, 3}), 0);
         view.setGroups({{QStringLiteral("billing"), QStringLiteral("Stable"), QStringLiteral("Classic"), false}}, true);
-        view.setOffsets(offsets(2, 100), OffsetAt::Latest, kSecond);
+        view.setOffsets(offsets(2, 100), OffsetAt::Latest, kSecond, {1000});
         view.setCommitted(QStringLiteral("billing"),
                           QList<client::CommittedOffset>{{{QStringLiteral("orders"), 0}, 100, -1, {}, std::nullopt}},
-                          1000);
+                          {1000});
         QCOMPARE(view.groups(2000, 2 * kSecond).groups.first().lagCertainty.sinceMs, 0);
         QCOMPARE(view.groups(61'000, 61 * kSecond).groups.first().lagCertainty.sinceMs, 1000);
     }
@@ -370,6 +373,31 @@ private slots:
             turned.push_back({i * 1000, i <= 40 ? 10'000 + i * 50 : 12'000 - (i - 40) * 30, 500 + i * 100});
         QVERIFY(paceOf(turned, 1) == GroupPace::CatchingUp);
         QCOMPARE(lagGrowth(turned), -30.0);
+    }
+
+    void anOpenProblemGivesTheVerdict() {
+        Group group;
+        group.id = QStringLiteral("billing");
+        group.lag = 9;
+        for (int p = 0; p < 2; ++p) {
+            auto& partition = group.partitions.emplaceBack();
+            partition.partition = {QStringLiteral("orders"), p};
+            partition.lag = 4 + p;
+        }
+        timeline::Problem problem{.subject = group.id, .startMs = 5000, .partitions = {group.partitions[0].partition}};
+        using Kind = timeline::Problem::Kind;
+        for (const auto& [kind, health] : {std::pair(Kind::Stalled, GroupHealth::Stalled),
+                                           {Kind::Stopped, GroupHealth::Stopped},
+                                           {Kind::Behind, GroupHealth::LagGrowing}}) {
+            problem.kind = kind;
+            GroupsSnapshot groups{.groups = {group}};
+            showProblems(groups, {problem});
+            const Group& shown = groups.groups.first();
+            QVERIFY(groupHealth(shown) == health);
+            QCOMPARE(shown.judgement.sinceMs, 5000);
+            QCOMPARE(shown.judgement.partition.partition, 0);
+            QVERIFY(shown.partitions[1].judgement.verdict == Verdict::Unknown);
+        }
     }
 
     /// Models without a session are empty and sound; with one they follow it.

@@ -1,10 +1,11 @@
 // Lag means the messages that a group can still read. These are the cases in which the end minus the commit says
 // something else.
 #include "models/diagnosis/diagnose.h"
-#include "models/diagnosis/recorder.h"
+#include "models/diagnosis/inquirer.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/verdict_text.h"
-#include "models/session/group_tracker.h"
+#include "models/session/cluster_view.h"
+#include "tests/support/recorded_snapshots.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -16,9 +17,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 QString diagnosisText(const Group& group, qint64 nowMs) {
-    diagnosis::Recorder recorder;
-    recorder.record({.groups = {group}}, nullptr, nowMs);
-    const auto found = diagnose(recorder.historyOf(group.id)).first();
+    Recorder recorder;
+    tests::recordSnapshots(recorder, {.groups = {group}}, {}, nowMs);
+    const auto found = diagnose(diagnosis::Inquirer().historyOf(recorder.timeline(), group.id, &group)).first();
     return found.sentence + u' ' + found.evidence;
 }
 
@@ -30,7 +31,6 @@ struct LagScene {
         topic.name = u"orders"_s;
         topic.topicId = u"first"_s;
         topic.partitions = {{0, 1, {1}, {1}}, {1, 1, {1}, {1}}};
-        tracker.setCoordinators({1}, true);
     }
 
     /// Polls once a second and returns the group as it looks afterwards.
@@ -38,14 +38,17 @@ struct LagScene {
         for (int i = 0; i < seconds; ++i) {
             nowMs += 1000;
             const qint64 nowNs = (nowMs - kStartMs) * 1'000'000;
-            tracker.setTopics({topic});
+            client::ClusterMetadata cluster;
+            cluster.brokers = brokers;
+            cluster.topics = {topic};
+            cluster.withTopicIds = true;
+            view.setMetadata(cluster, nowMs);
             for (int p = 0; p < 2; ++p) {
                 if (ends[p] < 0)
                     continue;
-                readings.setOffsets({{{topic.name, p}, begins[p], -1, {}}}, client::OffsetAt::Earliest, nowNs);
-                readings.setOffsets({{{topic.name, p}, ends[p], -1, {}}}, client::OffsetAt::Latest, nowNs);
+                view.setOffsets({{{topic.name, p}, begins[p], -1, {}}}, client::OffsetAt::Earliest, nowNs, {nowMs});
+                view.setOffsets({{{topic.name, p}, ends[p], -1, {}}}, client::OffsetAt::Latest, nowNs, {nowMs});
             }
-            readings.noteEnds(nowMs, nowNs);
             wire::CoordinatedGroups groups;
             groups.listings = {{id, u"Stable"_s, u"Classic"_s, simple}};
             groups.descriptions = {{id, u"Stable"_s, {}, {}, {}, {}}};
@@ -56,18 +59,23 @@ struct LagScene {
                 if (commits[p] >= 0)
                     committed.append({{topic.name, p}, commits[p], -1, metadata, {}});
             groups.committed.insert(id, committed);
-            tracker.setCoordinated(1, groups, nowMs, readings);
-            for (const auto& query : tracker.takeBacklogQueries({}, nowMs, readings).value(1)) {
+            view.setCoordinatedGroups(1, groups, {nowMs});
+            for (const auto& query : view.takeBacklogQueries({}, nowMs).value(1)) {
                 ++fetches;
-                tracker.setBacklog({fetch(query)}, nowMs);
+                view.setBacklog({fetch(query)}, nowMs);
             }
-            snapshot = tracker.snapshot(nowMs, readings, nowNs);
+            snapshot = view.groups(nowMs, nowNs);
         }
         return snapshot.groups.first();
     }
 
-    GroupTracker tracker;
-    Readings readings;
+    diagnosis::Cause cause() {
+        const Group& group = snapshot.groups.first();
+        return diagnose(diagnosis::Inquirer().historyOf(view.recorder().timeline(), group.id, &group)).cause();
+    }
+
+    ClusterView view;
+    QList<client::Node> brokers{{1, u"localhost"_s, 9092, {}}};
     GroupsSnapshot snapshot;
     client::TopicState topic;
     QString id = u"billing"_s;
@@ -101,7 +109,8 @@ private slots:
         QVERIFY(diagnosisText(group, scene.nowMs).contains(u"orders-1"));
 
         scene.ends[1] = 5201;
-        QVERIFY(groupHealth(scene.poll(70)) == GroupHealth::Stalled);
+        scene.poll(160);
+        QVERIFY(scene.cause() == diagnosis::Cause::Stuck);
         scene.commits[1] = 5201;
         group = scene.poll();
         QVERIFY(groupHealth(group) == GroupHealth::Fine);
@@ -155,7 +164,8 @@ private slots:
         QVERIFY(group.lagCertainty.kind == Certainty::Kind::AtLeast);
         QVERIFY(groupHealth(group) == GroupHealth::Unknown);
         QCOMPARE(group.lagPerSecond, 0.0);
-        QVERIFY(scene.tracker.samples(scene.nowMs, 5000).isEmpty());
+        for (const auto& [key, piece] : scene.view.recorder().take().measurements)
+            QVERIFY(key.quantity != metrics::Quantity::Lag);
         QVERIFY(scene.snapshot.totalLag().certainty.kind == Certainty::Kind::AtLeast);
     }
 
@@ -163,7 +173,7 @@ private slots:
         LagScene scene;
         scene.ends = {7, 7};
         scene.commits = {7, 7};
-        scene.tracker.setHiding(true, false);
+        scene.view.setClusterDenied(true);
         QVERIFY2(groupHealth(scene.poll()) == GroupHealth::Fine, "its assignment shows everything that it reads");
         scene.assignment.append({u"secret"_s, 0});
         auto group = scene.poll();
@@ -341,18 +351,18 @@ private slots:
                 scene.commits[0] = scene.ends[0] - 5;
             group = scene.poll();
             QCOMPARE(group.commitsWithoutMembers, second >= 90);
-            QVERIFY(second < 90 || (groupHealth(group) != GroupHealth::Stopped && !group.isIdle()));
+            QVERIFY(second < 90 || (!isAlarming(scene.cause()) && !group.isIdle()));
         }
         QCOMPARE(groups::stateText(group), u"committing"_s);
         group = scene.poll(300);
-        QVERIFY(!group.commitsWithoutMembers && groupHealth(group) == GroupHealth::Stopped);
+        QVERIFY(!group.commitsWithoutMembers && scene.cause() == diagnosis::Cause::NoMembers);
     }
 
     void theListIsCompleteWhenEveryBrokerHasAnswered() {
         LagScene scene;
         scene.poll();
         QVERIFY(scene.snapshot.completeness.isExact());
-        scene.tracker.setCoordinators({1, 2}, true);
+        scene.brokers.append({2, u"localhost"_s, 9093, {}});
         scene.poll();
         QVERIFY(scene.snapshot.completeness.reason.contains(u"broker 2") && scene.snapshot.pending);
     }
