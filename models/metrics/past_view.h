@@ -33,6 +33,8 @@ public:
 
     /// Past and present in one: the columns of [fromMs, toMs) as cutOf() makes them.
     [[nodiscard]] QList<Bucket> cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
+    /// The same without the values from outside, so it has only what Samsa watched.
+    [[nodiscard]] QList<Bucket> ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
     /// The mean of the round column of about `columnMs` that contains the moment, or NaN.
     [[nodiscard]] double valueAt(const SeriesKey& key, qint64 timeMs, qint64 columnMs) const;
     /// The amount in [fromMs, toMs), including Unwatched pieces. It is not exact before want() has loaded the period.
@@ -58,7 +60,6 @@ private:
     /// The pieces from disk and from memory that reach into the period. `stepMs` matters only for an othersKey().
     [[nodiscard]] Pieces piecesOf(const SeriesKey& key, qint64 fromMs, qint64 toMs, qint64 stepMs) const;
     [[nodiscard]] Pieces othersOf(const SeriesKey& key, qint64 fromMs, qint64 toMs, qint64 stepMs) const;
-    [[nodiscard]] QList<Bucket> ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
     /// Outside values are shown only before this moment.
     [[nodiscard]] qint64 outsideUntilMs() const;
     void wantOutside(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs);
