@@ -63,11 +63,23 @@ void previewRetention(const TopicSurvey* survey, const CompactionSettings& inFor
         preview.sentences.append(effect);
 }
 
+/// The offsets that no longer hold a message. Without transactions, only compaction leaves such gaps.
+qint64 compactedAlready(const TopicSurvey& survey) {
+    if (!survey.complete() || survey.hasTransactions)
+        return 0;
+    qint64 offsets = 0;
+    for (const auto& partition : survey.partitions)
+        offsets += partition.end - partition.begin;
+    return std::max<qint64>(0, offsets - survey.records());
+}
+
 QString compactionHeadline(const TopicSurvey& survey, qint64 removed, bool isExact) {
     const QString all = topics::messagesText(survey.records());
     const QString left = format::count(survey.records() - removed);
     if (!survey.complete())
         return PreviewText::tr("A sample of %1 becomes about %2").arg(all, left);
+    if (const qint64 gone = compactedAlready(survey); removed == 0 && gone > 0)
+        return PreviewText::tr("Compaction has removed %1").arg(topics::messagesText(gone));
     if (removed == 0)
         return PreviewText::tr("Compaction has nothing to remove");
     return (isExact ? PreviewText::tr("%1 become %2") : PreviewText::tr("%1 become about %2")).arg(all, left);
@@ -84,6 +96,9 @@ void previewCompaction(const TopicSurvey& survey, const TopicForecast& picture, 
         preview.sentences.append(
             PreviewText::tr("Compaction permanently removes all but the latest message of each key. "
                             "The rest of the topic may lose a larger share."));
+    else if (removed == 0 && isExact && compactedAlready(survey) > 0)
+        preview.sentences.append(PreviewText::tr("It has kept the latest message of each key, which makes %1.")
+                                     .arg(topics::messagesText(survey.records())));
     else if (removed == 0)
         preview.sentences.append(isExact ? PreviewText::tr("Each key has only one message so far.")
                                          : PreviewText::tr("No key with several messages was found."));

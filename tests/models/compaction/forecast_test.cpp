@@ -297,6 +297,16 @@ private slots:
         QVERIFY(!says(previewCleanup(&topic, deleting, compacting(), kNow), "Retention"));
     }
 
+    void thePreviewSaysWhatCompactionHasRemoved() {
+        TopicSurvey topic;
+        topic.partitions = {survey({slice(9, kHour)})}; // Only the last 10 of 100 offsets hold a message.
+        const auto preview = [&topic] { return previewCleanup(&topic, compacting(), compacting(), kNow); };
+        QCOMPARE(preview().headline, QStringLiteral("Compaction has removed 90 messages"));
+        QVERIFY(preview().sentences.first().endsWith(u"which makes 10 messages."));
+        topic.hasTransactions = true; // Their markers take offsets, too.
+        QCOMPARE(preview().headline, QStringLiteral("Compaction has nothing to remove"));
+    }
+
     void thePreviewClaimsNoMoreThanWasRead() {
         TopicSurvey topic;
         topic.partitions = {survey({slice(0, kHour), slice(1, kMinute, 900)})};
