@@ -20,12 +20,14 @@ QStringList failureTopicsOf(const session::TopicsSnapshot& topics, const QString
     return dead + retries;
 }
 
-Figure deadLetterCount(const session::TopicsSnapshot& topics, const QString& topic) {
+Figure deadLetterCount(const session::TopicsSnapshot& topics, const QString& topic,
+                       const QHash<QString, Figure>& waiting) {
     const bool holdsThem = isNamedForDeadLetters(topic);
     FigureSum sum;
     for (const auto& other : topics.topics)
         if (holdsThem ? other.name == topic : isDeadLetterTopicOf(other.name, topic))
-            sum.add({other.messages, other.messages < 0 ? Certainty::unknown({}) : other.messageCertainty});
+            sum.add(waiting.value(
+                other.name, {other.messages, other.messages < 0 ? Certainty::unknown({}) : other.messageCertainty}));
     return sum.total();
 }
 

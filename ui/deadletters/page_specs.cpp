@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/deadletters/dead_letter_topics.h"
+#include "models/deadletters/waiting_counts.h"
 #include "ui/deadletters/dead_letters_page.h"
 
 namespace ui::deadletters {
@@ -23,7 +24,8 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         const auto* session = services.session(cluster);
         if (session == nullptr || !session->topics())
             return QString();
-        const auto letters = models::deadletters::deadLetterCount(*session->topics(), name);
+        const auto letters = models::deadletters::deadLetterCount(*session->topics(), name,
+                                                                  models::deadletters::WaitingCounts::of(session));
         return letters.value > 0 ? models::qualifiedShort(models::format::count(letters.value), letters.certainty)
                                  : QString();
     };

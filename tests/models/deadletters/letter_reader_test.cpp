@@ -66,6 +66,7 @@ private slots:
                  (QStringList{u"dead-letter-topic-orders"_s, u"orders.DLT"_s, u"orders-retry-5000"_s}));
         QCOMPARE(deadLetterCount(topics, u"orders"_s).value, 20);
         QCOMPARE(deadLetterCount(topics, u"orders.DLT"_s).value, 10);
+        QCOMPARE(deadLetterCount(topics, u"orders"_s, {{u"orders.DLT"_s, {9, {}}}}).value, 19);
         QVERIFY(isNamedForFailures(u"orders-retry-5000"_s) && !isNamedForFailures(u"handlt"_s));
     }
 };
