@@ -24,6 +24,11 @@ using ui::theme::Tone;
 
 namespace {
 
+/// Changes come in bursts, which are gathered for this long.
+constexpr int kSidebarGatherMs = 100;
+/// Checks fall due and mutings end even while nothing changes.
+constexpr int kSidebarIdleMs = 2500;
+
 /// Whether the connection or its masking rules are still being read.
 bool awaitsMasks(Services& services, const QString& key) {
     const auto* session = services.session(key);
@@ -120,14 +125,13 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
                        },
                    .group = 2},
                   m_main.get());
-    // Gathered: several snapshots a second change the counts.
     m_sidebarTimer->setSingleShot(true);
-    m_sidebarTimer->setInterval(100);
-    connect(m_sidebarTimer, &QTimer::timeout, this, &Window::refreshSidebar);
-    connect(&services, &Services::clustersChanged, this, [this] {
-        if (!m_sidebarTimer->isActive())
-            m_sidebarTimer->start();
+    connect(m_sidebarTimer, &QTimer::timeout, this, [this] {
+        if (!m_main->isMinimized())
+            refreshSidebar();
     });
+    connect(&services, &Services::clustersChanged, this, &Window::refreshSidebarSoon);
+    m_main->installEventFilter(this);
     connect(&services, &Services::historyFailed, this,
             [this](const QString& why) { m_main->notify({tr("Cannot save chart history: %1").arg(why), Tone::Bad}); });
     connect(&services, &Services::alertReported, this, &Window::notifyAlert);
@@ -144,14 +148,17 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     connect(m_main.get(), &ui::shell::MainWindow::aboutToShowCluster, &services, &Services::connectTo);
     connect(m_main.get(), &ui::shell::MainWindow::currentLocationChanged, this, &Window::refreshConnectAction);
     connect(&services, &Services::sessionCreated, this, [this](const session::ClusterSession* session) {
-        connect(session, &session::ClusterSession::readOnlyChanged, m_sidebarTimer, qOverload<>(&QTimer::start));
+        connect(session, &session::ClusterSession::readOnlyChanged, this, &Window::refreshSidebarSoon);
     });
     addPaletteSources(*m_main, m_pages, services);
     m_main->setTopicSource(std::bind_front(sidebarTopics, std::ref(services)));
     refreshSidebar();
 }
 
-Window::~Window() = default;
+Window::~Window() {
+    m_main->removeEventFilter(this);
+    m_services.disconnect(this); // Pages may change something while they are destroyed.
+}
 
 bool Window::savesQueries(const QString& key) {
     const auto* session = m_services.session(key);
@@ -278,7 +285,20 @@ bool Window::showsAlertsOf(const QString& key) const {
     return m_main->place().cluster == key && m_main->place().kind == u"alerts";
 }
 
+bool Window::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::WindowStateChange)
+        refreshSidebarSoon();
+    return QObject::eventFilter(watched, event);
+}
+
+void Window::refreshSidebarSoon() {
+    const bool isScheduled = m_sidebarTimer->isActive() && m_sidebarTimer->interval() == kSidebarGatherMs;
+    if (!isScheduled && !m_main->isMinimized())
+        m_sidebarTimer->start(kSidebarGatherMs);
+}
+
 void Window::refreshSidebar() {
+    m_sidebarTimer->start(kSidebarIdleMs);
     refreshConnectAction();
     if (auto* problems = ui::overview::problemWatch(m_services, m_main->place().cluster))
         problems->poll(); // The sidebar counts the problems of this cluster only.

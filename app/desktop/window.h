@@ -28,8 +28,12 @@ public:
     /// Shows `place`, else the last tab, else the first cluster, else the welcome page.
     void start(const std::optional<ui::shell::Location>& place);
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void arrive(const QString& name); ///< Connects to a local cluster that has begun to serve, and shows it.
+    void refreshSidebarSoon();        ///< It does nothing while the window is minimized.
     void refreshSidebar();
     void refreshConnectAction();
     void connectShown();
