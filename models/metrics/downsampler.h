@@ -1,6 +1,6 @@
 #pragma once
-// Folds measured pieces, oldest first, into columns of pixels: true extremes, a gap where nothing was measured. Inside
-// models/metrics.
+// Folds the samples of a trace, oldest first, into columns of pixels: true extremes, a gap where nothing was measured.
+// Inside models/metrics.
 
 #include "models/metrics/series.h"
 

@@ -88,7 +88,6 @@ public:
 private:
     std::shared_ptr<store::Database> m_database;
     std::shared_ptr<Archive> m_archive; ///< It is used on the database's thread only.
-    Limits m_limits;
 };
 
 } // namespace models::metrics

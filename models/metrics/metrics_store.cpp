@@ -2,25 +2,58 @@
 
 #include "models/metrics/trace_loader.h"
 
-#include <QSet>
+#include <QDateTime>
 #include <algorithm>
 
 namespace models::metrics {
+namespace {
+
+constexpr qint64 kAgeEveryMs = 30 * kMinuteMs;
+/// Above this number, the ends of keys that have had no piece for a day are left to the history to check.
+constexpr qsizetype kPastEndsMax = 100'000;
+/// No broker, topic or group has this name.
+constexpr QStringView kOthersEntity = u"\uFFFFothers";
+
+} // namespace
+
+SeriesKey othersKey(Quantity quantity, Scope scope) {
+    return {quantity, scope, kOthersEntity.toString()};
+}
+
+bool isOthersKey(const SeriesKey& key) {
+    return key.entity == kOthersEntity;
+}
+
+MetricsStore::MetricsStore(QObject* parent)
+    : QObject(parent) {}
 
 MetricsStore::~MetricsStore() = default;
-
-MetricsStore::MetricsStore(QObject* parent, qint64 stepMs) : QObject(parent), m_stepMs(stepMs) {}
 
 const Series* MetricsStore::series(const SeriesKey& key) const {
     const auto it = m_series.find(key);
     return it == m_series.end() ? nullptr : &it->second;
 }
 
+MetricsStore::SeriesRange MetricsStore::allSeries(Quantity quantity, Scope scope) const {
+    const auto first = m_series.lower_bound({quantity, scope, {}});
+    const auto isOfAnotherKind = [&](const auto& entry) {
+        return entry.first.quantity != quantity || entry.first.scope != scope;
+    };
+    return {first, std::find_if(first, m_series.end(), isOfAnotherKind)};
+}
+
+double MetricsStore::newest(const SeriesKey& key) const {
+    const auto* found = series(key);
+    // Time goes on while nothing arrives. Only that difference is taken from the clock, so virtual time works too.
+    const qint64 nowMs = m_newestMs + std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - m_arrivalMs);
+    return found == nullptr || nowMs - found->lastMs() > kCurrentMs ? kGap : found->last();
+}
+
 QStringList MetricsStore::entities(Quantity quantity, Scope scope) const {
     std::vector<std::pair<double, QString>> found;
-    for (auto it = m_series.lower_bound({quantity, scope, {}}); it != m_series.end() && it->first.quantity == quantity && it->first.scope == scope; ++it) {
-        const double newest = it->second.last();
-        found.emplace_back(std::isnan(newest) ? -1 : newest, it->first.entity);
+    for (const auto& [key, series] : allSeries(quantity, scope)) {
+        const double value = newest(key);
+        found.emplace_back(std::isnan(value) ? -1 : value, key.entity);
     }
     std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
     QStringList names;
@@ -35,54 +68,119 @@ void MetricsStore::setHistory(std::shared_ptr<History> history, const QString& c
     emit historyChanged();
 }
 
-void MetricsStore::setPastExtent(qint64 firstMs, qint64 lastMs) {
-    m_pastFirstMs = firstMs;
-    m_pastLastMs = lastMs;
+void MetricsStore::setPastExtent(const Extent& extent) {
+    m_past.firstMs = extent.firstMs;
+    m_past.lastMs = extent.lastMs;
+    m_past.ends.insert(extent.ends);
+    m_wholeFromMs = std::max(m_wholeFromMs, extent.lastMs);
+    for (auto& [key, series] : m_series) {
+        const auto end = extent.ends.constFind(key);
+        if (end == extent.ends.cend() || series.firstMs() >= *end)
+            continue;
+        // A run of equal values may reach beyond the overlap. The history has that part.
+        series.dropBefore(*end);
+        m_wholeFromMs = std::max(m_wholeFromMs, m_newestMs);
+    }
+    std::erase_if(m_series, [](const auto& entry) { return entry.second.isEmpty(); });
+    ++m_revision;
     emit historyChanged();
+}
+
+qint64 MetricsStore::handoverMs(qint64 ageMs) const {
+    if (m_liveSinceMs == 0)
+        return std::numeric_limits<qint64>::max();
+    return std::max({m_wholeFromMs, m_liveSinceMs, m_newestMs - ageMs});
 }
 
 qint64 MetricsStore::shownSinceMs(qint64 nowMs, qint64 spanMs) const {
     if (auto* outside = OutsideHistory::of(this); outside != nullptr && outside->generation() > 0)
         return nowMs - spanMs;
-    return m_pastLastMs > nowMs - spanMs ? m_pastFirstMs : m_liveSinceMs;
+    return m_past.lastMs > nowMs - spanMs ? m_past.firstMs : m_liveSinceMs;
 }
 
-void MetricsStore::addRound(qint64 timeMs, const QList<std::pair<SeriesKey, double>>& samples) {
-    if (m_liveSinceMs == 0)
-        m_liveSinceMs = timeMs;
-    for (const auto& [key, value] : samples) {
-        auto it = m_series.find(key);
-        if (it == m_series.end()) {
-            // Ten thousand idle topics need no series of zeros.
-            const bool topic = key.scope == Scope::Topic;
-            if (std::isnan(value) || (topic && (value == 0 || m_topicSeries >= kTopicSeriesMax)))
-                continue;
-            m_topicSeries += topic;
-            it = m_series.emplace(key, Series(m_stepMs, topic ? kTopicRingMax : Series::kRingMax)).first;
-        }
-        it->second.append(timeMs, value);
+bool MetricsStore::accept(const Measurement& measurement) {
+    const auto& [key, piece] = measurement;
+    if (piece.endMs <= piece.startMs || !std::isfinite(piece.amount))
+        return false;
+    if (const auto known = m_series.find(key); known != m_series.end())
+        return known->second.append(piece);
+    return piece.startMs >= m_past.ends.value(key, piece.startMs) && m_series[key].append(piece);
+}
+
+void MetricsStore::add(const QList<Measurement>& measurements) {
+    QList<Measurement> accepted;
+    accepted.reserve(measurements.size());
+    const qint64 newestBeforeMs = m_newestMs;
+    for (const auto& measurement : measurements) {
+        if (!accept(measurement))
+            continue;
+        accepted.append(measurement);
+        m_newestMs = std::max(m_newestMs, measurement.piece.endMs);
+        if (m_liveSinceMs == 0 && measurement.piece.source == Source::Watched)
+            m_liveSinceMs = measurement.piece.startMs;
     }
+    if (m_newestMs != newestBeforeMs)
+        m_arrivalMs = QDateTime::currentMSecsSinceEpoch();
+    if (!accepted.isEmpty()) {
+        ++m_revision;
+        emit added(accepted);
+        age();
+    }
+    emit sampled(m_newestMs);
+}
+
+void MetricsStore::age() {
+    const qint64 nowMs = roundedDown(m_newestMs, kAgeEveryMs);
+    if (std::exchange(m_agedMs, nowMs) == nowMs)
+        return;
+    const qint64 keptFromMs = nowMs - (m_history ? kKeptMs : kKeptWithoutHistoryMs);
+    m_wholeFromMs = std::max(m_wholeFromMs, keptFromMs);
     for (auto it = m_series.begin(); it != m_series.end();) {
         auto& [key, series] = *it;
-        if (series.lastMs() < timeMs)
-            series.append(timeMs, kGap);
-        // A topic or a group that was deleted: the history has what is kept of it.
-        if ((key.scope == Scope::Topic || key.scope == Scope::Group) && timeMs - series.lastValueMs() > kForgottenMs) {
-            m_topicSeries -= key.scope == Scope::Topic;
+        if (series.lastMs() > keptFromMs) {
+            series.age(nowMs, keptFromMs);
+            ++it;
+        } else {
+            m_past.ends.insert(key, series.lastMs());
+            it = m_series.erase(it);
+        }
+    }
+    if (m_past.ends.size() > kPastEndsMax)
+        m_past.ends.removeIf([nowMs](QHash<SeriesKey, qint64>::iterator end) { return *end < nowMs - kDayMs; });
+}
+
+void MetricsStore::rewind(qint64 toMs) {
+    const bool memoryHasAllAfter = m_history == nullptr || m_wholeFromMs < toMs;
+    for (auto it = m_series.begin(); it != m_series.end();) {
+        auto& [key, series] = *it;
+        // Only the history can add up a series whose earlier pieces are there.
+        const bool isLeftToHistory = !memoryHasAllAfter && series.firstMs() >= toMs;
+        series.rewind(key.quantity, toMs);
+        if (isLeftToHistory || series.isEmpty()) {
+            m_past.ends.insert(key, toMs);
             it = m_series.erase(it);
         } else {
             ++it;
         }
     }
-    emit roundAdded(timeMs, samples);
-    emit sampled(timeMs);
+    for (auto& endMs : m_past.ends)
+        endMs = std::min(endMs, toMs);
+    for (qint64* timeMs : {&m_past.firstMs, &m_past.lastMs, &m_liveSinceMs, &m_newestMs, &m_wholeFromMs})
+        *timeMs = std::min(*timeMs, toMs);
+    m_arrivalMs = QDateTime::currentMSecsSinceEpoch();
+    ++m_revision;
+    emit rewound(toMs);
+    emit historyChanged();
 }
 
 void MetricsStore::clear() {
     m_series.clear();
     m_marks.clear();
-    m_topicSeries = 0;
+    m_past = {};
     m_liveSinceMs = 0;
+    m_newestMs = 0;
+    m_wholeFromMs = 0;
+    ++m_revision;
     emit historyChanged();
 }
 

@@ -42,6 +42,10 @@ public:
     /// Memory holds at least this much. Older pieces are read from the history.
     static constexpr qint64 kKeptMs = 2 * kHourMs;
     static constexpr qint64 kKeptWithoutHistoryMs = 7 * kDayMs;
+    /// Readers take the history up to the first of these ages, by which every piece has been written. They read it
+    /// again when what they have is as old as the second, before memory forgets the time that follows it.
+    static constexpr qint64 kWrittenMs = 30 * kMinuteMs;
+    static constexpr qint64 kRereadMs = 90 * kMinuteMs;
     /// A key whose last piece is older than this has no current value.
     static constexpr qint64 kCurrentMs = 5 * kMinuteMs;
 
@@ -59,6 +63,7 @@ public:
 
     /// Null if memory has nothing of the key. The pointer is valid until the store changes.
     [[nodiscard]] const Series* series(const SeriesKey& key) const;
+    [[nodiscard]] SeriesRange allSeries() const { return m_series; }
     [[nodiscard]] SeriesRange allSeries(Quantity quantity, Scope scope) const;
     /// The value of the key's last piece, or NaN if that was not watched or is older than kCurrentMs.
     [[nodiscard]] double newest(const SeriesKey& key) const;

@@ -1,6 +1,7 @@
 #include "models/metrics/past_view.h"
 
 #include "models/base/future_then.h"
+#include "models/metrics/columns.h"
 
 #include <QDateTime>
 #include <algorithm>
@@ -8,6 +9,45 @@
 namespace models::metrics {
 namespace {
 constexpr qint64 kRetryMs = 5000; ///< after a failure
+
+double newestOfOthers(const MetricsStore& store, const SeriesKey& others, const QList<SeriesKey>& shown) {
+    double all = kGap;
+    for (const auto& [key, series] : store.allSeries(others.quantity, others.scope)) {
+        const double value = isAmongOthers(key, others, shown) ? store.newest(key) : kGap;
+        if (std::isnan(value))
+            continue;
+        all = std::isnan(all) || showsLargest(others.quantity) ? std::fmax(all, value) : all + value;
+    }
+    return all;
+}
+
+/// The line ends where the next piece of a busy entity is still expected, because it would be too low from there.
+Pieces othersInMemory(const MetricsStore& store, const SeriesKey& others, const QList<SeriesKey>& shown, qint64 fromMs,
+                      qint64 toMs, qint64 stepMs) {
+    QList<const Series*> members;
+    for (const auto& [key, series] : store.allSeries(others.quantity, others.scope)) {
+        if (!isAmongOthers(key, others, shown))
+            continue;
+        members.append(&series);
+        if (series.last() > 0 && store.newestMs() - series.lastMs() <= MetricsStore::kCurrentMs)
+            toMs = std::min(toMs, series.lastMs());
+    }
+    OthersLine line(others.quantity, fromMs, toMs, stepMs);
+    for (const auto* series : members)
+        line.add(series->pieces());
+    return line.pieces();
+}
+
+/// What `older` has before `seamMs`, and then `newer`, as far as they reach into [fromMs, toMs).
+Pieces joined(const Pieces& older, qint64 seamMs, const Pieces& newer, qint64 fromMs, qint64 toMs) {
+    Pieces all;
+    for (const auto& piece : overlapping(older, fromMs, std::min(toMs, seamMs)))
+        all.append(partOf(piece, piece.startMs, seamMs));
+    for (const auto& piece : overlapping(newer, fromMs, toMs))
+        all.append(piece);
+    return all;
+}
+
 } // namespace
 
 PastView::PastView(const MetricsStore* store, QObject* parent)
@@ -17,22 +57,22 @@ PastView::PastView(const MetricsStore* store, QObject* parent)
     connect(m_outside, &TraceLoader::changed, this, &PastView::loaded);
     connect(store, &MetricsStore::historyChanged, this, [this] {
         m_past = {};
-        m_keys.clear();
+        m_pastKeys.clear();
+        m_recentOthers.clear();
         ++m_request; // what is under way is of before
         m_loading = false;
         emit loaded();
     });
 }
 
-qint64 PastView::liveFromMs(const SeriesKey& key) const {
-    const auto* series = m_store->series(key);
-    return series == nullptr || series->isEmpty() ? std::numeric_limits<qint64>::max() : series->firstMs();
-}
-
 void PastView::take(const PastView& other) {
     m_past = other.m_past;
     m_keys = other.m_keys;
+    m_pastKeys = other.m_pastKeys;
+    m_isPastOfLiveStore = other.m_isPastOfLiveStore;
+    m_recentOthers.clear();
     m_outside->copyResult(*other.m_outside);
+    m_outsideKeys = other.m_outsideKeys;
     m_isOnlyOutside = other.m_isOnlyOutside;
     m_isCopy = true;
 }
@@ -89,100 +129,131 @@ QString PastView::outsideNote(const QList<SeriesKey>& keys, qint64 fromMs, qint6
 
 double PastView::newest(const SeriesKey& key) const {
     constexpr qint64 kCurrentMs = 30'000;
-    if (!m_isOnlyOutside) {
-        const auto* series = m_store->series(key);
-        return series == nullptr ? kGap : series->last();
-    }
+    if (!m_isOnlyOutside)
+        return isOthersKey(key) ? newestOfOthers(*m_store, key, m_keys) : m_store->newest(key);
     const auto& traces = m_outside->traces();
     const bool isCurrent = QDateTime::currentMSecsSinceEpoch() - traces.grid.toMs <= traces.grid.stepMs + kCurrentMs;
     return isCurrent ? traces.valueAt(key.entity, traces.grid.toMs) : kGap;
 }
 
 void PastView::want(const QList<SeriesKey>& keys, qint64 fromMs, qint64 toMs, int columns) {
-    wantOutside(keys, fromMs, toMs);
-    if (m_isOnlyOutside || m_loading || m_store->history() == nullptr || columns <= 0 || keys.isEmpty())
+    if (keys != m_keys) {
+        m_keys = keys;
+        m_recentOthers.clear();
+    }
+    auto named = keys;
+    // Traces are named by their entities alone, so they can stand for only one kind of key.
+    named.removeIf([&keys](const SeriesKey& key) {
+        return isOthersKey(key) || key.quantity != keys.first().quantity || key.scope != keys.first().scope;
+    });
+    wantOutside(named, fromMs, toMs);
+    const bool canRead = !m_isOnlyOutside && m_store->history() != nullptr && !m_loading && m_retry.hasExpired();
+    if (!canRead || columns <= 0 || toMs <= fromMs || keys.isEmpty())
         return;
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    if (!m_problem.why.isEmpty() && now >= m_answeredMs && now - m_answeredMs < kRetryMs)
-        return;
-    // What this run has measured itself, as far as it still remembers, is here.
-    const qint64 span = toMs - fromMs;
-    qint64 live = 0;
-    for (const auto& key : keys)
-        live = std::max(live, m_store->series(key) != nullptr ? liveFromMs(key) : m_store->liveSinceMs() > 0 ? m_store->liveSinceMs() : toMs + span);
-    const qint64 until = std::min(toMs, live);
-    if (until <= fromMs)
-        return;
-    const qint64 step = std::max<qint64>(1, span / columns);
-    const bool sameKeys = std::all_of(keys.begin(), keys.end(), [this](const SeriesKey& key) { return m_keys.contains(key); });
-    const bool fineEnough = m_past.stepMs > 0 && m_past.stepMs <= 2 * step && m_past.stepMs >= step / 16;
-    if (sameKeys && fineEnough && m_past.fromMs <= fromMs && m_past.toMs >= until)
-        return;
+    const qint64 stepMs = columnStepMs(toMs - fromMs, columns);
+    fromMs = roundedDown(fromMs, stepMs);
+    toMs = roundedUp(toMs, stepMs);
+    if (lacks(fromMs, toMs, stepMs))
+        load(fromMs, toMs, stepMs);
+}
+
+bool PastView::lacks(qint64 fromMs, qint64 toMs, qint64 stepMs) const {
+    const qint64 untilMs = std::min(toMs, m_store->handoverMs(MetricsStore::kRereadMs));
+    if (untilMs <= fromMs)
+        return false;
+    if (fromMs < m_past.fromMs || untilMs > m_past.toMs || m_isPastOfLiveStore != (m_store->liveSinceMs() != 0))
+        return true;
+    if (std::ranges::any_of(m_keys, isOthersKey))
+        return stepMs != m_past.stepMs || !std::ranges::is_permutation(m_keys, m_pastKeys);
+    return !std::ranges::all_of(m_keys, [this](const SeriesKey& key) { return m_pastKeys.contains(key); });
+}
+
+void PastView::load(qint64 fromMs, qint64 toMs, qint64 stepMs) {
+    // The margins let the period move a little without another read.
+    const qint64 marginMs = roundedUp((toMs - fromMs) / 2, stepMs);
+    qint64 untilMs = std::min(toMs + marginMs, m_store->handoverMs(MetricsStore::kWrittenMs));
+    if (const qint64 edgeMs = roundedDown(untilMs, stepMs); edgeMs >= m_store->handoverMs(kHourMs))
+        untilMs = edgeMs; // Then no column is made of two parts.
     m_loading = true;
-    const auto request = ++m_request;
-    const auto asked = keys;
-    const qint64 from = std::max<qint64>(0, fromMs - span);
-    const qint64 to = std::min(toMs + span, live);
-    task::then(m_store->history()->read(m_store->cluster(), keys, from, to, step), this,
-               [this, request, asked](const Result<Past>& past) {
-                   if (request != m_request)
-                       return;
-                   m_loading = false;
-                   m_answeredMs = QDateTime::currentMSecsSinceEpoch();
-                   m_problem = past ? Error{} : past.error();
-                   if (past) {
-                       m_past = *past;
-                       m_keys = asked;
-                   }
-                   emit loaded();
-               });
+    task::then(
+        m_store->history()->read(m_store->cluster(), m_keys, fromMs - marginMs, untilMs, stepMs), this,
+        [this, request = ++m_request, keys = m_keys, isLive = m_store->liveSinceMs() != 0](const Result<Past>& past) {
+            if (request != m_request)
+                return;
+            m_loading = false;
+            m_problem = past ? Error{} : past.error();
+            if (past) {
+                m_past = *past;
+                m_pastKeys = keys;
+                m_isPastOfLiveStore = isLive;
+            } else {
+                m_retry.setRemainingTime(kRetryMs);
+            }
+            emit loaded();
+        });
+}
+
+Pieces PastView::piecesOf(const SeriesKey& key, qint64 fromMs, qint64 toMs, qint64 stepMs) const {
+    if (m_isOnlyOutside)
+        return {};
+    if (isOthersKey(key))
+        return othersOf(key, fromMs, toMs, stepMs);
+    const auto* series = m_store->series(key);
+    if (series == nullptr)
+        return joined(m_past.pieces.value(key), std::numeric_limits<qint64>::max(), {}, fromMs, toMs);
+    return joined(m_past.pieces.value(key), series->firstMs(), series->pieces(), fromMs, toMs);
+}
+
+Pieces PastView::othersOf(const SeriesKey& key, qint64 fromMs, qint64 toMs, qint64 stepMs) const {
+    const bool usesPast = m_past.pieces.contains(key) && std::ranges::is_permutation(m_keys, m_pastKeys) &&
+                          fromMs < m_store->handoverMs(MetricsStore::kRereadMs);
+    const qint64 seamMs = usesPast ? std::max(fromMs, m_past.toMs) : fromMs;
+    RecentOthers recent = m_recentOthers.value(key);
+    if (recent.revision != m_store->revision() || recent.fromMs != seamMs || recent.toMs != toMs ||
+        recent.stepMs != stepMs) {
+        recent = {m_store->revision(), seamMs, toMs, stepMs,
+                  othersInMemory(*m_store, key, m_keys, seamMs, toMs, stepMs)};
+        if (toMs - fromMs > stepMs) // The one column under the pointer must not push out the whole line.
+            m_recentOthers.insert(key, recent);
+    }
+    return joined(m_past.pieces.value(key), seamMs, recent.pieces, fromMs, toMs);
 }
 
 QList<Bucket> PastView::cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {
     const auto& traces = m_outside->traces();
-    auto outside = traces.cut(key.entity, fromMs, toMs, columns);
     if (m_isOnlyOutside)
-        return outside;
+        return traces.cut(key.entity, fromMs, toMs, columns);
     auto own = ownCut(key, fromMs, toMs, columns);
+    if (columns <= 0 || toMs <= fromMs || !m_outsideKeys.contains(key))
+        return own;
+    const qint64 stepMs = columnStepMs(toMs - fromMs, columns);
+    const qint64 startMs = roundedDown(fromMs, stepMs);
+    const qint64 endMs = roundedUp(toMs, stepMs);
+    const auto outside = traces.cut(key.entity, startMs, endMs, static_cast<int>((endMs - startMs) / stepMs));
     return outside.isEmpty() ? own : withHolesFilled(own, outside, traces.grid.stepMs, outsideUntilMs());
 }
 
 QList<Bucket> PastView::ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {
-    if (m_isOnlyOutside || columns <= 0 || toMs <= fromMs)
+    if (columns <= 0 || toMs <= fromMs)
         return {};
-    const auto* series = m_store->series(key);
-    auto present = series == nullptr ? QList<Bucket>() : series->cut(fromMs, toMs, columns);
-    const qint64 live = liveFromMs(key);
-    if (live <= fromMs)
-        return present;
-    // The same grid of columns as the present's, up to where that begins.
-    QList<Bucket> all;
-    for (const auto& bucket : m_past.cut(key, fromMs, toMs, columns))
-        if (bucket.startMs < live)
-            all.append(bucket);
-    if (all.isEmpty())
-        return present;
-    if (!present.isEmpty()) {
-        if (present.first().startMs <= all.last().startMs && !all.last().isGap()) { // one column holds both
-            auto& joint = present.first();
-            joint.min = std::min(joint.min, all.last().min);
-            joint.max = std::max(joint.max, all.last().max);
-            all.removeLast();
-        } else if (!all.last().isGap() && live - all.last().endMs > 3 * std::max(m_store->stepMs(), all.last().endMs - all.last().startMs)) {
-            all.append({all.last().endMs, live, kGap, kGap, kGap});
-        }
-    }
-    return all + present;
+    const qint64 stepMs = columnStepMs(toMs - fromMs, columns);
+    return cutOf(piecesOf(key, roundedDown(fromMs, stepMs), roundedUp(toMs, stepMs), stepMs), fromMs, toMs, columns);
 }
 
 double PastView::valueAt(const SeriesKey& key, qint64 timeMs, qint64 columnMs) const {
-    if (const auto* series = m_isOnlyOutside ? nullptr : m_store->series(key))
-        if (const double value = series->valueAt(timeMs); !std::isnan(value))
-            return value;
-    for (const auto& bucket : ownCut(key, timeMs - 4 * columnMs, timeMs + 4 * columnMs, 1))
-        if (!bucket.isGap())
-            return bucket.mean;
-    return timeMs < outsideUntilMs() ? m_outside->traces().valueAt(key.entity, timeMs) : kGap;
+    const qint64 stepMs = columnStepMs(columnMs, 1);
+    const qint64 startMs = roundedDown(timeMs, stepMs);
+    if (const auto column = ownCut(key, startMs, startMs + stepMs, 1); !column.isEmpty())
+        return column.first().mean;
+    const bool hasTrace = m_isOnlyOutside || m_outsideKeys.contains(key);
+    return hasTrace && timeMs < outsideUntilMs() ? m_outside->traces().valueAt(key.entity, timeMs) : kGap;
+}
+
+Total PastView::total(const SeriesKey& key, qint64 fromMs, qint64 toMs) const {
+    Total total = totalOf(piecesOf(key, fromMs, toMs, columnStepMs(toMs - fromMs, 1)), fromMs, toMs);
+    if (isOthersKey(key)) // That line has only what was watched, and does not know the holes of each entity.
+        total.isExact = false;
+    return total;
 }
 
 QList<Mark> PastView::marks(qint64 fromMs, qint64 toMs) const {

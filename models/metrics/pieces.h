@@ -42,6 +42,9 @@ struct Total {
 bool isLevel(Quantity quantity);
 /// The latest multiple of `stepMs` that is not after `timeMs`.
 qint64 roundedDown(qint64 timeMs, qint64 stepMs);
+inline qint64 roundedUp(qint64 timeMs, qint64 stepMs) {
+    return roundedDown(timeMs + stepMs - 1, stepMs);
+}
 
 /// The pieces that reach into [fromMs, toMs).
 std::span<const Piece> overlapping(const Pieces& pieces, qint64 fromMs, qint64 toMs);

@@ -3,25 +3,39 @@
 #include "models/base/future_then.h"
 
 #include <QTimer>
-#include <cmath>
 
 namespace models::metrics {
 namespace {
-constexpr qsizetype kSeriesMax = 5000; ///< of one cluster: a cluster with more busy topics than that keeps those it met first
+
+/// By the pieces' own time, so that the history has them before the store forgets them, also after a sleep.
+constexpr qint64 kUnflushedMaxMs = 10 * kMinuteMs;
+/// For each key, while nobody claims the cluster.
+constexpr qsizetype kUnclaimedPiecesMax = 3600;
+
 } // namespace
 
 Recorder::Recorder(MetricsStore* store, std::shared_ptr<History> history, const QString& key)
-    : QObject(store), m_store(store), m_history(std::move(history)), m_key(key), m_timer(new QTimer(this)) {
+    : QObject(store)
+    , m_store(store)
+    , m_history(std::move(history))
+    , m_key(key) {
+    for (const auto& [seriesKey, series] : store->allSeries())
+        m_waiting.insert(seriesKey, series.pieces());
     m_store->setHistory(m_history, m_key);
-    connect(store, &MetricsStore::roundAdded, this, &Recorder::noteRound);
-    m_timer->setInterval(kFlushEveryMs);
-    connect(m_timer, &QTimer::timeout, this, &Recorder::flush);
-    m_timer->start();
+    connect(store, &MetricsStore::added, this, &Recorder::gather);
+    connect(store, &MetricsStore::rewound, this, &Recorder::rewind);
+    auto* timer = new QTimer(this);
+    // If the disk is slower than the measuring, a queue would grow for as long as the window is open.
+    connect(timer, &QTimer::timeout, this, [this] {
+        if (!isWriting())
+            flush();
+    });
+    timer->start(kFlushEveryMs);
 }
 
 Recorder::~Recorder() {
-    if (const auto portion = take(); !portion.isEmpty())
-        m_history->append(m_key, portion); // nobody is left to hear of it
+    if (m_claimed && !m_waiting.isEmpty())
+        m_history->append(m_key, m_waiting); // nobody is left to hear of it
 }
 
 void Recorder::claim(const QString& clusterId) {
@@ -29,13 +43,21 @@ void Recorder::claim(const QString& clusterId) {
         return;
     if (m_claimed && !m_clusterId.isEmpty())
         m_waiting.clear(); // measured on its predecessor
-    m_claimed = true;
+    const bool isFirst = !std::exchange(m_claimed, true);
     m_clusterId = clusterId;
-    task::then(m_history->claim(m_key, clusterId), this, [this](const Result<Extent>& extent) {
-        if (extent)
-            m_store->setPastExtent(extent->firstMs, extent->lastMs);
-        else
+    m_rewoundToMs = std::numeric_limits<qint64>::max();
+    task::then(m_history->claim(m_key, clusterId), this, [this, isFirst](Result<Extent> extent) {
+        if (!extent) {
             m_problem = extent.error().why;
+            return;
+        }
+        if (!isFirst)
+            extent->ends.clear(); // They include the pieces of this run, which the store must keep.
+        extent->lastMs = std::min(extent->lastMs, m_rewoundToMs);
+        for (auto& endMs : extent->ends)
+            endMs = std::min(endMs, m_rewoundToMs);
+        flush();
+        m_store->setPastExtent(*extent);
     });
     if (!m_eventsWaiting.isEmpty())
         m_history->addEvents(m_key, std::exchange(m_eventsWaiting, {}));
@@ -49,43 +71,34 @@ void Recorder::note(const PastEvent& event) {
         m_history->addEvents(m_key, std::exchange(m_eventsWaiting, {}));
 }
 
-void Recorder::noteRound(qint64 timeMs, const QList<std::pair<SeriesKey, double>>& samples) {
-    for (const auto& [key, value] : samples) {
-        // The store's rule: ten thousand idle topics need no series of zeros.
-        if (std::isnan(value) || m_store->series(key) == nullptr)
-            continue;
-        auto it = m_waiting.find(key);
-        if (it == m_waiting.end()) {
-            if (key.scope == Scope::Topic && m_waiting.size() >= kSeriesMax) // brokers and groups are few, and what one looks for first
-                continue;
-            it = m_waiting.insert(key, {});
-        }
-        if (it->size() < 600) // nobody claimed the cluster for minutes
-            it->append({timeMs, value});
-    }
+void Recorder::gather(const QList<Measurement>& measurements) {
+    for (const auto& [key, piece] : measurements)
+        if (auto& pieces = m_waiting[key]; m_claimed || pieces.size() < kUnclaimedPiecesMax)
+            pieces.append(piece);
+    if (m_store->newestMs() - m_flushedMs > kUnflushedMaxMs)
+        flush();
 }
 
-QList<Samples> Recorder::take() {
-    QList<Samples> portion;
-    if (!m_claimed)
-        return portion;
-    portion.reserve(m_waiting.size());
-    for (auto it = m_waiting.begin(); it != m_waiting.end(); ++it)
-        portion.append({it.key(), std::move(*it)});
-    m_waiting.clear();
-    return portion;
+void Recorder::rewind(qint64 toMs) {
+    flush();
+    for (auto it = m_waiting.begin(); it != m_waiting.end(); ++it) // They remain only while nothing is claimed.
+        rewindPieces(it.value(), it.key().quantity, toMs);
+    m_rewoundToMs = std::min(m_rewoundToMs, toMs);
+    follow(m_history->rewind(m_key, toMs));
 }
 
 void Recorder::flush() {
-    // One portion at a time: where the disk is slower than what is measured, a queue would grow for as long as the window is open, and closing it would wait for all.
-    if (m_writing)
+    if (!m_claimed)
         return;
-    const auto portion = take();
-    if (portion.isEmpty())
-        return;
-    m_writing = true;
-    task::then(m_history->append(m_key, portion), this, [this](const Result<void*>& written) {
-        m_writing = false;
+    m_flushedMs = m_store->newestMs();
+    if (!m_waiting.isEmpty())
+        follow(m_history->append(m_key, std::exchange(m_waiting, {})));
+}
+
+void Recorder::follow(const QFuture<Result<void*>>& write) {
+    ++m_writes;
+    task::then(write, this, [this](const Result<void*>& written) {
+        --m_writes;
         m_problem = written ? QString() : written.error().why;
     });
 }

@@ -1,150 +1,60 @@
 #include "models/metrics/series.h"
 
-#include "models/metrics/downsampler.h"
+#include "models/metrics/columns.h"
 
 #include <algorithm>
 
 namespace models::metrics {
 
-Series::Series(qint64 stepMs, int ringMax) : m_stepMs(std::max<qint64>(1, stepMs)), m_ringMax(static_cast<std::size_t>(std::max(kFan, ringMax))) {}
-
-void Series::Level::push(const Entry& entry, std::size_t ringMax) {
-    if (ring.size() < ringMax) {
-        ring.push_back(entry);
-    } else {
-        ring[head] = entry;
-        head = (head + 1) % ring.size();
-    }
+qint64 columnStepMs(qint64 spanMs, int columns) {
+    const qint64 leastMs = (spanMs - 1) / std::max(columns, 1) + 1;
+    for (const qint64 seconds : {1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10'800, 21'600, 43'200})
+        if (seconds * 1000 >= leastMs)
+            return seconds * 1000;
+    return roundedUp(leastMs, kDayMs);
 }
 
-void Series::append(qint64 timeMs, double value) {
-    if (!isEmpty() && timeMs <= lastMs())
-        return;
-    Entry entry;
-    entry.startMs = timeMs;
-    entry.endMs = timeMs + m_stepMs;
-    if (!std::isnan(value)) {
-        entry.min = entry.max = static_cast<float>(value);
-        entry.sum = value;
-        entry.samples = 1;
-        m_lastValueMs = timeMs;
+QList<Bucket> cutOf(const Pieces& pieces, qint64 fromMs, qint64 toMs, int columns) {
+    if (columns <= 0 || toMs <= fromMs)
+        return {};
+    const qint64 stepMs = columnStepMs(toMs - fromMs, columns);
+    QList<Bucket> buckets;
+    for (const auto& run : columnRunsOf(pieces, roundedDown(fromMs, stepMs), roundedUp(toMs, stepMs), stepMs)) {
+        const qint64 startMs = roundedDown(run.startMs, stepMs);
+        if (!buckets.isEmpty() && buckets.last().endMs < startMs)
+            buckets.append({buckets.last().endMs, startMs});
+        for (qint64 i = 0; i < run.columns; ++i)
+            buckets.append({startMs + i * stepMs, startMs + (i + 1) * stepMs, run.min, run.max, run.mean()});
     }
-    push(0, entry);
+    return buckets;
 }
 
-void Series::push(int level, const Entry& entry) {
-    auto& here = m_levels[static_cast<std::size_t>(level)];
-    here.push(entry, m_ringMax);
-    if (level + 1 == kLevels)
-        return;
-    auto& open = here.open;
-    if (here.pending == 0) {
-        open = entry;
-    } else {
-        open.endMs = entry.endMs;
-        if (entry.samples > 0) {
-            open.min = open.samples > 0 ? std::min(open.min, entry.min) : entry.min;
-            open.max = open.samples > 0 ? std::max(open.max, entry.max) : entry.max;
-            open.sum += entry.sum;
-            open.samples += entry.samples;
-        }
-    }
-    if (++here.pending == kFan) {
-        here.pending = 0;
-        push(level + 1, open);
-    }
+bool Series::append(const Piece& piece) {
+    if (!isEmpty() && piece.startMs < lastMs())
+        return false;
+    appendPiece(m_pieces, piece);
+    return true;
 }
 
-qint64 Series::firstMs() const {
-    qint64 first = 0;
-    bool any = false;
-    for (const auto& level : m_levels) {
-        if (level.ring.empty())
-            continue;
-        first = any ? std::min(first, level.at(0).startMs) : level.at(0).startMs;
-        any = true;
-    }
-    return first;
+void Series::age(qint64 nowMs, qint64 keptFromMs) {
+    m_pieces.remove(0, std::ranges::upper_bound(m_pieces, keptFromMs, {}, &Piece::endMs) - m_pieces.begin());
+    if (!isEmpty() && m_pieces.first().source != Source::Unwatched)
+        m_pieces.first() = partOf(m_pieces.first(), keptFromMs, lastMs());
+    for (const auto& tier : kTiers)
+        thin(m_pieces, tier.stepMs, nowMs - tier.ageMs);
 }
 
-qint64 Series::lastMs() const {
-    const auto& raw = m_levels[0];
-    return raw.ring.empty() ? 0 : raw.at(raw.size() - 1).startMs;
+void Series::dropBefore(qint64 timeMs) {
+    m_pieces.removeIf([timeMs](const Piece& piece) { return piece.startMs < timeMs; });
 }
 
 double Series::last() const {
-    const auto& raw = m_levels[0];
-    if (raw.ring.empty())
-        return kGap;
-    const auto& entry = raw.at(raw.size() - 1);
-    return entry.samples > 0 ? entry.sum / entry.samples : kGap;
+    return isEmpty() ? kGap : valueAt(lastMs() - 1);
 }
 
 double Series::valueAt(qint64 timeMs) const {
-    const auto& raw = m_levels[0];
-    std::size_t low = 0;
-    std::size_t high = raw.size();
-    while (low < high) {
-        const auto middle = (low + high) / 2;
-        (raw.at(middle).startMs < timeMs) ? low = middle + 1 : high = middle;
-    }
-    double best = kGap;
-    qint64 distance = 2 * m_stepMs + 1;
-    for (const auto i : {low == 0 ? low : low - 1, low}) {
-        if (i >= raw.size())
-            continue;
-        const auto& entry = raw.at(i);
-        if (const auto away = std::abs(entry.startMs - timeMs); entry.samples > 0 && away < distance) {
-            distance = away;
-            best = entry.sum / entry.samples;
-        }
-    }
-    return best;
-}
-
-QList<Bucket> Series::cut(qint64 fromMs, qint64 toMs, int columns) const {
-    if (columns <= 0 || toMs <= fromMs || isEmpty())
-        return {};
-    const double width = static_cast<double>(toMs - fromMs) / columns;
-    // The coarsest level whose entries are still finer than a column; coarser where that one does not reach back far enough.
-    std::size_t level = 0;
-    double span = static_cast<double>(m_stepMs);
-    while (level + 1 < kLevels && span * kFan <= width) {
-        ++level;
-        span *= kFan;
-    }
-    const auto reaches = [this, fromMs](std::size_t i) { return !m_levels[i].ring.empty() && m_levels[i].at(0).startMs <= fromMs; };
-    while (level + 1 < kLevels && !reaches(level) && !m_levels[level + 1].ring.empty() && m_levels[level].size() == m_ringMax)
-        ++level;
-    if (m_levels[level].ring.empty())
-        level = 0;
-
-    Downsampler pieces(fromMs, toMs, columns);
-    const double hole = 2 * std::max(span, static_cast<double>(m_stepMs));
-    const auto add = [&](const Entry& entry) { pieces.add(entry.startMs, entry.endMs, entry.min, entry.max, entry.sum, entry.samples, hole); };
-    const auto& source = m_levels[level];
-    std::size_t low = 0;
-    std::size_t high = source.size();
-    while (low < high) { // the first entry that ends after `fromMs`
-        const auto middle = (low + high) / 2;
-        (source.at(middle).endMs <= fromMs) ? low = middle + 1 : high = middle;
-    }
-    qint64 covered = std::numeric_limits<qint64>::min();
-    for (auto i = low; i < source.size() && source.at(i).startMs < toMs; ++i) {
-        add(source.at(i));
-        covered = source.at(i).endMs;
-    }
-    // What is not folded yet stands in the levels below, each newer than the one above it.
-    for (auto below = level; below-- > 0;) {
-        const auto& finer = m_levels[below];
-        for (auto i = finer.size() - std::min<std::size_t>(finer.size(), kFan); i < finer.size(); ++i) {
-            if (finer.at(i).startMs >= covered) {
-                add(finer.at(i));
-                covered = finer.at(i).endMs;
-            }
-        }
-    }
-    return pieces.take();
+    const auto found = overlapping(m_pieces, timeMs, timeMs + 1);
+    return found.empty() || found.front().source == Source::Unwatched ? kGap : found.front().value();
 }
 
 double RateMeter::update(double counter, qint64 monotonicNs) {

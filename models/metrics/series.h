@@ -55,8 +55,8 @@ private:
     Pieces m_pieces;
 };
 
-/// Turns a growing counter into a rate. A counter that went back (topic made anew, records deleted, broker restarted) or a missing
-/// reading gives no rate and starts over: never a spike.
+/// Turns a growing counter into a rate. A counter that went back (topic made anew, records deleted, broker restarted)
+/// or a missing reading gives no rate and starts over: never a spike.
 class RateMeter {
 public:
     /// `monotonicNs` from one clock; returns units per second, or NaN.

@@ -7,7 +7,6 @@
 namespace models::metrics {
 
 qint64 roundStepMs(qint64 spanMs, int points) {
-    constexpr qint64 kDayMs = 86'400'000;
     for (const qint64 seconds : {5, 15, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21'600, 43'200})
         if (seconds * 1000 * points >= spanMs)
             return seconds * 1000;

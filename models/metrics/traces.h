@@ -35,7 +35,7 @@ struct Traces {
     bool hasMoreLines = false;
 
     [[nodiscard]] const Trace* find(const QString& name) const;
-    /// As Series::cut().
+    /// Columns of equal width that begin at `fromMs`, with gaps as in cutOf().
     [[nodiscard]] QList<Bucket> cut(const QString& name, qint64 fromMs, qint64 toMs, int columns) const;
     /// The value of the nearest moment, or kGap if that is more than a step away.
     [[nodiscard]] double valueAt(const QString& name, qint64 timeMs) const;

@@ -96,7 +96,7 @@ QString unitOf(Measure measure) {
 }
 
 QString nameOf(Scope scope) {
-    constexpr std::array kNames{"cluster", "broker", "topic", "group"};
+    constexpr std::array kNames{"cluster", "broker", "topic", "group", "group-topic"};
     return QLatin1String(kNames.at(static_cast<std::size_t>(scope)));
 }
 

@@ -78,6 +78,7 @@ QString lineLabel(const Question& question, const Source& source, const Targets&
     case Scope::Topic:
         return QLatin1String(source.topicLabel);
     case Scope::Group:
+    case Scope::GroupTopic:
         return u"consumergroup"_s;
     }
     std::unreachable();

@@ -26,11 +26,14 @@ public:
     }
 
     /// Samsa's bytes are growth on disk, which is not what brokers count as bytes in, so they get no history.
+    /// Neither do a group's rates and its time behind, which no known exporter measures as Samsa does.
     [[nodiscard]] metrics::TraceReader readerOf(const QList<metrics::SeriesKey>& keys) const override {
         const auto quantity = keys.first().quantity;
         if (quantity != metrics::Quantity::MessagesPerSecond && quantity != metrics::Quantity::Lag)
             return {};
         Question question{quantity == metrics::Quantity::Lag ? Measure::Lag : Measure::MessagesIn, keys.first().scope};
+        if (!scopesOf(question.measure).contains(question.scope))
+            return {};
         for (const auto& key : keys)
             question.names.append(key.entity);
         return prometheus::readerOf(m_config, question);

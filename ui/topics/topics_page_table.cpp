@@ -23,7 +23,7 @@ using models::topics::TopicTableModel;
 
 namespace {
 constexpr qint64 kRecentMs = 15 * 60'000, kRecentLeastMs = 60'000;
-constexpr int kRecentColumns = 30; ///< Each is three pixels wide, and never shorter than the time between readings.
+constexpr int kRecentColumns = 30; ///< Each is three pixels wide.
 } // namespace
 
 void TopicsPage::setUpTable() {
@@ -152,19 +152,21 @@ void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
 QList<double> TopicsPage::recent(const QString& topic) const {
     const auto* series = m_session->metrics()->series(
         {models::metrics::Quantity::MessagesPerSecond, models::metrics::Scope::Topic, topic});
-    if (series == nullptr || series->isEmpty())
+    const auto isIdle = [](const models::metrics::Piece& piece) { return piece.amount == 0; };
+    if (series == nullptr || std::ranges::all_of(series->pieces(), isIdle))
         return {};
     // All rows cover the same period, and each scale starts at zero, so that a steady topic is a level line.
-    const qint64 to = series->lastMs() + 1;
-    const qint64 span = std::clamp(to - m_session->metrics()->liveSinceMs(), kRecentLeastMs, kRecentMs),
-                 from = to - span;
+    const auto* store = m_session->metrics();
+    const qint64 span = std::clamp(store->newestMs() - store->liveSinceMs(), kRecentLeastMs, kRecentMs);
+    const qint64 step = models::metrics::columnStepMs(span, kRecentColumns);
+    const qint64 to = models::metrics::roundedUp(store->newestMs(), step);
+    const qint64 from = to - kRecentColumns * step;
     QList<double> values(kRecentColumns, models::metrics::kGap);
     double most = 0;
     for (const auto& bucket : series->cut(from, to, kRecentColumns)) {
         if (bucket.isGap())
             continue;
-        values[std::clamp<qint64>((bucket.startMs - from) * kRecentColumns / span, 0, kRecentColumns - 1)] =
-            bucket.mean;
+        values[(bucket.startMs - from) / step] = bucket.mean;
         most = std::max(most, bucket.mean);
     }
     for (auto& value : values)

@@ -96,7 +96,8 @@ private slots:
         models::prometheus::attachHistory(&session);
         const models::metrics::SeriesKey key{models::metrics::Quantity::Lag, models::metrics::Scope::Group,
                                              u"billing"_s};
-        session.metrics()->addRound(QDateTime::currentMSecsSinceEpoch() - 2000, {{key, 3}});
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        session.metrics()->add({{key, models::metrics::Piece::ofLevel(nowMs - 3000, nowMs - 2000, 3)}});
         ui::charts::TimeAxis axis;
         TimeChart chart(u"Lag"_s, ui::charts::Unit::Messages, session.metrics(), &axis);
         chart.setLines({{u"billing"_s, key}});

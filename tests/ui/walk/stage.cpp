@@ -268,10 +268,16 @@ void Stage::fill() {
             }
             groups.groups.append(group);
         }
-        for (int second = 0; second < 300; ++second)
-            m_session->metrics()->addRound(QDateTime::currentMSecsSinceEpoch() - (300 - second) * 1000LL,
-                {{{metrics::Quantity::MessagesPerSecond, metrics::Scope::Topic, longTopic()}, 2400.0 + second}, {{metrics::Quantity::MessagesPerSecond, metrics::Scope::Topic, u"orders"_s}, 1200.0},
-                    {{metrics::Quantity::MessagesPerSecond, metrics::Scope::Cluster, {}}, 3600.0}, {{metrics::Quantity::Lag, metrics::Scope::Group, hostileGroup()}, 900.0 * second}});
+        const qint64 measuredFromMs = QDateTime::currentMSecsSinceEpoch() - 300'000;
+        for (int second = 0; second < 300; ++second) {
+            using metrics::Quantity, metrics::Scope;
+            const qint64 startMs = measuredFromMs + second * 1000LL;
+            const auto piece = [startMs](double amount) { return metrics::Piece{startMs, startMs + 1000, amount}; };
+            m_session->metrics()->add({{{Quantity::MessagesPerSecond, Scope::Topic, longTopic()}, piece(2400 + second)},
+                                       {{Quantity::MessagesPerSecond, Scope::Topic, u"orders"_s}, piece(1200)},
+                                       {{Quantity::MessagesPerSecond, Scope::Cluster, {}}, piece(3600)},
+                                       {{Quantity::Lag, Scope::Group, hostileGroup()}, piece(900 * second)}});
+        }
         for (int i = 0; i < 40; ++i) {
             session::Event event;
             event.wallMs = kNow + i;
