@@ -378,6 +378,10 @@ void TimeChart::paintOver(QPainter* painter) {
 // ---------------------------------------------------------------------------------------------------------------------
 // Pointer and keys
 
+QRect TimeChart::plotRect() const {
+    return m_plot->plotRect();
+}
+
 void TimeChart::resizeEvent(QResizeEvent* event) {
     m_plot->setGeometry(rect());
     QWidget::resizeEvent(event);

@@ -56,6 +56,8 @@ public:
     [[nodiscard]] QString namesNote() const;
     /// A small button with all that can be done with the chart, for the head of the card. Place it once.
     [[nodiscard]] QWidget* menuButton();
+    /// Where the lines are drawn, in this widget's coordinates.
+    [[nodiscard]] QRect plotRect() const;
     /// An index into Theme::series.
     [[nodiscard]] int colourOf(const QString& name) const { return m_colours.value(name, 0); }
     /// Text in the middle while there is nothing to draw.
