@@ -17,6 +17,16 @@ struct SessionFiller {
     }
     static void setState(ClusterSession& session, SessionState state, const Error& error = {}) { session.setState(state, error); }
     static void show(ClusterSession& session, BrokersSnapshot brokers, TopicsSnapshot topics, GroupsSnapshot groups, qint64 nowMs) {
+        Recorder recorder;
+        if (nowMs >= session.m_timeline->nowMs)
+            recorder.resumeFrom(*session.m_timeline, nowMs);
+        tests::recordSnapshots(recorder, groups, topics, nowMs);
+        showRecorded(session, std::move(brokers), std::move(topics), std::move(groups), recorder.take(), nowMs);
+    }
+    static bool hasReadPast(const ClusterSession& session) { return session.m_past == ClusterSession::Past::Read; }
+    /// The same for snapshots that the caller has recorded.
+    static void showRecorded(ClusterSession& session, BrokersSnapshot brokers, TopicsSnapshot topics,
+                             GroupsSnapshot groups, const Recording& recording, qint64 nowMs) {
         const auto put = [nowMs](auto& snapshot, auto data) {
             snapshot.data = std::make_shared<const decltype(data)>(std::move(data));
             snapshot.takenMs = nowMs;
@@ -25,12 +35,9 @@ struct SessionFiller {
         put(session.m_brokers, std::move(brokers));
         put(session.m_topics, std::move(topics));
         put(session.m_groups, std::move(groups));
-        Recorder recorder;
-        if (nowMs >= session.m_timeline->nowMs)
-            recorder.resumeFrom(*session.m_timeline, nowMs);
-        tests::recordSnapshots(recorder, *session.m_groups, *session.m_topics, nowMs);
-        session.m_timeline = recorder.take().timeline;
+        session.takeRecording(recording);
         session.judge(nowMs, true);
+        session.claimHistory();
         emit session.brokersChanged();
         emit session.topicsChanged();
         emit session.groupsChanged();
