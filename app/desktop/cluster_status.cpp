@@ -56,6 +56,16 @@ SidebarCluster localRow(Services& services, const models::localcluster::LocalClu
     return row;
 }
 
+QString brokersNote(const models::session::BrokersSnapshot& snapshot) {
+    using models::session::Broker;
+    const auto& brokers = snapshot.brokers;
+    const int all = static_cast<int>(brokers.size());
+    if (std::ranges::none_of(brokers, models::session::isFailing, &Broker::state))
+        return StatusText::tr("%n broker(s)", nullptr, all);
+    const auto up = std::ranges::count(brokers, models::session::BrokerState::Up, &Broker::state);
+    return StatusText::tr("%1 of %2 up").arg(up).arg(all);
+}
+
 SidebarCluster remoteRow(const models::session::ClusterSession& session) {
     SidebarCluster row;
     row.key = session.key();
@@ -72,9 +82,7 @@ SidebarCluster remoteRow(const models::session::ClusterSession& session) {
         row.note = StatusText::tr("connecting");
         break;
     case SessionState::Connected:
-        row.note = session.brokers()
-                       ? StatusText::tr("%n broker(s)", nullptr, static_cast<int>(session.brokers()->brokers.size()))
-                       : StatusText::tr("connected");
+        row.note = session.brokers() ? brokersNote(*session.brokers()) : StatusText::tr("connected");
         break;
     case SessionState::Stale:
         row.note = StatusText::tr("not responding");
@@ -121,7 +129,7 @@ QList<ui::shell::SidebarSection> sidebarSections(Services& services, const ui::s
             if (const auto* session = services.session(row.key); session != nullptr && session->isProtected())
                 row.lockIcon = session->isReadOnly() ? u"lock"_s : u"unlock"_s;
             if (const auto* watch = row.off ? nullptr : ui::overview::problemWatch(services, row.key))
-                ui::overview::showProblems(row, watch->attention().problems);
+                ui::overview::showProblems(row, watch->attention());
             for (const auto* entry : entries)
                 if (const auto* page = pages.listedPageOf(*entry, row.key))
                     row.places.append(sidebarEntry(pages, *entry, {row.key, page->kind, {}, {}}));

@@ -44,7 +44,7 @@ private slots:
                     return big.partitions.isEmpty() ? std::nullopt : std::optional(big.partitions[0].replicas);
                 }).value();
             apply(MovePartitions{MovePartitions::Goal::ReplicationFactor, 3, {u"big"_s}, 1000});
-            user.read(u"all replicas in sync"_s);
+            user.read(u"every replica is in sync"_s);
             user.follow(u"1 partition moving"_s);
             user.row("Moves", uR"(^big-0\|.*copying)"_s);
             UNTIL(cluster().topics()->underReplicated == 0);
@@ -188,7 +188,8 @@ private slots:
         task([&](User& user) {
             UNTIL(cluster().topics());
             create(u"fresh"_s);
-            user.row("Recent events", uR"(topic created\|fresh)"_s); // also when another client did it
+            user.press(u"All events"_s);
+            user.row("All events", uR"(topic created\|fresh)"_s); // also when another client did it
             user.open(u"History"_s);
             user.pick("Time", u"Last hour"_s);
             user.row("Changes", uR"(Create topic\|fresh\|.*kafka-topics.sh)"_s);

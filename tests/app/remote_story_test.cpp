@@ -120,8 +120,8 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
             fill(u"Repeat"_s, u"a few long words"_s);
             m_desktop->key(u"Return"_s);
         }
-        EXPECT(u"it is connected"_s, sight.over().isEmpty() && sight.says(u"^3 brokers, all replicas in sync"_s),
-               60'000);
+        EXPECT(u"it is connected"_s,
+               sight.over().isEmpty() && sight.says(u"^All 3 are up, and every replica is in sync"_s), 60'000);
         QUICK();
     }
 
@@ -298,7 +298,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
             EXPECT(u"it is open"_s, sight.over().isEmpty(), 30'000);
         }
         goTo(u"overview"_s, u"overview"_s);
-        EXPECT(u"it is connected again"_s, sight.says(u"^3 brokers, all replicas in sync"_s), 60'000);
+        EXPECT(u"it is connected again"_s, sight.says(u"^All 3 are up, and every replica is in sync"_s), 60'000);
         askImport(u"0"_s, u"^Continue$"_s);
         EXPECT(u"the rest has arrived"_s, sight.says(u"^[\\d,]+ messages arrived.*(Each arrived once|None is missing)"_s), 60'000);
         const bool once = m_desktop->look().says(u"Each arrived once"_s);

@@ -88,8 +88,10 @@ class StoryTest : public QObject, tests::StoryHands {
         m_desktop->key(u"ctrl+shift+k"_s); // it can be undone, so nobody is asked
         EXPECT(u"its line says so, and that it leads nothing"_s,
                brokerLine(sight, 2).value(4) == u"0" && !isUp(sight, 2), 30'000);
-        EXPECT(u"it needs attention, and the events tell the story"_s,
-               sight.says(u"^Broker 2 is down"_s) && sight.count(u"Recent events"_s) > 0);
+        EXPECT(u"it needs attention"_s, sight.says(u"^Broker 2 is down"_s));
+        act(u"all events"_s, {});
+        EXPECT(u"the events tell the story"_s, sight.count(u"All events"_s) > 0);
+        act(u"hide events"_s, {});
         goTo(u"topics"_s, u"topics"_s);
         EXPECT(u"partitions are short of replicas"_s,
                sight.row(u"Topics"_s, u"orders"_s).join(u' ').contains(u"under-replicated"_s), 30'000);

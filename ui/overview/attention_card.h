@@ -1,13 +1,18 @@
 #pragma once
-// "Needs attention": each problem as one sentence and one button. Without problems it is a single line.
+// "Needs attention": each problem as one sentence, its start and one button. Muted problems share one gray row. Without
+// problems it is a single line.
 
 #include "ui/overview/problems.h"
+#include "ui/overview/sentence_label.h"
 #include "ui/widgets/card.h"
 
 class QGridLayout;
 
 namespace ui::widgets {
 class Button;
+}
+namespace ui::shell {
+class FlatButton;
 }
 
 namespace ui::overview {
@@ -16,30 +21,43 @@ class AttentionCard : public widgets::Card {
     Q_OBJECT
 public:
     explicit AttentionCard(QWidget* parent = nullptr);
-    void setAttention(const Attention& attention);
-    /// Good only if everything was checked and nothing was found.
+    /// It changes only the widgets that say something else now.
+    void setAttention(const Attention& attention, qint64 nowMs);
+    void setNames(const ClusterNames& names);
+    /// Good only if everything was checked, and nothing was found or muted.
     [[nodiscard]] theme::Tone tone() const;
 
     static constexpr int kRowsAtFirst = 4; ///< More would push the charts out of view.
 
 signals:
     void chosen(const ui::shell::Location& place);
+    /// A time of 0 unmutes them.
+    void muteWanted(const QList<qint64>& records, qint64 untilMs);
 
 private:
     class Icon;
-    class SentenceLabel;
     struct Row {
         QWidget* line;
         Icon* icon;
         widgets::PlainLabel* label;
         SentenceLabel* sentence;
         widgets::PlainLabel* since;
+        widgets::PlainLabel* duration;
+        shell::FlatButton* mute;
         widgets::Button* button;
     };
     void addRow();
     void refresh();
+    void refreshHeading();
+    void refreshRow(qsizetype index);
+    void refreshTimes();
+    void muteOrUnmute(qsizetype index);
+    [[nodiscard]] bool isMutedRow(qsizetype index) const;
 
     Attention m_attention;
+    QList<shell::Problem> m_shown; ///< One for each visible row.
+    ClusterNames m_names;
+    qint64 m_nowMs = 0;
     bool m_showsAll = false;
     Icon* m_icon;
     widgets::PlainLabel* m_heading;

@@ -2,12 +2,15 @@
 
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
-#include "ui/overview/sentences.h"
+#include "ui/overview/sentence_label.h"
+#include "ui/shell/pieces.h"
+#include "ui/widgets/accessible.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/table_view.h"
 
 #include <QGridLayout>
 #include <QHeaderView>
+#include <QPainter>
 #include <QScrollBar>
 
 namespace ui::overview {
@@ -16,13 +19,42 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kBrokerLinesMax = 8; ///< More brokers scroll, so that the events stay within reach.
+constexpr int kBrokerLinesMax = 8; ///< More brokers scroll.
 
 struct BrokerLine {
     BrokerFacts facts;
     Sentence state;
     bool operator==(const BrokerLine&) const = default;
 };
+
+/// A name and a value.
+using BrokerFigure = std::pair<QString, QString>;
+
+/// A sum is left out unless every broker's part of it is known.
+QList<BrokerFigure> figuresOfBrokers(const QList<BrokerFacts>& brokers) {
+    namespace format = models::format;
+    double written = 0;
+    qint64 bytes = 0;
+    bool knowsWritten = !brokers.isEmpty();
+    bool knowsBytes = !brokers.isEmpty();
+    for (const BrokerFacts& broker : brokers) {
+        written += broker.messagesPerSecond;
+        bytes += broker.bytes;
+        knowsWritten = knowsWritten && broker.messagesPerSecond >= 0;
+        knowsBytes = knowsBytes && broker.bytes >= 0 && broker.size.isExact();
+    }
+    QList<BrokerFigure> figures;
+    if (knowsWritten)
+        figures.append({BrokersCard::tr("Written"), format::rate(written)});
+    if (knowsBytes)
+        figures.append({BrokersCard::tr("On disk"), format::bytes(bytes)});
+    if (knowsBytes && brokers.size() > 1) {
+        const BrokerFacts& largest = *std::ranges::max_element(brokers, {}, &BrokerFacts::bytes);
+        figures.append({BrokersCard::tr("Largest"),
+                        BrokersCard::tr("Broker %1, %2").arg(largest.id).arg(format::bytes(largest.bytes))});
+    }
+    return figures;
+}
 
 } // namespace
 
@@ -177,10 +209,71 @@ private:
     QList<std::pair<BrokerCommand, widgets::Button*>> m_buttons;
 };
 
+/// The figures change every second, so they are painted into the room that is left, and never move the layout.
+class BrokersCard::Figures : public QWidget {
+public:
+    explicit Figures(QWidget* parent)
+        : QWidget(parent) {
+        widgets::setAccessibleRole(this, QAccessible::StaticText);
+        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    }
+    void set(const QList<BrokerFigure>& figures) {
+        if (std::exchange(m_figures, figures) == figures)
+            return;
+        QStringList texts;
+        for (const auto& [name, value] : figures)
+            texts.append(name + u' ' + value);
+        setAccessibleName(texts.join(u"; "_s));
+        update();
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        using shell::Piece;
+        const auto& t = theme::of(this);
+        shell::PieceLine line{{Piece::stretch()}, 5, 0};
+        for (const auto& [name, value] : std::as_const(m_figures)) {
+            shell::PieceLine longer = line;
+            longer.pieces << Piece::text(u"    "_s + name, theme::Face::Small, t.ink2)
+                          << Piece::text(value, theme::Face::SmallMedium, t.ink);
+            if (longer.width(t) > contentsRect().width())
+                break;
+            line = longer;
+        }
+        QPainter painter(this);
+        line.paint(&painter, contentsRect(), layoutDirection(), t);
+    }
+
+private:
+    QList<BrokerFigure> m_figures;
+};
+
 BrokersCard::BrokersCard(bool isLocal, QWidget* parent)
-    : Card(tr("Brokers"), {}, parent)
+    : Card(parent)
+    , m_isLocal(isLocal)
+    , m_summary(new widgets::PlainLabel({}, this))
+    , m_figures(new Figures(this))
     , m_model(new Model(isLocal, this))
     , m_table(new widgets::TableView(this)) {
+    setAccessibleName(tr("Brokers"));
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    auto* unfold = widgets::localAction(this, {}, [this] {
+        m_isUnfoldedByUser = !m_isUnfoldedByUser;
+        refreshTable();
+    });
+    m_unfold = (new widgets::Button(unfold, theme::ButtonKind::Quiet, this))->small();
+    setTabOrder(m_unfold, m_table);
+    auto* title = new widgets::PlainLabel(tr("Brokers"), this, theme::Face::Strong);
+    title->setMinimumSize(std::max(title->sizeHint().width(), kLabelWidthMin + theme::kGap), 24);
+    auto* line = new QHBoxLayout;
+    line->setContentsMargins(13, 0, 7, 0);
+    line->setSpacing(theme::kGap);
+    line->addWidget(title);
+    line->addWidget(m_summary->shrinkable());
+    line->addWidget(m_figures, 1);
+    line->addWidget(m_unfold);
+    m_figures->setContentsMargins(0, 0, 6, 0);
+    body()->addLayout(line);
     m_table->setSource(m_model);
     m_table->setAccessibleName(tr("Brokers"));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -200,16 +293,49 @@ BrokersCard::BrokersCard(bool isLocal, QWidget* parent)
             Qt::QueuedConnection);
     connect(m_table->horizontalScrollBar(), &QScrollBar::rangeChanged, this, &BrokersCard::fitTable,
             Qt::QueuedConnection);
-    fill(m_table);
-    body()->setContentsMargins(1, 7, 1, 4);
+    body()->addWidget(m_table);
+    body()->setContentsMargins(1, 6, 1, 6);
     body()->setSpacing(2);
-    fitTable();
+    refreshTable();
 }
 
 void BrokersCard::setBrokers(const QList<BrokerFacts>& brokers, qint64 nowMs, const QString& refusal) {
+    m_brokers = brokers;
+    m_nowMs = nowMs;
+    m_refusal = refusal;
+    m_figures->set(figuresOfBrokers(brokers));
+    refreshTable();
+}
+
+void BrokersCard::setSummary(const Sentence& summary) {
+    m_summary->setText(summary.text);
+    switch (summary.tone) {
+    case theme::Tone::Good:
+        return m_summary->setInk(theme::Ink::Good);
+    case theme::Tone::Warn:
+        return m_summary->setInk(theme::Ink::Warn);
+    case theme::Tone::Bad:
+        return m_summary->setInk(theme::Ink::Bad);
+    default:
+        return m_summary->setInk(theme::Ink::Secondary);
+    }
+}
+
+QWidget* BrokersCard::firstFocus() const {
+    return m_table->isHidden() ? static_cast<QWidget*>(m_unfold) : m_table;
+}
+
+void BrokersCard::refreshTable() {
+    const bool mustUnfold = m_isLocal || std::ranges::any_of(m_brokers, &BrokerFacts::isFailing);
+    const bool isUnfolded = mustUnfold || m_isUnfoldedByUser;
+    m_unfold->action()->setText(m_isUnfoldedByUser ? tr("Hide brokers") : tr("All brokers"));
+    m_unfold->setVisible(!mustUnfold);
+    m_table->setVisible(isUnfolded);
+    if (!isUnfolded)
+        return;
     QList<BrokerLine> lines;
-    for (const auto& broker : brokers)
-        lines.append({broker, stateSentence(broker, nowMs)});
+    for (const auto& broker : std::as_const(m_brokers))
+        lines.append({broker, stateSentence(broker, m_nowMs)});
     m_model->setRows(lines);
     QWidget* last = m_table;
     for (int row = 0; m_model->columnCount() > Model::Buttons && row < m_table->shownCount(); ++row) {
@@ -220,7 +346,7 @@ void BrokersCard::setBrokers(const QList<BrokerFacts>& brokers, qint64 nowMs, co
             commands = new Commands(broker.id, this);
             m_table->setIndexWidget(index, commands);
         }
-        commands->follow(broker, refusal);
+        commands->follow(broker, m_refusal);
         last = commands->putInTabOrder(last);
     }
     fitTable();

@@ -1,12 +1,14 @@
 #pragma once
-// The brokers as a table with one line each. The line of a local broker ends with its commands.
+// The brokers in one line, which unfolds into a table. The table is always shown while a broker is down, and for a
+// local cluster, where each broker's line ends with its commands.
 
-#include "ui/overview/broker_facts.h"
+#include "ui/overview/sentences.h"
 #include "ui/widgets/card.h"
 
 namespace ui::widgets {
+class Button;
 class TableView;
-}
+} // namespace ui::widgets
 
 namespace ui::overview {
 
@@ -24,6 +26,9 @@ public:
 
     /// `refusal` says why the cluster may not be changed, and is empty if it may.
     void setBrokers(const QList<BrokerFacts>& brokers, qint64 nowMs, const QString& refusal = {});
+    void setSummary(const Sentence& summary);
+    /// The table, or the button that unfolds it.
+    [[nodiscard]] QWidget* firstFocus() const;
     /// The broker of the current line, or of the first if there is no current one.
     [[nodiscard]] std::optional<BrokerFacts> selected() const;
     [[nodiscard]] widgets::TableView* table() const { return m_table; }
@@ -35,8 +40,18 @@ signals:
 private:
     class Model;
     class Commands;
+    class Figures;
+    void refreshTable();
     void fitTable();
 
+    bool m_isLocal;
+    bool m_isUnfoldedByUser = false;
+    QList<BrokerFacts> m_brokers;
+    qint64 m_nowMs = 0;
+    QString m_refusal;
+    widgets::PlainLabel* m_summary;
+    Figures* m_figures;
+    widgets::Button* m_unfold;
     Model* m_model;
     widgets::TableView* m_table;
     int m_commandsWidth = 0;

@@ -19,6 +19,8 @@ using models::session::EventTableModel;
 
 namespace {
 
+constexpr int kEventsHeight = 260;
+
 theme::Tone toneOf(const QModelIndex& index) {
     const int severity = index.data(EventTableModel::SeverityRole).toInt();
     if (severity >= 2)
@@ -33,15 +35,14 @@ theme::Tone toneOf(const QModelIndex& index) {
 
 } // namespace
 
-EventsCard::EventsCard(shell::PageContext& context, models::session::ClusterSession* session,
-                       const LeadershipHistory* history, charts::TimeAxis* axis, shell::Page* page)
-    : Card(tr("Recent events"), {}, page)
+EventsCard::EventsCard(models::session::ClusterSession* session, const LeadershipHistory* history,
+                       charts::TimeAxis* axis, QWidget* parent)
+    : Card(tr("All events"), {}, parent)
     , m_history(history)
     , m_axis(axis)
     , m_strip(new LeadershipStrip(history, axis, this))
     , m_table(new widgets::TableView(this))
     , m_model(new EventTableModel(session->events(), this)) {
-    Q_UNUSED(context)
     head()->setSpacing(theme::kGap);
     auto* chips = new QWidget(this); // they take a second line where the window is narrow
     chips->setLayout(new widgets::FlowLayout(theme::kGap));
@@ -69,14 +70,14 @@ EventsCard::EventsCard(shell::PageContext& context, models::session::ClusterSess
 
     body()->addWidget(m_strip);
     m_table->setSource(m_model);
-    m_table->setAccessibleName(tr("Recent events"));
+    m_table->setAccessibleName(tr("All events"));
     m_table->horizontalHeader()->hide();
     m_table->sortByColumn(EventTableModel::TimeColumn, Qt::DescendingOrder);
     m_table->setInitialWidths(
         {{QStringLiteral("time"), 116}, {QStringLiteral("event"), 244}, {QStringLiteral("since"), 96}},
         QStringLiteral("detail"));
     m_table->setEmptyText(tr("No events since connecting."));
-    m_table->setMinimumHeight(78);
+    m_table->setMinimumHeight(kEventsHeight);
     m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
@@ -104,7 +105,6 @@ EventsCard::EventsCard(shell::PageContext& context, models::session::ClusterSess
     });
     body()->addWidget(m_table, 1);
     body()->setContentsMargins(14, 7, 14, 6);
-    connect(axis, &charts::TimeAxis::moved, this, &EventsCard::retitle);
     retitle();
 }
 
@@ -126,6 +126,7 @@ void EventsCard::retitle() {
 }
 
 void EventsCard::refresh() {
+    retitle();
     m_strip->refresh();
 }
 

@@ -1,9 +1,9 @@
 #pragma once
-// What happened in the cluster: who led when, and the events with their place in a story. Chips narrow the events.
+// "All events": the list of the cluster's events, with chips that filter it. After an outage, it also shows who led
+// when.
 
 #include "models/session/event_log.h"
 #include "ui/overview/leadership_history.h"
-#include "ui/shell/page.h"
 #include "ui/widgets/card.h"
 
 #include <QSet>
@@ -26,9 +26,9 @@ class LeadershipStrip;
 class EventsCard : public widgets::Card {
     Q_OBJECT
 public:
-    EventsCard(shell::PageContext& context, models::session::ClusterSession* session, const LeadershipHistory* history,
-               charts::TimeAxis* axis, shell::Page* page);
-    /// After the history has grown.
+    EventsCard(models::session::ClusterSession* session, const LeadershipHistory* history, charts::TimeAxis* axis,
+               QWidget* parent);
+    /// Call it after the history has grown or the period has moved.
     void refresh();
     /// Chosen chips, as the Location keeps them: "brokers,quorum"; empty = everything.
     [[nodiscard]] QString filter() const;

@@ -7,12 +7,16 @@
 #include "models/maintenance/throttle_cleaner.h"
 #include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
 #include "ui/changes/change_flow.h"
 #include "ui/charts/chart_commands.h"
+#include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
+#include "ui/charts/time_chart.h"
 #include "ui/overview/attention_card.h"
 #include "ui/overview/chart_row.h"
 #include "ui/overview/events_card.h"
+#include "ui/overview/happened_card.h"
 #include "ui/overview/log_dialog.h"
 #include "ui/overview/problem_watch.h"
 #include "ui/overview/sentences.h"
@@ -24,14 +28,21 @@
 
 #include <QDateTime>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QTimer>
 
 namespace ui::overview {
 
+using namespace Qt::StringLiterals;
 using models::localcluster::BrokerAction;
 using models::session::SessionState;
 
 namespace {
+
+constexpr int kRefreshEveryMs = 950; ///< A little less than four ticks.
+constexpr int kGatherChangesMs = 30;
+/// On a narrower page, the period is a drop-down.
+constexpr int kRoomyPageWidth = 1000;
 
 BrokerAction::Kind kindOf(BrokerCommand wish) {
     switch (wish) {
@@ -47,7 +58,10 @@ BrokerAction::Kind kindOf(BrokerCommand wish) {
     }
 }
 
-bool sameHeader(const shell::PageHeader& a, const shell::PageHeader& b) { return a.title == b.title && a.pills == b.pills && a.actions == b.actions && a.primary == b.primary; }
+bool sameHeader(const shell::PageHeader& a, const shell::PageHeader& b) {
+    return std::tie(a.title, a.pills, a.actions, a.primary, a.quiet, a.tools) ==
+           std::tie(b.title, b.pills, b.actions, b.primary, b.quiet, b.tools);
+}
 
 } // namespace
 
@@ -62,89 +76,97 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
     , m_local(localName.isEmpty() ? nullptr : local)
     , m_localName(localName)
     , m_flow(new changes::ChangeFlow(changes, context, this))
-    , m_axis(new charts::TimeAxis(this)) {
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    auto* scroll = widgets::pageScroll(this);
-    auto* content = scroll->widget();
-    auto* page = widgets::pageLayout(content);
-    // The charts give up the room that problems take, so the brokers' buttons do not move under the pointer.
-    auto* top = new QVBoxLayout;
-    top->setSpacing(theme::kCardGap);
-    page->addLayout(top, 68);
-    m_attention = new AttentionCard(content);
-    top->addWidget(m_attention);
-    m_charts = new ChartRow(context, session, m_axis, this);
-    m_charts->setMinimumHeight(190);
-    top->addWidget(m_charts, 1);
-    m_brokers = new BrokersCard(m_local != nullptr, content);
-    page->addWidget(m_brokers);
-    m_happened = new EventsCard(context, session, &m_history, m_axis, this);
-    page->addWidget(m_happened, 32);
-    m_stack = new widgets::StateStack(scroll, this);
-    m_stack->state()->asCard();
-    layout->addWidget(m_stack);
-
+    , m_axis(new charts::TimeAxis(this))
+    , m_refreshTimer(new QTimer(this))
+    , m_period(new charts::PeriodChoice(m_axis, this)) {
+    m_period->hide(); // The header shows it.
+    m_refreshTimer->setSingleShot(true);
+    m_refreshTimer->setInterval(kGatherChangesMs);
+    connect(m_refreshTimer, &QTimer::timeout, this, &OverviewPage::refresh);
     makeActions();
-    connect(m_charts, &ChartRow::chosen, this, [this] {
-        m_place.view[QStringLiteral("by")] = QString::number(static_cast<int>(m_charts->by()));
-        m_place.view[QStringLiteral("bytes")] = m_charts->bytes() ? QStringLiteral("1") : QStringLiteral("0");
-        this->context().setState(m_place, QStringLiteral("chart"), m_place.view.value(QStringLiteral("by")) + m_place.view.value(QStringLiteral("bytes")));
-        emit locationChanged();
-    });
-    connect(m_attention, &AttentionCard::chosen, this, &OverviewPage::follow);
-    connect(m_brokers, &BrokersCard::requested, this, &OverviewPage::carryOut);
-    connect(m_brokers, &BrokersCard::selectionChanged, this, &OverviewPage::refreshActions);
-    connect(m_happened, &EventsCard::filterChanged, this, [this] {
-        m_place.view[QStringLiteral("events")] = m_happened->filter();
-        emit locationChanged();
-    });
-    connect(m_happened, &EventsCard::topicWanted, this, [this](const QString& topic) {
-        this->context().go({m_place.cluster, QStringLiteral("partitions"), topic, {}});
-    });
-
-    // Several snapshots a second may come; one look at them is enough.
-    const auto look = [this] {
-        if (m_refreshPending)
-            return;
-        m_refreshPending = true;
-        QTimer::singleShot(30, this, [this] {
-            m_refreshPending = false;
-            const auto before = m_facts;
-            const bool more = std::exchange(m_moreChanged, false);
-            note(QDateTime::currentMSecsSinceEpoch());
-            if (isVisible() && (more || m_facts != before)) // else when it is gone to
-                refresh();
-        });
-    };
-    const auto later = [this, look] {
-        m_moreChanged = true;
-        look();
-    };
-    using models::session::ClusterSession;
-    connect(session, &ClusterSession::brokersChanged, this, look); // often, and mostly the same
-    connect(session, &ClusterSession::brokersChanged, this, [this] {
-        if (!m_session->brokers()) // The connection now leads to another cluster.
-            m_history = {};
-    });
-    connect(session, &ClusterSession::topicsChanged, this, later);
-    connect(session, &ClusterSession::groupsChanged, this, later);
-    connect(session, &ClusterSession::stateChanged, this, later);
-    connect(session, &ClusterSession::readOnlyChanged, this, later);
-    connect(problems, &ProblemWatch::checked, this, later);
-    if (m_throttles != nullptr)
-        connect(m_throttles, &models::maintenance::ThrottleCleaner::pendingChanged, this, later);
-    if (m_local) {
-        using models::localcluster::LocalClusterService;
-        connect(m_local, &LocalClusterService::clustersChanged, this, later);
-        connect(m_local, &LocalClusterService::clusterChanged, this, [this, later](const QString& name) {
-            if (name == m_localName)
-                later();
-        });
-    }
+    makeCards();
+    followCards();
+    followCluster();
     charts::addChartCommands(context, this, QStringLiteral("overview"));
     context.onTick(this, [this] { tick(); });
     refresh();
+}
+
+void OverviewPage::makeCards() {
+    m_scroll = widgets::pageScroll(this);
+    auto* content = m_scroll->widget();
+    m_attention = new AttentionCard(content);
+    m_charts = new ChartRow(context(), m_session, m_axis, this);
+    m_happened = new HappenedCard(m_session->problems(), m_session->metrics(), m_axis, m_allEvents, content);
+    m_events = new EventsCard(m_session, &m_history, m_axis, content);
+    m_brokers = new BrokersCard(m_local != nullptr, content);
+    auto* page = widgets::pageLayout(content);
+    page->addWidget(m_attention);
+    page->addWidget(m_charts, 1);
+    page->addWidget(m_happened);
+    page->addWidget(m_events);
+    page->addWidget(m_brokers);
+    m_events->hide();
+    m_stack = new widgets::StateStack(m_scroll, this);
+    m_stack->state()->asCard();
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_stack);
+}
+
+void OverviewPage::followCards() {
+    connect(m_period, &charts::PeriodChoice::chosen, this, [this] {
+        m_place.view[u"period"_s] = m_period->period();
+        refreshPast();
+        emit locationChanged();
+    });
+    connect(m_charts, &ChartRow::chosen, this, [this] {
+        m_place.view[u"by"_s] = QString::number(static_cast<int>(m_charts->by()));
+        m_place.view[u"bytes"_s] = m_charts->bytes() ? u"1"_s : u"0"_s;
+        context().setState(m_place, u"chart"_s, m_place.view.value(u"by"_s) + m_place.view.value(u"bytes"_s));
+        emit locationChanged();
+    });
+    connect(m_attention, &AttentionCard::chosen, this, &OverviewPage::follow);
+    connect(m_attention, &AttentionCard::muteWanted, m_session->problems(), &models::timeline::ProblemLog::mute);
+    connect(m_brokers, &BrokersCard::requested, this, &OverviewPage::carryOut);
+    connect(m_brokers, &BrokersCard::selectionChanged, this, &OverviewPage::refreshActions);
+    connect(m_events, &EventsCard::filterChanged, this, [this] {
+        m_place.view[u"events"_s] = m_events->filter();
+        emit locationChanged();
+    });
+    connect(m_events, &EventsCard::topicWanted, this, [this](const QString& topic) {
+        follow({m_place.cluster, u"partitions"_s, topic, {}});
+    });
+    // Killing a broker adds rows above its line. The page scrolls along, so that no other Kill comes under the pointer.
+    auto* bar = m_scroll->verticalScrollBar();
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar, before = 0](int, int maximum) mutable {
+        const int growth = maximum - std::exchange(before, maximum);
+        if (m_brokers->table()->underMouse())
+            bar->setValue(bar->value() + growth);
+    });
+}
+
+void OverviewPage::followCluster() {
+    using models::localcluster::LocalClusterService;
+    using models::session::ClusterSession;
+    connect(m_session, &ClusterSession::brokersChanged, this, [this] {
+        if (!m_session->brokers()) // The connection now leads to another cluster.
+            m_history = {};
+        if (noteBrokers())
+            refreshSoon();
+    });
+    connect(m_session, &ClusterSession::stateChanged, this, &OverviewPage::refreshSoon);
+    connect(m_session, &ClusterSession::readOnlyChanged, this, &OverviewPage::refreshSoon);
+    connect(m_problems, &ProblemWatch::changed, this, &OverviewPage::refreshSoon);
+    if (m_throttles != nullptr)
+        connect(m_throttles, &models::maintenance::ThrottleCleaner::pendingChanged, this, &OverviewPage::refreshSoon);
+    if (m_local == nullptr)
+        return;
+    connect(m_local, &LocalClusterService::clustersChanged, this, &OverviewPage::refreshSoon);
+    connect(m_local, &LocalClusterService::clusterChanged, this, [this](const QString& name) {
+        if (name == m_localName)
+            refreshSoon();
+    });
 }
 
 void OverviewPage::makeActions() {
@@ -171,6 +193,21 @@ void OverviewPage::makeActions() {
                                           m_session->refresh();
                                   }},
                              this);
+    m_allEvents = actions.add({.id = u"overview.allEvents"_s,
+                               .text = tr("All events"),
+                               .context = here,
+                               .explanation = tr("Show or hide the list of elections, new topics and other events"),
+                               .run =
+                                   [this] {
+                                       showEvents(m_events->isHidden());
+                                       // The layout must first have made room for the list.
+                                       QTimer::singleShot(kGatherChangesMs, this, [this] {
+                                           if (m_events->isVisible())
+                                               m_scroll->ensureWidgetVisible(m_events, 0, theme::kCardGap);
+                                       });
+                                       emit locationChanged();
+                                   }},
+                              this);
     if (!m_local)
         return;
     const auto told = [this](const models::localcluster::Outcome& problem) {
@@ -235,6 +272,7 @@ void OverviewPage::makeActions() {
 
 void OverviewPage::open(const shell::Location& place) {
     const bool first = m_place.isEmpty();
+    const bool isPeriodChosen = m_place.view.contains(u"period"_s);
     m_place = place;
     QString by = place.view.value(QStringLiteral("by"));
     QString bytes = place.view.value(QStringLiteral("bytes"));
@@ -244,39 +282,79 @@ void OverviewPage::open(const shell::Location& place) {
         bytes = kept.mid(1, 1);
     }
     m_charts->choose(static_cast<ChartRow::By>(std::clamp(by.toInt(), 0, 2)), bytes == QLatin1String("1"));
-    m_happened->setFilter(place.view.value(QStringLiteral("events")));
+    if (place.view.contains(u"period"_s))
+        m_period->setPeriod(place.view.value(u"period"_s));
+    else if (isPeriodChosen) // A link without a period leaves the user's choice alone.
+        m_place.view[u"period"_s] = m_period->period();
+    m_events->setFilter(place.view.value(u"events"_s));
+    showEvents(place.view.contains(u"events"_s));
     refresh();
+}
+
+void OverviewPage::showEvents(bool isShown) {
+    m_events->setVisible(isShown);
+    m_allEvents->setText(isShown ? tr("Hide events") : tr("All events"));
+    if (!isShown) {
+        m_place.view.remove(u"events"_s);
+        return;
+    }
+    m_place.view[u"events"_s] = m_events->filter();
+    m_events->refresh();
+}
+
+void OverviewPage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    refreshSoon();
+}
+
+void OverviewPage::resizeEvent(QResizeEvent* event) {
+    Page::resizeEvent(event);
+    m_period->setCompact(width() < theme::scaled(this, kRoomyPageWidth));
+    emit headerChanged();
+    refreshSoon();
 }
 
 // ---------------------------------------------------------------------------------------------------------------------
 // What is shown
 
-void OverviewPage::tick() {
+void OverviewPage::advanceAxis() {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    const qint64 since = m_session->metrics()->shownSinceMs(now, charts::TimeAxis::kSpanAtFirstMs);
+    const qint64 since = m_session->metrics()->shownSinceMs(now, m_axis->defaultSpanMs());
     m_axis->setDataStart(since > 0 ? since : now);
     m_axis->tick(now);
-    if (++m_ticks % 4 == 0) { // ages and the lines that there are: once a second
-        m_problems->poll();
-        refreshCards(now);
-        m_charts->refresh();
-    }
 }
 
-void OverviewPage::note(qint64 nowMs) {
-    const auto brokers = m_session->brokers();
-    m_facts = factsOf(brokers.data.get(), m_local ? m_local->cluster(m_localName) : std::nullopt);
+void OverviewPage::tick() {
+    if (!m_sinceRefresh.hasExpired(kRefreshEveryMs))
+        return advanceAxis();
+    m_problems->poll();
+    refresh();
+}
+
+bool OverviewPage::noteBrokers() {
+    const auto& brokers = m_session->brokers();
+    const auto before =
+        std::exchange(m_facts, factsOf(brokers.data.get(), m_local ? m_local->cluster(m_localName) : std::nullopt));
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
     if (brokers)
         for (const auto& facts : std::as_const(m_facts))
-            m_history.note(nowMs, facts.id, facts.standing(), facts.leaders);
+            m_history.note(now, facts.id, facts.standing(), facts.leaders);
+    return !std::ranges::equal(before, m_facts, {}, &BrokerFacts::state, &BrokerFacts::state);
+}
+
+void OverviewPage::refreshSoon() {
+    noteBrokers();
+    if (isVisible() && !window()->isMinimized() && !m_refreshTimer->isActive())
+        m_refreshTimer->start();
 }
 
 void OverviewPage::refresh() {
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    note(now);
-    refreshCards(now);
-    m_charts->refresh();
-    m_happened->refresh();
+    m_refreshTimer->stop();
+    m_sinceRefresh.start();
+    noteBrokers();
+    advanceAxis();
+    refreshCards(m_axis->nowMs());
+    refreshPast();
     refreshActions();
     refreshState();
     // The header is made anew only when it says something else.
@@ -290,10 +368,23 @@ void OverviewPage::refresh() {
 }
 
 void OverviewPage::refreshCards(qint64 nowMs) {
-    m_attention->setAttention(m_problems->attention());
+    if (m_names.follow(*m_session)) {
+        m_attention->setNames(m_names);
+        m_happened->setNames(m_names);
+    }
+    m_attention->setAttention(m_problems->attention(), nowMs);
     const auto refusal = m_changes && m_local ? m_changes->refusal({.localCluster = true}) : std::nullopt;
     m_brokers->setBrokers(m_facts, nowMs, refusal ? shell::whatFailed(*refusal) : QString());
-    m_brokers->setNote(brokersSummary(m_facts, m_session->health()));
+    m_brokers->setSummary(brokersSummary(m_facts, m_session->health()));
+}
+
+void OverviewPage::refreshPast() {
+    m_charts->refresh();
+    const auto* lag = m_charts->findChildren<charts::TimeChart*>().constLast();
+    m_happened->alignWith(lag->plotRect().translated(lag->mapTo(m_scroll->widget(), QPoint())));
+    m_happened->refresh();
+    if (!m_events->isHidden())
+        m_events->refresh();
 }
 
 bool OverviewPage::clusterStopped() const {
@@ -334,9 +425,12 @@ void OverviewPage::follow(const shell::Location& problem) {
                                                          {QStringLiteral("resume"), BrokerCommand::Resume},
                                                          {QStringLiteral("log"), BrokerCommand::Log}};
     if (const auto command = kCommands.constFind(problem.view.value(kProblemCommand)); command != kCommands.cend())
-        carryOut(problem.view.value(kProblemBroker).toInt(), *command);
-    else
-        context().go(problem);
+        return carryOut(problem.view.value(kProblemBroker).toInt(), *command);
+    shell::Location place = problem;
+    const bool hasCharts = !place.name.isEmpty() && (place.kind == u"groups" || place.kind == u"partitions");
+    if (hasCharts && m_place.view.contains(u"period"_s))
+        place.view[u"period"_s] = m_period->period();
+    context().go(place);
 }
 
 void OverviewPage::refreshActions() {
@@ -430,11 +524,16 @@ shell::PageHeader OverviewPage::header() const {
              theme::Tone::Warn,
              m_throttles->pendingText(),
              {m_place.cluster, QStringLiteral("brokers"), {}, {{QStringLiteral("show"), QStringLiteral("moves")}}}});
+    if (m_stack->showsContent())
+        header.tools = m_period;
     header.actions = {m_copyAddress};
     header.quiet = {m_copyAddress};
     if (!m_local)
-        if (auto* edit = context().actions().find(QStringLiteral("connection.edit"))) // what mends a connection that fails
+        if (auto* edit = context().actions().find(QStringLiteral("connection.edit"))) {
             header.actions.append(edit);
+            if (m_session->state() == SessionState::Connected) // Otherwise it may be what mends the connection.
+                header.quiet.append(edit);
+        }
     if (m_local) {
         header.actions.append(stopped ? m_start : m_stop);
         if (!stopped)
@@ -489,7 +588,7 @@ QStringList OverviewPage::status() const {
 shell::Location OverviewPage::location() const { return m_place; }
 
 QWidget* OverviewPage::firstFocus() {
-    return m_brokers->table();
+    return m_brokers->firstFocus();
 }
 
 } // namespace ui::overview

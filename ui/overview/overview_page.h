@@ -1,10 +1,16 @@
 #pragma once
-// One cluster at a glance: what needs attention, traffic and lag, its brokers, and recent events. The brokers of a
+// One cluster at a glance: what needs attention, traffic and lag, what happened, and its brokers. The brokers of a
 // local cluster can be killed, paused and started here.
 
 #include "ui/overview/brokers_card.h"
 #include "ui/overview/leadership_history.h"
+#include "ui/overview/sentence_label.h"
 #include "ui/shell/page.h"
+
+#include <QElapsedTimer>
+
+class QScrollArea;
+class QTimer;
 
 namespace models::changes {
 class ChangeService;
@@ -22,8 +28,9 @@ namespace ui::changes {
 class ChangeFlow;
 }
 namespace ui::charts {
+class PeriodChoice;
 class TimeAxis;
-}
+} // namespace ui::charts
 namespace ui::widgets {
 class StateStack;
 }
@@ -33,6 +40,7 @@ namespace ui::overview {
 class AttentionCard;
 class ChartRow;
 class EventsCard;
+class HappenedCard;
 class ProblemWatch;
 
 class OverviewPage : public shell::Page {
@@ -50,11 +58,24 @@ public:
     [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 
+protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
+    void makeCards();
     void makeActions();
-    void refresh();      ///< brokers, states, header; after any snapshot
-    void note(qint64 nowMs); ///< what the charts tell later, also while nobody looks
+    void followCards();
+    void followCluster();
+    /// The page refreshes once a second. This is for the changes that should not wait so long.
+    void refreshSoon();
+    void refresh();
+    /// Notes who leads, also while the page is hidden. Returns whether a broker's state has changed.
+    bool noteBrokers();
     void refreshCards(qint64 nowMs);
+    void refreshPast();
+    void advanceAxis();
+    void showEvents(bool isShown);
     void refreshState();
     void refreshActions();
     void tick();
@@ -73,15 +94,19 @@ private:
     charts::TimeAxis* m_axis;
     LeadershipHistory m_history;
     QList<BrokerFacts> m_facts;
-    int m_ticks = 0;
-    bool m_refreshPending = false;
-    bool m_moreChanged = false; ///< than the brokers
+    ClusterNames m_names;
+    QTimer* m_refreshTimer;
+    QElapsedTimer m_sinceRefresh;
 
-    widgets::StateStack* m_stack;
-    AttentionCard* m_attention;
-    ChartRow* m_charts;
-    BrokersCard* m_brokers;
-    EventsCard* m_happened;
+    widgets::StateStack* m_stack = nullptr;
+    QScrollArea* m_scroll = nullptr;
+    charts::PeriodChoice* m_period;
+    AttentionCard* m_attention = nullptr;
+    ChartRow* m_charts = nullptr;
+    HappenedCard* m_happened = nullptr;
+    EventsCard* m_events = nullptr;
+    BrokersCard* m_brokers = nullptr;
+    shell::Action* m_allEvents = nullptr;
     shell::Action* m_copyAddress;
     shell::Action* m_start = nullptr;
     shell::Action* m_stop = nullptr;

@@ -17,7 +17,7 @@ ProblemWatch* problemWatch(models::workbench::Services& services, const QString&
         watch = new ProblemWatch(session, services.changes(cluster),
                                  {session->config().local ? &services.local : nullptr, Services::localName(cluster),
                                   services.alerts(cluster), services.masks(cluster), services.database});
-        QObject::connect(watch, &ProblemWatch::checked, &services, &Services::clustersChanged);
+        QObject::connect(watch, &ProblemWatch::changed, &services, &Services::clustersChanged);
     }
     return watch;
 }
@@ -32,7 +32,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .title = OverviewPage::tr("Overview"),
              .make = shell::clusterPage(services, make),
              .icon = u"overview"_s,
-             .subTab = {u"overview"_s, OverviewPage::tr("Now"), 0},
+             .subTab = {u"overview"_s, OverviewPage::tr("Health"), 0},
              .needsConnection = false,
              .keywords = u"health problems throughput dashboard"_s}};
 }

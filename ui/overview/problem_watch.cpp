@@ -3,9 +3,11 @@
 #include "models/alerts/monitor.h"
 #include "models/base/task.h"
 #include "models/changes/poller.h"
+#include "models/deadletters/waiting_counts.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
 
 #include <QDateTime>
 
@@ -16,7 +18,15 @@ using models::session::SessionState;
 namespace {
 
 constexpr int kCheckEveryMs = 5000;
+constexpr int kFirstChecksEveryMs = 1000;
+/// Each check looks at the name of every topic, so a cluster with more topics than this is checked less often.
+constexpr qsizetype kManyTopics = 200;
+constexpr int kCheckManyEveryMs = 20'000;
 constexpr qint64 kCheckFreshMs = 60'000;
+
+bool hasUnknownCount(const QList<models::replay::WaitingLetters>& letters) {
+    return std::ranges::any_of(letters, [](const auto& each) { return each.count.value < 0; });
+}
 
 } // namespace
 
@@ -36,6 +46,7 @@ ProblemWatch::ProblemWatch(models::session::ClusterSession* session, models::cha
         if (m_connectPoller->error())
             finish(m_connectors, ConnectorList{{}, {{{}, m_connectPoller->error()}}, {}});
     });
+    connect(session->problems(), &models::timeline::ProblemLog::changed, this, &ProblemWatch::changed);
     const auto checkSoon = [this] { m_due = {}; };
     connect(changes, &models::changes::ChangeService::applied, this, checkSoon);
     connect(session, &models::session::ClusterSession::stateChanged, this, checkSoon);
@@ -48,9 +59,74 @@ ProblemWatch::ProblemWatch(models::session::ClusterSession* session, models::cha
 }
 
 template <class T>
+bool ProblemWatch::Check<T>::isFresh(qint64 nowMs) const {
+    return std::abs(nowMs - takenMs) < kCheckFreshMs;
+}
+
+template <class T>
 void ProblemWatch::finish(Check<T>& check, const T& result) {
-    check = {result, QDateTime::currentMSecsSinceEpoch(), false};
-    emit checked();
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    const bool wasFresh = check.isFresh(now);
+    check = {result, now, false};
+    record(result, wasFresh, now);
+    emit changed();
+}
+
+void ProblemWatch::record(const models::connect::ConnectorList& list, bool wasWatching, qint64 nowMs) {
+    constexpr auto kKind = Record::Kind::ConnectorFailed;
+    auto* log = m_session->problems();
+    QList<Record> failed;
+    for (const auto& connector : list.connectors)
+        if (hasFailed(connector))
+            failed.append({.kind = kKind,
+                           .subject = connector.name,
+                           .isSevere = connector.state == models::connect::State::Failed,
+                           .beganEarlier = !wasWatching});
+    if (std::ranges::none_of(list.clusters, [](const auto& each) { return bool(each.error); }))
+        return log->reportAll(kKind, failed, nowMs);
+    // Nothing is known about the connectors of a Connect cluster that does not answer.
+    for (const Record& record : std::as_const(failed))
+        log->report(record, nowMs);
+    for (const auto& connector : list.connectors)
+        if (connector.staleSinceMs == 0 && std::ranges::count(failed, connector.name, &Record::subject) == 0)
+            log->reportFine(kKind, connector.name, nowMs);
+}
+
+void ProblemWatch::record(const QList<models::replay::WaitingLetters>& letters, bool wasWatching, qint64 nowMs) {
+    constexpr auto kKind = Record::Kind::DeadLetters;
+    auto* log = m_session->problems();
+    QHash<QString, models::Figure> counts;
+    for (const auto& each : letters) {
+        counts.insert(each.topic, each.count);
+        if (each.count.value > 0)
+            log->report({.kind = kKind,
+                         .subject = each.topic,
+                         .startMs = each.sinceMs,
+                         .beganEarlier = each.sinceMs == 0 && !wasWatching,
+                         .amount = static_cast<double>(each.count.value)},
+                        nowMs);
+    }
+    // A topic without a count is empty or gone, and a negative count is unknown.
+    for (const Record& record : log->open())
+        if (record.kind == kKind && counts.value(record.subject, {0, {}}).value == 0)
+            log->reportFine(kKind, record.subject, nowMs);
+    models::deadletters::WaitingCounts::publish(m_session, counts);
+}
+
+void ProblemWatch::record(const QList<models::store::BackupNote>& notes, bool wasWatching, qint64 nowMs) {
+    QList<Record> failed;
+    for (const auto& note : notes)
+        if (hasFailed(note))
+            failed.append({.kind = Record::Kind::Backup, .subject = note.place, .beganEarlier = !wasWatching});
+    m_session->problems()->reportAll(Record::Kind::Backup, failed, nowMs);
+}
+
+int ProblemWatch::checkEveryMs() const {
+    const auto& topics = *m_session->topics();
+    if (topics.topics.size() > kManyTopics && m_letters.takenMs != 0 && !hasUnknownCount(m_letters.result))
+        return kCheckManyEveryMs;
+    // The first offsets arrive a moment after the topics, and dead letters cannot be counted without them.
+    return topics.pending ? kFirstChecksEveryMs : kCheckEveryMs;
 }
 
 bool ProblemWatch::hasConnect() const {
@@ -62,10 +138,11 @@ void ProblemWatch::poll() {
     if (!m_due.hasExpired() || !m_session->topics() ||
         (state != SessionState::Connected && state != SessionState::Stale))
         return;
-    // The first offsets arrive a moment after the topics, and dead letters cannot be counted without them.
-    m_due.setRemainingTime(m_session->topics()->pending ? kCheckEveryMs / 5 : kCheckEveryMs);
+    m_due.setRemainingTime(checkEveryMs());
     if (hasConnect())
         m_connectPoller->poll();
+    else
+        record(models::connect::ConnectorList(), true, QDateTime::currentMSecsSinceEpoch());
     if (!std::exchange(m_backups.isRunning, true))
         models::task::run(
             this, [key = m_session->key()] { return models::store::readBackupNotes(key); },
@@ -96,7 +173,7 @@ void ProblemWatch::pollLetters() {
 Attention ProblemWatch::attention() const {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const auto fresh = [now](const auto& check) {
-        return std::abs(now - check.takenMs) < kCheckFreshMs ? std::optional(check.result) : std::nullopt;
+        return check.isFresh(now) ? std::optional(check.result) : std::nullopt;
     };
     const auto state = m_session->state();
     Evidence evidence{
@@ -109,6 +186,8 @@ Attention ProblemWatch::attention() const {
         .connectors = hasConnect() ? fresh(m_connectors) : models::connect::ConnectorList(),
         .letters = fresh(m_letters),
         .backups = fresh(m_backups),
+        .records = m_session->problems()->open(),
+        .nowMs = now,
         .diagnosisOf = [diagnoser = models::diagnosis::Diagnoser::of(m_session)](const QString& group) {
             return diagnoser->summary(group);
         }};

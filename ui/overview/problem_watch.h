@@ -1,6 +1,7 @@
 #pragma once
 // The one source of a cluster's problems, for the overview and the sidebar. Most evidence is in the session already.
-// Connectors, dead letters and backups are checked in the background, and only while somebody calls poll().
+// Connectors, dead letters and backups are checked in the background, and only while somebody calls poll(). What those
+// checks find is reported to the session's ProblemLog.
 
 #include "ui/overview/problems.h"
 
@@ -39,11 +40,11 @@ public:
 
     /// Starts the checks that are due. Call it about once a second for the cluster that the user sees.
     void poll();
-    /// It is made from the newest snapshots, and its cost does not depend on the number of topics.
+    /// It is made from the open records and the newest snapshots. Its cost does not depend on the number of topics.
     [[nodiscard]] Attention attention() const;
 
 signals:
-    void checked(); ///< A check in the background has finished.
+    void changed(); ///< A check in the background has finished, or the log has changed.
 
 private:
     /// The result of a check, which stops counting when it gets old.
@@ -52,9 +53,15 @@ private:
         T result = {};
         qint64 takenMs = 0;
         bool isRunning = false;
+        [[nodiscard]] bool isFresh(qint64 nowMs) const;
     };
     template <class T>
     void finish(Check<T>& check, const T& result);
+    /// `wasWatching` says whether a problem that is new has begun since the check before.
+    void record(const models::connect::ConnectorList& list, bool wasWatching, qint64 nowMs);
+    void record(const QList<models::replay::WaitingLetters>& letters, bool wasWatching, qint64 nowMs);
+    void record(const QList<models::store::BackupNote>& notes, bool wasWatching, qint64 nowMs);
+    [[nodiscard]] int checkEveryMs() const;
     [[nodiscard]] bool hasConnect() const;
     void pollLetters();
 

@@ -1,12 +1,13 @@
 #include "ui/overview/problems.h"
 
 #include "models/base/format.h"
-#include "models/groups/group_table_model.h"
 #include "models/session/cluster_health.h"
+#include "ui/overview/record_rows.h"
 #include "ui/overview/text.h"
 #include "ui/shell/sidebar.h"
 #include "ui/widgets/many.h"
 
+#include <map>
 #include <set>
 
 namespace ui::overview {
@@ -18,7 +19,6 @@ namespace {
 using AlertKind = models::alerts::Kind;
 using models::Certainty;
 using models::connect::Connector;
-using models::diagnosis::Cause;
 using models::replay::WaitingLetters;
 using models::session::Group;
 using models::store::BackupNote;
@@ -34,26 +34,42 @@ QString badgeOf(const QString& text, const models::Figure& count) {
     return text.arg(models::qualifiedShort(models::format::count(count.value), count.certainty));
 }
 
-struct TroubledGroup {
-    const Group* group = nullptr;
-    std::shared_ptr<const models::diagnosis::Diagnosis> diagnosis;
-};
-
-/// Groups are counted and folded in these classes, the worst first.
-enum class Trouble { Stalled, Behind, Stopped };
-
-Trouble troubleOf(const Group& group, Cause cause) {
-    if (cause == Cause::Stuck)
-        return Trouble::Stalled;
-    return cause == Cause::NoMembers && group.members.isEmpty() ? Trouble::Stopped : Trouble::Behind;
+bool isDamaged(const BackupNote& note) {
+    return note.verifiedMs >= note.savedMs && !note.damagedFiles.isEmpty();
 }
 
+QString backupSentence(const BackupNote& note) {
+    if (note.isMissing)
+        return Text::tr("The backup in %1 is missing.").arg(note.place);
+    if (note.hasFailed)
+        return Text::tr("The last backup to %1 failed.").arg(note.place);
+    if (isDamaged(note))
+        return Text::tr("The backup in %1 has damaged files.").arg(note.place);
+    return Text::tr("The last backup to %1 has gaps.").arg(note.place);
+}
+
+/// Whether the lag of a group says too little to rule out a problem.
+bool isUnjudged(const Group& group) {
+    if (group.isReplay || (group.readsNothing() && !group.pending))
+        return false;
+    const bool awaitsVerdict = group.judgement.verdict == models::session::Verdict::Unknown && group.lag != 0;
+    return group.pending || !group.lagCertainty.isUpperBound() || group.judgement.isPastEnd() || awaitsVerdict;
+}
+
+/// Problems with live evidence are worded from it, and take their start and muting from their records. All other
+/// records are worded by record_rows.h.
 class Assessor {
 public:
     explicit Assessor(const Evidence& evidence)
         : m_evidence(evidence)
         , m_health(models::session::assessCluster(evidence.brokers, evidence.topics))
-        , m_isStale(m_health.brokersDown.certainty.kind == Certainty::Kind::Stale) {}
+        , m_isStale(m_health.brokersDown.certainty.kind == Certainty::Kind::Stale) {
+        for (const Record& record : evidence.records) {
+            m_records.emplace(std::pair(record.kind, record.subject), &record);
+            if (record.isOfProgress())
+                m_reportedGroups.insert(record.subject);
+        }
+    }
 
     Attention run() {
         if (m_evidence.local && m_evidence.local->pause != models::localcluster::Pause::None)
@@ -61,10 +77,14 @@ public:
         checkBrokers();
         checkLocalProcesses();
         checkPartitions();
+        // So far, every problem that was found has covered its alert, but only those that are not muted have a row.
+        m_result.isHealthMuted = !m_covered.empty() && m_result.problems.isEmpty();
+        const qsizetype healthRows = m_result.problems.size();
         checkGroups();
         checkConnectors();
         checkLetters();
         checkBackups();
+        addOtherRecords(healthRows);
         checkAlerts(); // It comes last, because it leaves out what the others have reported.
         std::ranges::stable_partition(m_result.problems, [](const Problem& each) { return each.tone == Tone::Bad; });
         m_result.reasons.removeDuplicates();
@@ -79,10 +99,27 @@ private:
     [[nodiscard]] shell::Location commandAt(const QString& command, int broker) const {
         return at(u"brokers"_s, {}, {{kProblemCommand, command}, {kProblemBroker, QString::number(broker)}});
     }
-    void add(const Problem& problem, std::optional<AlertKind> covered = {}) {
-        m_result.problems.append(problem);
-        if (covered)
-            m_covered.insert(*covered);
+    void add(const Problem& problem) { m_result.problems.append(problem); }
+    [[nodiscard]] bool isMuted(Record::Kind kind, const QString& subject) const {
+        const auto found = m_records.find({kind, subject});
+        return found != m_records.end() && found->second->isMuted(m_evidence.nowMs);
+    }
+    /// Adds a row for the problems of these subjects. The judge may not have opened their records yet.
+    void addLive(Problem problem, Record::Kind kind, const QStringList& subjects) {
+        QList<Record> records;
+        for (const QString& subject : subjects)
+            if (const auto found = m_records.find({kind, subject}); found != m_records.end())
+                records.append(*found->second);
+        linkRecords(problem, records);
+        problem.count = widgets::many(subjects.size());
+        m_listed.insert(problem.records.cbegin(), problem.records.cend());
+        add(problem);
+    }
+    /// For a problem of the whole cluster, which has no subject.
+    void addOfCluster(const Problem& problem, Record::Kind kind, AlertKind alert) {
+        m_covered.insert(alert);
+        if (!isMuted(kind, {}))
+            addLive(problem, kind, {QString()});
     }
     void leaveUnchecked(const QString& what, const QString& reason = {}) {
         m_result.unchecked.append(what);
@@ -91,17 +128,31 @@ private:
     }
     /// `items` has the worst first. If there are many, `fold` rewords the problem of that one for all of them.
     template <class Item, class Word, class Fold>
-    void addEach(const QList<Item>& items, const Word& word, const Fold& fold) {
-        constexpr qsizetype kUnfoldedMax = 2;
+    void addEach(Record::Kind kind, const QList<Item>& items, QString Item::*subject, const Word& word,
+                 const Fold& fold) {
         if (items.size() <= kUnfoldedMax) {
             for (const auto& item : items)
-                add(word(item));
+                addLive(word(item), kind, {item.*subject});
             return;
         }
         Problem problem = word(items.first());
-        problem.sinceMs = 0;
         fold(problem, models::format::count(items.size()));
-        add(problem);
+        QStringList subjects;
+        for (const auto& item : items)
+            subjects.append(item.*subject);
+        addLive(problem, kind, subjects);
+        m_result.problems.last().sinceMs = 0;
+    }
+    /// The rows go after the first `position` rows, so that groups come before connectors and backups.
+    void addOtherRecords(qsizetype position) {
+        QList<Record> muted, others;
+        for (const Record& record : m_evidence.records)
+            if (!m_listed.contains(record.id))
+                (record.isMuted(m_evidence.nowMs) ? muted : others).append(record);
+        auto& problems = m_result.problems;
+        problems = problems.first(position) + rowsOfRecords(others, m_evidence) + problems.sliced(position);
+        if (!muted.isEmpty())
+            m_result.muted = rowOfMuted(muted, m_evidence);
     }
 
     /// Silent brokers are no fault while Samsa itself holds them.
@@ -131,6 +182,14 @@ private:
             else if (broker.state != State::Up)
                 isSettled = false;
         }
+        const qsizetype deadCount = dead.size();
+        for (auto* some : {&dead, &silent, &paused}) {
+            if (!some->isEmpty())
+                m_covered.insert(AlertKind::BrokersDown);
+            some->removeIf([this](const BrokerFacts& broker) {
+                return isMuted(Record::Kind::BrokerDown, QString::number(broker.id));
+            });
+        }
         if (!isSettled || m_health.quorum.state == models::session::QuorumState::InDoubt)
             leaveUnchecked(Text::tr("brokers"), m_health.brokersDown.certainty.reason);
 
@@ -144,26 +203,30 @@ private:
             problem.label = Text::tr("No answer");
             problem.sentence = Text::tr("The cluster does not answer, so what you see may be out of date.");
             problem.sinceMs = m_evidence.silentSinceMs;
-            add(problem, AlertKind::Unreachable);
+            addOfCluster(problem, Record::Kind::Unreachable, AlertKind::Unreachable);
         }
         if (m_health.quorum.state == models::session::QuorumState::Lost) {
             Problem problem = shown;
             problem.label = Text::tr("No quorum");
             problem.sentence =
-                isSupervised && !dead.isEmpty() && m_health.quorum.votersNeeded > 0
+                isSupervised && deadCount > 0 && m_health.quorum.votersNeeded > 0
                     ? Text::tr("The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).",
                                nullptr, m_health.quorum.votersNeeded)
                     : Text::tr("The cluster has no quorum and cannot elect leaders, because %1.")
                           .arg(m_health.quorum.reason);
             problem.badge = Text::tr("no quorum");
-            add(problem, AlertKind::Quorum);
+            addOfCluster(problem, Record::Kind::NoQuorum, AlertKind::Quorum);
         }
         // All brokers in one state share a row, because the table below has a line for each.
-        const auto about = [&shown](const QList<BrokerFacts>& some, const QString& label, const QString& one,
-                                    const QString& several, const QString& badge) {
+        const auto idsOf = [](const QList<BrokerFacts>& some) {
             QStringList ids;
             for (const auto& broker : some)
                 ids.append(QString::number(broker.id));
+            return ids;
+        };
+        const auto about = [&](const QList<BrokerFacts>& some, const QString& label, const QString& one,
+                               const QString& several, const QString& badge) {
+            const QStringList ids = idsOf(some);
             Problem problem = shown;
             problem.label = label;
             problem.sentence = (ids.size() == 1 ? one : several).arg(models::alerts::someOf(ids));
@@ -174,7 +237,7 @@ private:
         if (!dead.isEmpty()) {
             // The supervisor knows of a death before the session does, so the metadata must agree before it reassures.
             const bool isLed = m_health.offline == models::Figure{0, {}} && m_health.underMinIsr.value == 0 &&
-                               m_health.brokersDown.value >= dead.size() && dead.size() < brokers.size();
+                               m_health.brokersDown.value >= deadCount && deadCount < brokers.size();
             Problem problem = about(dead, Text::tr("Broker down"),
                                     isLed ? Text::tr("Broker %1 is down, but every partition has a leader.")
                                           : Text::tr("Broker %1 is down."),
@@ -185,19 +248,19 @@ private:
                 problem.button = Text::tr("Start broker %1").arg(dead.first().id);
                 problem.place = commandAt(u"start"_s, dead.first().id);
             }
-            add(problem, AlertKind::BrokersDown);
+            addLive(problem, Record::Kind::BrokerDown, idsOf(dead));
         }
         if (!silent.isEmpty())
-            add(about(silent, Text::tr("Not responding"), Text::tr("Broker %1 does not respond."),
-                      Text::tr("Brokers %1 do not respond."), Text::tr("%1 down")),
-                AlertKind::BrokersDown);
+            addLive(about(silent, Text::tr("Not responding"), Text::tr("Broker %1 does not respond."),
+                          Text::tr("Brokers %1 do not respond."), Text::tr("%1 down")),
+                    Record::Kind::BrokerDown, idsOf(silent));
         if (!paused.isEmpty()) {
             Problem problem = about(paused, Text::tr("Paused"), Text::tr("Broker %1 is paused."),
                                     Text::tr("Brokers %1 are paused."), Text::tr("%1 paused"));
             problem.tone = Tone::Warn;
             problem.button = Text::tr("Resume broker %1").arg(paused.first().id);
             problem.place = commandAt(u"resume"_s, paused.first().id);
-            add(problem, AlertKind::BrokersDown);
+            addLive(problem, Record::Kind::BrokerDown, idsOf(paused));
         }
     }
 
@@ -229,103 +292,50 @@ private:
             !doubt.isExact() || m_health.mayHideTopics)
             leaveUnchecked(doubt.isExact() ? Text::tr("topics that this login cannot see") : Text::tr("partitions"),
                            doubt.reason);
-        const auto report = [this](const models::Figure& count, AlertKind kind, const QString& label,
-                                   const QString& sentence, const QString& badge) {
+        const auto report = [this](const models::Figure& count, Record::Kind kind, AlertKind alert,
+                                   const QString& label, const QString& sentence) {
             if (count.value <= 0 || m_isStale)
                 return;
-            const QString only = kind == AlertKind::UnderMinIsr ? u"under-min-isr"_s : u"faulty"_s;
-            add({.tone = kind == AlertKind::UnderReplicated ? Tone::Warn : Tone::Bad,
-                 .label = label,
-                 .sentence = sentence.arg(figureText(count)),
-                 .button = Text::tr("Show topics"),
-                 .place = at(u"topics"_s, {}, {{u"only"_s, only}}),
-                 .badge = badgeOf(badge, count)},
-                kind);
+            const QString only = kind == Record::Kind::UnderMinIsr ? u"under-min-isr"_s : u"faulty"_s;
+            // The sidebar shows the count at "Topics", so it must say what it counts.
+            addOfCluster({.tone = kind == Record::Kind::UnderReplicated ? Tone::Warn : Tone::Bad,
+                          .label = label,
+                          .sentence = sentence.arg(figureText(count)),
+                          .button = Text::tr("Show topics"),
+                          .place = at(u"topics"_s, {}, {{u"only"_s, only}}),
+                          .badge = badgeOf(Text::tr("%1 partition(s)", nullptr, widgets::many(count.value)), count)},
+                         kind, alert);
         };
-        report(offline, AlertKind::Offline, Text::tr("Offline"),
+        report(offline, Record::Kind::Offline, AlertKind::Offline, Text::tr("Offline"),
                Text::tr("Nobody can read or write %1 partition(s), because no leader answers.", nullptr,
-                        widgets::many(offline.value)),
-               Text::tr("%1 offline"));
+                        widgets::many(offline.value)));
         report(
-            underMinIsr, AlertKind::UnderMinIsr, Text::tr("Under min ISR"),
+            underMinIsr, Record::Kind::UnderMinIsr, AlertKind::UnderMinIsr, Text::tr("Under min ISR"),
             Text::tr("Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.",
-                     nullptr, widgets::many(underMinIsr.value)),
-            Text::tr("%1 at risk"));
-        report(underReplicated, AlertKind::UnderReplicated, Text::tr("Under-replicated"),
-               Text::tr("Replicas are out of sync in %1 partition(s).", nullptr, widgets::many(underReplicated.value)),
-               Text::tr("%1 not in sync"));
+                     nullptr, widgets::many(underMinIsr.value)));
+        report(underReplicated, Record::Kind::UnderReplicated, AlertKind::UnderReplicated, Text::tr("Under-replicated"),
+               Text::tr("Replicas are out of sync in %1 partition(s).", nullptr, widgets::many(underReplicated.value)));
     }
 
-    [[nodiscard]] Problem problemOf(const TroubledGroup& troubled, Trouble trouble, qsizetype count) const {
-        const Group& group = *troubled.group;
-        const auto& diagnosis = *troubled.diagnosis;
-        QString label = models::groups::diagnosedVerdict(group, diagnosis);
-        label[0] = label[0].toUpper();
-        const QString lead = group.lag > 0 && group.lagCertainty.kind != Certainty::Kind::Stale
-                                 ? Text::tr("%1 is %2 message(s) behind.", nullptr, widgets::many(group.lag))
-                                       .arg(group.id, figureText(group.lagFigure()))
-                                 : Text::tr("%1 needs attention.").arg(group.id);
-        return {.tone = stateOf(diagnosis.cause()) == u"error" ? Tone::Bad : Tone::Warn,
-                .label = label,
-                .sentence = lead + u' ' + diagnosis.headline(),
-                .names = {group.id},
-                .sinceMs = diagnosis.first().sinceMs,
-                .button = Text::tr("See why"),
-                .place = at(u"groups"_s, group.id),
-                .badge = badgeOf(trouble == Trouble::Stalled   ? Text::tr("%1 stalled")
-                                 : trouble == Trouble::Stopped ? Text::tr("%1 stopped")
-                                                               : Text::tr("%1 behind"),
-                                 {count, {}})};
-    }
-
-    void reportGroups(Trouble trouble, QList<TroubledGroup> groups) {
-        if (groups.size() > 2) // The order of two stays, so that their buttons do not trade places.
-            std::iter_swap(groups.begin(), std::ranges::max_element(
-                                               groups, {}, [](const TroubledGroup& each) { return each.group->lag; }));
-        const auto fold = [&](Problem& problem, const QString& count) {
-            problem.sentence =
-                (trouble == Trouble::Stalled   ? Text::tr("%1 groups are stalled, and %2 is furthest behind.")
-                 : trouble == Trouble::Stopped ? Text::tr("%1 groups have stopped reading, and %2 is furthest behind.")
-                                               : Text::tr("%1 groups do not keep up, and %2 is furthest behind."))
-                    .arg(count, groups.first().group->id);
-            if (trouble == Trouble::Behind) // Their causes may differ.
-                problem.label = Text::tr("Behind");
-            if (std::ranges::any_of(groups,
-                                    [](const auto& each) { return stateOf(each.diagnosis->cause()) == u"error"; }))
-                problem.tone = Tone::Bad;
-            problem.button = Text::tr("Show groups");
-            problem.place = at(u"groups"_s, {}, {{u"only"_s, u"behind"_s}});
-        };
-        addEach(groups, [&](const TroubledGroup& each) { return problemOf(each, trouble, groups.size()); }, fold);
-    }
-
+    /// The problems of groups come from their records, so this only names what has not been judged.
     void checkGroups() {
-        if (m_evidence.groups == nullptr || !m_evidence.diagnosisOf || m_isStale)
+        if (m_evidence.groups == nullptr || m_isStale)
             return leaveUnchecked(Text::tr("consumer groups"));
-        QMap<Trouble, QList<TroubledGroup>> troubled;
+        if (const auto& completeness = m_evidence.groups->completeness;
+            m_evidence.groups->pending || !completeness.isExact())
+            return leaveUnchecked(Text::tr("consumer groups"), completeness.reason);
         int unknown = 0;
         QString reason;
         for (const auto& group : m_evidence.groups->groups) {
-            if (group.isReplay || (group.readsNothing() && !group.pending))
+            if (!isUnjudged(group) || m_reportedGroups.contains(group.id))
                 continue;
-            const auto diagnosis = m_evidence.diagnosisOf(group.id);
-            if (isAlarming(diagnosis->cause())) {
-                troubled[troubleOf(group, diagnosis->cause())].append({&group, diagnosis});
-                m_reportedGroups.insert(group.id);
-            } else if (group.pending || !group.lagCertainty.isUpperBound() || group.judgement.isPastEnd() ||
-                       (diagnosis->cause() == Cause::Unknown && group.lag != 0)) {
-                ++unknown;
-                reason = reason.isEmpty() ? group.lagCertainty.reason : reason;
-            }
+            ++unknown;
+            if (reason.isEmpty())
+                reason = group.lagCertainty.reason;
         }
-        if (const auto& completeness = m_evidence.groups->completeness;
-            m_evidence.groups->pending || !completeness.isExact())
-            leaveUnchecked(Text::tr("consumer groups"), completeness.reason);
-        else if (unknown > 0)
+        if (unknown > 0)
             leaveUnchecked(Text::tr("%Ln consumer group(s)", nullptr, unknown),
                            reason.isEmpty() ? Text::tr("Samsa has not seen enough commits") : reason);
-        for (const auto& [trouble, groups] : troubled.asKeyValueRange())
-            reportGroups(trouble, groups);
     }
 
     void checkConnectors() {
@@ -333,7 +343,10 @@ private:
         if (!m_evidence.connectors)
             return leaveUnchecked(Text::tr("connectors"));
         auto failed = m_evidence.connectors->connectors;
-        failed.removeIf([](const Connector& each) { return each.staleSinceMs != 0 || each.state > State::Degraded; });
+        failed.removeIf([](const Connector& each) { return !hasFailed(each); });
+        if (!failed.isEmpty())
+            m_covered.insert(AlertKind::FailedTasks);
+        failed.removeIf([this](const Connector& each) { return isMuted(Record::Kind::ConnectorFailed, each.name); });
         const auto word = [&](const Connector& connector) {
             const bool isDown = connector.state == State::Failed;
             return Problem{.tone = isDown ? Tone::Bad : Tone::Warn,
@@ -348,14 +361,13 @@ private:
                            .place = at(u"connectors"_s, connector.name, {{u"connect"_s, connector.cluster}}),
                            .badge = badgeOf(Text::tr("%1 failed"), {failed.size(), {}})};
         };
-        addEach(failed, word, [&](Problem& problem, const QString& count) {
-            problem.sentence = Text::tr("%1 connectors have failed or have failed tasks, among them %2.")
-                                   .arg(count, failed.first().name);
-            problem.button = Text::tr("Show connectors");
-            problem.place = at(u"connectors"_s);
-        });
-        if (!failed.isEmpty())
-            m_covered.insert(AlertKind::FailedTasks);
+        addEach(Record::Kind::ConnectorFailed, failed, &Connector::name, word,
+                [&](Problem& problem, const QString& count) {
+                    problem.sentence = Text::tr("%1 connectors have failed or have failed tasks, among them %2.")
+                                           .arg(count, failed.first().name);
+                    problem.button = Text::tr("Show connectors");
+                    problem.place = at(u"connectors"_s);
+                });
         if (std::ranges::any_of(m_evidence.connectors->clusters, [](const auto& each) { return bool(each.error); })) {
             leaveUnchecked(Text::tr("connectors"));
             add({.label = Text::tr("No answer"),
@@ -371,8 +383,10 @@ private:
         if (!m_evidence.letters || m_isStale ||
             std::ranges::any_of(waiting, [](const WaitingLetters& each) { return each.count.value < 0; }))
             leaveUnchecked(Text::tr("dead letters"));
-        waiting.removeIf([](const WaitingLetters& each) { return each.count.value <= 0; });
-        if (waiting.size() > 2)
+        waiting.removeIf([this](const WaitingLetters& each) {
+            return each.count.value <= 0 || isMuted(Record::Kind::DeadLetters, each.topic);
+        });
+        if (waiting.size() > kUnfoldedMax)
             std::iter_swap(waiting.begin(),
                            std::ranges::max_element(waiting, {}, [](const auto& each) { return each.count.value; }));
         const auto word = [this](const WaitingLetters& letters) {
@@ -392,41 +406,33 @@ private:
                 .place = at(u"deadletters"_s, letters.listedAt),
                 .badge = badgeOf(Text::tr("%1 failed"), letters.count)};
         };
-        addEach(waiting, word, [&](Problem& problem, const QString& count) {
-            problem.names = {waiting.first().topic};
-            problem.sentence = Text::tr("%1 dead-letter topics hold messages, and %2 has the most: %3.")
-                                   .arg(count, waiting.first().topic, figureText(waiting.first().count));
-        });
+        addEach(Record::Kind::DeadLetters, waiting, &WaitingLetters::topic, word,
+                [&](Problem& problem, const QString& count) {
+                    problem.names = {waiting.first().topic};
+                    problem.sentence = Text::tr("%1 dead-letter topics hold messages, and %2 has the most: %3.")
+                                           .arg(count, waiting.first().topic, figureText(waiting.first().count));
+                });
     }
 
     void checkBackups() {
         if (!m_evidence.backups)
             return leaveUnchecked(Text::tr("backups"));
-        const auto isDamaged = [](const BackupNote& note) {
-            return note.verifiedMs >= note.savedMs && !note.damagedFiles.isEmpty();
-        };
         auto notes = *m_evidence.backups;
-        notes.removeIf([&](const BackupNote& note) {
-            return note.topics.isEmpty() ||
-                   !(note.hasFailed || note.isMissing || isDamaged(note) || !note.problem.isEmpty());
-        });
+        notes.removeIf([](const BackupNote& note) { return !hasFailed(note); });
+        if (!notes.isEmpty())
+            m_covered.insert(AlertKind::Backup);
+        notes.removeIf([this](const BackupNote& note) { return isMuted(Record::Kind::Backup, note.place); });
         const auto word = [&](const BackupNote& note) {
             return Problem{.label = Text::tr("Backup"),
-                           .sentence = (note.isMissing    ? Text::tr("The backup in %1 is missing.")
-                                        : note.hasFailed  ? Text::tr("The last backup to %1 failed.")
-                                        : isDamaged(note) ? Text::tr("The backup in %1 has damaged files.")
-                                                          : Text::tr("The last backup to %1 has gaps."))
-                                           .arg(note.place),
+                           .sentence = backupSentence(note),
                            .names = {note.place},
                            .button = Text::tr("Show backups"),
                            .place = at(u"backups"_s),
                            .badge = Text::tr("%Ln backup(s)", nullptr, widgets::many(notes.size()))};
         };
-        addEach(notes, word, [](Problem& problem, const QString& count) {
+        addEach(Record::Kind::Backup, notes, &BackupNote::place, word, [](Problem& problem, const QString& count) {
             problem.sentence = Text::tr("The backups in %1 places have failed or are incomplete.").arg(count);
         });
-        if (!notes.isEmpty())
-            m_covered.insert(AlertKind::Backup);
     }
 
     void checkAlerts() {
@@ -470,16 +476,26 @@ private:
                            .button = Text::tr("Show alerts"),
                            .place = at(u"alerts"_s, rule.id())};
         };
-        addEach(firing, word, [](Problem& problem, const QString& count) {
-            problem.sentence = Text::tr("%1 alerts are firing, among them %2.").arg(count, problem.names.first());
-        });
+        if (firing.size() <= kUnfoldedMax) {
+            for (const WatchedRule* watched : std::as_const(firing))
+                add(word(watched));
+            return;
+        }
+        Problem folded = word(firing.first());
+        folded.sentence = Text::tr("%1 alerts are firing, among them %2.")
+                              .arg(models::format::count(firing.size()), folded.names.first());
+        folded.sinceMs = 0;
+        folded.count = widgets::many(firing.size());
+        add(folded);
     }
 
     const Evidence& m_evidence;
     const models::session::ClusterHealth m_health;
     const bool m_isStale; ///< The snapshots are old, so they prove neither a problem nor its absence.
     Attention m_result;
-    std::set<AlertKind> m_covered;
+    std::map<std::pair<Record::Kind, QString>, const Record*> m_records;
+    std::set<qint64> m_listed;     ///< The records that have a row with live evidence.
+    std::set<AlertKind> m_covered; ///< These alerts would repeat a problem that is listed or muted.
     QSet<QString> m_reportedGroups;
 };
 
@@ -489,12 +505,23 @@ Attention assess(const Evidence& evidence) {
     return Assessor(evidence).run();
 }
 
-void showProblems(shell::SidebarCluster& row, const QList<Problem>& problems) {
+bool hasFailed(const Connector& connector) {
+    return connector.staleSinceMs == 0 && connector.state <= models::connect::State::Degraded;
+}
+
+bool hasFailed(const BackupNote& note) {
+    return !note.topics.isEmpty() && (note.hasFailed || note.isMissing || isDamaged(note) || !note.problem.isEmpty());
+}
+
+void showProblems(shell::SidebarCluster& row, const Attention& attention) {
+    const QList<Problem>& problems = attention.problems;
     row.problems = problems;
+    if (attention.isHealthMuted)
+        row.tone = Tone::Neutral;
     if (problems.isEmpty() || row.tone == Tone::Bad || row.tone == problems.first().tone)
         return;
     row.tone = problems.first().tone;
-    row.stateText = Text::tr("%1; %Ln problem(s)", nullptr, widgets::many(problems.size())).arg(row.stateText);
+    row.stateText = Text::tr("%1; %Ln problem(s)", nullptr, shell::countOf(problems)).arg(row.stateText);
     // The color must not seem to be about the brokers.
     row.summary = row.production ? Text::tr("Production, needs attention") : Text::tr("Needs attention");
 }

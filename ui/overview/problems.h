@@ -6,6 +6,7 @@
 #include "models/diagnosis/diagnosis.h"
 #include "models/replay/waiting_letters.h"
 #include "models/store/backup_notes.h"
+#include "models/timeline/problem.h"
 #include "ui/overview/broker_facts.h"
 #include "ui/shell/problem.h"
 
@@ -14,6 +15,8 @@ struct SidebarCluster;
 }
 
 namespace ui::overview {
+
+using Record = models::timeline::Problem;
 
 /// What is known about a cluster. A part that is null or has no value has not been checked.
 struct Evidence {
@@ -27,6 +30,8 @@ struct Evidence {
     std::optional<QList<models::replay::WaitingLetters>> letters = {};
     std::optional<QList<models::store::BackupNote>> backups = {};
     std::optional<QMap<QString, models::alerts::WatchedRule>> alerts = {};
+    QList<Record> records = {}; ///< The open ones of the cluster's ProblemLog, oldest first.
+    qint64 nowMs = 0;
     /// Returns the diagnosis of one of `groups`, which is never null.
     std::function<std::shared_ptr<const models::diagnosis::Diagnosis>(const QString& group)> diagnosisOf = {};
 };
@@ -35,12 +40,20 @@ struct Attention {
     QList<shell::Problem> problems; ///< The worst comes first. More than two of one kind are folded into one.
     QStringList unchecked;          ///< Where problems may be hiding, such as "partitions".
     QStringList reasons;            ///< Sentences that say why, as far as that is known.
+    std::optional<shell::Problem> muted = {}; ///< One row for all muted problems, which are not among `problems`.
+    bool isHealthMuted = false;               ///< Brokers or partitions have problems, and all of those are muted.
     bool operator==(const Attention&) const = default;
 };
 
 Attention assess(const Evidence& evidence);
-/// Gives the sidebar the problems to count, and makes the cluster's mark no better than the worst of them.
-void showProblems(shell::SidebarCluster& row, const QList<shell::Problem>& problems);
+/// Gives the sidebar the problems to count, and makes the cluster's mark no better than the worst of them. Muted
+/// problems of brokers and partitions make it gray.
+void showProblems(shell::SidebarCluster& row, const Attention& attention);
+
+/// Whether a connector has failed or has failed tasks, according to an answer that is not stale.
+bool hasFailed(const models::connect::Connector& connector);
+/// Whether a backup has failed, or is missing, damaged or incomplete.
+bool hasFailed(const models::store::BackupNote& note);
 
 /// The place of a problem that a local broker's command solves has that command and the broker's ID in its view. Only
 /// the problem's button runs the command; a link to the place never does.

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/names.h"
+#include "models/base/time_zone.h"
 #include "ui/overview/text.h"
 
 namespace ui::overview {
@@ -27,15 +28,38 @@ Sentence upSentence(const BrokerFacts& facts, qint64 nowMs) {
     if (facts.sinceMs <= 0)
         return {Text::tr("up"), Tone::Good,
                 Text::tr("It was already running when Samsa connected. Kafka does not report its start time.")};
-    const qint64 age = std::max<qint64>(1000, nowMs - facts.sinceMs);
-    return {Text::tr("up for %1").arg(format::duration(age - age % (age < 60'000 ? 1000 : 60'000))), Tone::Good};
+    return {Text::tr("up for %1").arg(lastedText(facts.sinceMs, nowMs)), Tone::Good};
 }
 
 } // namespace
 
+QString timeText(qint64 timeMs, qint64 nowMs) {
+    const QDateTime time = models::zone::at(timeMs);
+    return time.date() == models::zone::at(nowMs).date() ? time.toString(u"HH:mm") : format::dayAndClock(timeMs, false);
+}
+
+QString minutesText(qint64 ms) {
+    return ms < 60'000 ? Text::tr("under 1 min") : format::duration(ms - ms % 60'000);
+}
+
+QString lastedText(qint64 fromMs, qint64 toMs) {
+    const qint64 age = std::max<qint64>(1000, toMs - fromMs);
+    return format::duration(age - age % (age < 60'000 ? 1000 : 60'000));
+}
+
+QStringList namesOf(const models::timeline::Problem& problem) {
+    QStringList names{problem.subject};
+    if (!problem.partitions.isEmpty())
+        names.append(problem.partitions.first().topic);
+    return names;
+}
+
 Sentence stateSentence(const BrokerFacts& facts, qint64 nowMs) {
     const auto since = [&](const QString& word, Tone tone) {
         return Sentence{ago(word, facts.sinceMs, nowMs), tone, facts.reason};
+    };
+    const auto lasting = [&](const QString& word, const QString& withTime, Tone tone) {
+        return Sentence{facts.sinceMs > 0 ? withTime.arg(lastedText(facts.sinceMs, nowMs)) : word, tone, facts.reason};
     };
     switch (facts.state) {
     case BrokerFacts::State::Up:
@@ -49,9 +73,9 @@ Sentence stateSentence(const BrokerFacts& facts, qint64 nowMs) {
     case BrokerFacts::State::Stopping:
         return {Text::tr("stopping"), Tone::Info};
     case BrokerFacts::State::Paused:
-        return since(Text::tr("paused"), Tone::Warn);
+        return lasting(Text::tr("paused"), Text::tr("paused for %1"), Tone::Warn);
     case BrokerFacts::State::Down:
-        return since(Text::tr("down"), Tone::Bad);
+        return lasting(Text::tr("down"), Text::tr("down for %1"), Tone::Bad);
     case BrokerFacts::State::Killed:
         return since(Text::tr("killed"), Tone::Bad);
     case BrokerFacts::State::Crashed:
@@ -64,18 +88,22 @@ Sentence stateSentence(const BrokerFacts& facts, qint64 nowMs) {
     return {Text::tr("state unknown"), Tone::Neutral, facts.reason};
 }
 
-QString brokersSummary(const QList<BrokerFacts>& brokers, const models::session::ClusterHealth& health) {
+Sentence brokersSummary(const QList<BrokerFacts>& brokers, const models::session::ClusterHealth& health) {
+    using models::session::HealthLevel;
     const auto all = static_cast<int>(brokers.size());
     const auto up = std::ranges::count(brokers, BrokerFacts::State::Up, &BrokerFacts::state);
     if (!health.brokersDown.certainty.isExact())
-        return models::explanation(health.brokersDown.certainty);
-    if (up < all || health.level != models::session::HealthLevel::Good || health.mayHideTopics)
-        return Text::tr("%1 of %2 up").arg(up).arg(all);
-    const QString inSync = Text::tr("%n broker(s), all replicas in sync", nullptr, all);
-    return health.quorum.state == models::session::QuorumState::NotVisible && !health.quorum.reason.isEmpty()
-               ? QString(inSync + QStringLiteral("  \u00b7  ") +
-                         Text::tr("The quorum is not checked because %1.").arg(health.quorum.reason))
-               : inSync;
+        return {models::explanation(health.brokersDown.certainty)};
+    if (up < all)
+        return {Text::tr("%1 of %2 up.").arg(up).arg(all),
+                std::ranges::any_of(brokers, &BrokerFacts::isFailing) ? Tone::Bad : Tone::Warn};
+    if (health.level != HealthLevel::Good || health.mayHideTopics)
+        return {Text::tr("%1 of %2 up.").arg(up).arg(all)};
+    QString text = all == 1 ? Text::tr("The broker is up, and every replica is in sync.")
+                            : Text::tr("All %1 are up, and every replica is in sync.").arg(all);
+    if (health.quorum.state == models::session::QuorumState::NotVisible && !health.quorum.reason.isEmpty())
+        text += u' ' + Text::tr("The quorum is not checked because %1.").arg(health.quorum.reason);
+    return {text, Tone::Good};
 }
 
 QString emptyTrafficText(const models::session::BrokersSnapshot* brokers, const models::session::TopicsSnapshot* topics,

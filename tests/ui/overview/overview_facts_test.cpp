@@ -71,11 +71,11 @@ private slots:
         auto brokers = threeBrokers();
         auto all = topics(0, 3);
         const auto summary = [&] {
-            return brokersSummary(factsOf(&brokers, std::nullopt), models::session::assessCluster(&brokers, &all));
+            return brokersSummary(factsOf(&brokers, std::nullopt), models::session::assessCluster(&brokers, &all)).text;
         };
-        QCOMPARE(summary(), QStringLiteral("3 broker(s), all replicas in sync"));
+        QCOMPARE(summary(), QStringLiteral("All 3 are up, and every replica is in sync."));
         all = topics(14, 2);
-        QCOMPARE(summary(), QStringLiteral("3 of 3 up"));
+        QCOMPARE(summary(), QStringLiteral("3 of 3 up."));
         all = topics(0, 3);
         markStale(brokers, models::session::unansweredSince(kNow));
         markStale(all, brokers.certainty);
@@ -123,6 +123,10 @@ private slots:
 
         const auto remote = factsOf(&brokers, std::nullopt);
         QVERIFY(!remote[0].local);
+        BrokerFacts down = remote[0];
+        down.state = BrokerFacts::State::Down;
+        down.sinceMs = kNow - 22'400;
+        QCOMPARE(stateSentence(down, kNow).text, QStringLiteral("down for 22 s"));
         QVERIFY(factsOf(nullptr, std::nullopt).isEmpty());
     }
 

@@ -1,11 +1,13 @@
 // The page and its cards as widgets, without a cluster.
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/played_group.h"
 #include "tests/support/test_registry.h"
 #include "ui/charts/time_axis.h"
+#include "ui/charts/time_chart.h"
 #include "ui/overview/attention_card.h"
 #include "ui/overview/brokers_card.h"
 #include "ui/overview/leadership_strip.h"
@@ -19,6 +21,8 @@
 
 #include <QAccessible>
 #include <QDateTime>
+#include <QMenu>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
@@ -27,6 +31,25 @@ using namespace ui::overview;
 
 class OverviewPageTest : public QObject {
     Q_OBJECT
+
+    /// The visible overview of a connected cluster with one broker.
+    struct Shop {
+        Shop() {
+            page.resize(1240, 800);
+            page.open({u"shop"_qs, u"overview"_qs, {}, {}});
+            page.show();
+            brokers.brokers.emplaceBack().id = 1;
+            brokers.brokers[0].state = models::session::BrokerState::Up;
+            models::session::SessionFiller::setState(session, models::session::SessionState::Connected);
+            models::session::SessionFiller::show(session, brokers, {}, {}, 1);
+        }
+        tests::FakePageContext context;
+        models::session::BrokersSnapshot brokers;
+        models::session::ClusterSession session{{.key = u"shop"_qs, .name = u"shop"_qs, .client = {}}};
+        models::changes::ChangeService changes{models::workbench::targetOf(&session), nullptr};
+        ProblemWatch problems{&session, &changes, {}};
+        OverviewPage page{context, &session, &changes, &problems, nullptr, {}};
+    };
 
     static ui::widgets::Button* button(QWidget& card, const QString& text) {
         for (auto* one : card.findChildren<ui::widgets::Button*>())
@@ -94,10 +117,26 @@ private slots:
         facts.bytes = 500;
         facts.size = models::Certainty::stale(1, u"the broker does not answer"_qs);
         card.setBrokers({facts}, 1000);
-        QCOMPARE(offered(card), QString());
+        QCOMPARE(offered(card), QString()); // The table of a broker that is down cannot be folded.
         QCOMPARE(
             card.table()->textOf(ui::widgets::TableView::Format::Tsv, false).section(u'\n', 1, 1).replace(u'\t', u'|'),
             u"Broker 1|not responding|||\u2013|14|\u2013|\u2013|500 B (stale)"_qs);
+    }
+
+    void remoteBrokersAreOneLineWhileAllAreUp() {
+        BrokersCard card(false);
+        BrokerFacts facts;
+        facts.id = 1;
+        facts.state = BrokerFacts::State::Up;
+        card.setBrokers({facts}, 1000);
+        QVERIFY(card.table()->isHidden());
+        button(card, u"All brokers"_qs)->click();
+        QVERIFY(!card.table()->isHidden() && card.table()->shownCount() == 1);
+        button(card, u"Hide brokers"_qs)->click();
+        QVERIFY(card.table()->isHidden());
+        facts.state = BrokerFacts::State::Down;
+        card.setBrokers({facts}, 2000);
+        QVERIFY(!card.table()->isHidden());
     }
 
     void attentionIsOneLineOrAFewRows() {
@@ -108,54 +147,81 @@ private slots:
                 return label->isVisible() && label->text().contains(text);
             });
         };
-        card.setAttention({{}, {u"consumer groups"_qs}, {}});
+        card.setAttention({{}, {u"consumer groups"_qs}, {}}, 0);
         QVERIFY(card.tone() == ui::theme::Tone::Neutral && says(u"Not checked: consumer groups"_qs));
         QVERIFY(!says(u"Nothing needs attention"_qs));
-        card.setAttention({});
+        card.setAttention({}, 0);
         QVERIFY(card.tone() == ui::theme::Tone::Good && says(u"Nothing needs attention"_qs));
 
         Attention many;
         for (int i = 1; i <= 6; ++i)
             many.problems.append(
                 {.label = u"Label"_qs, .sentence = u"Sentence"_qs, .button = QString::number(i), .place = {}});
-        card.setAttention(many);
+        card.setAttention(many, 0);
         QCOMPARE(offered(card), u"Show all 6|1|2|3|4"_qs);
         button(card, u"Show all 6"_qs)->click();
         QCOMPARE(offered(card), u"Show fewer|1|2|3|4|5|6"_qs);
     }
 
     void nothingIsGreenAboveAStalledGroup() {
-        using namespace models::session;
-        tests::FakePageContext context;
-        SessionConfig config;
-        config.key = config.name = u"shop"_qs;
-        ClusterSession session(config);
-        models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
-        ProblemWatch problems(&session, &changes, {});
-        OverviewPage page(context, &session, &changes, &problems, nullptr, {});
-        page.resize(1240, 800);
-        page.show();
-        BrokersSnapshot brokers;
-        brokers.brokers.emplaceBack().id = 1;
-        brokers.brokers[0].state = BrokerState::Up;
-        SessionFiller::setState(session, SessionState::Connected);
-        SessionFiller::show(session, brokers, {}, {}, 1);
-        auto* table = page.findChild<BrokersCard*>()->table();
-        QTRY_VERIFY(table->isVisible() && table->shownCount() == 1 && table->horizontalScrollBar()->maximum() == 0);
+        Shop shop;
+        tests::playGroup(shop.session, u"warehouse"_qs, {{{u"orders"_qs, 3}, u"warehouse-1"_qs, 10, 0}}, shop.brokers);
+        QVERIFY(shop.session.health().level == models::session::HealthLevel::Good);
+        QTRY_VERIFY(shop.page.findChild<AttentionCard*>()->tone() == ui::theme::Tone::Bad);
+        QCOMPARE(std::ranges::count(shop.page.header().pills, ui::theme::Tone::Good, &ui::shell::Pill::tone), 0);
+        button(shop.page, u"See why"_qs)->click();
+        QCOMPARE(shop.context.went.toText(), u"samsa:shop/groups/warehouse"_qs);
+
+        shop.page.open({u"shop"_qs, u"overview"_qs, {}, {{u"period"_qs, u"6h"_qs}}});
+        QCOMPARE(shop.page.findChild<ui::charts::TimeAxis*>()->spanMs(), 6 * 3'600'000);
+        button(shop.page, u"See why"_qs)->click();
+        QCOMPARE(shop.context.went.toText(), u"samsa:shop/groups/warehouse?period=6h"_qs);
+    }
+
+    void aFoldedRowIsMutedAtOnce() {
+        Shop shop;
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        for (int i = 0; i < 102; ++i)
+            shop.session.problems()->report({.kind = Record::Kind::Stopped, .subject = QString::number(i)}, now);
+        QTRY_VERIFY(button(shop.page, u"Mute"_qs) != nullptr);
+        button(shop.page, u"Mute"_qs)->click();
+        auto* menu = shop.page.findChild<AttentionCard*>()->findChild<QMenu*>();
+        QCOMPARE(menu->actions().size(), 3);
+        menu->actions().first()->trigger();
+        menu->close();
+        QVERIFY(shop.problems.attention().problems.isEmpty());
+        const Record last = shop.session.problems()->open().last();
+        QVERIFY(last.isMuted(now + 3'500'000) && !last.isMuted(now + 3'700'000));
+
+        QTRY_VERIFY(button(shop.page, u"Unmute"_qs) != nullptr);
+        QVERIFY(shop.page.findChild<AttentionCard*>()->tone() == ui::theme::Tone::Neutral);
+        button(shop.page, u"Unmute"_qs)->click();
+        QCOMPARE(ui::shell::countOf(shop.problems.attention().problems), 102);
+    }
+
+    void problemsMoveNeitherThePlotsHeightNorTheButtonsUnderThePointer() {
+        Shop shop;
+        shop.page.resize(1240, 480);
+        button(shop.page, u"All brokers"_qs)->click();
+        auto* table = shop.page.findChild<BrokersCard*>()->table();
+        const auto* chart = shop.page.findChild<ui::charts::TimeChart*>();
+        auto* bar = shop.page.findChild<QScrollArea*>()->verticalScrollBar();
+        QTRY_VERIFY(table->isVisible() && bar->maximum() > 0);
         const auto tableTop = [&] {
             for (int depth = 0; depth < 8; ++depth) // Each pass reaches one more parent.
                 QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
-            return table->mapTo(&page, QPoint()).y();
+            return table->mapTo(&shop.page, QPoint()).y();
         };
-        QCoreApplication::processEvents();
-        const int topWithoutProblems = tableTop();
-        tests::playGroup(session, u"warehouse"_qs, {{{u"orders"_qs, 3}, u"warehouse-1"_qs, 10, 0}}, brokers);
-        QVERIFY(session.health().level == HealthLevel::Good);
-        QTRY_VERIFY(page.findChild<AttentionCard*>()->tone() == ui::theme::Tone::Bad);
-        QCOMPARE(std::ranges::count(page.header().pills, ui::theme::Tone::Good, &ui::shell::Pill::tone), 0);
-        QCOMPARE(tableTop(), topWithoutProblems); // Kill must not move to where another broker's was.
-        button(page, u"See why"_qs)->click();
-        QCOMPARE(context.went.toText(), u"samsa:shop/groups/warehouse"_qs);
+        tableTop();
+        bar->setValue(bar->maximum());
+        table->setAttribute(Qt::WA_UnderMouse);
+        const int topBefore = tableTop();
+        const int heightBefore = chart->height();
+        shop.session.problems()->report({.kind = Record::Kind::Stalled, .subject = u"warehouse"_qs},
+                                        QDateTime::currentMSecsSinceEpoch());
+        QTRY_VERIFY(button(shop.page, u"See why"_qs) != nullptr);
+        QCOMPARE(tableTop(), topBefore); // Kill must not move to where another broker's was.
+        QCOMPARE(chart->height(), heightBefore);
     }
 
     void whatNobodySawIsNotDrawnAsHealthy() {
@@ -209,6 +275,8 @@ private slots:
         context.registry.find(QStringLiteral("overview.copyAddress"))->trigger();
         QCOMPARE(context.copied, config.client.bootstrapServers);
         QCOMPARE(page.location().view.value(QStringLiteral("events")), QStringLiteral("quorum"));
+        context.registry.find(u"overview.allEvents"_qs)->trigger(); // The link has opened the list, so this hides it.
+        QVERIFY(!page.location().view.contains(u"events"_qs));
         context.registry.find(QStringLiteral("overview.chart.broker"))->trigger();
         QCOMPARE(page.location().view.value(QStringLiteral("by")), QStringLiteral("1"));
     }

@@ -1,8 +1,10 @@
 // Dead letters on a real broker, from the topic to the problem.
 #include "models/changes/change_service.h"
+#include "models/deadletters/waiting_counts.h"
 #include "models/replay/edits.h"
 #include "models/replay/replay_history.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
 #include "models/wire/admin_client.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/failed_messages.h"
@@ -73,8 +75,12 @@ private slots:
             for (const auto& topic : {u"orders.DLT"_s, u"big-dlq"_s})
                 QVERIFY(models::replay::noteSentBack(store, config.client, topic, 0, offset));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|orders: 1 failed"_s, kWaitMs);
+        QCOMPARE(models::deadletters::WaitingCounts::of(&session).value(u"orders.DLT"_s).value, 1);
+        constexpr auto kLetters = ui::overview::Record::Kind::DeadLetters;
+        QVERIFY(session.problems()->find(kLetters, u"orders.DLT"_s) != nullptr);
         QVERIFY(models::replay::noteSentBack(store, config.client, u"orders.DLT"_s, 0, 2));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed"_s, kWaitMs);
+        QCOMPARE(session.problems()->findEnded(kLetters, u"orders.DLT"_s)->amount, 3.0);
 
         QVERIFY(failed.send("empty.DLT", "without failure headers", "{}", {}));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|empty.DLT: \u2264 1 failed"_s, kWaitMs);

@@ -16,12 +16,15 @@ class ProblemsTest : public QObject {
     using BrokerState = models::session::BrokerState;
     using NodeState = models::localcluster::NodeState;
     using AlertKind = models::alerts::Kind;
+    using Record = ui::overview::Record;
 
     models::session::BrokersSnapshot m_brokers;
     models::session::TopicsSnapshot m_topics;
     models::session::GroupsSnapshot m_groups;
     QHash<QString, Cause> m_causes; ///< By group.
     ui::overview::Evidence m_evidence;
+    int m_diagnosedCount = 0;
+    static constexpr qint64 kNow = 1'800'000'000'000;
 
     [[nodiscard]] ui::overview::Attention assess() const { return ui::overview::assess(m_evidence); }
     /// A test program has no plural forms.
@@ -37,6 +40,18 @@ class ProblemsTest : public QObject {
         group.lag = lag;
         m_causes.insert(id, cause);
         return group;
+    }
+    Record& addRecord(Record::Kind kind, const QString& subject = {}) {
+        return m_evidence.records.emplaceBack(Record{.id = m_evidence.records.size() + 1,
+                                                     .kind = kind,
+                                                     .subject = subject,
+                                                     .isSevere = kind == Record::Kind::Stalled,
+                                                     .startMs = 4000,
+                                                     .seenMs = kNow});
+    }
+    Record& addStalledGroup(const QString& id, qint64 lag) {
+        addGroup(id, Cause::Stuck, lag);
+        return addRecord(Record::Kind::Stalled, id);
     }
     void makeLocal(const QList<NodeState>& states) {
         auto& cluster = m_evidence.local.emplace();
@@ -71,7 +86,10 @@ private slots:
         m_evidence.letters.emplace();
         m_evidence.backups.emplace();
         m_evidence.alerts.emplace();
+        m_evidence.nowMs = kNow;
+        m_diagnosedCount = 0;
         m_evidence.diagnosisOf = [this](const QString& group) {
+            ++m_diagnosedCount;
             auto diagnosis = std::make_shared<models::diagnosis::Diagnosis>();
             diagnosis->findings = {{.cause = m_causes.value(group), .sentence = u"This is why."_s, .sinceMs = 5000}};
             return diagnosis;
@@ -105,32 +123,88 @@ private slots:
     void aStalledGroupComesFirstAndColorsTheSwitcher() {
         m_topics.underReplicated = 14;
         addGroup(u"audit"_s, Cause::SlowMember, 900);
-        addGroup(u"replay"_s, Cause::NoMembers, 10).isReplay = true;
-        addGroup(u"warehouse"_s, Cause::Stuck, 432).lagCertainty = Certainty::atLeast({});
-        QCOMPARE(sentences(), QStringList({u"warehouse is at least 432 messages behind. This is why."_s,
-                                           u"Replicas are out of sync in 14 partitions."_s,
-                                           u"audit is 900 messages behind. This is why."_s}));
+        addRecord(Record::Kind::Behind, u"audit"_s);
+        addStalledGroup(u"warehouse"_s, 432).beganEarlier = true;
+        QCOMPARE(sentences(), QStringList({u"warehouse: This is why."_s,
+                                           u"Replicas are out of sync in 14 partitions."_s, u"audit: This is why."_s}));
         const auto stalled = assess().problems.first();
         QCOMPARE(stalled.place.toText(), u"samsa:shop/groups/warehouse"_s);
         QCOMPARE(stalled.badge, u"1 stalled"_s);
-        QCOMPARE(stalled.sinceMs, 5000);
+        QCOMPARE(stalled.sinceMs, 4000); // The start is the record's, whatever the diagnosis says now.
+        QVERIFY(stalled.beganEarlier);
+        QCOMPARE(assess().problems[1].badge, u"14 partition(s)"_s);
 
         ui::shell::SidebarCluster row;
-        ui::overview::showProblems(row, assess().problems);
+        ui::overview::showProblems(row, assess());
         QVERIFY(row.tone == Tone::Bad && row.problems.size() == 3);
-        ui::overview::showProblems(row, assess().problems.mid(1));
+        m_evidence.records.removeLast();
+        ui::overview::showProblems(row, assess());
         QVERIFY(row.tone == Tone::Bad); // A warning does not make a red mark better.
+    }
+
+    void aProblemStaysUntilItsRecordEnds() {
+        addStalledGroup(u"warehouse"_s, 432);
+        m_causes[u"warehouse"_s] = Cause::Unknown;
+        QCOMPARE(sentences(), {u"Group warehouse is stalled."_s});
+        m_evidence.records[0].seenMs = kNow - 3'600'000;
+        QVERIFY(sentences()[0].contains(u"Samsa last saw this at"));
+        m_evidence.records[0].recoveringSinceMs = kNow;
+        addRecord(Record::Kind::BrokerDown, u"2"_s).recoveringSinceMs = kNow;
+        QVERIFY(sentences()[0].startsWith(u"Group warehouse was stalled. It looks fine now"));
+        QVERIFY(sentences()[1].startsWith(u"Broker 2 was down. It looks fine now"));
+        QCOMPARE(assess().problems[0].sinceMs, 4000);
+        QCOMPARE(assess().problems[1].label, u"Recovering"_s);
+    }
+
+    void mutedProblemsLeaveTheCountsAndTheMark() {
+        for (int i = 0; i < 102; ++i)
+            addRecord(Record::Kind::Stopped, u"old-%1"_s.arg(i));
+        QCOMPARE(assess().problems.size(), 1);
+        QCOMPARE(assess().problems[0].records.size(), 102);
+        QCOMPARE(ui::shell::countOf(assess().problems), 102);
+        for (auto& record : m_evidence.records)
+            record.mutedUntilMs = Record::kUntilItChanges;
+        fire(AlertKind::Lag, u"432 messages behind"_s, u"old-7"_s);
+        QVERIFY(assess().problems.isEmpty());
+        QCOMPARE(assess().muted->records.size(), 102);
+        QVERIFY(assess().muted->sentence.endsWith(u"Each is muted until it changes."));
+        ui::shell::SidebarCluster row;
+        ui::overview::showProblems(row, assess());
+        QVERIFY(row.tone == Tone::Good && row.problems.isEmpty());
+
+        m_evidence.records[0].mutedUntilMs = kNow; // Its time is up.
+        QCOMPARE(sentences(), {u"Group old-0 has stopped reading."_s});
+    }
+
+    void aBrokerTakesItsStartAndMutingFromItsRecord() {
+        m_brokers.brokers[0].state = m_brokers.brokers[1].state = BrokerState::NotResponding;
+        addRecord(Record::Kind::BrokerDown, u"1"_s);
+        addRecord(Record::Kind::BrokerDown, u"2"_s).startMs = 6000;
+        QCOMPARE(sentences(), {u"Brokers 1, 2 do not respond."_s});
+        QCOMPARE(assess().problems[0].sinceMs, 4000);
+        QCOMPARE(assess().problems[0].records, (QList<qint64>{1, 2}));
+        m_evidence.records[0].mutedUntilMs = kNow + 1;
+        QCOMPARE(sentences(), {u"Broker 2 does not respond."_s});
+        QCOMPARE(assess().problems[0].sinceMs, 6000);
+        QVERIFY(!assess().isHealthMuted);
+
+        m_evidence.records[1].mutedUntilMs = kNow + 1;
+        ui::shell::SidebarCluster row;
+        row.tone = Tone::Bad;
+        ui::overview::showProblems(row, assess());
+        QVERIFY(row.tone == Tone::Neutral && row.problems.isEmpty());
     }
 
     void manyOfOneKindAreOneRow() {
         for (int i = 0; i < 999; ++i) {
-            addGroup(u"group-%1"_s.arg(i), Cause::Stuck, i == 500 ? 9000 : 5);
+            addStalledGroup(u"group-%1"_s.arg(i), i == 500 ? 9000 : 5);
             m_evidence.letters->append({u"t%1.DLT"_s.arg(i), u"t%1"_s.arg(i), {i == 7 ? 80 : 1, {}}});
         }
         QCOMPARE(sentences(), QStringList({u"999 groups are stalled, and group-500 is furthest behind."_s,
                                            u"999 dead-letter topics hold messages, and t7.DLT has the most: 80."_s}));
         QCOMPARE(assess().problems[0].place.toText(), u"samsa:shop/groups?only=behind"_s);
         QCOMPARE(assess().problems[0].badge, u"999 stalled"_s);
+        QCOMPARE(m_diagnosedCount, 0);
     }
 
     void aLostQuorumComesFirstAndSaysWhatToDo() {
@@ -173,6 +247,8 @@ private slots:
         m_evidence.silentSinceMs = 9000;
         QCOMPARE(sentences(), {u"The cluster does not answer, so what you see may be out of date."_s});
         QCOMPARE(assess().unchecked.join(u'|'), u"brokers|partitions|consumer groups|dead letters"_s);
+        addRecord(Record::Kind::Stalled, u"warehouse"_s);
+        QVERIFY(sentences()[1].startsWith(u"Group warehouse is stalled. Samsa last saw this at"));
     }
 
     void deadLettersSayOnlyWhatWasRead() {
@@ -208,7 +284,7 @@ private slots:
     }
 
     void anAlertIsListedUnlessItsProblemIs() {
-        addGroup(u"warehouse"_s, Cause::Stuck, 432);
+        addStalledGroup(u"warehouse"_s, 432);
         m_topics.underReplicated = 1;
         fire(AlertKind::Lag, u"432 messages behind"_s, u"warehouse"_s);
         fire(AlertKind::UnderReplicated, u"1 partition"_s);

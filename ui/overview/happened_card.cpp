@@ -1,0 +1,174 @@
+#include "ui/overview/happened_card.h"
+
+#include "models/base/time_zone.h"
+#include "models/metrics/past_view.h"
+#include "models/timeline/problem_log.h"
+#include "ui/charts/time_axis.h"
+#include "ui/overview/problem_lane.h"
+#include "ui/overview/sentences.h"
+#include "ui/widgets/accessible.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/many.h"
+
+#include <QEvent>
+#include <QGridLayout>
+
+namespace ui::overview {
+
+using widgets::PlainLabel;
+
+namespace {
+
+/// The watched time is known to this part of the period.
+constexpr int kWatchedColumns = 500;
+
+/// The columns of the grid. Those between them are gaps.
+enum HappenedColumn { KindColumn = 1, WhatColumn = 3, WhenColumn = 5, HappenedColumnCount = 7 };
+
+/// "13:12–13:18". A time that Samsa did not see is marked as a bound.
+QString timesText(const models::timeline::Problem& problem, qint64 nowMs) {
+    const QString start = timeText(problem.startMs, nowMs);
+    const QString end = timeText(problem.endMs, problem.startMs);
+    if (!problem.beganEarlier && !problem.endedEarlier)
+        return start == end ? start : HappenedCard::tr("%1–%2").arg(start, end);
+    return HappenedCard::tr("%1 to %2")
+        .arg(problem.beganEarlier ? HappenedCard::tr("before %1").arg(start) : start,
+             problem.endedEarlier ? HappenedCard::tr("before %1").arg(end) : end);
+}
+
+} // namespace
+
+HappenedCard::HappenedCard(const models::timeline::ProblemLog* log, const models::metrics::MetricsStore* store,
+                           const charts::TimeAxis* axis, QAction* allEvents, QWidget* parent)
+    : Card(tr("What happened"), {}, parent)
+    , m_log(log)
+    , m_axis(axis)
+    , m_past(new models::metrics::PastView(store, this))
+    , m_table(new QWidget(this))
+    , m_grid(new QGridLayout)
+    , m_lane(new ProblemLane(m_table)) {
+    widgets::setAccessibleRole(this, QAccessible::Grouping);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
+    auto* more = widgets::localAction(this, {}, [this] {
+        m_rowsMax = m_ended.size() > m_rowsMax ? m_rowsMax + kRowsMore : kRowsAtFirst;
+        refreshRows();
+    });
+    m_more = (new widgets::Button(more, theme::ButtonKind::Quiet, this))->small();
+    head()->addWidget(m_more);
+    head()->addWidget((new widgets::Button(allEvents, theme::ButtonKind::Quiet, this))->small());
+    head()->setContentsMargins(13, 0, 7, 0);
+    m_grid->setSpacing(0);
+    for (const auto& [column, gapBefore] :
+         {std::pair(KindColumn, 13), {WhatColumn, theme::kPad}, {WhenColumn, theme::kPad}, {HappenedColumnCount, 13}})
+        m_grid->setColumnMinimumWidth(column - 1, gapBefore);
+    m_grid->setColumnMinimumWidth(KindColumn, kLabelWidthMin);
+    m_grid->setColumnStretch(WhatColumn, 1);
+    auto* rows = new QVBoxLayout(m_table);
+    rows->setContentsMargins({});
+    rows->addLayout(m_grid);
+    m_table->installEventFilter(this);
+    body()->setContentsMargins(1, 6, 1, 6);
+    body()->setSpacing(5);
+    body()->addWidget(m_table);
+    connect(m_past, &models::metrics::PastView::loaded, this, &HappenedCard::refresh);
+    refreshRows();
+}
+
+void HappenedCard::refresh() {
+    using models::metrics::Quantity;
+    const Period period{m_axis->fromMs(), m_axis->toMs(), m_axis->nowMs(), m_axis->isLive()};
+    const models::metrics::SeriesKey traffic{Quantity::MessagesPerSecond, models::metrics::Scope::Cluster, {}};
+    m_past->want({traffic}, period.fromMs, period.toMs, kWatchedColumns);
+    if (!m_past->isLoading()) // Otherwise the time that is still on disk would look unwatched.
+        m_watched = watchedStretches(m_past->ownCut(traffic, period.fromMs, period.toMs, kWatchedColumns));
+    const auto ended = m_log->ended(period.fromMs, period.toMs);
+    const qint64 todayMs = models::zone::at(models::zone::today(), QTime(0, 0)).toMSecsSinceEpoch();
+    if (ended != m_ended || todayMs != m_todayMs) {
+        m_ended = ended;
+        m_todayMs = todayMs;
+        refreshRows();
+    }
+    if (!m_past->isLoading() && !m_log->isReading()) {
+        const auto wasOpen = [&period](const auto& problem) { return problem.startMs < period.toMs; };
+        setNote(happenedSentence(period, m_watched, widgets::many(ended.size()),
+                                 std::ranges::any_of(m_log->open(), wasOpen)));
+    }
+    refreshLane();
+}
+
+void HappenedCard::setNames(const ClusterNames& names) {
+    m_names = names;
+    refreshRows();
+}
+
+void HappenedCard::alignWith(const QRect& plot) {
+    m_plot = plot;
+    refreshLane();
+}
+
+bool HappenedCard::eventFilter(QObject* watched, QEvent* event) {
+    // The table's layout has handled these events before they arrive here.
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        refreshLane();
+    return Card::eventFilter(watched, event);
+}
+
+void HappenedCard::addRow() {
+    const Row row{widgets::hairline(m_table), new PlainLabel({}, m_table), new SentenceLabel(m_table),
+                  new PlainLabel({}, m_table, theme::Face::Text, theme::Ink::Secondary)};
+    row.label->setElide(Qt::ElideNone);
+    row.times->setElide(Qt::ElideNone);
+    row.times->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
+    const int top = 2 * static_cast<int>(m_rows.size());
+    m_grid->addWidget(row.line, top, 0, 1, HappenedColumnCount);
+    m_grid->addWidget(row.label, top + 1, KindColumn);
+    m_grid->addWidget(row.sentence, top + 1, WhatColumn);
+    m_grid->addWidget(row.times, top + 1, WhenColumn);
+    m_rows.append(row);
+}
+
+void HappenedCard::refreshRows() {
+    const qsizetype shown = std::min(m_ended.size(), m_rowsMax);
+    while (m_rows.size() < shown)
+        addRow();
+    for (qsizetype i = 0; i < m_rows.size(); ++i) {
+        const Row& row = m_rows[i];
+        for (auto* part : std::initializer_list<QWidget*>{row.line, row.label, row.sentence, row.times})
+            part->setVisible(i < shown);
+        if (i >= shown)
+            continue;
+        const auto& problem = m_ended[i];
+        row.label->setText(labelOf(problem));
+        row.label->setMinimumHeight(theme::of(this).rowHeight() - 1);
+        row.sentence->set(sentenceOf(problem), namesOf(problem), m_names);
+        row.times->setText(timesText(problem, m_todayMs));
+    }
+    m_table->setVisible(shown > 0);
+    const int more = widgets::many(std::min(m_ended.size() - shown, kRowsMore));
+    m_more->action()->setText(more > 0 ? tr("Show %1 more").arg(more) : tr("Show fewer"));
+    m_more->setVisible(m_ended.size() > kRowsAtFirst);
+}
+
+void HappenedCard::refreshLane() {
+    const bool hasLane = m_plot.width() > 0 && 2 * m_plot.width() < width();
+    const int laneWidth = hasLane ? m_table->width() / 2 : 0;
+    const bool isMirrored = layoutDirection() == Qt::RightToLeft;
+    const QMargins margins(isMirrored ? laneWidth : 0, 0, isMirrored ? 0 : laneWidth,
+                           hasLane ? m_lane->axisHeight() : 0);
+    if (m_table->contentsMargins() != margins)
+        m_table->setContentsMargins(margins);
+    m_lane->setVisible(hasLane);
+    if (!hasLane || m_table->isHidden())
+        return;
+    m_lane->setGeometry(isMirrored ? 0 : m_table->width() - laneWidth, 0, laneWidth, m_table->height());
+    const int laneLeft = x() + m_table->x() + m_lane->x();
+    ProblemLane::Content content{m_axis->fromMs(), m_axis->toMs(), m_plot.left() - laneLeft, m_plot.width()};
+    for (qsizetype i = 0; i < std::min(m_ended.size(), m_rowsMax); ++i) {
+        const QRect row = m_rows[i].line->geometry().united(m_rows[i].label->geometry());
+        content.bars.append({{m_ended[i].startMs, m_ended[i].endMs}, row.top(), row.height()});
+    }
+    content.watched = m_watched;
+    m_lane->setContent(content);
+}
+
+} // namespace ui::overview

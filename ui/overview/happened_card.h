@@ -1,0 +1,76 @@
+#pragma once
+// "What happened": the problems that ended in the period of the page, each with a bar below the chart of lag.
+
+#include "models/timeline/problem.h"
+#include "ui/overview/sentence_label.h"
+#include "ui/overview/watched_time.h"
+#include "ui/widgets/card.h"
+
+class QGridLayout;
+
+namespace models::metrics {
+class MetricsStore;
+class PastView;
+} // namespace models::metrics
+namespace models::timeline {
+class ProblemLog;
+}
+namespace ui::charts {
+class TimeAxis;
+}
+namespace ui::widgets {
+class Button;
+}
+
+namespace ui::overview {
+
+class ProblemLane;
+
+class HappenedCard : public widgets::Card {
+    Q_OBJECT
+public:
+    /// The head has a button for `allEvents`. All arguments must outlive the card.
+    HappenedCard(const models::timeline::ProblemLog* log, const models::metrics::MetricsStore* store,
+                 const charts::TimeAxis* axis, QAction* allEvents, QWidget* parent = nullptr);
+
+    /// Reads the log and the watched time again. It changes only the widgets that say something else now.
+    void refresh();
+    void setNames(const ClusterNames& names);
+    /// Puts the lane below a chart's plot, which is given in the coordinates of the card's parent. There is no lane
+    /// if the plot takes more than half of the card's width.
+    void alignWith(const QRect& plot);
+
+    static constexpr qsizetype kRowsAtFirst = 5;
+    static constexpr qsizetype kRowsMore = 20; ///< Each click on the button shows this many more.
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    struct Row {
+        QWidget* line;
+        widgets::PlainLabel* label;
+        SentenceLabel* sentence;
+        widgets::PlainLabel* times;
+    };
+    void addRow();
+    void refreshRows();
+    void refreshLane();
+
+    const models::timeline::ProblemLog* m_log;
+    const charts::TimeAxis* m_axis;
+    models::metrics::PastView* m_past;
+    QList<models::timeline::Problem> m_ended;
+    QList<Stretch> m_watched;
+    qint64 m_todayMs = 0; ///< The rows are worded again when the day or the time zone changes.
+    ClusterNames m_names;
+    qsizetype m_rowsMax = kRowsAtFirst;
+    QRect m_plot;
+    QWidget* m_table;
+    QGridLayout* m_grid;
+    ProblemLane* m_lane;
+    widgets::Button* m_more;
+    QList<Row> m_rows;
+};
+
+} // namespace ui::overview

@@ -1,0 +1,99 @@
+#include "ui/overview/problem_lane.h"
+
+#include "models/base/time_zone.h"
+#include "ui/charts/chart_points.h"
+#include "ui/overview/sentences.h"
+#include "ui/theme/style.h"
+#include "ui/theme/text_line.h"
+
+#include <QPainter>
+
+namespace ui::overview {
+
+namespace {
+
+constexpr int kLaneBarHeight = 8;
+constexpr int kLaneBarWidthMin = 3;
+constexpr int kLaneTickDistanceMin = 64; ///< As in the charts, so that both have the same ticks.
+
+} // namespace
+
+ProblemLane::ProblemLane(QWidget* parent)
+    : QWidget(parent) {
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+}
+
+int ProblemLane::axisHeight() const {
+    return QFontMetrics(theme::of(this).font(theme::Face::Small)).height() + 6;
+}
+
+void ProblemLane::setContent(const Content& content) {
+    const Content& old = m_content;
+    const qint64 pixelMs = (content.toMs - content.fromMs) / std::max(1, content.width);
+    const bool hasMoved =
+        std::abs(content.fromMs - old.fromMs) > pixelMs || std::abs(content.toMs - old.toMs) > pixelMs;
+    if (!hasMoved && std::tie(content.left, content.width, content.bars, content.watched) ==
+                         std::tie(old.left, old.width, old.bars, old.watched))
+        return;
+    m_content = content;
+    update();
+}
+
+int ProblemLane::xOf(qint64 timeMs) const {
+    const qint64 sinceMs = std::clamp(timeMs, m_content.fromMs, m_content.toMs) - m_content.fromMs;
+    return m_content.left + static_cast<int>(sinceMs * m_content.width / (m_content.toMs - m_content.fromMs));
+}
+
+void ProblemLane::paintEvent(QPaintEvent*) {
+    if (m_content.width <= 0 || m_content.toMs <= m_content.fromMs)
+        return;
+    QPainter painter(this);
+    painter.setLayoutDirection(Qt::LeftToRight); // Time runs to the right in every language, as in the charts.
+    paintAxis(&painter);
+    for (const Bar& bar : std::as_const(m_content.bars))
+        paintBar(&painter, bar);
+}
+
+void ProblemLane::paintAxis(QPainter* painter) const {
+    const auto& t = theme::of(this);
+    const int y = height() - axisHeight();
+    const int distance =
+        std::max(kLaneTickDistanceMin, theme::textWidth(t.font(theme::Face::Small), QStringLiteral("00:00:00")) + 16);
+    const qint64 offsetMs = models::zone::at(m_content.toMs).offsetFromUtc() * 1000LL;
+    const auto ticks = charts::timeTicks(m_content.fromMs, m_content.toMs, m_content.width, distance, offsetMs);
+    painter->setPen(t.ink3);
+    for (const qint64 timeMs : ticks.timesMs) {
+        const int x = xOf(timeMs);
+        if (x - m_content.left < distance / 4 || m_content.left + m_content.width - x < distance / 3)
+            continue;
+        painter->fillRect(QRect(x, 0, 1, y), t.line);
+        theme::drawLine(painter, t.font(theme::Face::Small), QRect(x - distance, y + 4, 2 * distance, axisHeight() - 4),
+                        Qt::AlignCenter, charts::timeLabel(timeMs, ticks.stepMs));
+    }
+    painter->fillRect(QRect(m_content.left, y, m_content.width, 1), t.line);
+    for (const Stretch& stretch : m_content.watched)
+        painter->fillRect(QRect(xOf(stretch.fromMs), y, xOf(stretch.toMs) - xOf(stretch.fromMs), 2), t.ink3);
+}
+
+void ProblemLane::paintBar(QPainter* painter, const Bar& bar) const {
+    const auto& t = theme::of(this);
+    painter->fillRect(QRect(0, bar.rowTop, width(), 1), t.line);
+    const int middle = bar.rowTop + (bar.rowHeight + 1) / 2;
+    const int left = xOf(bar.time.fromMs);
+    const QRect box(left, middle - kLaneBarHeight / 2, std::max(kLaneBarWidthMin, xOf(bar.time.toMs) - left),
+                    kLaneBarHeight);
+    theme::drawBox(painter, box, t.line2, {}, 2);
+    const QString text = lastedText(bar.time.fromMs, bar.time.toMs);
+    const QFont font = t.font(theme::Face::Small);
+    const int textHeight = QFontMetrics(font).height();
+    QRect words(box.right() + 4, middle - textHeight / 2, theme::textWidth(font, text) + 4, textHeight);
+    if (words.right() > width())
+        words.moveRight(box.left() - 4);
+    if (words.left() < 0) // The bar fills the lane.
+        words.moveCenter(box.center());
+    painter->fillRect(words, t.panel);
+    painter->setPen(t.ink2);
+    theme::drawLine(painter, font, words, Qt::AlignCenter, text);
+}
+
+} // namespace ui::overview
