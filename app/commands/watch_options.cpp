@@ -18,7 +18,8 @@ Syntax watchSyntax() {
                "The cluster's name in alerts. The default is the name given with -c, or the first broker.");
     syntax
         .add("--only ALERT,...", "Only these alerts: unreachable, brokers-down, quorum, offline, under-min-isr, "
-                                 "under-replicated, disk, certificate, lag, stalled, stopped, failed-tasks, backup.")
+                                 "under-replicated, disk, certificate, lag, stalled, stopped, expired, silent, "
+                                 "failed-tasks, backup.")
         .many();
     syntax
         .add("--lag GROUP=LIMIT...", "Also watch a group's lag, in messages or time: billing=10000, billing=5min. In "
@@ -27,6 +28,8 @@ Syntax watchSyntax() {
     syntax.add("--stalled GROUP...", "Also alert when a member of this group commits nothing while messages wait.")
         .many();
     syntax.add("--stopped GROUP...", "Also alert when messages wait for this group and no member reads them.").many();
+    syntax.add("--expired GROUP...", "Also alert when messages are deleted before this group has read them.").many();
+    syntax.add("--silent TOPIC...", "Also alert when this topic was steadily busy and gets no more messages.").many();
     syntax
         .add("--limit ALERT=LIMIT...", "Change a limit: disk=90 (percent), certificate=30 (days), under-replicated=10.")
         .many();

@@ -147,6 +147,8 @@ void writeAlerts(Lines& out) {
         QByteArray labels = label("alert", each.alert);
         if (!each.group.isEmpty())
             labels += label("consumergroup", each.group);
+        if (!each.topic.isEmpty())
+            labels += label("topic", each.topic);
         if (!each.pattern.isEmpty())
             labels += label("pattern", each.pattern);
         out.add(labels + label("state", each.state), 1);

@@ -14,6 +14,7 @@ struct AlertState {
     QString state;
     QString group = {};
     QString pattern = {};
+    QString topic = {};
 };
 
 /// What is known of a cluster at one moment. The snapshots are null while it does not answer.

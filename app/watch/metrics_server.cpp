@@ -85,7 +85,7 @@ Observation observationOf(const alerts::Monitor& monitor) {
     }
     const auto add = [&seen](const alerts::WatchedRule& watched) {
         const auto& rule = watched.alert.rule();
-        seen.alerts.append({nameOf(rule.kind), nameOf(watched.status()), rule.group, rule.pattern});
+        seen.alerts.append({nameOf(rule.kind), nameOf(watched.status()), rule.group, rule.pattern, rule.topic});
     };
     for (const auto& watched : monitor.rules()) {
         add(watched);

@@ -33,13 +33,15 @@ QString typedName(const Rule& rule) {
     return rule.isPattern() ? u"%1:%2"_s.arg(nameOf(rule.kind), rule.pattern) : rule.id();
 }
 
-Result<void> addGroupRule(QList<Rule>& rules, Rule rule, const QString& groups) {
-    const std::string option = "--" + nameOf(rule.kind).toStdString();
-    if (groups.isEmpty())
-        return badOption(option, u"expected a group or a pattern, such as billing or 'etl-*'"_s);
-    (groups.contains(u'*') ? rule.pattern : rule.group) = groups;
+Result<void> addRuleFor(QList<Rule>& rules, const Rule& unnamed, const QString& subject) {
+    const std::string option = "--" + nameOf(unnamed.kind).toStdString();
+    if (subject.isEmpty())
+        return badOption(option, watchesTopics(unnamed.kind)
+                                     ? u"expected a topic or a pattern, such as orders or 'prod.*'"_s
+                                     : u"expected a group or a pattern, such as billing or 'etl-*'"_s);
+    const Rule rule = unnamed.withTypedSubject(subject);
     if (std::ranges::count(rules, rule.id(), &Rule::id) > 0)
-        return badOption(option, u"'%1' is given twice"_s.arg(groups));
+        return badOption(option, u"'%1' is given twice"_s.arg(subject));
     rules.append(rule);
     return {};
 }
@@ -66,8 +68,10 @@ Result<void> applyToRules(const std::string& option, const QStringList& argument
 
 Result<QList<Rule>> chosenRules(const Arguments& given, const client::ClientConfig& config) {
     if (given.has(u"no-alerts"_s)) {
-        if (given.has(u"only"_s) || given.has(u"lag"_s) || given.has(u"stalled"_s) || given.has(u"stopped"_s))
-            return badOption("--no-alerts", u"it cannot be combined with --only, --lag, --stalled or --stopped"_s);
+        const auto isGiven = [&given](Kind kind) { return hasSubject(kind) && given.has(nameOf(kind)); };
+        if (given.has(u"only"_s) || std::ranges::any_of(kKinds, isGiven))
+            return badOption("--no-alerts",
+                             u"it cannot be combined with --only, --lag, --stalled, --stopped, --expired or --silent"_s);
         return {};
     }
     const bool hasConnect = !connect::connectClustersOf(config).isEmpty();
@@ -79,10 +83,12 @@ Result<QList<Rule>> chosenRules(const Arguments& given, const client::ClientConf
         if (kind == Kind::FailedTasks && !hasConnect)
             return badOption(
                 "--only", u"failed-tasks needs a Connect cluster: add one to the connection, or use --connect URL"_s);
-        if (!watchesGroups(*kind))
+        if (!hasSubject(*kind))
             rules.append(defaultRule(*kind));
         else if (kind == Kind::Lag && !given.has(u"lag"_s))
             return badOption("--only", u"lag needs --lag GROUP=LIMIT"_s);
+        else if (kind == Kind::Silent && !given.has(u"silent"_s))
+            return badOption("--only", u"silent needs --silent TOPIC; '*' means all topics"_s);
         else if (!given.has(nameOf(*kind)))
             return badOption("--only", u"%1 needs --%1 GROUP; '*' means all groups"_s.arg(name));
     }
@@ -91,12 +97,12 @@ Result<QList<Rule>> chosenRules(const Arguments& given, const client::ClientConf
         auto rule = withThreshold(defaultRule(Kind::Lag), limit);
         if (group.isEmpty() || !rule)
             return badOption("--lag", u"expected GROUP=LIMIT, such as billing=10000 or billing=5min"_s);
-        TRY(addGroupRule(rules, *rule, group));
+        TRY(addRuleFor(rules, *rule, group));
     }
-    for (const auto& groups : given.texts(u"stalled"_s))
-        TRY(addGroupRule(rules, defaultRule(Kind::Stalled), groups));
-    for (const auto& groups : given.texts(u"stopped"_s))
-        TRY(addGroupRule(rules, defaultRule(Kind::Stopped), groups));
+    for (const Kind kind : {Kind::Stalled, Kind::Stopped, Kind::Expired, Kind::Silent}) {
+        for (const auto& subject : given.texts(nameOf(kind)))
+            TRY(addRuleFor(rules, defaultRule(kind), subject));
+    }
     return rules;
 }
 

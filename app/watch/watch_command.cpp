@@ -5,9 +5,10 @@
 #include "app/common/quit_signals.h"
 #include "app/common/terminal.h"
 #include "app/watch/metrics_server.h"
-#include "models/alerts/group_reading.h"
 #include "models/alerts/monitor.h"
+#include "models/alerts/problem_reading.h"
 #include "models/alerts/state_report.h"
+#include "models/diagnosis/diagnoser.h"
 #include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
 
@@ -25,8 +26,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::seconds kFirstReadingTimeout{20};
-/// A group is called stalled only after a minute without a commit.
-constexpr std::chrono::seconds kFirstVerdictTimeout{80};
+/// A group whose commits Samsa has never seen is called stalled only after two and a half minutes.
+constexpr std::chrono::seconds kFirstVerdictTimeout{180};
 constexpr std::chrono::seconds kDrainTimeout{5};
 
 bool printJson(const QJsonObject& json) {
@@ -43,7 +44,7 @@ bool printEvent(const Event& event) {
 bool printStatus(const Monitor& monitor, const WatchedRule& watched) {
     auto& cluster = monitor.clusterSession();
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    return printEvent(withDiagnosis(watched.toEvent(cluster.name(), watched.status(), nowMs), cluster));
+    return printEvent(withFindings(watched.toEvent(cluster.name(), watched.status(), nowMs), cluster));
 }
 
 bool printState(const Monitor& monitor) {
@@ -203,6 +204,7 @@ Result<int> run(const Arguments& given, const ClusterAddress& address) {
     // Nothing draws charts here, and their series would grow to 400 kB for each group.
     QObject::connect(cluster.metrics(), &metrics::MetricsStore::sampled, cluster.metrics(),
                      &metrics::MetricsStore::clear);
+    diagnosis::Diagnoser::of(&cluster); // Its judge gives the verdicts, which the metrics need even without rules.
     cluster.connectToCluster();
     if (cluster.state() == session::SessionState::Failed) // unusable settings: it will not try again
         return failed(cluster.stateError(), ErrorCode::Unreachable);

@@ -1,5 +1,7 @@
 #include "models/alerts/alert.h"
 
+#include <utility>
+
 namespace models::alerts {
 
 void Alert::resumeFiring(qint64 sinceMs) {
@@ -54,6 +56,20 @@ Alert::Effect Alert::step(qint64 nowMs, std::optional<qint64> value) {
     m_sinceMs = nowMs;
     m_belowSinceMs = 0;
     return Effect::Fired;
+}
+
+Alert::Effect Alert::follow(qint64 nowMs, std::optional<qint64> value, qint64 lastedMs) {
+    if (!value)
+        return Effect::None;
+    if (!m_rule.isViolatedBy(*value)) {
+        m_sinceMs = 0;
+        return std::exchange(m_state, State::Quiet) == State::Firing ? Effect::Recovered : Effect::None;
+    }
+    const State next = isFiring() || lastedMs >= m_rule.forMs ? State::Firing : State::Over;
+    if (std::exchange(m_state, next) == next)
+        return Effect::None;
+    m_sinceMs = nowMs;
+    return isFiring() ? Effect::Fired : Effect::None;
 }
 
 } // namespace models::alerts

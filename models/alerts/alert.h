@@ -5,7 +5,7 @@
 //       ^---(not violated)---'                 Fired                                   Recovered
 //
 // An unknown value counts neither way: after a gap of half a minute the wait starts again, and an alert keeps firing
-// until it is seen to end.
+// until it is seen to end. A rule that follows a problem keeps no time itself, because the problem's record does.
 
 #include "models/alerts/rule.h"
 
@@ -28,6 +28,9 @@ public:
     void resumeFiring(qint64 sinceMs);
     /// The next value, in the rule's unit; none = unknown. If the clock goes back, the wait starts again.
     Effect step(qint64 nowMs, std::optional<qint64> value);
+    /// The same for a rule that follows a problem. It fires when `lastedMs` reaches the rule's time, and resolves at
+    /// once with a value of 0.
+    Effect follow(qint64 nowMs, std::optional<qint64> value, qint64 lastedMs);
 
 private:
     Rule m_rule;

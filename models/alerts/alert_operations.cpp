@@ -40,8 +40,11 @@ QList<operations::Parameter> ruleParameters(bool required) {
              .required = required,
              .choices = kinds},
             {.name = u"group"_s,
-             .help = Text::tr("The group of a lag, stalled or stopped alert. In its name, * matches any text."),
-             .completion = operations::Parameter::Names::Groups}};
+             .help = Text::tr("The group of a lag, stalled, stopped or expired alert. In its name, * matches any text."),
+             .completion = operations::Parameter::Names::Groups},
+            {.name = u"topic"_s,
+             .help = Text::tr("The topic of a silent alert. In its name, * matches any text."),
+             .completion = operations::Parameter::Names::Topics}};
 }
 
 Result<Rule> namedRule(const operations::Arguments& arguments) {
@@ -52,21 +55,28 @@ Result<Rule> namedRule(const operations::Arguments& arguments) {
     if (watchesGroups(*kind) == group.isEmpty())
         return fail(ErrorCode::Invalid, u"--group"_s,
                     group.isEmpty() ? Text::tr("this alert needs a group, or '*' for all groups")
-                                    : Text::tr("only lag, stalled and stopped alerts watch a group"));
-    Rule rule = defaultRule(*kind);
-    (group.contains(u'*') ? rule.pattern : rule.group) = group;
-    return rule;
+                                    : Text::tr("only lag, stalled, stopped and expired alerts watch a group"));
+    const QString topic = arguments.text(u"topic"_s);
+    if (watchesTopics(*kind) == topic.isEmpty())
+        return fail(ErrorCode::Invalid, u"--topic"_s,
+                    topic.isEmpty() ? Text::tr("this alert needs a topic, or '*' for all topics")
+                                    : Text::tr("only the silent alert watches a topic"));
+    return defaultRule(*kind).withTypedSubject(watchesTopics(*kind) ? topic : group);
 }
 
 QStringList ruleWords(const Rule& rule) {
-    if (!watchesGroups(rule.kind))
+    if (!hasSubject(rule.kind))
         return {nameOf(rule.kind)};
-    return {nameOf(rule.kind), u"--group="_s + (rule.isPattern() ? rule.pattern : rule.group)};
+    const QString option = watchesTopics(rule.kind) ? u"--topic="_s : u"--group="_s;
+    return {nameOf(rule.kind), option + (rule.isPattern() ? rule.pattern : rule.subject())};
 }
 
 QJsonObject ruleToJson(const Rule& rule) {
-    return {{u"alert"_s, nameOf(rule.kind)}, {u"group"_s, rule.group},         {u"pattern"_s, rule.pattern},
+    QJsonObject json{{u"alert"_s, nameOf(rule.kind)}, {u"group"_s, rule.group},         {u"pattern"_s, rule.pattern},
             {u"unit"_s, unitOf(rule)},       {u"threshold"_s, rule.threshold}, {u"forMs"_s, rule.forMs}};
+    if (watchesTopics(rule.kind))
+        json.insert(u"topic"_s, rule.topic);
+    return json;
 }
 
 Result<Rule> ruleFromJson(const QJsonObject& json) {
@@ -78,7 +88,8 @@ Result<Rule> ruleFromJson(const QJsonObject& json) {
                 json[u"threshold"].toInteger(),
                 json[u"forMs"].toInteger(),
                 *kind,
-                json[u"pattern"].toString()};
+                json[u"pattern"].toString(),
+                json[u"topic"].toString()};
 }
 
 } // namespace models::alerts

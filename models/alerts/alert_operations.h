@@ -17,9 +17,9 @@ Result<void> writeAlerts(const operations::Context& context, const AlertWrite& w
 /// Returns null if there is no rule with the same ID.
 const WatchedRule* findRule(const StoredAlerts& stored, const Rule& rule);
 
-/// The positional parameter "alert", and --group.
+/// The positional parameter "alert", --group and --topic.
 QList<operations::Parameter> ruleParameters(bool required);
-/// The default rule of the kind and group that the arguments name.
+/// The default rule of the kind and subject that the arguments name.
 Result<Rule> namedRule(const operations::Arguments& arguments);
 /// The words that name the rule in a command.
 QStringList ruleWords(const Rule& rule);

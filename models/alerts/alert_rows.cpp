@@ -22,7 +22,8 @@ Result<StoredAlerts> readAlerts(store::Connection& connection, const QString& ke
         if (!kind)
             continue;
         const auto measure = row[2].toString() == u"seconds" ? Rule::Measure::Seconds : Rule::Measure::Messages;
-        Alert alert({row[1].toString(), measure, row[3].toLongLong(), row[4].toLongLong(), *kind, row[8].toString()});
+        const Rule saved{{}, measure, row[3].toLongLong(), row[4].toLongLong(), *kind, row[8].toString()};
+        Alert alert(saved.withSubject(row[1].toString())); // The column group_id also holds topics.
         if (row[5].isValid())
             alert.resumeFiring(row[5].toLongLong());
         const WatchedRule watched{alert, row[6].toLongLong(), static_cast<Status>(row[7].toInt())};
@@ -32,7 +33,7 @@ Result<StoredAlerts> readAlerts(store::Connection& connection, const QString& ke
         } else if (!stored.rules.isEmpty()) { // a pattern comes right before its groups
             auto& parent = stored.rules.last();
             if (parent.alert.rule().kind == rule.kind && parent.alert.rule().pattern == rule.pattern)
-                parent.matches.insert(rule.group, watched);
+                parent.matches.insert(rule.subject(), watched);
         }
     }
     for (auto& watched : stored.rules) // the pattern may have been edited after its groups were saved
@@ -46,7 +47,7 @@ Result<StoredAlerts> readAlerts(store::Connection& connection, const QString& ke
             stored.events.append({row[0].toString(),
                                   row[1].toLongLong(),
                                   {},
-                                  {.group = row[3].toString(), .kind = *kind, .pattern = row[8].toString()},
+                                  Rule{.group = {}, .kind = *kind, .pattern = row[8].toString()}.withSubject(row[3].toString()),
                                   static_cast<Status>(row[4].toInt()),
                                   std::nullopt,
                                   rewordedAlert(row[5].toString()),
@@ -70,7 +71,7 @@ Result<void> writeRule(store::Connection& connection, const QString& key, const 
     return connection.execute(
         "INSERT OR REPLACE INTO alert_rule(cluster_key, kind, group_id, unit, threshold, for_ms, firing_since_ms, "
         "silenced_until_ms, notified, pattern) VALUES(?,?,?,?,?,?,?,?,?,?)",
-        {key, nameOf(rule.kind), rule.group, unitOf(rule), rule.threshold, rule.forMs,
+        {key, nameOf(rule.kind), rule.subject(), unitOf(rule), rule.threshold, rule.forMs,
          watched.alert.isFiring() ? QVariant(watched.alert.sinceMs()) : QVariant(), watched.silencedUntilMs,
          static_cast<int>(watched.notified), rule.pattern});
 }
@@ -78,7 +79,7 @@ Result<void> writeRule(store::Connection& connection, const QString& key, const 
 Result<void> deleteRule(store::Connection& connection, const QString& key, const Rule& rule) {
     return connection.execute(
         "DELETE FROM alert_rule WHERE cluster_key=? AND kind=? AND pattern=? AND (? OR group_id=?)",
-        {key, nameOf(rule.kind), rule.pattern, rule.isPattern() ? 1 : 0, rule.group});
+        {key, nameOf(rule.kind), rule.pattern, rule.isPattern() ? 1 : 0, rule.subject()});
 }
 
 Result<void> writeWebhook(store::Connection& connection, const QString& key, const std::optional<WebhookEntry>& entry) {

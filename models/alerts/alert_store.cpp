@@ -85,7 +85,7 @@ void AlertStore::removeRule(const Rule& rule) {
 void AlertStore::addEvent(const Event& event) {
     execute("INSERT INTO alert_event(cluster_key, id, time_ms, kind, group_id, status, detail, delivery, error, "
             "pattern) VALUES(?,?,?,?,?,?,?,?,'',?)",
-            {event.id, event.timeMs, nameOf(event.rule.kind), event.rule.group, static_cast<int>(event.status),
+            {event.id, event.timeMs, nameOf(event.rule.kind), event.rule.subject(), static_cast<int>(event.status),
              event.text, static_cast<int>(event.delivery), event.rule.pattern});
     execute("DELETE FROM alert_event WHERE position IN "
             "(SELECT position FROM alert_event WHERE cluster_key=? ORDER BY position DESC LIMIT -1 OFFSET ?)",

@@ -25,6 +25,8 @@ struct Event {
     /// Why the group is behind, as diagnosis::summaryJson() gives it. Only a group's alert that fires has one, and it
     /// is not stored.
     QJsonObject diagnosis = {};
+    /// The record of the problem that it is about, if there is one, as problemJson() gives it. It is not stored.
+    QJsonObject problem = {};
 
     /// False for a test or a heartbeat.
     [[nodiscard]] bool hasRule() const { return status != Status::Test && status != Status::Heartbeat; }

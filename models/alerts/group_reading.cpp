@@ -1,8 +1,6 @@
 #include "models/alerts/group_reading.h"
 
 #include "models/alerts/text.h"
-#include "models/diagnosis/diagnose.h"
-#include "models/diagnosis/diagnoser.h"
 
 namespace models::alerts {
 
@@ -21,23 +19,13 @@ Reading lagReading(const Rule& rule, const session::Group& group, qint64 nowMs) 
                          hasNoLag ? Text::tr("The group has no lag") : Text::tr("The group is %1 behind").arg(amount));
 }
 
-Reading verdictReading(const Rule& rule, const session::Group& group) {
+Reading problemFreeReading(const Rule& rule, const session::Group& group) {
     const bool stalled = rule.kind == Kind::Stalled;
-    const auto verdict = stalled ? session::Verdict::Stall : session::Verdict::Stop;
     const auto certainty = group.lagFigure().certainty;
-    // The group's own verdict is that of its gravest partition, which could hide this one.
-    for (const auto& partition : group.partitions) {
-        if (partition.judgement.verdict != verdict)
-            continue;
-        const QString text = stalled ? Text::tr("A member holds partition %2 of %1 but commits nothing, with %3 unread")
-                                     : Text::tr("No member reads partition %2 of %1, with %3 unread");
-        const bool isFresh = certainty.kind < Certainty::Kind::Stale;
-        return figureReading(rule, {1, isFresh ? partition.lagCertainty : certainty},
-                             text.arg(partition.partition.topic, QString::number(partition.partition.partition),
-                                      lagText(Rule::Measure::Messages, partition.judgement.after)));
-    }
     if (!certainty.isUpperBound() && !certainty.reason.isEmpty())
         return figureReading(rule, {-1, certainty}, {});
+    if (rule.kind == Kind::Expired && certainty.isUpperBound())
+        return {0, Text::tr("No message has expired unread")};
     // Only a group with members can be stalled, and only a partition without a member can be stopped.
     const bool isUndecided = std::ranges::any_of(group.partitions, [stalled](const auto& partition) {
         return partition.lag != 0 && partition.judgement.verdict == session::Verdict::Unknown &&
@@ -63,7 +51,7 @@ Reading groupReading(const Rule& rule, const session::Group* group, const Certai
         return unknownReading(group->error->why);
     if (!isNamed && group->readsNothing())
         return {0, Text::tr("The group reads no topic")};
-    Reading reading = rule.kind == Kind::Lag ? lagReading(rule, *group, nowMs) : verdictReading(rule, *group);
+    Reading reading = rule.kind == Kind::Lag ? lagReading(rule, *group, nowMs) : problemFreeReading(rule, *group);
     reading.awaited = reading.awaited || group->pending;
     return reading;
 }
@@ -105,17 +93,15 @@ Reading patternReading(const Rule& rule, const QList<std::pair<QString, Reading>
     if (worst == nullptr)
         return rule.pattern == u"*" ? Reading{0, Text::tr("The cluster has no groups")}
                                     : unknownReading(Text::tr("No group matches this pattern"));
+    if (std::ranges::any_of(groups, [](const auto& each) { return each.second.isMuted; }))
+        return {0, Text::tr("Only muted problems are open")};
+    if (rule.kind == Kind::Expired)
+        return {0, Text::tr("No message has expired unread")};
     if (rule.kind != Kind::Lag)
         return {0, rule.kind == Kind::Stalled ? Text::tr("No group is stalled") : Text::tr("No group is stopped")};
     return {worst->second.value,
             worst->second.value == 0 ? Text::tr("No group is behind") : about(worst->first, worst->second), awaited,
             worst->second.certainty};
-}
-
-Event withDiagnosis(Event event, session::ClusterSession& session) {
-    if (!event.rule.group.isEmpty() && (event.status == Status::Firing || event.status == Status::Pending))
-        event.diagnosis = summaryJson(*diagnosis::Diagnoser::of(&session)->summary(event.rule.group));
-    return event;
 }
 
 } // namespace models::alerts

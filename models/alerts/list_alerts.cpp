@@ -13,6 +13,10 @@ PlainCell groupCell(const Rule& rule) {
     return watchesGroups(rule.kind) ? PlainCell{rule.isPattern() ? rule.pattern : rule.group} : operations::nullCell();
 }
 
+PlainCell topicCell(const Rule& rule) {
+    return watchesTopics(rule.kind) ? PlainCell{rule.isPattern() ? rule.pattern : rule.topic} : operations::nullCell();
+}
+
 PlainCell formatCell(PayloadFormat format) {
     const QStringList names{u"json"_s, u"slack"_s, u"teams"_s};
     return {.text = titleOf(format), .json = names.value(static_cast<int>(format))};
@@ -25,7 +29,8 @@ Result<operations::Answer> listRules(const operations::Arguments&, const operati
                       {u"threshold"_s, Text::tr("Limit"), true},
                       {u"unit"_s, Text::tr("Unit")},
                       {u"for"_s, Text::tr("For"), true},
-                      {u"silencedUntil"_s, Text::tr("Silenced until")}}};
+                      {u"silencedUntil"_s, Text::tr("Silenced until")},
+                      {u"topic"_s, Text::tr("Topic")}}};
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     for (const auto& watched : stored.rules) {
         const auto& rule = watched.alert.rule();
@@ -36,7 +41,8 @@ Result<operations::Answer> listRules(const operations::Arguments&, const operati
                             hasLimit(rule.kind) ? PlainCell{unitOf(rule)} : operations::nullCell(),
                             {typedDuration(rule.forMs), static_cast<double>(rule.forMs)},
                             watched.silencedUntilMs > nowMs ? operations::timeCell(watched.silencedUntilMs)
-                                                            : operations::nullCell()}});
+                                                            : operations::nullCell(),
+                            topicCell(rule)}});
     }
     PlainTable webhooks{{{u"format"_s, Text::tr("Format")}, {u"heartbeat"_s, Text::tr("Heartbeat"), true}}};
     if (const auto& webhook = stored.webhook)
@@ -62,7 +68,8 @@ Result<operations::Answer> listEvents(const operations::Arguments&, const operat
                        {u"group"_s, Text::tr("Group")},
                        {u"status"_s, Text::tr("Status")},
                        {u"detail"_s, Text::tr("Detail")},
-                       {u"delivery"_s, Text::tr("Delivery")}}};
+                       {u"delivery"_s, Text::tr("Delivery")},
+                       {u"topic"_s, Text::tr("Topic")}}};
     for (const auto& event : stored.events)
         events.rows.append({event.id,
                             {operations::timeCell(event.timeMs),
@@ -70,7 +77,8 @@ Result<operations::Answer> listEvents(const operations::Arguments&, const operat
                              groupCell(event.rule),
                              {nameOf(event.status)},
                              {event.text},
-                             {deliveries.value(static_cast<int>(event.delivery))}}});
+                             {deliveries.value(static_cast<int>(event.delivery))},
+                             topicCell(event.rule)}});
     return operations::Answer{{{.id = u"events"_s,
                                 .title = Text::tr("Events"),
                                 .table = events,

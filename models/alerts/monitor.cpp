@@ -1,6 +1,6 @@
 #include "models/alerts/monitor.h"
 
-#include "models/alerts/group_reading.h"
+#include "models/alerts/problem_reading.h"
 #include "models/alerts/text.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/session/cluster_session.h"
@@ -120,7 +120,13 @@ std::optional<Status> Monitor::advance(WatchedRule& watched, qint64 nowMs) const
     // A pattern reports only that it cannot be checked, and its groups report only that they fire and resolve.
     const auto& rule = watched.alert.rule();
     const bool isMatch = !rule.pattern.isEmpty() && !rule.isPattern();
-    const auto effect = rule.isPattern() ? Alert::Effect::None : watched.alert.step(nowMs, value);
+    auto effect = Alert::Effect::None;
+    if (!followsProblems(rule.kind) && !rule.isPattern()) {
+        effect = watched.alert.step(nowMs, value);
+    } else if (!rule.isPattern()) {
+        const qint64 lastedMs = watched.reading.lastedMs;
+        effect = watched.alert.follow(nowMs, value, lastedMs >= 0 && isAnnouncedAsOtherKind(rule) ? -1 : lastedMs);
+    }
     if (notePeak(watched) || effect == Alert::Effect::Fired)
         return Status::Firing;
     if (effect == Alert::Effect::Recovered)
@@ -140,8 +146,22 @@ std::optional<Status> Monitor::advance(WatchedRule& watched, qint64 nowMs) const
     return std::nullopt;
 }
 
+bool Monitor::isAnnouncedAsOtherKind(const Rule& rule) const {
+    if (rule.kind != Kind::Stalled && rule.kind != Kind::Stopped)
+        return false;
+    const Kind otherKind = rule.kind == Kind::Stalled ? Kind::Stopped : Kind::Stalled;
+    const auto hasAnnounced = [&](const WatchedRule& each) {
+        return each.alert.rule().kind == otherKind && each.alert.rule().group == rule.group && each.alert.isFiring() &&
+               each.notified == Status::Firing;
+    };
+    return std::any_of(m_rules.cbegin(), m_rules.cend(), [&](const WatchedRule& each) {
+        const auto match = each.matches.constFind(rule.group);
+        return hasAnnounced(match == each.matches.cend() ? each : *match);
+    });
+}
+
 Event Monitor::record(WatchedRule& watched, Status status, qint64 nowMs) {
-    auto event = withDiagnosis(watched.toEvent(m_session->name(), status, nowMs), *m_session);
+    auto event = withFindings(watched.toEvent(m_session->name(), status, nowMs), *m_session);
     if (watched.silencedUntilMs > 0 || (status == Status::Resolved && watched.notified == Status::Ok)) {
         event.delivery = Delivery::Silenced;
     } else {
@@ -179,13 +199,12 @@ void Monitor::evaluate() {
         return;
     }
     m_tick.start();
+    diagnosis::Diagnoser::of(m_session); // Its judge records the problems.
     const qint64 nowMs = m_nowMs();
     QList<Event> events; // emitted after the loop, because receivers may change the rules
     bool anyChanged = false;
     for (auto& watched : m_rules) {
         const std::pair before(watched.status(), watched.silencedUntilMs);
-        if (watchesGroups(watched.alert.rule().kind)) // The history must be there by the time that the alert fires.
-            diagnosis::Diagnoser::of(m_session);
         if (watched.alert.rule().isPattern())
             watched.readMatches(*m_session, nowMs);
         else if (watched.alert.rule().kind == Kind::FailedTasks)
@@ -193,7 +212,7 @@ void Monitor::evaluate() {
         else if (watched.alert.rule().kind == Kind::Backup)
             watched.reading = m_backupChecks.reading(nowMs);
         else
-            watched.reading = readingOf(watched.alert.rule(), *m_session, m_checks, nowMs);
+            watched.reading = problemReading(watched.alert, readingOf(watched.alert.rule(), *m_session, m_checks, nowMs), *m_session, nowMs);
         for (auto& match : watched.matches) {
             match.silencedUntilMs = watched.silencedUntilMs;
             if (const auto status = advance(match, nowMs))

@@ -55,6 +55,8 @@ private:
     void followStore(const StoredAlerts& stored);
     /// Takes the rule's new reading into account. Returns what there is to report.
     std::optional<Status> advance(WatchedRule& watched, qint64 nowMs) const;
+    /// Whether another rule has already told people of the group's problem, when that had another kind.
+    [[nodiscard]] bool isAnnouncedAsOtherKind(const Rule& rule) const;
     Event record(WatchedRule& watched, Status status, qint64 nowMs);
     void sendHeartbeatIfDue(qint64 nowMs);
 

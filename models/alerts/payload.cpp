@@ -20,8 +20,14 @@ QDateTime utcTimeOf(const Event& event) {
 
 /// With the time, because a retry may deliver the message much later.
 QString footerOf(const Event& event) {
-    const QString time = utcTimeOf(event).toString(u"yyyy-MM-dd HH:mm:ss 'UTC'");
-    return event.hasRule() ? Text::tr("%1 · Rule: %2").arg(time, conditionOf(event.rule)) : time;
+    const auto textOf = [](const QDateTime& time) { return time.toString(u"yyyy-MM-dd HH:mm:ss 'UTC'"); };
+    const QString time = textOf(utcTimeOf(event));
+    const QString footer = event.hasRule() ? Text::tr("%1 · Rule: %2").arg(time, conditionOf(event.rule)) : time;
+    if (event.problem.isEmpty())
+        return footer;
+    const QString start = textOf(QDateTime::fromString(event.problem[u"start"].toString(), Qt::ISODateWithMs));
+    return event.problem[u"beganEarlier"].toBool() ? Text::tr("%1 · The problem began before %2").arg(footer, start)
+                                                   : Text::tr("%1 · The problem began at %2").arg(footer, start);
 }
 
 QJsonObject slackPayload(const Event& event) {
@@ -88,10 +94,14 @@ QJsonObject toJson(const Event& event) {
     json[u"silenced"] = event.delivery == Delivery::Silenced;
     if (!event.rule.group.isEmpty())
         json[u"group"] = event.rule.group;
+    if (!event.rule.topic.isEmpty())
+        json[u"topic"] = event.rule.topic;
     if (!event.rule.pattern.isEmpty())
         json[u"pattern"] = event.rule.pattern;
     if (!event.diagnosis.isEmpty())
         json[u"diagnosis"] = event.diagnosis;
+    if (!event.problem.isEmpty())
+        json[u"problem"] = event.problem;
     const bool keepsCertainty = event.value || event.certainty.kind == Certainty::Kind::Stale;
     const auto certainty =
         models::toJson(keepsCertainty ? event.certainty : Certainty::unknown(event.certainty.reason));

@@ -3,6 +3,7 @@
 #include "models/alerts/broker_checks.h"
 #include "models/alerts/group_reading.h"
 #include "models/alerts/text.h"
+#include "models/alerts/topic_reading.h"
 #include "models/base/format.h"
 #include "models/base/reason.h"
 #include "models/base/time_zone.h"
@@ -244,9 +245,12 @@ Reading readingOf(const Rule& rule, const session::ClusterSession& session, cons
     case Kind::Certificate:
         return wire::usesTls(session.config().client) ? certificateReading(rule, checks.certificates(), nowMs)
                                                       : unknownReading(Text::tr("This connection does not use TLS"));
+    case Kind::Silent:
+        return topicReading(rule, session, nowMs);
     case Kind::Lag:
     case Kind::Stalled:
     case Kind::Stopped:
+    case Kind::Expired:
         if (const auto& groups = session.groups(); groups && (!groups->pending || groups->find(rule.group)))
             return groupReading(rule, groups->find(rule.group), groups->completeness, nowMs);
         [[fallthrough]];

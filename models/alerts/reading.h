@@ -19,6 +19,9 @@ struct Reading {
     QString text;                ///< "Broker 2 is down", or why it is unknown
     bool awaited = false;        ///< responses that may change it are still on their way
     Certainty certainty = {};    ///< of `value`; without one, its reason says what is missing
+    /// For how long the problem that the rule follows has lasted. It is -1 while the alert must not begin to fire.
+    qint64 lastedMs = -1;
+    bool isMuted = false; ///< The value is 0 only because the problem is muted.
     bool operator==(const Reading&) const = default;
 };
 
@@ -37,6 +40,7 @@ Reading unconnectedReading(const session::ClusterSession& session);
 QString someOf(const QStringList& names);
 
 /// For any rule but a pattern, which WatchedRule::readMatches() reads, and those of ConnectChecks and BackupChecks.
+/// For a rule that follows a problem, it is the reading without one, which goes into problemReading().
 Reading readingOf(const Rule& rule, const session::ClusterSession& session, const BrokerChecks& checks, qint64 nowMs);
 /// Of the fullest log directory.
 Reading diskReading(const Rule& rule, const PerBroker<wire::DiskUsage>& brokers);

@@ -25,6 +25,10 @@ QString limitText(const Rule& rule) {
         return Text::tr("stalled");
     case Kind::Stopped:
         return Text::tr("stopped");
+    case Kind::Expired:
+        return Text::tr("messages expire unread");
+    case Kind::Silent:
+        return Text::tr("silent");
     case Kind::Disk:
         return Text::tr("over %1% full").arg(rule.threshold);
     case Kind::Certificate:
@@ -41,12 +45,26 @@ QString limitText(const Rule& rule) {
 
 } // namespace
 
+Rule Rule::withSubject(const QString& name) const {
+    Rule rule = *this;
+    (watchesTopics(kind) ? rule.topic : rule.group) = name;
+    return rule;
+}
+
+Rule Rule::withTypedSubject(const QString& text) const {
+    if (!text.contains(u'*'))
+        return withSubject(text);
+    Rule rule = *this;
+    rule.pattern = text;
+    return rule;
+}
+
 QString Rule::id() const {
-    if (!watchesGroups(kind))
+    if (!hasSubject(kind))
         return nameOf(kind);
     if (pattern.isEmpty())
-        return u"%1:%2"_s.arg(nameOf(kind), group);
-    return group.isEmpty() ? u"%1*:%2"_s.arg(nameOf(kind), pattern) : u"%1*:%2:%3"_s.arg(nameOf(kind), pattern, group);
+        return u"%1:%2"_s.arg(nameOf(kind), subject());
+    return isPattern() ? u"%1*:%2"_s.arg(nameOf(kind), pattern) : u"%1*:%2:%3"_s.arg(nameOf(kind), pattern, subject());
 }
 
 bool Rule::isViolatedBy(qint64 value) const {
@@ -85,6 +103,10 @@ QString nameOf(Kind kind) {
         return u"stalled"_s;
     case Kind::Stopped:
         return u"stopped"_s;
+    case Kind::Expired:
+        return u"expired"_s;
+    case Kind::Silent:
+        return u"silent"_s;
     case Kind::FailedTasks:
         return u"failed-tasks"_s;
     case Kind::Backup:
@@ -107,7 +129,10 @@ QString unitOf(const Rule& rule) {
         return u"clusters"_s;
     case Kind::Stalled:
     case Kind::Stopped:
+    case Kind::Expired:
         return u"groups"_s;
+    case Kind::Silent:
+        return u"topics"_s;
     case Kind::BrokersDown:
         return u"brokers"_s;
     case Kind::FailedTasks:
@@ -145,7 +170,10 @@ Rule defaultRule(Kind kind) {
     case Kind::FailedTasks:
         return rule(0, 30);
     case Kind::UnderReplicated:
+    case Kind::Silent:
         return rule(0, 300);
+    case Kind::Expired:
+        return rule(0, 0);
     case Kind::Disk:
         return rule(85, 300);
     case Kind::Certificate:
@@ -161,7 +189,7 @@ Rule defaultRule(Kind kind) {
 QList<Rule> recommendedRules(bool usesTls, bool hasConnect) {
     QList<Rule> rules;
     for (const auto kind : kKinds)
-        if (!watchesGroups(kind) && kind != Kind::Backup && (kind != Kind::Certificate || usesTls) &&
+        if (!hasSubject(kind) && kind != Kind::Backup && (kind != Kind::Certificate || usesTls) &&
             (kind != Kind::FailedTasks || hasConnect))
             rules.append(defaultRule(kind));
     return rules;
@@ -235,6 +263,10 @@ QString titleOf(Kind kind) {
         return Text::tr("Stalled groups");
     case Kind::Stopped:
         return Text::tr("Stopped groups");
+    case Kind::Expired:
+        return Text::tr("Messages expired unread");
+    case Kind::Silent:
+        return Text::tr("Silent topics");
     case Kind::FailedTasks:
         return Text::tr("Failed connector tasks");
     case Kind::Backup:
@@ -244,19 +276,25 @@ QString titleOf(Kind kind) {
 }
 
 QString titleOf(const Rule& rule) {
-    if (!watchesGroups(rule.kind))
-        return titleOf(rule.kind);
-    const auto byKind = [&rule](const QString& lag, const QString& stalled, const QString& stopped) {
-        return rule.kind == Kind::Lag ? lag : rule.kind == Kind::Stalled ? stalled : stopped;
-    };
-    if (!rule.isPattern())
-        return byKind(Text::tr("Lag of %1"), Text::tr("Stalled group %1"), Text::tr("Stopped group %1"))
-            .arg(rule.group);
-    if (rule.pattern == u"*")
+    if (rule.isPattern() && rule.pattern == u"*")
         return rule.kind == Kind::Lag ? Text::tr("Lag of any group") : titleOf(rule.kind);
-    return byKind(Text::tr("Lag of groups matching %1"), Text::tr("Stalled groups matching %1"),
-                  Text::tr("Stopped groups matching %1"))
-        .arg(rule.pattern);
+    const auto title = [&rule](const QString& ofOne, const QString& ofPattern) {
+        return rule.isPattern() ? ofPattern.arg(rule.pattern) : ofOne.arg(rule.subject());
+    };
+    switch (rule.kind) {
+    case Kind::Lag:
+        return title(Text::tr("Lag of %1"), Text::tr("Lag of groups matching %1"));
+    case Kind::Stalled:
+        return title(Text::tr("Stalled group %1"), Text::tr("Stalled groups matching %1"));
+    case Kind::Stopped:
+        return title(Text::tr("Stopped group %1"), Text::tr("Stopped groups matching %1"));
+    case Kind::Expired:
+        return title(Text::tr("Expired messages of %1"), Text::tr("Expired messages of groups matching %1"));
+    case Kind::Silent:
+        return title(Text::tr("Silent topic %1"), Text::tr("Silent topics matching %1"));
+    default:
+        return titleOf(rule.kind);
+    }
 }
 
 QString lagText(Rule::Measure measure, qint64 value) {

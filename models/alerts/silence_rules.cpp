@@ -141,7 +141,7 @@ Result<qint64> endOfSilence(const operations::Arguments& arguments) {
 Result<operations::Change> rulesToSilence(const operations::Arguments& arguments, const operations::Context& context) {
     const qint64 untilMs = TRY(endOfSilence(arguments));
     SilenceRules change;
-    if (arguments.has(u"alert"_s) || arguments.has(u"group"_s)) {
+    if (arguments.has(u"alert"_s) || arguments.has(u"group"_s) || arguments.has(u"topic"_s)) {
         const Rule rule = TRY(namedRule(arguments));
         change.untilMs.append({rule, untilMs});
         return operations::Change(change);

@@ -1,8 +1,10 @@
 #include "models/alerts/state_report.h"
 
+#include "models/alerts/problem_reading.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/session/cluster_health.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -58,10 +60,11 @@ QJsonArray alertsJson(const Monitor& monitor) {
     QJsonArray alerts;
     const auto add = [&alerts](const WatchedRule& watched) {
         const auto& rule = watched.alert.rule();
-        const QJsonObject json{{u"alert"_s, nameOf(rule.kind)},
+        QJsonObject json{{u"alert"_s, nameOf(rule.kind)},
                                {u"status"_s, nameOf(watched.status())},
                                {u"detail"_s, watched.reading.text}};
-        alerts.append(withText(withText(json, u"group"_s, rule.group), u"pattern"_s, rule.pattern));
+        json = withText(json, watchesTopics(rule.kind) ? u"topic"_s : u"group"_s, rule.subject());
+        alerts.append(withText(json, u"pattern"_s, rule.pattern));
     };
     for (const auto& watched : monitor.rules()) {
         add(watched);
@@ -69,6 +72,13 @@ QJsonArray alertsJson(const Monitor& monitor) {
             add(match);
     }
     return alerts;
+}
+
+QJsonArray problemsJson(const session::ClusterSession& session) {
+    QJsonArray problems;
+    for (const auto& problem : session.problems()->open())
+        problems.append(problemJson(problem));
+    return problems;
 }
 
 } // namespace
@@ -114,6 +124,7 @@ QJsonObject stateReport(const Monitor& monitor, qint64 nowMs) {
         {u"partitions"_s, partitions},
         {u"groups"_s, groupsJson(session, nowMs)},
         {u"groupList"_s, models::toJson(session.groups() ? session.groups()->completeness : Certainty::unknown({}))},
+        {u"problems"_s, problemsJson(session)},
         {u"alerts"_s, alertsJson(monitor)}};
 }
 

@@ -1,16 +1,67 @@
 #include "models/alerts/watched_rule.h"
 
 #include "models/alerts/group_reading.h"
+#include "models/alerts/problem_reading.h"
+#include "models/alerts/topic_reading.h"
 #include "models/base/names.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
 
 namespace models::alerts {
 
 namespace {
 
-Rule ruleForGroup(Rule patternRule, const QString& group) {
-    patternRule.group = group;
-    return patternRule;
+/// Whether people have heard of a match that has yet to resolve.
+bool isUnresolved(const WatchedRule& match) {
+    return match.alert.isFiring() || match.notified != Status::Ok;
+}
+
+void readGroups(WatchedRule& watched, const session::ClusterSession& session, qint64 nowMs) {
+    const Rule& rule = watched.alert.rule();
+    auto& matches = watched.matches;
+    const auto& snapshot = *session.groups();
+    QHash<QString, const session::Group*> listed;
+    for (const auto& group : snapshot.groups) {
+        if (group.id.isEmpty() || !matchesGlob(rule.pattern, group.id, true))
+            continue;
+        listed.insert(group.id, &group);
+        if (!matches.contains(group.id))
+            matches.insert(group.id, {Alert(rule.withSubject(group.id))});
+    }
+    QList<std::pair<QString, Reading>> readings;
+    for (auto match = matches.begin(); match != matches.end();) {
+        const auto* group = listed.value(match.key());
+        if (group == nullptr && !isUnresolved(*match)) {
+            match = matches.erase(match);
+            continue;
+        }
+        const Reading plain = groupReading(match->alert.rule(), group, snapshot.completeness, nowMs);
+        match->reading = problemReading(match->alert, plain, session, nowMs);
+        readings.append({match.key(), match->reading});
+        ++match;
+    }
+    watched.reading = patternReading(rule, readings, snapshot.completeness);
+    watched.reading.awaited = watched.reading.awaited || snapshot.pending;
+}
+
+/// A cluster may have thousands of topics, so only the silent ones become matches.
+void readTopics(WatchedRule& watched, const session::ClusterSession& session, qint64 nowMs) {
+    const Rule& rule = watched.alert.rule();
+    auto& matches = watched.matches;
+    matches.removeIf([](const auto& match) { return !isUnresolved(match.value()); });
+    for (const auto& problem : session.problems()->open()) {
+        const bool isMatch =
+            problem.kind == timeline::Problem::Kind::Silent && matchesGlob(rule.pattern, problem.subject, true);
+        if (isMatch && !matches.contains(problem.subject))
+            matches.insert(problem.subject, {Alert(rule.withSubject(problem.subject))});
+    }
+    QList<std::pair<QString, Reading>> readings;
+    for (auto match = matches.begin(); match != matches.end(); ++match) {
+        const Reading plain = topicReading(match->alert.rule(), session, nowMs);
+        match->reading = problemReading(match->alert, plain, session, nowMs);
+        readings.append({match.key(), match->reading});
+    }
+    watched.reading = topicPatternReading(rule, readings, session, nowMs);
 }
 
 } // namespace
@@ -40,39 +91,21 @@ void WatchedRule::setRule(const Rule& rule) {
     if (before.isFiring())
         alert.resumeFiring(before.sinceMs());
     for (auto match = matches.begin(); match != matches.end(); ++match)
-        match->setRule(ruleForGroup(rule, match.key()));
+        match->setRule(rule.withSubject(match.key()));
 }
 
 void WatchedRule::readMatches(const session::ClusterSession& session, qint64 nowMs) {
-    const Rule& rule = alert.rule();
-    if (session.state() != session::SessionState::Connected || !session.groups()) {
+    const bool ofTopics = watchesTopics(alert.rule().kind);
+    const bool hasSnapshot = ofTopics ? bool(session.topics()) : bool(session.groups());
+    if (session.state() != session::SessionState::Connected || !hasSnapshot) {
         reading = unconnectedReading(session);
         for (auto& match : matches)
             match.reading = reading;
-        return;
+    } else if (ofTopics) {
+        readTopics(*this, session, nowMs);
+    } else {
+        readGroups(*this, session, nowMs);
     }
-    const auto& snapshot = *session.groups();
-    QHash<QString, const session::Group*> listed;
-    for (const auto& group : snapshot.groups) {
-        if (group.id.isEmpty() || !matchesGlob(rule.pattern, group.id, true))
-            continue;
-        listed.insert(group.id, &group);
-        if (!matches.contains(group.id))
-            matches.insert(group.id, {Alert(ruleForGroup(rule, group.id))});
-    }
-    QList<std::pair<QString, Reading>> readings;
-    for (auto match = matches.begin(); match != matches.end();) {
-        const auto* group = listed.value(match.key());
-        if (group == nullptr && !match->alert.isFiring() && match->notified == Status::Ok) {
-            match = matches.erase(match);
-            continue;
-        }
-        match->reading = groupReading(match->alert.rule(), group, snapshot.completeness, nowMs);
-        readings.append({match.key(), match->reading});
-        ++match;
-    }
-    reading = patternReading(rule, readings, snapshot.completeness);
-    reading.awaited = reading.awaited || snapshot.pending;
 }
 
 } // namespace models::alerts

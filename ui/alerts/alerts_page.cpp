@@ -130,10 +130,10 @@ QWidget* AlertsPage::makeHistoryCard() {
 }
 
 void AlertsPage::goToSubject(const Rule& rule) {
-    const bool ofPartitions =
-        rule.kind == Kind::Offline || rule.kind == Kind::UnderMinIsr || rule.kind == Kind::UnderReplicated;
-    const QString page = watchesGroups(rule.kind) ? u"groups"_s : ofPartitions ? u"topics"_s : u"overview"_s;
-    context().go({m_place.cluster, page, rule.group, {}});
+    const bool ofTopics =
+        watchesTopics(rule.kind) || rule.kind == Kind::Offline || rule.kind == Kind::UnderMinIsr || rule.kind == Kind::UnderReplicated;
+    const QString otherPage = ofTopics ? u"topics"_s : u"overview"_s;
+    context().go({m_place.cluster, watchesGroups(rule.kind) ? u"groups"_s : otherPage, rule.subject(), {}});
 }
 
 std::optional<Rule> AlertsPage::currentRule() const {

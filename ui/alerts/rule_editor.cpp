@@ -28,9 +28,14 @@ QString explanationOf(Kind kind) {
         return RuleEditor::tr("Fires when more than this many partitions have fewer in-sync replicas than "
                               "min.insync.replicas. They refuse writes with acks=all.");
     case Kind::Stalled:
-        return RuleEditor::tr("Fires when a member holds a partition with unread messages but commits nothing.");
+        return RuleEditor::tr("Fires when a group's consumers run or keep restarting, but get no further in a partition "
+                              "with unread messages.");
     case Kind::Stopped:
         return RuleEditor::tr("Fires when a group has unread messages in a partition that no member reads.");
+    case Kind::Expired:
+        return RuleEditor::tr("Fires when retention deletes messages that a group has not read.");
+    case Kind::Silent:
+        return RuleEditor::tr("Fires when a topic that was steadily busy gets no messages for much longer than usual.");
     case Kind::Offline:
         return RuleEditor::tr("Fires when more than this many partitions have no leader.");
     case Kind::UnderReplicated:
@@ -54,6 +59,13 @@ QString explanationOf(Kind kind) {
         "first unread message is older than that.");
 }
 
+/// In the order of RuleEditor::Scope.
+QStringList scopeTextsOf(Kind kind) {
+    if (watchesTopics(kind))
+        return {RuleEditor::tr("one topic"), RuleEditor::tr("all topics"), RuleEditor::tr("topics that match a pattern")};
+    return {RuleEditor::tr("one group"), RuleEditor::tr("all groups"), RuleEditor::tr("groups that match a pattern")};
+}
+
 } // namespace
 
 RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const std::optional<Rule>& existing,
@@ -65,6 +77,7 @@ RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const 
     , m_kind(new QComboBox(this))
     , m_scope(new QComboBox(this))
     , m_group(new widgets::ChoiceBox(this))
+    , m_topic(new widgets::ChoiceBox(this))
     , m_pattern(new QLineEdit(this))
     , m_threshold(new QLineEdit(this))
     , m_duration(new QLineEdit(this))
@@ -75,17 +88,24 @@ RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const 
     if (const auto& snapshot = monitor.clusterSession().groups())
         for (const auto& group : snapshot->groups)
             m_groupNames.append(group.id);
-    m_scope->addItems({tr("one group"), tr("all groups"), tr("groups that match a pattern")});
-    m_scope->setCurrentIndex(!existing || existing->pattern == u"*" ? AllGroups
-                             : existing->isPattern()                ? MatchingGroups
-                                                                    : OneGroup);
+    if (const auto& snapshot = monitor.clusterSession().topics())
+        for (const auto& topic : snapshot->topics)
+            if (!topic.internal)
+                m_topicNames.append(topic.name);
+    m_scope->addItems(scopeTextsOf(kind()));
+    m_scope->setCurrentIndex(!existing || existing->pattern == u"*" ? AllNames
+                             : existing->isPattern()                ? MatchingNames
+                                                                    : OneName);
     m_pattern->setText(existing ? existing->pattern : QString());
     m_pattern->setPlaceholderText(QStringLiteral("billing-*"));
     m_group->setChoices(existing ? QStringList{existing->group} : m_groupNames);
     m_group->setCurrentIndex(0);
+    m_topic->setChoices(existing ? QStringList{existing->topic} : m_topicNames);
+    m_topic->setCurrentIndex(0);
     m_kind->setEnabled(!existing);
     m_scope->setEnabled(!existing);
     m_group->setEnabled(!existing);
+    m_topic->setEnabled(!existing);
     m_pattern->setEnabled(!existing);
     widgets::setMono(m_pattern);
     widgets::setMono(m_threshold);
@@ -97,6 +117,7 @@ RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const 
     addRow(tr("Alert"), m_kind);
     addRow(tr("Applies to"), m_scope);
     addRow(tr("Group"), m_group);
+    addRow(tr("Topic"), m_topic);
     addRow(tr("Pattern"), m_pattern);
     addRow(tr("Limit"), m_threshold);
     addRow(tr("For at least"), m_duration);
@@ -122,6 +143,7 @@ RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const 
     connect(m_scope, &QComboBox::currentIndexChanged, this, &RuleEditor::check);
     connect(m_pattern, &QLineEdit::textChanged, this, &RuleEditor::check);
     connect(m_group, &QComboBox::currentIndexChanged, this, &RuleEditor::check);
+    connect(m_topic, &QComboBox::currentIndexChanged, this, &RuleEditor::check);
     connect(m_threshold, &QLineEdit::textChanged, this, &RuleEditor::check);
     connect(m_duration, &QLineEdit::textChanged, this, &RuleEditor::check);
 }
@@ -130,8 +152,15 @@ Kind RuleEditor::kind() const {
     return static_cast<Kind>(m_kind->currentData().toInt());
 }
 
+const QStringList& RuleEditor::names() const {
+    return watchesTopics(kind()) ? m_topicNames : m_groupNames;
+}
+
 void RuleEditor::fill(const Rule& rule) {
-    m_form->setRowVisible(m_scope, watchesGroups(rule.kind));
+    const QStringList scopeTexts = scopeTextsOf(rule.kind);
+    for (int scope = 0; scope < scopeTexts.size(); ++scope)
+        m_scope->setItemText(scope, scopeTexts[scope]);
+    m_form->setRowVisible(m_scope, hasSubject(rule.kind));
     m_form->setRowVisible(m_threshold, hasLimit(rule.kind));
     m_threshold->setText(models::localDuration(typedThreshold(rule)));
     m_duration->setText(models::localDuration(typedDuration(rule.forMs)));
@@ -141,35 +170,39 @@ void RuleEditor::fill(const Rule& rule) {
 models::Result<Rule> RuleEditor::wanted() const {
     auto rule = TRY(withThreshold(defaultRule(kind()), m_threshold->text()));
     rule.forMs = TRY(models::parseDuration(m_duration->text()));
-    if (!watchesGroups(rule.kind))
+    if (!hasSubject(rule.kind))
         return rule;
-    if (m_scope->currentIndex() != OneGroup) {
-        rule.pattern = m_scope->currentIndex() == AllGroups ? QStringLiteral("*") : m_pattern->text().trimmed();
+    if (m_scope->currentIndex() != OneName) {
+        rule.pattern = m_scope->currentIndex() == AllNames ? QStringLiteral("*") : m_pattern->text().trimmed();
         if (rule.pattern.isEmpty())
             return models::fail(models::ErrorCode::Invalid, {}, tr("Enter a pattern. * matches any text."));
         return rule;
     }
-    rule.group = m_group->currentText();
-    if (rule.group.isEmpty())
+    const bool ofTopics = watchesTopics(rule.kind);
+    const QString subject = (ofTopics ? m_topic : m_group)->currentText();
+    if (subject.isEmpty())
         return models::fail(models::ErrorCode::NotFound, {},
-                            tr("Samsa has not seen any consumer group on this cluster."));
-    return rule;
+                            ofTopics ? tr("Samsa has not seen any topic on this cluster.")
+                                     : tr("Samsa has not seen any consumer group on this cluster."));
+    return rule.withSubject(subject);
 }
 
 QString RuleEditor::noteFor(const Rule& rule) const {
     if (!rule.isPattern())
         return explanationOf(rule.kind);
-    QStringList matching = m_groupNames;
-    matching.removeIf([&rule](const QString& group) { return !models::matchesGlob(rule.pattern, group, true); });
-    return explanationOf(rule.kind) + u' ' +
-           tr("Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.")
-               .arg(matching.size())
-               .arg(m_groupNames.size());
+    QStringList matching = names();
+    matching.removeIf([&rule](const QString& name) { return !models::matchesGlob(rule.pattern, name, true); });
+    const QString count =
+        watchesTopics(rule.kind)
+            ? tr("Each topic has its own alert, and new topics are included. Topics that match now: %1 of %2.")
+            : tr("Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.");
+    return explanationOf(rule.kind) + u' ' + count.arg(matching.size()).arg(names().size());
 }
 
 void RuleEditor::check() {
-    m_form->setRowVisible(m_group, watchesGroups(kind()) && m_scope->currentIndex() == OneGroup);
-    m_form->setRowVisible(m_pattern, watchesGroups(kind()) && m_scope->currentIndex() == MatchingGroups);
+    m_form->setRowVisible(m_group, watchesGroups(kind()) && m_scope->currentIndex() == OneName);
+    m_form->setRowVisible(m_topic, watchesTopics(kind()) && m_scope->currentIndex() == OneName);
+    m_form->setRowVisible(m_pattern, hasSubject(kind()) && m_scope->currentIndex() == MatchingNames);
     const auto rule = wanted();
     m_save->setEnabled(rule.has_value());
     m_save->setText(rule && m_takenIds.contains(rule->id()) ? tr("Replace rule") : tr("Save rule"));

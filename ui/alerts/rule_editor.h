@@ -16,19 +16,23 @@ public:
                const std::optional<models::alerts::Rule>& existing, QWidget* near);
 
 private:
-    enum Scope { OneGroup, AllGroups, MatchingGroups };
+    enum Scope { OneName, AllNames, MatchingNames };
     [[nodiscard]] models::alerts::Kind kind() const;
     [[nodiscard]] models::Result<models::alerts::Rule> wanted() const;
     [[nodiscard]] QString noteFor(const models::alerts::Rule& rule) const;
+    /// The groups or the topics, whichever the chosen kind watches.
+    [[nodiscard]] const QStringList& names() const;
     void fill(const models::alerts::Rule& rule);
     void check();
 
     QStringList m_takenIds;
     QStringList m_groupNames; ///< the groups that the cluster listed when the dialog opened
+    QStringList m_topicNames;
     QFormLayout* m_form;
     QComboBox* m_kind;
     QComboBox* m_scope;
     widgets::ChoiceBox* m_group;
+    widgets::ChoiceBox* m_topic;
     QLineEdit* m_pattern;
     QLineEdit* m_threshold;
     QLineEdit* m_duration;

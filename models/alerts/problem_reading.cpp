@@ -1,0 +1,167 @@
+#include "models/alerts/problem_reading.h"
+
+#include "models/alerts/text.h"
+#include "models/base/format.h"
+#include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/diagnoser.h"
+#include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
+#include "models/timeline/timeline.h"
+
+#include <QDateTime>
+
+namespace models::alerts {
+
+using namespace Qt::StringLiterals;
+using timeline::Problem;
+
+namespace {
+
+/// The kind of problem that a rule is about. ProblemLog::find() takes Behind for any problem with a group's progress.
+std::optional<Problem::Kind> problemKindFor(Kind kind) {
+    switch (kind) {
+    case Kind::Unreachable:
+        return Problem::Kind::Unreachable;
+    case Kind::BrokersDown:
+        return Problem::Kind::BrokerDown;
+    case Kind::Quorum:
+        return Problem::Kind::NoQuorum;
+    case Kind::Offline:
+        return Problem::Kind::Offline;
+    case Kind::UnderMinIsr:
+        return Problem::Kind::UnderMinIsr;
+    case Kind::UnderReplicated:
+        return Problem::Kind::UnderReplicated;
+    case Kind::Lag:
+        return Problem::Kind::Behind;
+    case Kind::Stalled:
+        return Problem::Kind::Stalled;
+    case Kind::Stopped:
+        return Problem::Kind::Stopped;
+    case Kind::Expired:
+        return Problem::Kind::Expired;
+    case Kind::Silent:
+        return Problem::Kind::Silent;
+    case Kind::FailedTasks:
+        return Problem::Kind::ConnectorFailed;
+    case Kind::Backup:
+        return Problem::Kind::Backup;
+    case Kind::Disk:
+    case Kind::Certificate:
+        break;
+    }
+    return std::nullopt;
+}
+
+/// Names the first of the problem's partitions in which messages wait.
+QString standstillText(const Problem& problem, const session::ClusterSession& session) {
+    const bool isStalled = problem.kind == Problem::Kind::Stalled;
+    const session::Group* group = session.groups() ? session.groups()->find(problem.subject) : nullptr;
+    if (group != nullptr && !problem.partitions.isEmpty()) {
+        const auto& first = problem.partitions.first();
+        const auto found = std::ranges::find(group->partitions, first, &session::GroupPartition::partition);
+        if (found != group->partitions.end() && found->lag > 0) {
+            QString text = Text::tr("No member reads partition %2 of %1, with %3 unread");
+            if (!found->memberId.isEmpty())
+                text = Text::tr("A member holds partition %2 of %1 but commits nothing, with %3 unread");
+            else if (isStalled)
+                text = Text::tr("The group gets no further in partition %2 of %1, with %3 unread");
+            return text.arg(first.topic, QString::number(first.partition),
+                            lagText(Rule::Measure::Messages, found->lag));
+        }
+    }
+    return isStalled ? Text::tr("The group is stalled") : Text::tr("The group is stopped");
+}
+
+QString problemText(const Problem& problem, const session::ClusterSession& session, qint64 nowMs) {
+    constexpr qint64 kMinuteMs = 60'000;
+    const bool isRecovering = problem.recoveringSinceMs > 0;
+    if (problem.kind == Problem::Kind::Expired)
+        return Text::tr("%1 expired before the group read them")
+            .arg(lagText(Rule::Measure::Messages, static_cast<qint64>(problem.amount)));
+    if (problem.kind == Problem::Kind::Silent && isRecovering)
+        return Text::tr("The topic gets messages again, but has not recovered yet");
+    if (problem.kind == Problem::Kind::Silent)
+        return Text::tr("The topic has had no message for %1")
+            .arg(format::duration((nowMs - problem.startMs) / kMinuteMs * kMinuteMs));
+    if (isRecovering || (problem.kind != Problem::Kind::Stalled && problem.kind != Problem::Kind::Stopped))
+        return Text::tr("The group reads again, but has not recovered yet");
+    return standstillText(problem, session);
+}
+
+/// A rule without a subject may be about several problems, such as brokers that are down. The latest stands for them.
+std::optional<Problem> problemOf(const Event& event, const timeline::ProblemLog& log) {
+    constexpr qint64 kEndedLatelyMs = 2 * 3'600'000LL; // An end is dated at the start of the recovery.
+    const auto kind = problemKindFor(event.rule.kind);
+    const bool isOfProblem =
+        event.status == Status::Firing || event.status == Status::Pending || event.status == Status::Resolved;
+    if (!kind || !isOfProblem || event.rule.isPattern())
+        return std::nullopt;
+    const auto concerns = [&](const Problem& problem) {
+        const bool isOfProgress = Problem{.kind = *kind}.isOfProgress();
+        return (isOfProgress ? problem.isOfProgress() : problem.kind == *kind) &&
+               (!hasSubject(event.rule.kind) || problem.subject == event.rule.subject());
+    };
+    QList<Problem> candidates = log.open();
+    std::ranges::reverse(candidates);
+    if (event.status == Status::Resolved) {
+        const auto ended = log.ended(event.timeMs - kEndedLatelyMs, std::numeric_limits<qint64>::max());
+        candidates = followsProblems(event.rule.kind) ? ended : candidates + ended;
+    }
+    const auto found = std::ranges::find_if(candidates, concerns);
+    return found == candidates.end() ? std::nullopt : std::optional(*found);
+}
+
+} // namespace
+
+Reading problemReading(const Alert& alert, const Reading& plain, const session::ClusterSession& session, qint64 nowMs) {
+    const Rule& rule = alert.rule();
+    if (!followsProblems(rule.kind) || session.state() != session::SessionState::Connected)
+        return plain;
+    if (session.problems()->isReading())
+        return unconnectedReading(session);
+    const Problem::Kind kind = *problemKindFor(rule.kind);
+    const Problem* problem = session.problems()->find(kind, rule.subject());
+    if (problem == nullptr)
+        return plain;
+    const bool hasFiredForIt = alert.isFiring() && problem->startMs <= alert.sinceMs();
+    if (problem->kind != kind && !hasFiredForIt)
+        return plain;
+    if (problem->isMuted(nowMs) && !alert.isFiring())
+        return {.value = 0, .text = Text::tr("The problem is muted"), .isMuted = true};
+    if (plain.certainty.kind == Certainty::Kind::Stale)
+        return plain;
+    // A loss is over as soon as it is seen, and is still worth an alert.
+    const bool isPresent = problem->recoveringSinceMs == 0 || kind == Problem::Kind::Expired;
+    const bool isConfirmed = isPresent && problem->seenMs >= session.timeline().resumedMs;
+    return {.value = 1,
+            .text = problemText(*problem, session, nowMs),
+            .lastedMs = isConfirmed ? problem->seenMs - problem->startMs : -1};
+}
+
+QJsonObject problemJson(const Problem& problem) {
+    const auto timeJson = [](qint64 timeMs) {
+        return QJsonValue(QDateTime::fromMSecsSinceEpoch(timeMs).toUTC().toString(Qt::ISODateWithMs));
+    };
+    QJsonObject json{{u"id"_s, problem.id},
+                     {u"kind"_s, nameOf(problem.kind)},
+                     {u"subject"_s, problem.subject.isEmpty() ? QJsonValue() : problem.subject},
+                     {u"cause"_s, problem.cause.isEmpty() ? QJsonValue() : problem.cause},
+                     {u"start"_s, timeJson(problem.startMs)},
+                     {u"beganEarlier"_s, problem.beganEarlier},
+                     {u"end"_s, problem.isOpen() ? QJsonValue() : timeJson(problem.endMs)},
+                     {u"endedEarlier"_s, problem.endedEarlier}};
+    if (problem.kind == Problem::Kind::Expired)
+        json.insert(u"messages"_s, static_cast<qint64>(problem.amount));
+    return json;
+}
+
+Event withFindings(Event event, session::ClusterSession& session) {
+    if (const auto problem = problemOf(event, *session.problems()))
+        event.problem = problemJson(*problem);
+    if (!event.rule.group.isEmpty() && (event.status == Status::Firing || event.status == Status::Pending))
+        event.diagnosis = summaryJson(*diagnosis::Diagnoser::of(&session)->summary(event.rule.group));
+    return event;
+}
+
+} // namespace models::alerts
