@@ -1,0 +1,89 @@
+#pragma once
+// Turns what a session has observed into records of problems. Each judge says only what it sees now, and ProblemLog
+// decides when a recovery has lasted. They have no clock. README.md has the rules. Interface thread.
+
+#include "models/diagnosis/diagnosis.h"
+#include "models/session/event_log.h"
+#include "models/session/snapshots.h"
+#include "models/timeline/problem_log.h"
+#include "models/timeline/timeline.h"
+
+#include <functional>
+
+namespace models::session {
+class ClusterSession;
+}
+
+namespace models::diagnosis {
+
+/// What the judges read and write in one round.
+struct Hearing {
+    const timeline::Timeline& timeline;
+    timeline::ProblemLog& problems;
+    qint64 nowMs = 0;
+};
+
+/// Finds the groups that are stalled, stopped, behind or rebalancing.
+class ProgressJudge {
+public:
+    using Diagnose = std::function<std::shared_ptr<const Diagnosis>(const QString& group)>;
+
+    /// It asks for the diagnoses of few groups, and rarely for those that stay the same.
+    void judge(const Hearing& hearing, const session::GroupsSnapshot& groups, const Diagnose& diagnose);
+
+private:
+    /// The last conclusion about a group that needs watching.
+    struct Look {
+        qint64 atMs = 0;
+        std::optional<timeline::Problem> problem = {};
+        bool isFine = false;    ///< With neither, nothing is known.
+        qint64 differsSinceMs = 0; ///< Since when the diagnosis has named another cause than the record.
+    };
+    static void conclude(Look& look, const Hearing& hearing, const timeline::GroupRecord& record,
+                         const Diagnosis& diagnosis);
+
+    QHash<QString, Look> m_looks;
+};
+
+/// Counts the messages that were deleted before a group read them, each of them once.
+class LossJudge {
+public:
+    void judge(const Hearing& hearing, const session::GroupsSnapshot& groups);
+
+private:
+    using Offsets = QMap<client::TopicPartition, qint64>;
+    Offsets& lostUpToOf(const QString& group, const timeline::ProblemLog& problems);
+
+    QHash<QString, Offsets> m_lostUpTo; ///< By group, as in its last record.
+};
+
+/// Finds the topics that were steadily busy, and have had no message for much longer than they ever paused.
+class SilenceJudge {
+public:
+    void judge(const Hearing& hearing, const session::TopicsSnapshot& topics);
+
+private:
+    /// What a topic's past says about the silence after one message.
+    struct Expectation {
+        qint64 lastMessageMs = 0;
+        qint64 patienceMs = -1; ///< It is -1 if the topic was not steadily busy.
+        double perSecond = 0;
+    };
+    static Expectation expectationOf(const Hearing& hearing, const QString& topic, qint64 lastMessageMs);
+    void judgeTopic(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record);
+
+    QHash<QString, Expectation> m_expectations;
+    QHash<QString, qint64> m_unwritableMs; ///< When each topic last had a partition that refused writes.
+    qint64 m_judgedMs = 0;
+};
+
+/// Records the problems of the connection, the brokers, the quorum and the partitions.
+void judgeCluster(const Hearing& hearing, const session::ClusterSession& session);
+/// Ends the problems of groups and topics that have been deleted.
+void endOrphanedProblems(const Hearing& hearing, const session::ClusterSession& session);
+
+/// The event for a problem's beginning, or for its end if it has one. The kinds that judgeCluster() records have events
+/// of their own, and get none.
+std::optional<session::Event> eventOf(const timeline::Problem& problem);
+
+} // namespace models::diagnosis

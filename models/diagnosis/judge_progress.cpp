@@ -1,0 +1,247 @@
+// Turns the diagnoses of groups into their problems.
+#include "models/diagnosis/judge.h"
+
+#include <algorithm>
+
+namespace models::diagnosis {
+
+using timeline::GroupRecord;
+using timeline::Problem;
+using timeline::Progress;
+
+namespace {
+
+/// A partition whose messages have waited for this long without a commit stands still.
+constexpr qint64 kStandstillMs = 60'000;
+
+bool hasWaitingMessages(const GroupRecord& record, const Progress& progress) {
+    return progress.lag > 0 && progress.clearMs < record.nowMs;
+}
+
+qint64 standingSinceMs(const Progress& progress) {
+    return std::max(progress.commits.stillSinceMs(), progress.clearMs);
+}
+
+bool isStandstill(Problem::Kind kind) {
+    return kind == Problem::Kind::Stalled || kind == Problem::Kind::Stopped;
+}
+
+/// The group's partitions among these that it still reads.
+QList<const Progress*> progressIn(const GroupRecord& record, const QList<client::TopicPartition>& partitions) {
+    QList<const Progress*> found;
+    for (const auto& partition : partitions) {
+        if (const Progress* progress = record.find(partition))
+            found.append(progress);
+    }
+    return found;
+}
+
+/// Whether a diagnosis could find anything. A steady group that commits every few seconds needs none.
+bool needsDiagnosis(const Hearing& hearing, const GroupRecord& record) {
+    constexpr qint64 kInFlightMs = 12'000;
+    constexpr qint64 kUnsettledMs = 60'000;
+    const qint64 unsettledAtMs = std::max(record.membersChangedMs, record.disturbedMs);
+    const bool isUnsettled = unsettledAtMs > record.resumedMs && record.nowMs - unsettledAtMs < kUnsettledMs;
+    return std::ranges::any_of(record.partitions, [&](const Progress& progress) {
+        const timeline::Log* log = hearing.timeline.logOf(progress.partition);
+        if (log == nullptr)
+            return progress.lag > 0;
+        // The lag is not known while a broker is down, but it is known that messages have not been read.
+        if (progress.lag < 0)
+            return !progress.commits.isEmpty() && log->ends.last() > progress.commits.last() &&
+                   progress.clearMs < progress.commits.lastMs();
+        if (!hasWaitingMessages(record, progress))
+            return false;
+        const qint64 oldestMs = std::max(log->ends.timeOf(progress.position + 1), progress.clearMs);
+        return isUnsettled || record.nowMs - oldestMs > kInFlightMs;
+    });
+}
+
+/// The longer a group has stayed the same, and the more groups need watching, the more rarely it is diagnosed.
+qint64 diagnosisIntervalMs(const GroupRecord& record, bool hasProblem, qsizetype watchedGroups) {
+    constexpr qint64 kLeastMs = 5000, kWithProblemMs = 10'000, kCrowdedMs = 30'000, kMostMs = 60'000;
+    constexpr qint64 kMsForEachGroup = 100;
+    constexpr qint64 kPartOfSameness = 20;
+    qint64 changedMs = std::max(record.membersChangedMs, record.disturbedMs);
+    for (const Progress& progress : record.partitions) {
+        if (hasWaitingMessages(record, progress) || progress.commits.stillSinceMs() > changedMs)
+            changedMs = std::max(changedMs, standingSinceMs(progress));
+    }
+    const qint64 leastMs =
+        std::clamp<qint64>(watchedGroups * kMsForEachGroup, hasProblem ? kWithProblemMs : kLeastMs, kCrowdedMs);
+    return std::clamp((record.nowMs - changedMs) / kPartOfSameness, leastMs, kMostMs);
+}
+
+/// A stuck partition or a missing consumer outweighs the other findings. Returns null if none is alarming.
+const Finding* decisiveFinding(const Diagnosis& diagnosis) {
+    if (!isAlarming(diagnosis.progress().cause))
+        return nullptr;
+    for (const Cause cause : {Cause::Stuck, Cause::NoMembers}) {
+        if (const auto found = std::ranges::find(diagnosis.findings, cause, &Finding::cause);
+            found != diagnosis.findings.end())
+            return &*found;
+    }
+    return &diagnosis.progress();
+}
+
+Problem::Kind kindOfFinding(const Finding& finding, const GroupRecord& record) {
+    const auto concerned = progressIn(record, finding.partitions);
+    const auto standsStill = [&record](const Progress* progress) {
+        return hasWaitingMessages(record, *progress) &&
+               record.nowMs - std::max(standingSinceMs(*progress), record.resumedMs) >= kStandstillMs;
+    };
+    const auto hasMoved = [&record](const Progress* progress) {
+        return record.nowMs - progress->commits.stillSinceMs() < kStandstillMs;
+    };
+    const bool hasStandstill = std::ranges::any_of(concerned, standsStill);
+    switch (finding.cause) {
+    case Cause::Stuck:
+        return Problem::Kind::Stalled;
+    case Cause::NoMembers:
+        return Problem::Kind::Stopped;
+    case Cause::Rebalancing:
+        return hasStandstill && std::ranges::none_of(concerned, hasMoved) ? Problem::Kind::Stalled
+                                                                          : Problem::Kind::Rebalancing;
+    case Cause::OpenTransaction:
+    case Cause::Unavailable:
+        if (!hasStandstill)
+            return Problem::Kind::Behind;
+        return record.members.isEmpty() && record.hasProtocol ? Problem::Kind::Stopped : Problem::Kind::Stalled;
+    default:
+        return Problem::Kind::Behind;
+    }
+}
+
+/// A finding without a time began before Samsa watched, or cannot say when it began.
+void dateProblem(Problem& problem, const Finding& finding, const GroupRecord& record) {
+    constexpr qint64 kFirstMinutesMs = 10 * 60'000LL;
+    const auto concerned = progressIn(record, finding.partitions);
+    qint64 startMs = finding.sinceMs;
+    if (isStandstill(problem.kind) && !concerned.isEmpty()) {
+        // Members may have left long before the first message had to wait.
+        qint64 waitingSinceMs = record.nowMs;
+        for (const Progress* progress : concerned)
+            waitingSinceMs = std::min(waitingSinceMs, standingSinceMs(*progress));
+        startMs = problem.kind == Problem::Kind::Stopped || startMs == 0 ? std::max(startMs, waitingSinceMs) : startMs;
+    } else if (startMs == 0 && record.nowMs - record.resumedMs > kFirstMinutesMs) {
+        startMs = record.nowMs;
+    }
+    problem.beganEarlier = startMs <= record.resumedMs;
+    problem.startMs = std::max(startMs, record.resumedMs);
+}
+
+Problem problemOfFinding(const Finding& finding, const Diagnosis& diagnosis, const GroupRecord& record) {
+    Problem problem{.kind = kindOfFinding(finding, record),
+                    .subject = record.group,
+                    .cause = nameOf(finding.cause),
+                    .amount = static_cast<double>(std::max<qint64>(0, diagnosis.lag.value)),
+                    .partitions = finding.partitions};
+    problem.isSevere = problem.kind == Problem::Kind::Stalled || stateOf(finding.cause) == u"error";
+    if (problem.kind == Problem::Kind::Rebalancing)
+        problem.amount = finding.figures[u"rebalances"].toDouble(finding.figures[u"departures"].toDouble(1));
+    dateProblem(problem, finding, record);
+    return problem;
+}
+
+/// Whether each partition of a standstill has been read since, or has nothing left to read.
+bool hasLeftStandstill(const Problem& problem, const GroupRecord& record, qint64 movedAfterMs) {
+    return std::ranges::all_of(progressIn(record, problem.partitions), [&](const Progress* progress) {
+        if (progress->lag < 0)
+            return false;
+        const timeline::Trail& commits = progress->commits;
+        return !hasWaitingMessages(record, *progress) || standingSinceMs(*progress) > std::max(movedAfterMs, commits.firstMs());
+    });
+}
+
+/// A lag that falls after a wave of traffic has not come down yet.
+bool hasLagComeDown(const Problem& problem, const Diagnosis& diagnosis, const GroupRecord& record) {
+    constexpr double kPartOfPeak = 5;
+    const auto isKnown = [](const Progress* progress) { return progress->lag >= 0; };
+    return diagnosis.lag.value >= 0 && std::ranges::all_of(progressIn(record, problem.partitions), isKnown) &&
+           static_cast<double>(diagnosis.lag.value) <= problem.amount / kPartOfPeak;
+}
+
+/// For a diagnosis that is not alarming. Commits and a small lag are evidence even when the diagnosis has no word yet.
+bool looksRecovered(const Problem& problem, const Diagnosis& diagnosis, const GroupRecord& record) {
+    const Finding& finding = diagnosis.progress();
+    if (finding.cause == Cause::None)
+        return true;
+    if (diagnosis.lag.value < 0 || diagnosis.lag.certainty.kind >= Certainty::Kind::Stale)
+        return false;
+    const bool isHarmless = finding.cause == Cause::Harmless;
+    if (isStandstill(problem.kind)) {
+        const qint64 recentMs = std::max(problem.seenMs - kStandstillMs, record.nowMs - kStandstillMs);
+        return hasLeftStandstill(problem, record, isHarmless ? problem.startMs : recentMs);
+    }
+    if (problem.kind == Problem::Kind::Rebalancing)
+        return isHarmless;
+    const bool isCatchingUp = finding.figures[u"reason"].toString() == u"catching-up";
+    return (isHarmless && !isCatchingUp) || hasLagComeDown(problem, diagnosis, record);
+}
+
+/// Whether the record should keep its kind and cause, although the diagnosis now names others.
+bool keepsItsWords(const Problem& open, const Problem& seen, const GroupRecord& record, qint64 differsForMs) {
+    constexpr qint64 kRestartBackoffMaxMs = 10 * 60'000LL; // Kubernetes waits for up to five minutes.
+    constexpr qint64 kCauseSettlesMs = 3 * 60'000LL;
+    // A broker's outage hides the problem that the group already had.
+    if (seen.cause == nameOf(Cause::Unavailable) && seen.cause != open.cause)
+        return isStandstill(open.kind) || !isStandstill(seen.kind);
+    if (open.kind == Problem::Kind::Stalled && seen.kind == Problem::Kind::Stopped)
+        return record.nowMs - std::max(record.membersChangedMs, record.resumedMs) < kRestartBackoffMaxMs;
+    if (isStandstill(seen.kind))
+        return open.kind == seen.kind && differsForMs < kCauseSettlesMs;
+    if (isStandstill(open.kind))
+        return !hasLeftStandstill(open, record, record.nowMs - kStandstillMs);
+    return differsForMs < kCauseSettlesMs;
+}
+
+} // namespace
+
+void ProgressJudge::conclude(Look& look, const Hearing& hearing, const GroupRecord& record,
+                             const Diagnosis& diagnosis) {
+    const Problem* open = hearing.problems.find(Problem::Kind::Stalled, record.group);
+    const qint64 differsSinceMs = look.differsSinceMs > 0 ? look.differsSinceMs : hearing.nowMs;
+    look = {.atMs = hearing.nowMs};
+    if (const Finding* finding = decisiveFinding(diagnosis)) {
+        look.problem = problemOfFinding(*finding, diagnosis, record);
+        const bool differs =
+            open != nullptr && (open->kind != look.problem->kind || open->cause != look.problem->cause);
+        if (differs && keepsItsWords(*open, *look.problem, record, hearing.nowMs - differsSinceMs)) {
+            const double amount = open->kind == look.problem->kind ? look.problem->amount : open->amount;
+            look.problem = *open;
+            look.problem->amount = amount;
+            look.differsSinceMs = differsSinceMs;
+        }
+    } else if (open != nullptr) {
+        look.isFine = looksRecovered(*open, diagnosis, record);
+        const bool isStillBehind =
+            !look.isFine && open->kind == Problem::Kind::Behind && diagnosis.progress().cause == Cause::Harmless;
+        if (isStillBehind)
+            look.problem = *open;
+    }
+}
+
+void ProgressJudge::judge(const Hearing& hearing, const session::GroupsSnapshot& groups, const Diagnose& diagnose) {
+    QHash<QString, Look> looks;
+    for (const session::Group& group : groups.groups) {
+        const GroupRecord* record = hearing.timeline.groupOf(group.id);
+        // A record from before a break says nothing about the present.
+        if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || group.pending)
+            continue;
+        const bool hasProblem = hearing.problems.find(Problem::Kind::Stalled, group.id) != nullptr;
+        if (!hasProblem && (group.isReplay || !needsDiagnosis(hearing, *record)))
+            continue;
+        Look& look = looks[group.id] = m_looks.value(group.id);
+        const qint64 ageMs = hearing.nowMs - look.atMs;
+        if (look.atMs < record->resumedMs || ageMs < 0 ||
+            ageMs >= diagnosisIntervalMs(*record, hasProblem, m_looks.size()))
+            conclude(look, hearing, *record, *diagnose(group.id));
+        if (look.problem)
+            hearing.problems.report(*look.problem, hearing.nowMs);
+        else if (look.isFine)
+            hearing.problems.reportFine(Problem::Kind::Stalled, group.id, hearing.nowMs);
+    }
+    m_looks = std::move(looks);
+}
+
+} // namespace models::diagnosis

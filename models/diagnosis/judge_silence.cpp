@@ -1,0 +1,158 @@
+// Records the busy topics that have gone silent.
+#include "models/diagnosis/judge.h"
+
+#include <algorithm>
+
+namespace models::diagnosis {
+
+using timeline::Problem;
+
+namespace {
+
+constexpr qint64 kSilenceLeastMs = 5 * 60'000LL;
+/// A steadily busy topic got messages in each of this many minutes.
+constexpr int kBusyMinutes = 10;
+constexpr qint64 kBusyMinuteMs = 60'000;
+
+/// A stretch between two readings in which a partition got messages.
+struct Rise {
+    qint64 fromMs = 0;
+    qint64 toMs = 0;
+    qint64 messages = 0;
+};
+
+/// Of all partitions, by their starts.
+QList<Rise> risesOf(const timeline::TopicRecord& record) {
+    QList<Rise> rises;
+    for (const timeline::Log& log : record.partitions) {
+        const auto& points = log.ends.points;
+        for (qsizetype i = 1; i < points.size(); ++i) {
+            if (const qint64 messages = points[i].offset - points[i - 1].offset; messages > 0)
+                rises.append({points[i - 1].timeMs, points[i].timeMs, messages});
+        }
+    }
+    std::ranges::sort(rises, {}, &Rise::fromMs);
+    return rises;
+}
+
+/// The messages a second in the last minutes before `untilMs`, or 0 if one of them had none. A long rise was not
+/// watched or has been thinned, so it shows neither traffic nor a pause, and its minutes are passed over.
+double steadyRateOf(const QList<Rise>& rises, qint64 untilMs) {
+    constexpr qint64 kMinutesMax = 180;
+    struct Minute {
+        double messages = 0;
+        bool isBusy = false;
+        bool isUnwatched = false;
+    };
+    QList<Minute> minutes(kMinutesMax); // The last one comes first.
+    for (const Rise& rise : rises) {
+        const bool isWatched = rise.toMs - rise.fromMs <= kBusyMinuteMs;
+        const qint64 newest = (untilMs - rise.toMs) / kBusyMinuteMs;
+        const qint64 oldest = std::min(kMinutesMax - 1, (untilMs - rise.fromMs - 1) / kBusyMinuteMs);
+        for (qint64 i = newest; i <= oldest; ++i) {
+            (isWatched ? minutes[i].isBusy : minutes[i].isUnwatched) = true;
+            minutes[i].messages += isWatched && i == newest ? static_cast<double>(rise.messages) : 0;
+        }
+    }
+    int busy = 0;
+    double messages = 0;
+    for (const Minute& minute : std::as_const(minutes)) {
+        if (!minute.isBusy && !minute.isUnwatched)
+            break;
+        messages += minute.messages;
+        if (minute.isBusy && ++busy == kBusyMinutes)
+            return messages * 1000 / (kBusyMinutes * kBusyMinuteMs);
+    }
+    return 0;
+}
+
+/// Thinning can shorten a pause, but never makes one up.
+qint64 longestPauseMs(const QList<Rise>& rises, qint64 firstSeenMs) {
+    qint64 longestMs = 0;
+    qint64 busyUntilMs = firstSeenMs;
+    for (const Rise& rise : rises) {
+        longestMs = std::max(longestMs, rise.fromMs - busyUntilMs);
+        busyUntilMs = std::max(busyUntilMs, rise.toMs);
+    }
+    return longestMs;
+}
+
+} // namespace
+
+SilenceJudge::Expectation SilenceJudge::expectationOf(const Hearing& hearing, const QString& topic,
+                                                      qint64 lastMessageMs) {
+    constexpr double kBusyPerSecond = 0.2;
+    constexpr qint64 kTimesThePause = 3;
+    constexpr qint64 kRememberedMs = 8 * 86'400'000LL; // A weekend's lull comes again after seven days.
+    const timeline::TopicRecord record = hearing.timeline.topics.value(topic);
+    const QList<Rise> rises = risesOf(record);
+    const double perSecond = steadyRateOf(rises, lastMessageMs);
+    if (perSecond < kBusyPerSecond)
+        return {lastMessageMs};
+    qint64 firstSeenMs = 0;
+    for (const timeline::Log& log : record.partitions)
+        firstSeenMs = std::max(firstSeenMs, log.ends.firstMs());
+    qint64 pauseMs = longestPauseMs(rises, firstSeenMs);
+    for (const Problem& earlier : hearing.problems.ended(lastMessageMs - kRememberedMs, lastMessageMs)) {
+        if (earlier.kind == Problem::Kind::Silent && earlier.subject == topic)
+            pauseMs = std::max(pauseMs, (earlier.endedEarlier ? earlier.seenMs : earlier.endMs) - earlier.startMs);
+    }
+    return {lastMessageMs, std::max(kSilenceLeastMs, kTimesThePause * pauseMs), perSecond};
+}
+
+void SilenceJudge::judgeTopic(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record) {
+    constexpr qint64 kProducersReturnMs = 2 * 60'000LL;
+    qint64 lastMessageMs = 0;
+    qint64 readMs = hearing.nowMs;
+    for (const timeline::Log& log : record.partitions) {
+        if (!log.ends.isEmpty() && log.ends.last() > log.ends.points.first().offset)
+            lastMessageMs = std::max(lastMessageMs, log.ends.stillSinceMs());
+        readMs = std::min(readMs, log.ends.lastMs());
+    }
+    const Problem* open = hearing.problems.find(Problem::Kind::Silent, topic);
+    const bool isSeenAgain = lastMessageMs > hearing.timeline.resumedMs + kBusyMinuteMs / 2;
+    if (open != nullptr && isSeenAgain && hearing.nowMs - lastMessageMs <= kBusyMinuteMs)
+        return hearing.problems.reportFine(Problem::Kind::Silent, topic, hearing.nowMs);
+    const qint64 silentMs = readMs - lastMessageMs;
+    if (readMs < hearing.timeline.resumedMs || silentMs < kSilenceLeastMs)
+        return;
+    if (open != nullptr)
+        return hearing.problems.report(Problem(*open), hearing.nowMs);
+    // Producers could not write during an outage, and take a moment to notice its end.
+    const qint64 writableMs = std::max(m_unwritableMs.value(topic), hearing.timeline.resumedMs);
+    if (lastMessageMs == 0 || readMs - writableMs < kProducersReturnMs)
+        return;
+    Expectation& expected = m_expectations[topic];
+    if (expected.lastMessageMs != lastMessageMs)
+        expected = expectationOf(hearing, topic, lastMessageMs);
+    if (expected.patienceMs < 0 || silentMs < expected.patienceMs)
+        return;
+    const qint64 sinceResumingMs = lastMessageMs - hearing.timeline.resumedMs;
+    hearing.problems.report({.kind = Problem::Kind::Silent,
+                             .subject = topic,
+                             .startMs = lastMessageMs,
+                             .beganEarlier = sinceResumingMs >= 0 && !isSeenAgain,
+                             .amount = expected.perSecond},
+                            hearing.nowMs);
+}
+
+void SilenceJudge::judge(const Hearing& hearing, const session::TopicsSnapshot& topics) {
+    constexpr qint64 kEveryMs = 20'000;
+    if (std::abs(hearing.nowMs - m_judgedMs) < kEveryMs)
+        return;
+    m_judgedMs = hearing.nowMs;
+    const auto isGone = [&topics](const auto& it) { return topics.find(it.key()) == nullptr; };
+    m_expectations.removeIf(isGone);
+    m_unwritableMs.removeIf(isGone);
+    for (const session::Topic& topic : topics.topics) {
+        const auto record = hearing.timeline.topics.constFind(topic.name);
+        if (topic.internal || record == hearing.timeline.topics.cend() || record->partitions.isEmpty())
+            continue;
+        if (topic.error || topic.offline + topic.leaderSilent + topic.underMinIsr > 0)
+            m_unwritableMs.insert(topic.name, hearing.nowMs);
+        else
+            judgeTopic(hearing, topic.name, *record);
+    }
+}
+
+} // namespace models::diagnosis
