@@ -118,7 +118,8 @@ Reading problemReading(const Alert& alert, const Reading& plain, const session::
     const Rule& rule = alert.rule();
     if (!followsProblems(rule.kind) || session.state() != session::SessionState::Connected)
         return plain;
-    if (session.problems()->isReading())
+    // An alert that fired before a restart must not resolve before its problem has been read.
+    if (session.problems()->isReading() || (alert.isFiring() && session.timeline()->nowMs == 0))
         return unconnectedReading(session);
     const Problem::Kind kind = *problemKindFor(rule.kind);
     const Problem* problem = session.problems()->find(kind, rule.subject());
@@ -133,7 +134,7 @@ Reading problemReading(const Alert& alert, const Reading& plain, const session::
         return plain;
     // A loss is over as soon as it is seen, and is still worth an alert.
     const bool isPresent = problem->recoveringSinceMs == 0 || kind == Problem::Kind::Expired;
-    const bool isConfirmed = isPresent && problem->seenMs >= session.timeline().resumedMs;
+    const bool isConfirmed = isPresent && problem->seenMs >= session.timeline()->resumedMs;
     return {.value = 1,
             .text = problemText(*problem, session, nowMs),
             .lastedMs = isConfirmed ? problem->seenMs - problem->startMs : -1};

@@ -38,7 +38,7 @@ Reading topicReading(const Rule& rule, const session::ClusterSession& session, q
     }
     if (topic->error || topic->offline + topic->leaderSilent > 0)
         return unknownReading(Text::tr("The topic cannot be checked"), topic->messageCertainty);
-    if (isFirstLook(session.timeline(), nowMs) && !hasGrownWhileWatched(session.timeline(), rule.topic))
+    if (isFirstLook(*session.timeline(), nowMs) && !hasGrownWhileWatched(*session.timeline(), rule.topic))
         return firstLookReading();
     return {0, Text::tr("The topic has not gone silent")};
 }
@@ -67,7 +67,7 @@ Reading topicPatternReading(const Rule& rule, const QList<std::pair<QString, Rea
     }
     if (!hasMatch)
         return unknownReading(Text::tr("No topic matches this pattern"));
-    if (isFirstLook(session.timeline(), nowMs))
+    if (isFirstLook(*session.timeline(), nowMs))
         return firstLookReading();
     const bool hasMuted = std::ranges::any_of(matches, [](const auto& match) { return match.second.isMuted; });
     return {0, hasMuted ? Text::tr("Only muted problems are open") : Text::tr("No topic has gone silent")};

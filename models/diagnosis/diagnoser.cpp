@@ -3,6 +3,7 @@
 #include "models/base/task.h"
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/inquirer.h"
+#include "models/diagnosis/judge.h"
 #include "models/session/cluster_session.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/wire_client.h"
@@ -43,6 +44,25 @@ struct Diagnoser::Private {
             ask(inquirer.takeInquiry(seen()));
     }
 
+    void judge(qint64 nowMs) {
+        constexpr qint64 kAnswerFreshMs = 30'000;
+        const auto timeline = session->timeline();
+        const Hearing hearing{*timeline, *session->problems(), nowMs};
+        judgeCluster(hearing, *session);
+        // After a sleep or without a connection, the timeline tells of the past.
+        const bool isLost =
+            session->state() == session::SessionState::Stale || session->state() == session::SessionState::Failed;
+        if (isLost || std::abs(nowMs - timeline->nowMs) > kAnswerFreshMs || hearing.problems.isReading())
+            return;
+        endOrphanedProblems(hearing, *session);
+        if (const auto groups = session->groups().data) {
+            progressJudge.judge(hearing, *groups, [this](const QString& group) { return diagnoseNow(group, {}); });
+            lossJudge.judge(hearing, *groups);
+        }
+        if (const auto topics = session->topics().data)
+            silenceJudge.judge(hearing, *topics);
+    }
+
     /// The more groups there are, the longer a summary is reused.
     [[nodiscard]] qint64 summaryFreshMs() const {
         return std::clamp<qint64>(session->groups() ? 30 * session->groups()->groups.size() : 0, 5000, 30'000);
@@ -80,6 +100,9 @@ struct Diagnoser::Private {
     Diagnoser* owner = nullptr;
     session::ClusterSession* session = nullptr;
     Inquirer inquirer = {};
+    ProgressJudge progressJudge = {};
+    LossJudge lossJudge = {};
+    SilenceJudge silenceJudge = {};
     QHash<std::pair<QString, QString>, Summary> summaries = {}; ///< By group and topic.
     qint64 sweptMs = 0;
     bool isAsking = false;
@@ -88,7 +111,16 @@ struct Diagnoser::Private {
 Diagnoser::Diagnoser(session::ClusterSession* session)
     : QObject(session)
     , m_private(std::make_unique<Private>(Private{this, session})) {
-    connect(session, &session::ClusterSession::observed, this, [this] { m_private->sweep(); });
+    connect(session, &session::ClusterSession::observed, this, [this](qint64 nowMs) {
+        m_private->sweep();
+        m_private->judge(nowMs);
+    });
+    const auto announce = [session](const timeline::Problem& problem) {
+        if (const auto event = eventOf(problem))
+            session->events()->add(*event);
+    };
+    connect(session->problems(), &timeline::ProblemLog::began, this, announce);
+    connect(session->problems(), &timeline::ProblemLog::finished, this, announce);
 }
 
 Diagnoser::~Diagnoser() = default;

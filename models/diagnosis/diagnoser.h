@@ -1,6 +1,6 @@
 #pragma once
-// The diagnoses of one session's groups. It diagnoses a group only when it is asked to.
-// Interface thread.
+// The diagnoses of one session's groups. It diagnoses a group only when a page or a judge asks for it, and runs the
+// judges of judge.h whenever the session has observed something. Interface thread.
 
 #include "models/diagnosis/diagnosis.h"
 
@@ -16,7 +16,7 @@ namespace models::diagnosis {
 class Diagnoser : public QObject {
     Q_OBJECT
 public:
-    /// Returns the session's diagnoser, which the session owns.
+    /// Returns the session's diagnoser, which the session owns. No problem is recorded before the first call.
     static Diagnoser* of(session::ClusterSession* session);
     ~Diagnoser() override;
 

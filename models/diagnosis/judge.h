@@ -83,7 +83,7 @@ void judgeCluster(const Hearing& hearing, const session::ClusterSession& session
 void endOrphanedProblems(const Hearing& hearing, const session::ClusterSession& session);
 
 /// The event for a problem's beginning, or for its end if it has one. The kinds that judgeCluster() records have events
-/// of their own, and get none.
+/// of their own, and get none. Nor does a muted problem.
 std::optional<session::Event> eventOf(const timeline::Problem& problem);
 
 } // namespace models::diagnosis

@@ -88,7 +88,8 @@ void endOrphanedProblems(const Hearing& hearing, const session::ClusterSession& 
         const bool isLongUnseen = hearing.nowMs - problem.seenMs > kUnlistedMaxMs;
         bool isGone = false;
         if (problem.isOfGroup() && groups && !groups->pending)
-            isGone = groups->find(problem.subject) == nullptr && (groups->completeness.isExact() || isLongUnseen);
+            isGone = hearing.timeline.groupOf(problem.subject) == nullptr && groups->find(problem.subject) == nullptr &&
+ (groups->completeness.isExact() || isLongUnseen);
         else if (problem.kind == Problem::Kind::Silent && topics && !topics->pending)
             isGone = topics->find(problem.subject) == nullptr && (!session.hasLimitedAccess() || isLongUnseen);
         if (isGone)

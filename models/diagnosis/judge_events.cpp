@@ -50,7 +50,7 @@ std::optional<session::Event> eventOf(const Problem& problem) {
     constexpr int kGoodNews = -1, kWarning = 1, kBad = 2;
     session::Event event;
     event.title = eventTitleOf(problem);
-    if (event.title.isEmpty())
+    if (event.title.isEmpty() || problem.isMuted(problem.seenMs))
         return std::nullopt;
     if (problem.isOpen()) {
         event.wallMs = problem.startMs;

@@ -64,8 +64,8 @@ qint64 diagnosisIntervalMs(const GroupRecord& record, bool hasProblem, qsizetype
     constexpr qint64 kPartOfSameness = 20;
     qint64 changedMs = std::max(record.membersChangedMs, record.disturbedMs);
     for (const Progress& progress : record.partitions) {
-        if (hasWaitingMessages(record, progress) || progress.commits.stillSinceMs() > changedMs)
-            changedMs = std::max(changedMs, standingSinceMs(progress));
+        const bool isWaiting = hasWaitingMessages(record, progress);
+        changedMs = std::max(changedMs, isWaiting ? standingSinceMs(progress) : progress.commits.stillSinceMs());
     }
     const qint64 leastMs =
         std::clamp<qint64>(watchedGroups * kMsForEachGroup, hasProblem ? kWithProblemMs : kLeastMs, kCrowdedMs);
@@ -122,7 +122,8 @@ void dateProblem(Problem& problem, const Finding& finding, const GroupRecord& re
         qint64 waitingSinceMs = record.nowMs;
         for (const Progress* progress : concerned)
             waitingSinceMs = std::min(waitingSinceMs, standingSinceMs(*progress));
-        startMs = problem.kind == Problem::Kind::Stopped || startMs == 0 ? std::max(startMs, waitingSinceMs) : startMs;
+        if (problem.kind == Problem::Kind::Stopped || startMs == 0)
+            startMs = std::max(startMs, waitingSinceMs);
     } else if (startMs == 0 && record.nowMs - record.resumedMs > kFirstMinutesMs) {
         startMs = record.nowMs;
     }
@@ -169,10 +170,8 @@ bool looksRecovered(const Problem& problem, const Diagnosis& diagnosis, const Gr
     if (diagnosis.lag.value < 0 || diagnosis.lag.certainty.kind >= Certainty::Kind::Stale)
         return false;
     const bool isHarmless = finding.cause == Cause::Harmless;
-    if (isStandstill(problem.kind)) {
-        const qint64 recentMs = std::max(problem.seenMs - kStandstillMs, record.nowMs - kStandstillMs);
-        return hasLeftStandstill(problem, record, isHarmless ? problem.startMs : recentMs);
-    }
+    if (isStandstill(problem.kind))
+        return hasLeftStandstill(problem, record, isHarmless ? problem.startMs : record.nowMs - kStandstillMs);
     if (problem.kind == Problem::Kind::Rebalancing)
         return isHarmless;
     const bool isCatchingUp = finding.figures[u"reason"].toString() == u"catching-up";

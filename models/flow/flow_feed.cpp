@@ -3,6 +3,7 @@
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
 
 #include <QDateTime>
 
@@ -36,7 +37,6 @@ FlowFeed::FlowFeed(session::ClusterSession* session, changes::ChangeService* cha
     m_linger.setSingleShot(true);
     m_linger.setInterval(kLingerMs);
     connect(&m_linger, &QTimer::timeout, this, &FlowFeed::stop);
-    connect(session, &session::ClusterSession::groupsChanged, this, &FlowFeed::takeGroups);
 }
 
 void FlowFeed::setWatching(const QObject* page, bool watching) {
@@ -50,7 +50,6 @@ void FlowFeed::setWatching(const QObject* page, bool watching) {
     if (watching) {
         m_linger.stop();
         m_tick.start();
-        takeGroups();
         poll();
     } else {
         m_tick.stop();
@@ -68,15 +67,12 @@ Inputs FlowFeed::inputs() const {
     Inputs inputs = m_inputs;
     inputs.topics = m_session->topics().data;
     inputs.groups = m_session->groups().data;
+    inputs.timeline = m_session->timeline();
+    inputs.problems = m_session->problems()->open();
     inputs.clusterId = m_session->brokers() ? m_session->brokers()->clusterId : QString();
     inputs.isQuorumLost = m_session->brokers() && m_session->brokers()->quorum.state == session::QuorumState::Lost;
     inputs.nowMs = QDateTime::currentMSecsSinceEpoch();
     return inputs;
-}
-
-void FlowFeed::takeGroups() {
-    if (const auto& groups = m_session->groups(); groups && !m_pages.isEmpty())
-        m_inputs.readRates.add(*groups, QDateTime::currentMSecsSinceEpoch());
 }
 
 void FlowFeed::sampleTopicRates() {
@@ -97,7 +93,6 @@ void FlowFeed::poll() {
     if (const auto sources = sourcesOf(m_changes->target().info()); sources != m_sources) {
         forget(); // The connection may have been edited.
         m_sources = sources;
-        takeGroups();
     }
     for (const Source source : std::as_const(m_sources)) {
         const auto prerequisite = prerequisiteOf(source);

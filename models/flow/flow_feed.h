@@ -37,7 +37,6 @@ signals:
 
 private:
     FlowFeed(session::ClusterSession* session, changes::ChangeService* changes);
-    void takeGroups();
     void sampleTopicRates();
     void poll();
     void start(Source source);

@@ -65,6 +65,7 @@ Graph GraphBuilder::build() {
             topicNode(topic.name, -1);
     }
     addUnknownProducers();
+    addProblems();
     finish();
     return std::move(m_graph);
 }

@@ -40,6 +40,10 @@ private:
     void addGroupEdges(int node, const session::Group& group);
     void describeLag(Node& node, const session::Group& group) const;
 
+    // graph_problems.cpp
+    /// Adds what the records of problems say to the nodes of groups and topics.
+    void addProblems();
+
     // graph_writers.cpp
     void addObservedWrites();
     int ownerOfClient(const ObservedWrite& write, const QHash<QString, QSet<int>>& readersByClientId) const;
@@ -59,6 +63,7 @@ private:
     QHash<QString, int> m_nodeOfTransactionalId;
     QHash<QString, int> m_ownerOfInternalTopic;
     QHash<QString, int> m_mirrorOfCopy;
+    QSet<int> m_nodesWithVerdict; ///< Their warning is their group's, and not that of a connector or a query.
     QSet<QString> m_mirrorTopics; ///< MirrorMaker's own.
     QHash<std::pair<int, int>, int> m_edgeOfEnds;
     QHash<int, QString> m_partitionTexts; ///< Translating "3 partitions" for each of many topics would be slow.

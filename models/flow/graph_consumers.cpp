@@ -1,6 +1,7 @@
 // Applications and groups, and the edges from the topics that they read.
 #include "models/base/format.h"
 #include "models/flow/graph_builder.h"
+#include "models/flow/read_rates.h"
 #include "models/flow/text.h"
 
 namespace models::flow {
@@ -65,13 +66,17 @@ void GraphBuilder::addGroups() {
                             .group = group.id});
             m_nodeOfGroup.insert(group.id, node);
         }
+        const bool hadProblem = !m_graph.nodes[node].problem.isEmpty();
         describeLag(m_graph.nodes[node], group);
+        if (!hadProblem && !m_graph.nodes[node].problem.isEmpty())
+            m_nodesWithVerdict.insert(node);
         addGroupEdges(node, group);
     }
 }
 
 void GraphBuilder::addGroupEdges(int node, const session::Group& group) {
     const auto& partitions = group.partitions;
+    const auto* record = m_inputs.timeline && !group.error ? m_inputs.timeline->groupOf(group.id) : nullptr;
     for (qsizetype next = 0; next < partitions.size();) {
         const QString& topic = partitions[next].partition.topic;
         FigureSum lag;
@@ -88,8 +93,8 @@ void GraphBuilder::addGroupEdges(int node, const session::Group& group) {
         edge->lag = lag.total();
         if (group.lagCertainty.kind == Certainty::Kind::Stale)
             edge->lag.certainty = weakest(edge->lag.certainty, group.lagCertainty);
-        else
-            edge->rate = m_inputs.readRates.rate(group.id, topic);
+        else if (record != nullptr)
+            edge->rate = readRateOf(*record, topic);
     }
     for (const auto& subtopology : group.topology) {
         for (const auto& topic : subtopology.reads)

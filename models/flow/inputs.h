@@ -4,9 +4,13 @@
 #include "models/applications/application.h"
 #include "models/connect/connect_queries.h"
 #include "models/flow/graph.h"
-#include "models/flow/read_rates.h"
 #include "models/ksql/catalog.h"
 #include "models/mirrors/mirror_flow.h"
+#include "models/timeline/problem.h"
+
+namespace models::timeline {
+struct Timeline;
+}
 
 namespace models::flow {
 
@@ -56,7 +60,8 @@ struct Inputs {
     QString clusterId;
     bool isQuorumLost = false;
     qint64 nowMs = 0;
-    ReadRates readRates;
+    std::shared_ptr<const timeline::Timeline> timeline; ///< Null after a single look, which cannot measure reading.
+    QList<timeline::Problem> problems;                  ///< The open ones.
     /// The topics' rates in each of the last few seconds, except those that were zero. A snapshot's own rate covers
     /// only one second, so it would disagree with the edges around it.
     QList<QHash<QString, double>> recentTopicRates;

@@ -1,5 +1,7 @@
 #include "models/flow/read_rates.h"
 
+#include <set>
+
 namespace models::flow {
 
 namespace {
@@ -11,56 +13,62 @@ constexpr qint64 kSilenceMs = 45'000;
 /// The members of a group commit at different moments, so a shorter span would count some of them and not others.
 constexpr qint64 kShortestSpanMs = 4000;
 
-} // namespace
+using CommitTrails = QList<const timeline::Trail*>;
 
-void ReadRates::add(const session::GroupsSnapshot& groups, qint64 nowMs) {
-    const auto before = std::exchange(m_histories, {});
-    const bool continues = nowMs >= m_nowMs && nowMs - m_nowMs < kSilenceMs;
-    m_nowMs = nowMs;
-    for (const auto& group : groups.groups) {
-        if (group.error || group.lagCertainty.kind == Certainty::Kind::Stale)
-            continue;
-        for (const auto& each : group.partitions) {
-            History& history = m_histories[{group.id, each.partition.topic}];
-            history.sinceMs = nowMs;
-            history.sum += std::max<qint64>(each.committed, 0);
-            history.partitions += each.committed >= 0 ? 1 : 0;
-            history.isCaughtUp = history.isCaughtUp && each.lag == 0 && each.lagCertainty.isUpperBound();
+/// The times of the commits that span the last window, oldest first.
+QList<qint64> recentCommitsMs(const CommitTrails& trails, qint64 sinceMs) {
+    qint64 lastMs = 0;
+    for (const auto* trail : trails)
+        lastMs = std::max(lastMs, trail->stillSinceMs());
+    std::set<qint64> all;
+    for (const auto* trail : trails) {
+        const auto& points = trail->points;
+        for (qsizetype i = points.size() - 1; i > 0 && points[i].timeMs > sinceMs; --i) {
+            if (points[i].offset == points[i - 1].offset)
+                continue;
+            all.insert(points[i].timeMs);
+            if (lastMs - points[i].timeMs > kRateWindowMs)
+                break;
         }
     }
-    for (auto it = m_histories.begin(); continues && it != m_histories.end(); ++it)
-        if (const auto old = before.constFind(it.key()); old != before.constEnd())
-            advance(*it, *old);
+    QList<qint64> times(all.begin(), all.end());
+    while (times.size() > 2 && lastMs - times.at(1) > kRateWindowMs)
+        times.removeFirst();
+    return times;
 }
 
-void ReadRates::advance(History& history, const History& before) const {
-    // A rewind, or the first commit in a partition, is not reading.
-    if (history.partitions != before.partitions || history.sum < before.sum)
-        return;
-    history.sinceMs = before.sinceMs;
-    history.commits = before.commits;
-    if (history.sum > before.sum)
-        history.commits.append({m_nowMs, history.sum});
-    while (history.commits.size() > 2 && m_nowMs - history.commits.at(1).atMs > kRateWindowMs)
-        history.commits.removeFirst();
-}
+} // namespace
 
-double ReadRates::rate(const QString& group, const QString& topic) const {
-    const auto history = m_histories.constFind({group, topic});
-    if (history == m_histories.constEnd() || history->partitions == 0)
+double readRateOf(const timeline::GroupRecord& group, const QString& topic) {
+    CommitTrails trails;
+    qint64 sinceMs = group.resumedMs;
+    bool isCaughtUp = true;
+    for (const timeline::Progress& progress : group.partitions) {
+        if (progress.partition.topic != topic)
+            continue;
+        isCaughtUp = isCaughtUp && progress.lag == 0;
+        if (!progress.hasCommit)
+            continue;
+        trails.append(&progress.commits);
+        sinceMs = std::max({sinceMs, progress.commits.firstMs(), progress.commits.observedFromMs});
+    }
+    if (trails.isEmpty())
         return -1;
-    const auto& commits = history->commits;
-    const qint64 silentMs = m_nowMs - (commits.isEmpty() ? history->sinceMs : commits.last().atMs);
-    const qint64 spanMs = commits.isEmpty() ? 0 : commits.last().atMs - commits.first().atMs;
+    const QList<qint64> commitsMs = recentCommitsMs(trails, sinceMs);
+    const qint64 silentMs = group.nowMs - (commitsMs.isEmpty() ? sinceMs : commitsMs.last());
+    const qint64 spanMs = commitsMs.isEmpty() ? 0 : commitsMs.last() - commitsMs.first();
     if (spanMs < kShortestSpanMs)
-        return silentMs >= (history->isCaughtUp ? kShortestSpanMs : kSilenceMs) ? 0 : -1;
-    const qint64 intervalMs = spanMs / (commits.size() - 1);
+        return silentMs >= (isCaughtUp ? kShortestSpanMs : kSilenceMs) ? 0 : -1;
+    const qint64 intervalMs = spanMs / (commitsMs.size() - 1);
     if (silentMs >= std::max(kSilenceMs, 3 * intervalMs))
         return 0;
     // The next commit is overdue, so the old rate no longer holds.
     if (silentMs > 3 * intervalMs + kShortestSpanMs)
-        return history->isCaughtUp ? 0 : -1;
-    return static_cast<double>(commits.last().sum - commits.first().sum) * 1000 / static_cast<double>(spanMs);
+        return isCaughtUp ? 0 : -1;
+    double read = 0;
+    for (const auto* trail : std::as_const(trails))
+        read += trail->at(commitsMs.last()) - trail->at(commitsMs.first());
+    return read * 1000 / static_cast<double>(spanMs);
 }
 
 } // namespace models::flow

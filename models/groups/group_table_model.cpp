@@ -7,6 +7,7 @@
 #include "models/groups/text.h"
 #include "models/groups/verdict_text.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
 
 #include <QDateTime>
 #include <QMap>
@@ -41,6 +42,23 @@ QString partitionVerdictText(const GroupPartitionRow& row) {
         QDateTime::currentMSecsSinceEpoch() - verdict.sinceMs > kSameDayMs)
         return verdict.text;
     return Text::tr("%1 since %2").arg(verdict.text, zone::at(verdict.sinceMs).toString(QStringLiteral("HH:mm")));
+}
+
+/// The diagnosis's sentence while it agrees with the record, and then the start of the problem.
+QString reasonText(const Diagnosis& diagnosis, const timeline::Problem* problem, qint64 nowMs) {
+    constexpr qint64 kWithinDayMs = 20 * 3'600'000LL;
+    if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
+        return diagnosis.headline();
+    QString sentence = sentenceOf(*problem);
+    if (problem->recoveringSinceMs > 0)
+        sentence = Text::tr("The group seems to be recovering.");
+    else if (nameOf(diagnosis.progress().cause) == problem->cause)
+        sentence = diagnosis.progress().sentence;
+    const QString start = nowMs - problem->startMs > kWithinDayMs ? format::dayAndClock(problem->startMs, false)
+                                                                  : zone::at(problem->startMs).toString(QStringLiteral("HH:mm"));
+    const QString since =
+        problem->beganEarlier ? Text::tr("The problem began before %1.") : Text::tr("The problem began at %1.");
+    return sentence + u' ' + since.arg(start);
 }
 
 QString assignmentText(const QList<client::TopicPartition>& partitions) {
@@ -78,8 +96,25 @@ QString stateText(const Group& group) {
     return group.lagCertainty.kind == Certainty::Kind::Stale ? qualifiedShort(text, group.lagCertainty) : text;
 }
 
-QString diagnosedVerdict(const Group& group, const Diagnosis& diagnosis) {
-    const Cause cause = diagnosis.cause();
+const timeline::Problem* problemOf(const ClusterSession& session, const QString& group, const QString& topic) {
+    const auto* problem = session.problems()->find(timeline::Problem::Kind::Stalled, group);
+    const bool concernsTopic = problem != nullptr && (topic.isEmpty() || std::ranges::count(problem->partitions, topic, &client::TopicPartition::topic) > 0);
+    return concernsTopic ? problem : nullptr;
+}
+
+Cause shownCause(const Diagnosis& diagnosis, const timeline::Problem* problem) {
+    // Without fresh figures, the record says only what was last seen.
+    if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
+        return diagnosis.cause();
+    for (int number = 0; number < static_cast<int>(Cause::Expired); ++number) {
+        if (const auto cause = static_cast<Cause>(number); nameOf(cause) == problem->cause)
+            return cause;
+    }
+    return diagnosis.cause();
+}
+
+QString diagnosedVerdict(const Group& group, const Diagnosis& diagnosis, const timeline::Problem* problem) {
+    const Cause cause = shownCause(diagnosis, problem);
     if (isAlarming(cause))
         return causeText(cause);
     if (group.isReplay || group.readsNothing() || (diagnosis.topic.isEmpty() && group.judgement.isPastEnd()))
@@ -111,13 +146,16 @@ void GroupTableModel::show(ClusterSession* session) {
     if (!session->groups())
         return;
     auto* diagnoser = diagnosis::Diagnoser::of(session);
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     QList<GroupRow> all;
     all.reserve(session->groups()->groups.size());
     for (const auto& group : session->groups()->groups) {
         const auto summary = diagnoser->summary(group.id);
+        const auto* problem = problemOf(*session, group.id);
+        const bool isMuted = problem != nullptr && problem->isMuted(nowMs);
         const bool showsError = group.error && !isAlarming(summary->cause());
-        all.append({group, summary->cause(), diagnosedVerdict(group, *summary),
-                    showsError ? group.error->why : summary->headline()});
+        all.append({group, shownCause(*summary, problem), diagnosedVerdict(group, *summary, problem),
+                    showsError ? group.error->why : reasonText(*summary, problem, nowMs), isMuted});
     }
     setRows(all);
 }
@@ -130,6 +168,8 @@ QVariant GroupTableModel::cellOf(const GroupRow& diagnosed, int column, int role
     const Group& row = diagnosed.group;
     switch (role) {
     case StateRole:
+        if (diagnosed.isMuted)
+            return QStringLiteral("off");
         return row.judgement.isPastEnd() && !isAlarming(diagnosed.cause) ? QStringLiteral("warning")
                                                                          : stateOf(diagnosed.cause);
     case Qt::ToolTipRole:

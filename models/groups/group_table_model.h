@@ -9,21 +9,33 @@ namespace models::session {
 class ClusterSession;
 }
 
+namespace models::timeline {
+struct Problem;
+}
+
 namespace models::groups {
 
+/// The cause to show for a group. While it has an open problem, that is the record's, which does not follow each wave
+/// of traffic. `problem` may be null.
+diagnosis::Cause shownCause(const diagnosis::Diagnosis& diagnosis, const timeline::Problem* problem);
 /// The one word for a group on every page: "stalled", "slow member", "no offsets".
-QString diagnosedVerdict(const session::Group& group, const diagnosis::Diagnosis& diagnosis);
+QString diagnosedVerdict(const session::Group& group, const diagnosis::Diagnosis& diagnosis,
+                         const timeline::Problem* problem = nullptr);
+/// The group's open problem with its progress, or null. With a topic, only one that concerns that topic.
+const timeline::Problem* problemOf(const session::ClusterSession& session, const QString& group,
+                                   const QString& topic = {});
 
 struct GroupRow {
     session::Group group;
     diagnosis::Cause cause = diagnosis::Cause::Unknown;
     QString verdict;
     QString headline;
+    bool isMuted = false;
     bool operator==(const GroupRow&) const = default;
 };
 
 /// Columns: id, protocol, state, members, partitions (with offsets), lag, behind (the same in time), trend (per
-/// second), verdict, reason (the diagnosis), assignor, coordinator. StateRole is that of the diagnosis.
+/// second), verdict, reason (the diagnosis), assignor, coordinator. StateRole is that of shownCause().
 class GroupTableModel : public SnapshotTableModel<GroupRow> {
     Q_OBJECT
 public:

@@ -5,7 +5,8 @@
 namespace models::metrics {
 namespace {
 
-/// The texts are those of models/session and of Services::addLocalEvent. ui_shell_test compares them with the sources.
+/// The texts are those of models/session, of the judge's events and of Services::addLocalEvent. ui_shell_test compares
+/// them with the sources.
 StoredWording makeEventWording() {
     StoredWording wording;
     wording.add("Events", {{"%1 more", "i", 'l'},
@@ -67,6 +68,24 @@ StoredWording makeEventWording() {
                                       {"group no longer visible"},
                                       {"topic visible again"},
                                       {"group visible again"}});
+    wording.add("ProblemEvents", {{"group stalled"},
+{"group no longer stalled"},
+{"group stopped"},
+{"group no longer stopped"},
+{"group falling behind"},
+{"group no longer behind"},
+{"group keeps rebalancing"},
+{"group no longer keeps rebalancing"},
+{"messages expired unread"},
+{"messages no longer expire unread"},
+{"topic went silent"},
+{"topic no longer silent"},
+{"connector failed"},
+{"connector no longer failed"},
+{"dead letters waiting"},
+{"dead letters no longer waiting"},
+{"backup needs attention"},
+{"backup no longer needs attention"}});
     wording.add("HealthEvidence",
                 {{"%1 of its %2 voters do not answer", "ii"}, {"the brokers cannot reach an active controller"}});
     // These say why the cluster was lost, and how a node's process ended.

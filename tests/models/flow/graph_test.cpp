@@ -1,4 +1,5 @@
 // The graph that made-up snapshots give, and the part of it that is shown.
+#include "models/flow/read_rates.h"
 #include "models/flow/selection.h"
 #include "models/flow/sources.h"
 #include "tests/models/flow/made_up_cluster.h"
@@ -230,13 +231,12 @@ private slots:
     }
 
     void measuresReadingFromCommitToCommit() {
-        MadeUpCluster cluster;
-        auto& partition = cluster.addGroup(u"g"_s, {u"t"_s}, 5).partitions[0];
-        ReadRates rates;
-        const auto at = [&](int second, qint64 committed) {
-            partition.committed = committed;
-            rates.add(cluster.groups, 1'000'000 + second * 1000);
-            return rates.rate(u"g"_s, u"t"_s);
+        models::timeline::GroupRecord group;
+        group.partitions = {{.partition = {u"t"_s, 0}, .hasCommit = true, .lag = 5}};
+        const auto at = [&group](int second, qint64 committed) {
+            group.nowMs = 1'000'000 + second * 1000;
+            group.partitions[0].commits.note(group.nowMs, committed);
+            return readRateOf(group, u"t"_s);
         };
         // It reads 100 messages a second, and commits every five seconds.
         for (int second = 2; second < 10; ++second)
@@ -246,6 +246,21 @@ private slots:
         QCOMPARE(at(120, 9500), -1.0);
         QCOMPARE(at(145, 9500), 0.0);
         QCOMPARE(at(146, 0), -1.0); // A rewind.
+    }
+
+    void showsRecordedProblemsUnlessTheyAreMuted() {
+        using models::timeline::Problem;
+        MadeUpCluster cluster;
+        cluster.addTopic(u"t"_s, 0);
+        cluster.addFallingGroup(u"slow"_s, u"t"_s);
+        auto inputs = cluster.inputs();
+        inputs.problems = {{.kind = Problem::Kind::Behind, .subject = u"slow"_s, .startMs = 1000},
+                           {.kind = Problem::Kind::Silent, .subject = u"t"_s, .startMs = 1000}};
+        QCOMPARE(problemsOf(buildGraph(inputs)).size(), 2);
+        QVERIFY(nodeOf(buildGraph(inputs), u"group:slow"_s).details.contains(u"It began on"));
+        for (auto& problem : inputs.problems)
+            problem.mutedUntilMs = Problem::kUntilItChanges;
+        QCOMPARE(problemsOf(buildGraph(inputs)).size(), 0);
     }
 
     void showsWhatIsUpstreamAndDownstream() {

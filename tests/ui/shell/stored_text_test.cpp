@@ -75,6 +75,7 @@ private slots:
             return textsOf(u"models/session/event_diff.cpp"_s, "Events",
                            u"^(broker %1|brokers %1 and %2|%n \\w+\\(s\\)|%1, %2, %3)$|u2192"_s) +
                    textsOf(u"models/session/visibility_tracker.cpp"_s, "VisibilityTracker", u"^$"_s) +
+                   textsOf(u"models/diagnosis/judge_events.cpp"_s, "ProblemEvents", u"^$"_s) +
                    textsOf(u"models/workbench/services_local.cpp"_s, "models::workbench::Services", u"^$"_s) +
                    QStringList{
                        QCoreApplication::translate("models::Reason", "the broker at %1 is not responding")
@@ -103,11 +104,15 @@ private slots:
                                       .arg(u"billing"_s, behind);
             return textsOf(u"models/alerts/reading.cpp"_s, "Alerts", composed) +
                    textsOf(u"models/alerts/group_reading.cpp"_s, "Alerts", composed) +
+                   textsOf(u"models/alerts/problem_reading.cpp"_s, "Alerts", composed + u"|for %1$"_s) +
+                   textsOf(u"models/alerts/topic_reading.cpp"_s, "Alerts", composed) +
                    textsOf(u"models/alerts/connect_checks.cpp"_s, "Alerts", composed) +
                    QStringList{
                        alert("%1. Also affected: %2").arg(about, alert("%1 and %2 more").arg(u"a, b, c"_s, u"2"_s)),
                        alert("The group is %1 behind").arg(format::duration(97'200'000)),
                        alert("The group is %1 behind").arg(format::duration(90'000)),
+                       alert("The topic has had no message for %1").arg(format::duration(300'000)),
+                       alert("%1 expired before the group read them").arg(many),
                        alert("Brokers %1 are down").arg(u"1, 2"_s),
                        alert("No member reads partition %2 of %1, with %3 unread").arg(u"orders"_s, u"3"_s, many),
                        alert("Broker %1 is %2% full, with %3 free in %4")
