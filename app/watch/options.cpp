@@ -70,8 +70,9 @@ Result<QList<Rule>> chosenRules(const Arguments& given, const client::ClientConf
     if (given.has(u"no-alerts"_s)) {
         const auto isGiven = [&given](Kind kind) { return hasSubject(kind) && given.has(nameOf(kind)); };
         if (given.has(u"only"_s) || std::ranges::any_of(kKinds, isGiven))
-            return badOption("--no-alerts",
-                             u"it cannot be combined with --only, --lag, --stalled, --stopped, --expired or --silent"_s);
+            return badOption(
+                "--no-alerts",
+                u"it cannot be combined with --only, --lag, --stalled, --stopped, --expired or --silent"_s);
         return {};
     }
     const bool hasConnect = !connect::connectClustersOf(config).isEmpty();

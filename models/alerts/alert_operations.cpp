@@ -34,17 +34,18 @@ QList<operations::Parameter> ruleParameters(bool required) {
     QStringList kinds;
     for (const auto kind : kKinds)
         kinds.append(nameOf(kind));
-    return {{.name = u"alert"_s,
-             .help = Text::tr("The kind of alert."),
-             .positional = true,
-             .required = required,
-             .choices = kinds},
-            {.name = u"group"_s,
-             .help = Text::tr("The group of a lag, stalled, stopped or expired alert. In its name, * matches any text."),
-             .completion = operations::Parameter::Names::Groups},
-            {.name = u"topic"_s,
-             .help = Text::tr("The topic of a silent alert. In its name, * matches any text."),
-             .completion = operations::Parameter::Names::Topics}};
+    return {
+        {.name = u"alert"_s,
+         .help = Text::tr("The kind of alert."),
+         .positional = true,
+         .required = required,
+         .choices = kinds},
+        {.name = u"group"_s,
+         .help = Text::tr("The group of a lag, stalled, stopped or expired alert. In its name, * matches any text."),
+         .completion = operations::Parameter::Names::Groups},
+        {.name = u"topic"_s,
+         .help = Text::tr("The topic of a silent alert. In its name, * matches any text."),
+         .completion = operations::Parameter::Names::Topics}};
 }
 
 Result<Rule> namedRule(const operations::Arguments& arguments) {
@@ -73,7 +74,7 @@ QStringList ruleWords(const Rule& rule) {
 
 QJsonObject ruleToJson(const Rule& rule) {
     QJsonObject json{{u"alert"_s, nameOf(rule.kind)}, {u"group"_s, rule.group},         {u"pattern"_s, rule.pattern},
-            {u"unit"_s, unitOf(rule)},       {u"threshold"_s, rule.threshold}, {u"forMs"_s, rule.forMs}};
+                     {u"unit"_s, unitOf(rule)},       {u"threshold"_s, rule.threshold}, {u"forMs"_s, rule.forMs}};
     if (watchesTopics(rule.kind))
         json.insert(u"topic"_s, rule.topic);
     return json;

@@ -44,15 +44,16 @@ Result<StoredAlerts> readAlerts(store::Connection& connection, const QString& ke
                              {key}));
     for (const auto& row : events)
         if (const auto kind = kindNamed(row[2].toString()))
-            stored.events.append({row[0].toString(),
-                                  row[1].toLongLong(),
-                                  {},
-                                  Rule{.group = {}, .kind = *kind, .pattern = row[8].toString()}.withSubject(row[3].toString()),
-                                  static_cast<Status>(row[4].toInt()),
-                                  std::nullopt,
-                                  rewordedAlert(row[5].toString()),
-                                  static_cast<Delivery>(row[6].toInt()),
-                                  row[7].toString()});
+            stored.events.append(
+                {row[0].toString(),
+                 row[1].toLongLong(),
+                 {},
+                 Rule{.group = {}, .kind = *kind, .pattern = row[8].toString()}.withSubject(row[3].toString()),
+                 static_cast<Status>(row[4].toInt()),
+                 std::nullopt,
+                 rewordedAlert(row[5].toString()),
+                 static_cast<Delivery>(row[6].toInt()),
+                 row[7].toString()});
     const auto webhooks = TRY(connection.query(
         "SELECT format, storage, heartbeat_ms, saved_ms FROM alert_webhook WHERE cluster_key=?", {key}));
     for (const auto& row : webhooks) {

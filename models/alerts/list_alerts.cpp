@@ -34,15 +34,15 @@ Result<operations::Answer> listRules(const operations::Arguments&, const operati
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     for (const auto& watched : stored.rules) {
         const auto& rule = watched.alert.rule();
-        rules.rows.append({rule.id(),
-                           {{nameOf(rule.kind)},
-                            groupCell(rule),
-                            hasLimit(rule.kind) ? countCell(rule.threshold) : operations::nullCell(),
-                            hasLimit(rule.kind) ? PlainCell{unitOf(rule)} : operations::nullCell(),
-                            {typedDuration(rule.forMs), static_cast<double>(rule.forMs)},
-                            watched.silencedUntilMs > nowMs ? operations::timeCell(watched.silencedUntilMs)
-                                                            : operations::nullCell(),
-                            topicCell(rule)}});
+        rules.rows.append(
+            {rule.id(),
+             {{nameOf(rule.kind)},
+              groupCell(rule),
+              hasLimit(rule.kind) ? countCell(rule.threshold) : operations::nullCell(),
+              hasLimit(rule.kind) ? PlainCell{unitOf(rule)} : operations::nullCell(),
+              {typedDuration(rule.forMs), static_cast<double>(rule.forMs)},
+              watched.silencedUntilMs > nowMs ? operations::timeCell(watched.silencedUntilMs) : operations::nullCell(),
+              topicCell(rule)}});
     }
     PlainTable webhooks{{{u"format"_s, Text::tr("Format")}, {u"heartbeat"_s, Text::tr("Heartbeat"), true}}};
     if (const auto& webhook = stored.webhook)

@@ -212,7 +212,8 @@ void Monitor::evaluate() {
         else if (watched.alert.rule().kind == Kind::Backup)
             watched.reading = m_backupChecks.reading(nowMs);
         else
-            watched.reading = problemReading(watched.alert, readingOf(watched.alert.rule(), *m_session, m_checks, nowMs), *m_session, nowMs);
+            watched.reading = problemReading(
+                watched.alert, readingOf(watched.alert.rule(), *m_session, m_checks, nowMs), *m_session, nowMs);
         for (auto& match : watched.matches) {
             match.silencedUntilMs = watched.silencedUntilMs;
             if (const auto status = advance(match, nowMs))

@@ -22,15 +22,15 @@ enum class Kind {
     Lag,
     Stalled,
     Stopped,
-    Expired, ///< Messages were deleted before a group read them.
-    Silent,  ///< A busy topic gets no messages.
+    Expired,     ///< Messages were deleted before a group read them.
+    Silent,      ///< A busy topic gets no messages.
     FailedTasks, ///< of Kafka Connect
     Backup
 };
 inline constexpr std::array kKinds{Kind::Unreachable, Kind::BrokersDown,     Kind::Quorum,  Kind::Offline,
                                    Kind::UnderMinIsr, Kind::UnderReplicated, Kind::Disk,    Kind::Certificate,
                                    Kind::Lag,         Kind::Stalled,         Kind::Stopped, Kind::Expired,
-                                   Kind::Silent, Kind::FailedTasks, Kind::Backup};
+                                   Kind::Silent,      Kind::FailedTasks,     Kind::Backup};
 
 constexpr bool watchesGroups(Kind kind) {
     return kind == Kind::Lag || kind == Kind::Stalled || kind == Kind::Stopped || kind == Kind::Expired;

@@ -61,8 +61,8 @@ QJsonArray alertsJson(const Monitor& monitor) {
     const auto add = [&alerts](const WatchedRule& watched) {
         const auto& rule = watched.alert.rule();
         QJsonObject json{{u"alert"_s, nameOf(rule.kind)},
-                               {u"status"_s, nameOf(watched.status())},
-                               {u"detail"_s, watched.reading.text}};
+                         {u"status"_s, nameOf(watched.status())},
+                         {u"detail"_s, watched.reading.text}};
         json = withText(json, watchesTopics(rule.kind) ? u"topic"_s : u"group"_s, rule.subject());
         alerts.append(withText(json, u"pattern"_s, rule.pattern));
     };

@@ -36,7 +36,7 @@ private:
     struct Look {
         qint64 atMs = 0;
         std::optional<timeline::Problem> problem = {};
-        bool isFine = false;    ///< With neither, nothing is known.
+        bool isFine = false;       ///< With neither, nothing is known.
         qint64 differsSinceMs = 0; ///< Since when the diagnosis has named another cause than the record.
     };
     static void conclude(Look& look, const Hearing& hearing, const timeline::GroupRecord& record,

@@ -15,7 +15,8 @@ Problem clusterProblem(const Hearing& hearing, Problem::Kind kind, bool isSevere
     constexpr qint64 kFirstLookMs = 5000;
     const qint64 resumedMs = hearing.timeline.resumedMs;
     const bool isAfterBreak = hearing.nowMs - hearing.timeline.nowMs > kFirstLookMs;
-    return {.kind = kind, .isSevere = isSevere, .beganEarlier = isAfterBreak || hearing.nowMs - resumedMs < kFirstLookMs};
+    return {
+        .kind = kind, .isSevere = isSevere, .beganEarlier = isAfterBreak || hearing.nowMs - resumedMs < kFirstLookMs};
 }
 
 void judgeConnection(const Hearing& hearing, const session::ClusterSession& session) {
@@ -89,7 +90,7 @@ void endOrphanedProblems(const Hearing& hearing, const session::ClusterSession& 
         bool isGone = false;
         if (problem.isOfGroup() && groups && !groups->pending)
             isGone = hearing.timeline.groupOf(problem.subject) == nullptr && groups->find(problem.subject) == nullptr &&
- (groups->completeness.isExact() || isLongUnseen);
+                     (groups->completeness.isExact() || isLongUnseen);
         else if (problem.kind == Problem::Kind::Silent && topics && !topics->pending)
             isGone = topics->find(problem.subject) == nullptr && (!session.hasLimitedAccess() || isLongUnseen);
         if (isGone)

@@ -66,7 +66,8 @@ void LossJudge::judge(const Hearing& hearing, const session::GroupsSnapshot& gro
                 continue;
             Offsets& lostUpTo = lostUpToOf(group.id, hearing.problems);
             const qint64 counted = lostUpTo.value(loss.partition);
-            const qint64 from = isOfPresentTopic(hearing.timeline, loss.partition, counted) ? std::max(counted, loss.from) : loss.from;
+            const qint64 from =
+                isOfPresentTopic(hearing.timeline, loss.partition, counted) ? std::max(counted, loss.from) : loss.from;
             if (loss.to <= from)
                 continue;
             lostUpTo.insert(loss.partition, loss.to);

@@ -150,7 +150,8 @@ bool hasLeftStandstill(const Problem& problem, const GroupRecord& record, qint64
         if (progress->lag < 0)
             return false;
         const timeline::Trail& commits = progress->commits;
-        return !hasWaitingMessages(record, *progress) || standingSinceMs(*progress) > std::max(movedAfterMs, commits.firstMs());
+        return !hasWaitingMessages(record, *progress) ||
+               standingSinceMs(*progress) > std::max(movedAfterMs, commits.firstMs());
     });
 }
 

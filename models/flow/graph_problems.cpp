@@ -45,7 +45,8 @@ void GraphBuilder::addProblems() {
     for (const Problem& problem : std::as_const(problems)) {
         if (!problem.isOfGroup() && problem.kind != Problem::Kind::Silent)
             continue;
-        if (const int node = (problem.isOfGroup() ? m_nodeOfGroup : m_nodeOfTopic).value(problem.subject, -1); node >= 0)
+        if (const int node = (problem.isOfGroup() ? m_nodeOfGroup : m_nodeOfTopic).value(problem.subject, -1);
+            node >= 0)
             addProblem(m_graph.nodes[node], problem, m_nodesWithVerdict.contains(node), m_inputs.nowMs);
     }
 }

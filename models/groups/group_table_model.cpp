@@ -54,8 +54,9 @@ QString reasonText(const Diagnosis& diagnosis, const timeline::Problem* problem,
         sentence = Text::tr("The group seems to be recovering.");
     else if (nameOf(diagnosis.progress().cause) == problem->cause)
         sentence = diagnosis.progress().sentence;
-    const QString start = nowMs - problem->startMs > kWithinDayMs ? format::dayAndClock(problem->startMs, false)
-                                                                  : zone::at(problem->startMs).toString(QStringLiteral("HH:mm"));
+    const QString start = nowMs - problem->startMs > kWithinDayMs
+                              ? format::dayAndClock(problem->startMs, false)
+                              : zone::at(problem->startMs).toString(QStringLiteral("HH:mm"));
     const QString since =
         problem->beganEarlier ? Text::tr("The problem began before %1.") : Text::tr("The problem began at %1.");
     return sentence + u' ' + since.arg(start);
@@ -98,7 +99,9 @@ QString stateText(const Group& group) {
 
 const timeline::Problem* problemOf(const ClusterSession& session, const QString& group, const QString& topic) {
     const auto* problem = session.problems()->find(timeline::Problem::Kind::Stalled, group);
-    const bool concernsTopic = problem != nullptr && (topic.isEmpty() || std::ranges::count(problem->partitions, topic, &client::TopicPartition::topic) > 0);
+    const bool concernsTopic =
+        problem != nullptr &&
+        (topic.isEmpty() || std::ranges::count(problem->partitions, topic, &client::TopicPartition::topic) > 0);
     return concernsTopic ? problem : nullptr;
 }
 

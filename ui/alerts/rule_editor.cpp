@@ -28,8 +28,9 @@ QString explanationOf(Kind kind) {
         return RuleEditor::tr("Fires when more than this many partitions have fewer in-sync replicas than "
                               "min.insync.replicas. They refuse writes with acks=all.");
     case Kind::Stalled:
-        return RuleEditor::tr("Fires when a group's consumers run or keep restarting, but get no further in a partition "
-                              "with unread messages.");
+        return RuleEditor::tr(
+            "Fires when a group's consumers run or keep restarting, but get no further in a partition "
+            "with unread messages.");
     case Kind::Stopped:
         return RuleEditor::tr("Fires when a group has unread messages in a partition that no member reads.");
     case Kind::Expired:
@@ -62,7 +63,8 @@ QString explanationOf(Kind kind) {
 /// In the order of RuleEditor::Scope.
 QStringList scopeTextsOf(Kind kind) {
     if (watchesTopics(kind))
-        return {RuleEditor::tr("one topic"), RuleEditor::tr("all topics"), RuleEditor::tr("topics that match a pattern")};
+        return {RuleEditor::tr("one topic"), RuleEditor::tr("all topics"),
+                RuleEditor::tr("topics that match a pattern")};
     return {RuleEditor::tr("one group"), RuleEditor::tr("all groups"), RuleEditor::tr("groups that match a pattern")};
 }
 
