@@ -52,6 +52,7 @@ QImage TimeChart::picture() {
     wide.m_plot->fit(kPlotSize);
     wide.m_lines = m_lines;
     wide.m_leftOut = m_leftOut;
+    wide.m_marks = m_marks;
     wide.m_showsTraces = m_showsTraces;
     wide.refresh();
     wide.m_legend->resize(kPlotSize.width(), wide.m_legend->sizeHint().height());

@@ -44,7 +44,7 @@ QRectF plateOf(const theme::Theme& t, const QString& text) {
 
 void paintStretches(QPainter* painter, const ChartPlot& plot, const ChartScene& scene) {
     const theme::Theme& t = theme::of(&plot);
-    for (const auto& stretch : scene.known) {
+    for (const auto& stretch : scene.watched) {
         const QRect area = areaOf(plot, stretch).toRect();
         painter->fillRect(area.left(), plot.plotRect().bottom() + kWatchedLineDrop, area.width(), 1, t.ink2);
     }
@@ -239,9 +239,15 @@ bool ChartScene::looksLike(const ChartScene& other, const QSize& size) const {
     const auto isSameLine = [&](const ChartPlot::Line& a, const ChartPlot::Line& b) {
         return a.colour == b.colour && std::ranges::equal(a.points, b.points, isSamePoint);
     };
-    constexpr auto kTextOfMark = &models::metrics::Mark::text;
-    return frameOf(*this) == frameOf(other) && std::ranges::equal(marks, other.marks, {}, kTextOfMark, kTextOfMark) &&
+    return frameOf(*this) == frameOf(other) && names == other.names && areSameMarks(marks, other.marks) &&
            std::ranges::equal(lines, other.lines, isSameLine);
+}
+
+bool areSameMarks(const QList<models::metrics::Mark>& a, const QList<models::metrics::Mark>& b) {
+    const auto shownOf = [](const models::metrics::Mark& mark) {
+        return std::tie(mark.timeMs, mark.text, mark.severity);
+    };
+    return std::ranges::equal(a, b, {}, shownOf, shownOf);
 }
 
 void paintScene(QPainter* painter, const ChartPlot& plot, const ChartScene& scene) {

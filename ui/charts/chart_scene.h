@@ -21,7 +21,8 @@ struct ChartScene {
     ValueScale scale{0, 0};
     QVector<ChartPlot::Line> lines;
     QStringList names; ///< Of the lines.
-    QList<Stretch> known;
+    QList<Stretch> known;   ///< Where a line is drawn.
+    QList<Stretch> watched; ///< The part of that which Samsa measured itself.
     QList<UnknownStretch> unknown;
     QList<models::metrics::Mark> marks;
     QString emptyText;  ///< It stands in the middle if nothing is known.
@@ -34,6 +35,8 @@ struct ChartScene {
     /// Whether the two give the same picture in a plot of this size, to the pixel.
     [[nodiscard]] bool looksLike(const ChartScene& other, const QSize& size) const;
 };
+
+bool areSameMarks(const QList<models::metrics::Mark>& a, const QList<models::metrics::Mark>& b);
 
 void paintScene(QPainter* painter, const ChartPlot& plot, const ChartScene& scene);
 /// A line at `timeMs`, and a box with the time, the marks near it, and the reason if nothing is known there.

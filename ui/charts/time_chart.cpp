@@ -117,6 +117,7 @@ void TimeChart::setTitle(const QString& title, Unit unit) {
     m_title = title;
     m_unit = unit;
     setAccessibleName(title);
+    m_describedMs = 0;
     refresh();
 }
 
@@ -157,6 +158,17 @@ void TimeChart::assignColours(const QList<ChartLine>& before) {
         m_colours.insert(line.name, colour);
         taken.insert(colour);
     }
+}
+
+void TimeChart::setMarks(const QList<models::metrics::Mark>& marks) {
+    if (areSameMarks(marks, m_marks))
+        return;
+    m_marks = marks;
+    refresh();
+}
+
+QRect TimeChart::plotRect() const {
+    return m_plot->plotRect();
 }
 
 QWidget* TimeChart::legend(int linesReserved) {
@@ -254,15 +266,21 @@ ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
     scene.time = time;
     scene.stepMs = models::metrics::columnStepMs(m_axis->spanMs(), columns);
     scene.unit = m_unit;
+    const qint64 untilMs = std::max(nowMs, time.toMs);
+    const bool hasOutside = !m_showsTraces && !traces().traces().lines.isEmpty();
     QList<QVector<ChartPoint>> points;
+    QList<QVector<ChartPoint>> ownPoints;
     for (const auto& line : m_lines) {
-        points.append(pointsOf(m_past->cut(line.key, time.fromMs, time.toMs, columns), std::max(nowMs, time.toMs)));
+        points.append(pointsOf(m_past->cut(line.key, time.fromMs, time.toMs, columns), untilMs));
+        if (hasOutside)
+            ownPoints.append(pointsOf(m_past->ownCut(line.key, time.fromMs, time.toMs, columns), untilMs));
         scene.lines.append({points.last(), colourOf(line.name)});
         scene.names.append(line.name);
     }
     scene.scale = scaleFor(highestToShow(points, m_axis->spanMs(), scene.stepMs), m_unit,
                            m_unit == m_scene->unit ? m_scene->scale : ValueScale{0, 0});
     scene.known = drawnStretches(points);
+    scene.watched = hasOutside || m_showsTraces ? drawnStretches(ownPoints) : scene.known;
     if (scene.known.isEmpty()) {
         scene.emptyText = m_past->isLoading() ? tr("Loading history…") : m_emptyText;
     } else {
@@ -270,12 +288,15 @@ ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
         const qint64 lastMs = scene.known.last().toMs;
         const qint64 outsideStepMs = traces().traces().grid.stepMs;
         const qint64 delayMaxMs = models::metrics::MetricsStore::kCurrentMs + outsideStepMs;
-        const qint64 untilMs = nowMs - lastMs <= delayMaxMs ? std::min(lastMs, time.toMs) : time.toMs;
-        for (const auto& stretch : stretchesOutside(scene.known, {time.fromMs, untilMs}))
+        const qint64 dueMs = nowMs - lastMs <= delayMaxMs ? std::min(lastMs, time.toMs) : time.toMs;
+        for (const auto& stretch : stretchesOutside(scene.known, {time.fromMs, dueMs}))
             if (stretch.toMs - stretch.fromMs > outsideStepMs) // Otherwise it only lies before Prometheus's next point.
                 scene.unknown.append(explain(stretch));
     }
     scene.marks = m_past->marks(time.fromMs, time.toMs);
+    std::ranges::copy_if(m_marks, std::back_inserter(scene.marks),
+                         [&time](const auto& mark) { return time.contains(mark.timeMs); });
+    std::ranges::stable_sort(scene.marks, {}, &models::metrics::Mark::timeMs);
     if (!m_axis->isLive() && !m_forPicture)
         scene.pausedText = tr("paused at %1; press Home for live view").arg(momentLabel(time.toMs, nowMs));
     if (!m_showsTraces) {
@@ -377,10 +398,6 @@ void TimeChart::paintOver(QPainter* painter) {
 
 // ---------------------------------------------------------------------------------------------------------------------
 // Pointer and keys
-
-QRect TimeChart::plotRect() const {
-    return m_plot->plotRect();
-}
 
 void TimeChart::resizeEvent(QResizeEvent* event) {
     m_plot->setGeometry(rect());

@@ -1,6 +1,6 @@
 #pragma once
-// Lines over time, from the series of a MetricsStore. The time axis is solid where a line has values, and the other
-// stretches are hatched. Marks say what happened.
+// Lines over time, from the series of a MetricsStore. The time axis is solid where Samsa watched, and stretches
+// without values are hatched. Marks say what happened.
 //
 //     auto* chart = new TimeChart(tr("Messages per second"), Unit::MessagesPerSecond, session->metrics(), axis, card);
 //     card->body()->addWidget(chart, 1);
@@ -49,6 +49,8 @@ public:
     /// no line, and do not count in the line of an othersKey().
     void setLines(const QList<ChartLine>& lines, const QList<models::metrics::SeriesKey>& leftOut = {});
     [[nodiscard]] const QList<ChartLine>& lines() const { return m_lines; }
+    /// Marks that only this chart has, beside those of the store.
+    void setMarks(const QList<models::metrics::Mark>& marks);
     /// The lines with their values, which are the newest or those under the cursor. Place it once, below the chart. It
     /// keeps the height of `linesReserved` lines. Without a legend, the values stand beside the cursor.
     [[nodiscard]] QWidget* legend(int linesReserved = 1);
@@ -129,6 +131,7 @@ private:
     ChartLegend* m_legend;
     QList<ChartLine> m_lines;
     QList<models::metrics::SeriesKey> m_leftOut;
+    QList<models::metrics::Mark> m_marks;
     QHash<QString, int> m_colours;
     const std::unique_ptr<ChartScene> m_scene; ///< What is drawn.
     QString m_emptyText;

@@ -174,8 +174,8 @@ QWidget* StatusView::makeTasks() {
     legend->setContentsMargins(theme::kGap, 0, 0, 0);
     legend->addWidget(m_lag->legend());
     legend->addStretch(1);
-    layout->addLayout(legend);
     layout->addWidget(m_lag, 1);
+    layout->addLayout(legend);
     return column;
 }
 

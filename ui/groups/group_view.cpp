@@ -253,7 +253,7 @@ void GroupView::refresh() {
         card->setVisible(shown != nullptr);
     if (shown != nullptr) {
         m_diagnosisCard->showDiagnosis(m_diagnosis);
-        m_ratesCard->showRates(m_diagnosis, diagnoser->rates(shown->id));
+        m_ratesCard->showRates(m_diagnosis, *m_session->timeline());
         showMembers(*shown);
     }
     showPartitions();

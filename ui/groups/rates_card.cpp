@@ -1,19 +1,53 @@
 #include "ui/groups/rates_card.h"
 
-#include "models/base/format.h"
+#include "models/timeline/timeline.h"
+#include "ui/charts/period_choice.h"
 #include "ui/charts/time_chart.h"
 #include "ui/widgets/fields.h"
 
-#include <QStackedWidget>
-
 namespace ui::groups {
 
-using namespace Qt::StringLiterals;
+using models::metrics::Mark;
+using models::timeline::Jump;
 
 namespace {
 
-models::metrics::SeriesKey rateSeries(bool written) {
-    return {models::metrics::Quantity::MessagesPerSecond, models::metrics::Scope::Group, written ? u"in"_s : u"out"_s};
+constexpr int kLagChoice = 1;
+constexpr int kRatesPlotHeight = 150;
+constexpr int kRoomyRatesWidth = 680;
+
+Mark markOfJump(const Jump& jump) {
+    switch (jump.kind) {
+    case Jump::Kind::Reset:
+        return {jump.timeMs, {}, RatesCard::tr("offsets reset"), 0};
+    case Jump::Kind::Skip:
+        return {jump.timeMs, {}, RatesCard::tr("messages skipped"), 1};
+    case Jump::Kind::Expired:
+        return {jump.timeMs, {}, RatesCard::tr("messages expired"), 2};
+    }
+    std::unreachable();
+}
+
+QList<Mark> marksOfGroup(const models::diagnosis::Diagnosis& diagnosis, const models::timeline::Timeline& timeline) {
+    QList<Mark> marks;
+    for (const auto& finding : diagnosis.findings) {
+        const bool hasJumps = finding.cause == models::diagnosis::Cause::Expired;
+        if (isAlarming(finding.cause) && finding.sinceMs > 0 && !hasJumps)
+            marks.append({finding.sinceMs, {}, causeText(finding.cause), stateOf(finding.cause) == u"error" ? 2 : 1});
+    }
+    const auto* record = timeline.groupOf(diagnosis.group);
+    if (record == nullptr)
+        return marks;
+    const Jump* marked = nullptr;
+    for (const auto& jump : record->jumps) {
+        const bool isShown = diagnosis.topic.isEmpty() || jump.partition.topic == diagnosis.topic;
+        const bool isMarked = marked != nullptr && marked->timeMs == jump.timeMs && marked->kind == jump.kind;
+        if (!isShown || isMarked) // Partitions that jump together get one mark.
+            continue;
+        marks.append(markOfJump(jump));
+        marked = &jump;
+    }
+    return marks;
 }
 
 } // namespace
@@ -21,84 +55,59 @@ models::metrics::SeriesKey rateSeries(bool written) {
 RatesCard::RatesCard(const models::metrics::MetricsStore* measured, QWidget* parent)
     : Card(parent)
     , m_measured(measured)
-    , m_rates(new models::metrics::MetricsStore(this))
     , m_axis(new charts::TimeAxis(this))
-    , m_charts(new QStackedWidget(this))
-    , m_rateChart(new charts::TimeChart(tr("Written and read"), charts::Unit::MessagesPerSecond, m_rates, m_axis, this))
-    , m_lagChart(new charts::TimeChart(tr("Lag"), charts::Unit::Messages, measured, m_axis, this)) {
-    m_rateChart->setLines({{tr("written"), rateSeries(true)}, {tr("read"), rateSeries(false)}});
-    m_rateChart->setEmptyText(tr("No rates have been measured yet."));
-    m_lagChart->setEmptyText(tr("No data for this period."));
-    m_charts->addWidget(m_rateChart);
-    m_charts->addWidget(m_lagChart);
-    auto* choice = new widgets::SegmentedChoice({tr("Rates"), tr("Lag")}, this);
-    choice->setAccessibleName(tr("Chart"));
-    m_legend = m_rateChart->legend();
-    m_rateMenu = m_rateChart->menuButton();
-    m_lagMenu = m_lagChart->menuButton();
-    for (auto* widget : std::initializer_list<QWidget*>{m_legend, choice, m_rateMenu, m_lagMenu})
-        head()->addWidget(widget);
-    m_charts->setMinimumHeight(theme::scaled(this, 110));
-    body()->addWidget(m_charts, 1);
-    connect(choice, &widgets::SegmentedChoice::chosen, this, [this](int index) {
-        m_charts->setCurrentIndex(index);
-        showHead();
-    });
-    showHead();
+    , m_period(new charts::PeriodChoice(m_axis, this))
+    , m_choice(new widgets::SegmentedChoice({tr("Rates"), tr("Lag")}, this))
+    , m_chart(new charts::TimeChart({}, charts::Unit::MessagesPerSecond, measured, m_axis, this)) {
+    m_choice->setAccessibleName(tr("Chart"));
+    m_chart->setEmptyText(tr("No data for this period."));
+    m_chart->setMinimumHeight(theme::scaled(this, kRatesPlotHeight));
+    head()->addWidget(m_period);
+    head()->addWidget(m_choice);
+    head()->addWidget(m_chart->menuButton());
+    body()->addWidget(m_chart, 1);
+    body()->addWidget(m_chart->legend());
+    m_period->setCompact(true);
+    connect(m_choice, &widgets::SegmentedChoice::chosen, this, &RatesCard::showChosen);
+    showChosen();
 }
 
-bool RatesCard::showsLag() const {
-    return m_charts->currentWidget() == m_lagChart;
+void RatesCard::showChosen() {
+    using namespace models::metrics;
+    QList<charts::ChartLine> lines;
+    if (m_choice->current() == kLagChoice) {
+        setTitle(tr("Lag"));
+        m_chart->setTitle(tr("Lag of %1").arg(m_group), charts::Unit::Messages);
+        lines = {{tr("unread messages in all topics"), {Quantity::Lag, Scope::Group, m_group}}};
+    } else {
+        setTitle(tr("Written and read"));
+        m_chart->setTitle(tr("Written and read"), charts::Unit::MessagesPerSecond);
+        lines = {{tr("written"), m_writtenKey}, {tr("read"), m_readKey}};
+    }
+    m_chart->setLines(m_group.isEmpty() ? QList<charts::ChartLine>() : lines);
 }
 
-void RatesCard::showHead() {
-    setTitle(showsLag() ? tr("Lag") : tr("Written and read"));
-    setNote(showsLag() ? tr("unread messages") : m_rateNote);
-    m_legend->setVisible(!showsLag());
-    m_rateMenu->setVisible(!showsLag());
-    m_lagMenu->setVisible(showsLag());
-}
-
-void RatesCard::showRates(const models::diagnosis::Diagnosis& diagnosis,
-                          const QList<models::diagnosis::RatePoint>& rates) {
-    if (std::exchange(m_group, diagnosis.group) != diagnosis.group) {
-        m_lagChart->setTitle(tr("Lag of %1").arg(m_group), charts::Unit::Messages);
-        m_lagChart->setLines({{m_group, {models::metrics::Quantity::Lag, models::metrics::Scope::Group, m_group}}});
-    }
-    // A later commit changes earlier rates, so the lines are made again. The store expects a sample in every step.
-    {
-        const QSignalBlocker quiet(m_rates); // The chart would draw the empty store at once, and so flicker.
-        m_rates->clear();
-    }
-    const qint64 step = m_rates->stepMs();
-    for (qsizetype i = 0; i < rates.size(); ++i) {
-        const auto& point = rates[i];
-        const qint64 since = i == 0 ? step : point.timeMs - rates[i - 1].timeMs;
-        const qint64 samples = std::clamp<qint64>(since / step, 1, models::metrics::Series::kRingMax);
-        for (qint64 back = samples - 1; back >= 0; --back)
-            m_rates->addRound(point.timeMs - back * step,
-                              {{rateSeries(true), point.written}, {rateSeries(false), point.read}});
-    }
-    for (const auto& mark : m_measured->marks())
-        if (mark.timeMs >= m_rates->liveSinceMs())
-            m_rates->addMark(mark);
-    for (const auto& finding : diagnosis.findings)
-        if (isAlarming(finding.cause) && finding.sinceMs > 0)
-            m_rates->addMark({finding.sinceMs, nameOf(finding.cause), causeText(finding.cause),
-                              stateOf(finding.cause) == u"error" ? 2 : 1});
-    m_rateNote =
-        diagnosis.writtenPerSecond < 0 || diagnosis.readPerSecond < 0
-            ? QString()
-            : tr("%1 written, %2 read")
-                  .arg(models::format::rate(diagnosis.writtenPerSecond), models::format::rate(diagnosis.readPerSecond));
-    showHead();
+void RatesCard::showRates(const models::diagnosis::Diagnosis& diagnosis, const models::timeline::Timeline& timeline) {
+    m_chart->setMarks(marksOfGroup(diagnosis, timeline));
+    const auto writtenKey = models::timeline::Timeline::writtenKey(diagnosis.group, diagnosis.topic);
+    const auto readKey = timeline.readKey(diagnosis.group, diagnosis.topic);
+    if (writtenKey == m_writtenKey && readKey == m_readKey)
+        return;
+    m_group = diagnosis.group;
+    m_writtenKey = writtenKey;
+    m_readKey = readKey;
+    showChosen();
 }
 
 void RatesCard::tick(qint64 nowMs) {
-    const qint64 since =
-        showsLag() ? m_measured->shownSinceMs(nowMs, charts::TimeAxis::kSpanAtFirstMs) : m_rates->liveSinceMs();
+    const qint64 since = m_measured->shownSinceMs(nowMs, m_axis->defaultSpanMs());
     m_axis->setDataStart(since > 0 ? since : nowMs);
     m_axis->tick(nowMs);
+}
+
+void RatesCard::resizeEvent(QResizeEvent* event) {
+    m_period->setCompact(width() < theme::scaled(this, kRoomyRatesWidth));
+    Card::resizeEvent(event);
 }
 
 } // namespace ui::groups

@@ -50,11 +50,11 @@ MeasureCard::MeasureCard(Measure measure, const models::metrics::MetricsStore* s
     , m_question{measure}
     , m_chart(new charts::TimeChart(titleOf(measure), chartUnitOf(measure), store, axis, this))
     , m_source(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary)) {
-    setMinimumHeight(250);
     keepNoteInHead();
     head()->addWidget(m_chart->menuButton());
-    body()->addWidget(m_chart->legend());
+    m_chart->setMinimumHeight(theme::scaled(this, 160));
     body()->addWidget(m_chart, 1);
+    body()->addWidget(m_chart->legend());
     body()->addWidget(m_source->shrinkable());
     connect(m_chart, &charts::TimeChart::tracesChanged, this, &MeasureCard::showLines);
     connect(m_chart, &charts::TimeChart::sourceNoteChanged, this, &MeasureCard::showSource);
@@ -79,12 +79,12 @@ void MeasureCard::showLines() {
     m_chart->setLines(lines);
 
     const auto count = static_cast<int>(lines.size());
-    if (!traces.hasMoreLines)
-        setNote({});
-    else if (m_question.measure == Measure::IdleHandlers)
-        setNote(tr("the %n lowest", nullptr, count));
-    else
-        setNote(tr("the %n highest", nullptr, count));
+    QStringList notes{m_chart->namesNote()};
+    if (traces.hasMoreLines)
+        notes.prepend(m_question.measure == Measure::IdleHandlers ? tr("the %n lowest", nullptr, count)
+                                                                  : tr("the %n highest", nullptr, count));
+    notes.removeAll(QString());
+    setNote(notes.join(QStringLiteral("  \u00b7  ")));
     const auto& problem = loader.problem();
     if (problem && problem->code == models::ErrorCode::NotFound)
         m_chart->setEmptyText(tr("Prometheus has no metric for this in this period."));

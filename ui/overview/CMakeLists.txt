@@ -1,5 +1,6 @@
 samsa_ui_library(ui_overview
   SOURCES attention_card.cpp attention_card.h broker_facts.cpp broker_facts.h brokers_card.cpp brokers_card.h chart_row.cpp chart_row.h chip.cpp chip.h
+          chart_card.cpp chart_card.h chart_lines.cpp
           leadership_history.cpp leadership_history.h leadership_strip.cpp leadership_strip.h log_dialog.cpp log_dialog.h overview_page.cpp overview_page.h
           problem_watch.cpp problem_watch.h problems.cpp problems.h sentences.cpp sentences.h events_card.cpp events_card.h
           happened_card.cpp happened_card.h problem_lane.cpp problem_lane.h record_rows.cpp sentence_label.cpp watched_time.cpp

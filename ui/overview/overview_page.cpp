@@ -12,7 +12,6 @@
 #include "ui/charts/chart_commands.h"
 #include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
-#include "ui/charts/time_chart.h"
 #include "ui/overview/attention_card.h"
 #include "ui/overview/chart_row.h"
 #include "ui/overview/events_card.h"
@@ -123,6 +122,7 @@ void OverviewPage::followCards() {
     connect(m_charts, &ChartRow::chosen, this, [this] {
         m_place.view[u"by"_s] = QString::number(static_cast<int>(m_charts->by()));
         m_place.view[u"bytes"_s] = m_charts->bytes() ? u"1"_s : u"0"_s;
+        m_place.view[u"lag"_s] = m_charts->showsLagInMessages() ? u"messages"_s : u"time"_s;
         context().setState(m_place, u"chart"_s, m_place.view.value(u"by"_s) + m_place.view.value(u"bytes"_s));
         emit locationChanged();
     });
@@ -282,6 +282,7 @@ void OverviewPage::open(const shell::Location& place) {
         bytes = kept.mid(1, 1);
     }
     m_charts->choose(static_cast<ChartRow::By>(std::clamp(by.toInt(), 0, 2)), bytes == QLatin1String("1"));
+    m_charts->chooseLag(place.view.value(u"lag"_s) == u"messages");
     if (place.view.contains(u"period"_s))
         m_period->setPeriod(place.view.value(u"period"_s));
     else if (isPeriodChosen) // A link without a period leaves the user's choice alone.
@@ -380,8 +381,7 @@ void OverviewPage::refreshCards(qint64 nowMs) {
 
 void OverviewPage::refreshPast() {
     m_charts->refresh();
-    const auto* lag = m_charts->findChildren<charts::TimeChart*>().constLast();
-    m_happened->alignWith(lag->plotRect().translated(lag->mapTo(m_scroll->widget(), QPoint())));
+    m_happened->alignWith(m_charts->lagPlotRect().translated(m_charts->pos()));
     m_happened->refresh();
     if (!m_events->isHidden())
         m_events->refresh();

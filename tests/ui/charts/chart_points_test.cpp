@@ -1,6 +1,7 @@
 // The pure part of charts: points, scales, labels.
 #include "tests/support/test_registry.h"
 #include "ui/charts/chart_points.h"
+#include "ui/charts/mark_labels.h"
 #include "ui/charts/time_axis.h"
 
 #include <QDateTime>
@@ -13,59 +14,76 @@ using models::metrics::Series;
 class ChartPointsTest : public QObject {
     Q_OBJECT
 
+    static constexpr qint64 kStep = 5000;
+
+    /// A line with one column for each value. A negative value is not measured.
+    static QVector<ChartPoint> lineOf(const QList<double>& values) {
+        Series series;
+        for (qsizetype i = 0; i < values.size(); ++i)
+            if (values[i] >= 0)
+                series.append(models::metrics::Piece::ofLevel(i * kStep, (i + 1) * kStep, values[i]));
+        const qint64 endMs = values.size() * kStep;
+        return pointsOf(series.cut(0, endMs, static_cast<int>(values.size())), endMs);
+    }
+
 private slots:
-    void givesAtMostTwoPointsAColumnAndKeepsExtremes() {
-        Series series(1000);
-        for (int i = 0; i < 2000; ++i)
-            series.append(1'000'000 + i * 1000LL, i == 777 ? 9000 : i % 10);
-        const auto cut = alignedCut(1'000'000, 3'000'000, 200);
-        const auto points = pointsOf(series.cut(cut.fromMs, cut.toMs, cut.columns));
-        QVERIFY(points.size() <= 2 * cut.columns);
-        QVERIFY(points.size() > 200);
-        double highest = 0;
-        double before = 0;
-        for (const auto& point : points) {
-            highest = std::max(highest, point.value);
-            QVERIFY(point.key >= before);
-            before = point.key;
-        }
-        QCOMPARE(highest, 9000.0);
-    }
-
-    void aRateIsAveragedButNotAcrossAGap() {
-        Series series(1000);
-        for (int i = 0; i < 10; ++i)
-            series.append(1'000'000 + i * 1000LL, i % 5 == 0 ? 5 : 0);
-        series.append(1'010'000, models::metrics::kGap);
-        series.append(1'011'000, 40);
-        const auto points = pointsOf(averaged(series.cut(1'000'000, 1'020'000, 200)));
-        QCOMPARE(points.size(), 12);
-        for (const auto& point : points.sliced(4, 6))
+    void aColumnDrawsItsMean() {
+        Series series;
+        for (qint64 second = 0; second < 60; ++second)
+            series.append({second * 1000, (second + 1) * 1000, second % 5 == 0 ? 5.0 : 0.0});
+        const auto points = pointsOf(series.cut(0, 60'000, columnsFor(60'000, 600)), 60'000);
+        QCOMPARE(points.size(), 12 + 2);
+        for (const auto& point : points)
             QCOMPARE(point.value, 1.0);
-        QVERIFY(std::isnan(points[10].value));
-        QCOMPARE(points[11].value, 40.0);
     }
 
-    void breaksTheLineWhereSamplesAreMissing() {
-        Series series(1000);
-        for (int i = 0; i < 10; ++i)
-            series.append(1'000'000 + i * 1000LL, 5);
-        series.append(1'010'000, models::metrics::kGap);
-        for (int i = 30; i < 40; ++i)
-            series.append(1'000'000 + i * 1000LL, 7);
-        const auto points = pointsOf(series.cut(1'000'000, 1'040'000, 400));
-        const auto gaps = std::count_if(points.begin(), points.end(), [](const ChartPoint& point) { return std::isnan(point.value); });
-        QCOMPARE(gaps, 1);
-        QCOMPARE(points.first().value, 5.0);
-        QCOMPARE(points.last().value, 7.0);
+    void whatWasNotMeasuredIsUnknownAndNotZero() {
+        const auto line = lineOf({-1, 5, 5, -1, -1, 7, -1});
+        QCOMPARE(drawnValueAt(line, 3 * kStep - 1), 5.0);
+        QCOMPARE(drawnValueAt(line, 5 * kStep + 1), 7.0);
+        for (const qint64 column : {0, 3, 4, 6})
+            QVERIFY(std::isnan(drawnValueAt(line, column * kStep + 1)));
+        const auto drawn = drawnStretches({line, lineOf({-1, -1, 0, 0})});
+        QCOMPARE(stretchesOutside(drawn, {0, 7 * kStep}),
+                 (QList<Stretch>{{0, kStep}, {4 * kStep, 5 * kStep}, {6 * kStep, 7 * kStep}}));
     }
 
-    void columnsStandStillWhileTimeMoves() {
-        const auto one = alignedCut(1'000'000, 1'300'000, 500);
-        const auto two = alignedCut(1'000'250, 1'300'250, 500);
-        QCOMPARE(one.fromMs % 600, 0);
-        QCOMPARE(two.fromMs % 600, 0);
-        QVERIFY(one.toMs >= 1'300'000 && one.columns <= 502);
+    void onlyABriefSpikeThatHasPassedLeavesTheScale() {
+        const QList<double> calm(50, 60);
+        const auto highestOf = [](const QList<double>& values) {
+            return highestToShow({lineOf(values)}, values.size() * kStep, kStep);
+        };
+        const QList<double> spike{9000, 4000};
+        QCOMPARE(highestOf(spike + calm), 60.0);
+        QCOMPARE(peaksAbove(lineOf(spike + calm + spike), 80).size(), 2);
+        QCOMPARE(peaksAbove(lineOf(spike + calm), 80).first().value, 9000.0);
+        QCOMPARE(highestOf(calm + spike), 9000.0);                   // It is still going on.
+        QCOMPARE(highestOf(QList<double>(10, 9000) + calm), 9000.0); // It was not brief.
+        QCOMPARE(highestOf(QList<double>{200} + calm), 200.0);       // It flattens nothing.
+        QCOMPARE(highestOf(spike + QList<double>(50, 0)), 9000.0);   // There is nothing to flatten.
+    }
+
+    void aLabelTouchesItsOwnLineAndCoversNoOtherLabelsLine() {
+        const auto labels = placeMarkLabels({{100, 120, 2}, {150, 120, 2}, {300, 120, 0}, {580, 120, 1}}, 0, 600);
+        QCOMPARE(labels.size(), 3);
+        QCOMPARE(labels[0].left, 100);
+        QCOMPARE(labels[0].marks, (QList<qsizetype>{0, 1}));
+        QCOMPARE(labels[1].right, 580);
+        QCOMPARE(labels[2].left, 300);
+        QCOMPARE(placeMarkLabels({{100, 120, 0}, {102, 120, 2}}, 0, 600).first().marks, (QList<qsizetype>{1, 0}));
+    }
+
+    void durationsAreRound() {
+        QCOMPARE(scaleFor(42 * 60'000, Unit::Duration), (ValueScale{45 * 60'000, 15 * 60'000}));
+        QCOMPARE(valueText(42 * 60'000 + 17'400, Unit::Duration), QStringLiteral("42 min"));
+        QCOMPARE(valueText(43'700, Unit::Duration), QStringLiteral("44 s"));
+        QCOMPARE(valueText(0, Unit::Duration), QStringLiteral("0 s"));
+    }
+
+    void midnightShowsItsDate() {
+        const qint64 midnight = QDateTime(QDate(2026, 11, 26), QTime(0, 0)).toMSecsSinceEpoch();
+        QCOMPARE(timeLabel(midnight, 3'600'000, QLocale::c()), QStringLiteral("26 Nov"));
+        QCOMPARE(timeLabel(midnight + 3'600'000, 3'600'000, QLocale::c()), QStringLiteral("01:00"));
     }
 
     void scalesAreRoundAndCalm() {
@@ -128,19 +146,20 @@ private slots:
         QCOMPARE(axis.spanMs(), TimeAxis::kSpanAtFirstMs);
     }
 
-    void aYoungAxisSpansOnlyWhatWasMeasured() {
+    void aYoungAxisGrowsInSteps() {
         constexpr qint64 kStart = 1'000'000'000;
         TimeAxis axis;
         axis.setDataStart(kStart);
-        for (const qint64 age : {4000, 17'250, 61'000, 299'000}) {
-            axis.tick(kStart + age);
-            QCOMPARE(axis.fromMs(), kStart);
-        }
-        axis.tick(kStart + 900'000);
-        QCOMPARE(axis.spanMs(), TimeAxis::kSpanAtFirstMs);
-        axis.tick(kStart + 8000);
-        axis.zoom(0.5, axis.toMs());
-        QCOMPARE(axis.spanMs(), 8000); // Zooming in does not show more.
+        const auto spanAtAge = [&axis](qint64 ageMs) {
+            axis.tick(kStart + ageMs);
+            return axis.spanMs();
+        };
+        QCOMPARE(spanAtAge(4000), 60'000);
+        QCOMPARE(spanAtAge(59'000), 60'000);
+        QCOMPARE(spanAtAge(61'000), 120'000);
+        QCOMPARE(spanAtAge(900'000), TimeAxis::kSpanAtFirstMs);
+        axis.setDefaultSpan(3'600'000); // Whoever asks for an hour gets it.
+        QCOMPARE(spanAtAge(4000), 3'600'000);
     }
 
     void momentsOfAnotherDaySayWhich() {

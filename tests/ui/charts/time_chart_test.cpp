@@ -1,5 +1,6 @@
 // The chart as a widget: it draws, speaks, follows the theme and the keyboard.
 #include "tests/support/test_registry.h"
+#include "ui/charts/chart_legend.h"
 #include "ui/charts/chart_plot.h"
 #include "ui/charts/time_chart.h"
 #include "ui/theme/fonts.h"
@@ -30,9 +31,14 @@ private slots:
         ui::theme::install(ui::theme::make(ui::theme::Scheme::Light));
         for (int i = 0; i < 300; ++i) {
             const double dip = i > 200 && i < 206 ? 0.3 : 1;
-            m_store.addRound(kNow - (300 - i) * 1000LL, {{topic(QStringLiteral("orders")), (2600 + 120 * std::sin(i * 1.7)) * dip},
-                                                             {topic(QStringLiteral("payments")), (1600 + 60 * std::sin(i * 2.3)) * dip},
-                                                             {topic(QStringLiteral("shipments")), i > 100 && i < 120 ? kGap : 700 + 30 * std::sin(i * 0.9)}});
+            const qint64 startMs = kNow - (300 - i) * 1000LL;
+            const auto add = [&](const QString& name, double rate) {
+                m_store.add({{topic(name), {startMs, startMs + 1000, rate}}});
+            };
+            add(QStringLiteral("orders"), (2600 + 120 * std::sin(i * 1.7)) * dip);
+            add(QStringLiteral("payments"), (1600 + 60 * std::sin(i * 2.3)) * dip);
+            if (i <= 100 || i >= 120)
+                add(QStringLiteral("shipments"), 700 + 30 * std::sin(i * 0.9));
         }
         m_store.addMark({kNow - 98'000, QStringLiteral("BrokerKilled"), QStringLiteral("broker 2 killed"), 2});
         m_store.addMark({kNow - 97'900, QStringLiteral("LeadersMoved"), QStringLiteral("14 leaders moved"), 1});
@@ -121,9 +127,10 @@ private slots:
         TimeChart chart(QStringLiteral("Messages per second"), Unit::MessagesPerSecond, &m_store, &m_axis, &window);
         chart.setLines({{QStringLiteral("orders"), topic(QStringLiteral("orders"))}, {QStringLiteral("payments"), topic(QStringLiteral("payments"))},
             {QStringLiteral("shipments"), topic(QStringLiteral("shipments"))}});
-        chart.legend()->setGeometry(280, 6, 410, 20);
-        chart.setGeometry(0, 30, 700, 250);
-        window.resize(700, 280);
+        chart.legend()->setParent(&window);
+        chart.legend()->setGeometry(10, 250, 680, 40);
+        chart.setGeometry(0, 0, 700, 250);
+        window.resize(700, 290);
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         for (const auto scheme : {ui::theme::Scheme::Light, ui::theme::Scheme::Dark}) {
@@ -170,6 +177,62 @@ private slots:
         const auto line = rowsOf(theme.series.at(static_cast<std::size_t>(chart.colourOf(u"orders"_qs))));
         QVERIFY(words.first >= 0 && line.first >= 0);
         QVERIFY2(line.first > words.second, qPrintable(QStringLiteral("%1 is not below %2").arg(line.first).arg(words.second)));
+    }
+
+    void theLegendHasTheValuesOfNowOrOfTheCursor() {
+        const QString prefix = QStringLiteral("prod.eu-west-1.checkout.");
+        MetricsStore store;
+        store.add({{topic(prefix + u'a'), Piece::ofLevel(kNow - 200'000, kNow - 100'000, 10)},
+                   {topic(prefix + u'a'), Piece::ofLevel(kNow - 100'000, kNow, 20)},
+                   {topic(prefix + u'b'), Piece::ofLevel(kNow - 100'000, kNow, 0)},
+                   {topic(prefix + u'c'), Piece::ofLevel(kNow - 200'000, kNow, 3)},
+                   {topic(prefix + u'd'), Piece::ofLevel(kNow - 200'000, kNow, 4)}});
+        TimeAxis axis;
+        axis.tick(kNow);
+        TimeChart chart({}, Unit::MessagesPerSecond, &store, &axis);
+        chart.setLines({{prefix + u'a', topic(prefix + u'a')},
+                        {prefix + u'b', topic(prefix + u'b')},
+                        {QStringLiteral("rest"), othersKey(Quantity::MessagesPerSecond, Scope::Topic)}});
+        chart.show();
+        const auto legendAt = [&](qint64 cursorMs) {
+            axis.setCursor(cursorMs);
+            QStringList words;
+            for (const auto& entry : chart.findChild<ChartLegend*>()->entries())
+                words << entry.name << entry.value;
+            return words.join(u' ');
+        };
+        QCOMPARE(legendAt(-1), QStringLiteral("a 20/s b 0/s rest 7/s"));
+        QCOMPARE(legendAt(kNow - 150'000), QStringLiteral("a 10/s b \u2013 rest 7/s"));
+        QCOMPARE(chart.namesNote(), QStringLiteral("Full names: prod.eu-west-1.checkout.*"));
+    }
+
+    void paintsOnlyWhenAPixelChanges() {
+        struct PaintCounter : QObject {
+            int paints = 0;
+            bool eventFilter(QObject*, QEvent* event) override {
+                paints += event->type() == QEvent::Paint ? 1 : 0;
+                return false;
+            }
+        } counter;
+        const SeriesKey key = topic(QStringLiteral("orders"));
+        MetricsStore store;
+        store.add({{key, Piece::ofLevel(kNow - kHourMs, kNow, 100)}});
+        TimeAxis axis;
+        axis.setDefaultSpan(kHourMs);
+        axis.tick(kNow);
+        TimeChart chart({}, Unit::MessagesPerSecond, &store, &axis);
+        chart.setLines({{key.entity, key}});
+        chart.resize(600, 200);
+        chart.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&chart));
+        chart.findChild<ChartPlot*>()->findChild<QWidget*>()->installEventFilter(&counter);
+        for (qint64 nowMs = kNow + 1000; nowMs <= kNow + kMinuteMs; nowMs += 1000) {
+            store.add({{key, Piece::ofLevel(nowMs - 1000, nowMs, 100)}});
+            axis.tick(nowMs);
+            QCoreApplication::processEvents();
+            QCoreApplication::processEvents(); // The first turn draws, and the second paints.
+        }
+        QVERIFY2(counter.paints >= 3 && counter.paints <= 10, qPrintable(QString::number(counter.paints)));
     }
 
     void speaksAndKeepsColours() {

@@ -2,6 +2,7 @@
 #include "models/changes/change_service.h"
 #include "models/groups/alert_service.h"
 #include "models/groups/group_table_model.h"
+#include "models/timeline/timeline.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/played_group.h"
@@ -155,17 +156,17 @@ private slots:
         QCOMPARE(choice.choose(group, seen, group.partitions[1].partition).partition.partition, 1);
     }
 
-    void theChartNeverDrawsItselfEmpty() {
-        const metrics::MetricsStore measured;
+    void theChartShowsTheSeriesOfTheSession() {
+        constexpr qint64 kNow = 1'800'000'000'000;
+        const timeline::Timeline seen;
+        metrics::MetricsStore measured;
+        measured.add({{timeline::Timeline::writtenKey(u"billing"_s), {kNow - 60'000, kNow, 60 * 57}},
+                      {seen.readKey(u"billing"_s), {kNow - 60'000, kNow - 10'000, 50 * 51}}});
         ui::groups::RatesCard card(&measured);
         card.show();
-        const auto charts = card.findChildren<ui::charts::TimeChart*>();
-        const auto* chart = *std::ranges::find(charts, u"Written and read"_s, &QWidget::accessibleName);
-        QSignalSpy reloads(chart, &ui::charts::TimeChart::tracesChanged);
-        card.showRates({}, {{100000, 57, 51}, {102000, 57, 51}});
-        card.tick(102000);
-        QCOMPARE(reloads.size(), 0);
-        const QString summary = chart->summary();
+        card.showRates({.group = u"billing"_s}, seen);
+        card.tick(kNow);
+        const QString summary = card.findChild<ui::charts::TimeChart*>()->summary();
         QVERIFY2(summary.contains(u"written now 57/s") && summary.contains(u"read now 51/s"), qPrintable(summary));
     }
 

@@ -1,5 +1,5 @@
 samsa_test(ui_overview_test LABEL widgets WIDGETS
-  SOURCES happened_test.cpp overview_facts_test.cpp overview_page_test.cpp problems_test.cpp
+  SOURCES chart_lines_test.cpp happened_test.cpp overview_facts_test.cpp overview_page_test.cpp problems_test.cpp
   LIBS models_workbench ui_overview)
 if(TARGET samsa-broker)
   samsa_test(ui_overview_cluster_test LABEL cluster WIDGETS TIMEOUT 240 SOURCES problem_watch_test.cpp ../../support/process_cluster.cpp

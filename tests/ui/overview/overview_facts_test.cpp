@@ -1,8 +1,6 @@
 // What the overview says, from made-up snapshots: facts, sentences and history.
 #include "tests/support/test_registry.h"
-#include "ui/charts/time_chart.h"
 #include "ui/overview/broker_facts.h"
-#include "ui/overview/chart_row.h"
 #include "ui/overview/leadership_history.h"
 #include "ui/overview/sentences.h"
 
@@ -155,56 +153,6 @@ private slots:
         for (int i = 0; i < 5000; ++i)
             history.note(100'000 + i, 3, Liveness::Up, i);
         QVERIFY(history.spans(3, 0, 1'000'000).size() <= LeadershipHistory::kChangesMax);
-    }
-
-    void linesDoNotComeAndGo() {
-        const auto names = [](const char* text) { return QString::fromLatin1(text).split(u' '); };
-        QCOMPARE(steadyTop({}, names("a b c d e f g")), names("a b c d e"));
-        QCOMPARE(steadyTop(names("a b c d e"), names("f a b c e d g")), names("a b c d e"));
-        QCOMPARE(steadyTop(names("a b c d e"), names("f g h i a b c d e")), names("a b c d f"));
-    }
-
-    void aGroupWithoutACoordinatorKeepsItsLine() {
-        using models::metrics::Quantity;
-        using models::metrics::Scope;
-        const QStringList billing{QStringLiteral("billing")};
-        models::metrics::MetricsStore store;
-        const models::metrics::SeriesKey key{Quantity::Lag, Scope::Group, billing[0]};
-        store.addRound(1'000'000, {{key, 5.0}});
-        store.addRound(1'005'000, {});
-        const QStringList others = QStringLiteral("a b c d e f g h i").split(u' ');
-        const auto top = [&] {
-            return steadyTop(billing, withInterruptedLines(others, billing, store, Quantity::Lag, Scope::Group));
-        };
-        QVERIFY(top().contains(billing[0]));
-        store.addRound(1'200'000, {}); // By now it was probably deleted.
-        QVERIFY(!top().contains(billing[0]));
-
-        models::session::GroupsSnapshot groups;
-        groups.groups.emplaceBack().id = others[0];
-        groups.groups[0].members.resize(1);
-        groups.completeness = models::Certainty::atLeast({});
-        QSet<QString> active{billing[0]};
-        QCOMPARE(withoutIdleGroups(others.mid(0, 1) + billing, groups, active), others.mid(0, 1) + billing);
-    }
-
-    void idleGroupsDoNotTakeOverTheLagChart() {
-        const QStringList ranked{QStringLiteral("abandoned"), QStringLiteral("billing")};
-        models::session::GroupsSnapshot groups;
-        groups.groups.resize(2);
-        groups.groups[0].id = ranked[0];
-        groups.groups[1].id = ranked[1];
-        QSet<QString> active;
-        QCOMPARE(withoutIdleGroups(ranked, groups, active), ranked);
-        groups.groups[1].members.resize(1);
-        QCOMPARE(withoutIdleGroups(ranked, groups, active), ranked.mid(1));
-        groups.groups[1].members.clear(); // Its consumer has just died, which is when its line matters most.
-        QCOMPARE(withoutIdleGroups(ranked, groups, active), ranked.mid(1));
-        groups.groups[0].lag = 233;
-        QVERIFY(uncharted(groups, {}).endsWith(u"up to 233 for abandoned"));
-        QCOMPARE(uncharted(groups,
-                           {{ranked[0], {models::metrics::Quantity::Lag, models::metrics::Scope::Group, ranked[0]}}}),
-                 QString());
     }
 };
 

@@ -1,0 +1,85 @@
+#include "models/metrics/pieces.h"
+#include "models/timeline/timeline.h"
+#include "tests/support/test_registry.h"
+#include "ui/overview/chart_card.h"
+#include "ui/overview/chart_lines.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace ui::overview;
+using models::timeline::Problem;
+
+class ChartLinesTest : public QObject {
+    Q_OBJECT
+
+    static constexpr qint64 kNow = 1'800'000'000'000;
+
+    /// Each letter is an entity. All weigh about the same, except for the idle "i".
+    static QString chosen(const QString& troubled, const QString& ranked, const QString& shown) {
+        const auto letters = [](const QString& text) { return text.split(QString(), Qt::SkipEmptyParts); };
+        const auto weightOf = [](const QString& name) { return name == u"i" ? 1.0 : 1000.0 - name[0].unicode(); };
+        return chooseLines({letters(troubled), letters(ranked), letters(shown), weightOf}).join(QString());
+    }
+
+private slots:
+    void problemsComeFirstAndThenTheLargest() {
+        QCOMPARE(chosen({}, u"abcdefg"_s, {}), u"abcde"_s);
+        QCOMPARE(chosen(u"gz"_s, u"abcdefg"_s, u"abcde"_s), u"gzabc"_s);
+    }
+
+    void linesOfOneSizeDoNotComeAndGo() { QCOMPARE(chosen({}, u"fgedcba"_s, u"abcde"_s), u"abcde"_s); }
+
+    void anIdleLineGivesWayToABusyOne() {
+        QCOMPARE(chosen({}, u"abcdei"_s, u"abcdi"_s), u"abcde"_s);
+        QCOMPARE(chosen({}, u"bcdef"_s, u"abcde"_s), u"bcdef"_s);
+    }
+
+    void theGravestProblemThatIsNotMutedComesFirst() {
+        const QList<Problem> open{{.subject = u"old"_s, .startMs = 1},
+                                  {.subject = u"severe"_s, .isSevere = true, .startMs = 2},
+                                  {.subject = u"new"_s, .startMs = 3},
+                                  {.subject = u"muted"_s, .isSevere = true, .mutedUntilMs = kNow + 1},
+                                  {.kind = Problem::Kind::Silent, .subject = u"topic"_s}};
+        QCOMPARE(troubledSubjects(open, kNow, &Problem::isOfGroup).join(u' '), u"severe new old"_s);
+    }
+
+    void onlyMutedAndAbandonedGroupsAreLeftOut() {
+        models::session::GroupsSnapshot groups;
+        for (const auto& id : u"abandoned ancient died muted running stopped"_s.split(u' ')) {
+            auto& group = groups.groups.emplaceBack();
+            group.id = id;
+            group.lag = 233;
+            group.members.resize(id == u"muted" || id == u"running" ? 1 : 0);
+            group.unreadSinceMs = kNow - (id == u"ancient" ? 9 * models::metrics::kDayMs : 60'000);
+        }
+        models::timeline::Timeline timeline;
+        timeline.groups[u"died"_s].runs = {{kNow - 600'000, kNow - 30'000}};
+        const QList<Problem> open{
+            {.subject = u"ancient"_s}, {.subject = u"stopped"_s}, {.subject = u"muted"_s, .mutedUntilMs = kNow + 1}};
+        QCOMPARE(groupsLeftOut(groups, timeline, open, kNow - 900'000, kNow).join(u' '), u"abandoned ancient muted"_s);
+    }
+
+    void theWorstOfTheOthersIgnoresWhatIsLeftOut() {
+        using namespace models::metrics;
+        MetricsStore store;
+        ChartCard::Entities entities{Quantity::Lag, Scope::Group};
+        for (const int lag : {1, 2, 3, 4, 5, 6, 7, 9000}) {
+            entities.current.append(QString::number(lag));
+            store.add(
+                {{{Quantity::Lag, Scope::Group, QString::number(lag)}, Piece::ofLevel(kNow - 60'000, kNow, lag)}});
+        }
+        entities.leftOut = {u"9000"_s};
+        ui::charts::TimeAxis axis;
+        axis.tick(kNow);
+        ChartCard card(&store, &axis, nullptr);
+        card.show();
+        card.showEntities(entities);
+        QCOMPARE(card.chart()->lines().first().name, u"7"_s);
+        const QString summary = card.chart()->summary();
+        QVERIFY2(summary.endsWith(u"Worst of 2 other(s) now 2, highest 2."), qPrintable(summary));
+    }
+};
+
+SAMSA_TEST(ChartLinesTest)
+#include "chart_lines_test.moc"

@@ -1,0 +1,51 @@
+#pragma once
+// One chart of the overview, with a line for each of five entities and a gray line for all others.
+
+#include "ui/charts/time_chart.h"
+#include "ui/widgets/card.h"
+
+class QMenu;
+
+namespace models::metrics {
+class Ranking;
+}
+
+namespace ui::overview {
+
+class ChartCard : public widgets::Card {
+    Q_OBJECT
+public:
+    /// What the lines are chosen from.
+    struct Entities {
+        models::metrics::Quantity quantity;
+        models::metrics::Scope scope;
+        QStringList current = {};  ///< Those that exist now. Deleted ones count too, if they have values in the period.
+        QStringList troubled = {}; ///< They get the first lines.
+        QStringList leftOut = {};  ///< They are drawn only if there are no others.
+    };
+
+    ChartCard(const models::metrics::MetricsStore* store, charts::TimeAxis* axis, QWidget* parent);
+
+    /// `choice` is the text of the button that opens choices().
+    void setTitles(const QString& title, charts::Unit unit, const QString& choice);
+    void showEntities(const Entities& entities);
+    [[nodiscard]] QMenu* choices() const { return m_choices; }
+    [[nodiscard]] charts::TimeChart* chart() const { return m_chart; }
+
+signals:
+    void rankingChanged(); ///< The lines should be chosen again.
+
+private:
+    [[nodiscard]] QStringList chooseEntities(const Entities& entities, const QStringList& ranked);
+
+    const models::metrics::MetricsStore* m_store;
+    charts::TimeAxis* m_axis;
+    models::metrics::Ranking* m_ranking;
+    charts::TimeChart* m_chart;
+    QMenu* m_choices;
+    QAction* m_openChoices;
+    widgets::PlainLabel* m_notes;
+    qint64 m_chosenForSpanMs = 0;
+};
+
+} // namespace ui::overview

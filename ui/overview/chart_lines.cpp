@@ -1,0 +1,69 @@
+#include "ui/overview/chart_lines.h"
+
+#include "models/metrics/pieces.h"
+#include "models/timeline/timeline.h"
+
+#include <QSet>
+
+namespace ui::overview {
+
+QStringList chooseLines(const LineCandidates& candidates) {
+    constexpr double kAboutAsLarge = 0.8;
+    QStringList chosen = candidates.troubled + candidates.ranked.mid(0, kChartLinesMax);
+    chosen.removeDuplicates();
+    chosen = chosen.mid(0, kChartLinesMax);
+
+    QStringList leaving = candidates.shown;
+    leaving.removeIf([&](const QString& name) { return chosen.contains(name) || !candidates.ranked.contains(name); });
+    for (auto& name : chosen) {
+        if (candidates.shown.contains(name) || candidates.troubled.contains(name))
+            continue;
+        const double weight = candidates.weightOf(name);
+        const auto staying = std::ranges::find_if(leaving, [&](const QString& other) {
+            const double otherWeight = candidates.weightOf(other);
+            return std::min(weight, otherWeight) > kAboutAsLarge * std::max(weight, otherWeight);
+        });
+        if (staying != leaving.end())
+            name = leaving.takeAt(staying - leaving.begin());
+    }
+    if (std::ranges::is_permutation(chosen, candidates.shown))
+        chosen = candidates.shown;
+    std::ranges::stable_partition(chosen, [&](const QString& name) { return candidates.troubled.contains(name); });
+    return chosen;
+}
+
+QStringList troubledSubjects(QList<models::timeline::Problem> open, qint64 nowMs,
+                             const std::function<bool(const models::timeline::Problem&)>& concerns) {
+    std::ranges::stable_sort(open, std::greater(),
+                             [](const auto& problem) { return std::pair(problem.isSevere, problem.startMs); });
+    QStringList subjects;
+    for (const auto& problem : std::as_const(open))
+        if (concerns(problem) && !problem.isMuted(nowMs))
+            subjects.append(problem.subject);
+    subjects.removeDuplicates();
+    return subjects;
+}
+
+QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const models::timeline::Timeline& timeline,
+                          const QList<models::timeline::Problem>& open, qint64 fromMs, qint64 nowMs) {
+    QSet<QString> muted;
+    QSet<QString> troubled;
+    for (const auto& problem : open)
+        if (problem.isOfGroup())
+            (problem.isMuted(nowMs) ? muted : troubled).insert(problem.subject);
+    const auto isAbandoned = [&](const models::session::Group& group) {
+        if (!group.isIdle() || group.lag <= 0)
+            return false;
+        const auto* record = timeline.groupOf(group.id);
+        const bool hasRead = record != nullptr && !record->runs.isEmpty() && record->runs.last().toMs >= fromMs;
+        const bool isFarBehind = group.unreadSinceMs > 0 && nowMs - group.unreadSinceMs > models::metrics::kDayMs;
+        return !hasRead && (isFarBehind || !troubled.contains(group.id));
+    };
+    QStringList leftOut;
+    for (const auto& group : groups.groups)
+        if ((muted.contains(group.id) && !troubled.contains(group.id)) || isAbandoned(group))
+            leftOut.append(group.id);
+    return leftOut;
+}
+
+} // namespace ui::overview

@@ -1,0 +1,41 @@
+#pragma once
+// Which topics, brokers or groups get a line in the overview's charts. These are pure functions.
+
+#include "models/session/group_snapshot.h"
+#include "models/timeline/problem.h"
+
+#include <QStringList>
+#include <functional>
+
+namespace models::timeline {
+struct Timeline;
+}
+
+namespace ui::overview {
+
+inline constexpr int kChartLinesMax = 5;
+
+struct LineCandidates {
+    QStringList troubled = {}; ///< They have an open problem that is not muted. The gravest comes first.
+    QStringList ranked = {};   ///< By their size over the whole period.
+    QStringList shown = {};    ///< The lines so far.
+    /// The recent total or peak of an entity.
+    std::function<double(const QString&)> weightOf;
+};
+
+/// The troubled entities, and then the largest. A line that is shown does not give way to one that is about as large,
+/// and the order stays while the lines do.
+QStringList chooseLines(const LineCandidates& candidates);
+
+/// The subjects of the open problems that `concerns` accepts and nobody has muted: the severe ones first, and then the
+/// newest.
+QStringList troubledSubjects(QList<models::timeline::Problem> open, qint64 nowMs,
+                             const std::function<bool(const models::timeline::Problem&)>& concerns);
+
+/// The groups whose old backlogs would flatten every other line: those whose problems are all muted, and the abandoned
+/// ones. A group is abandoned if it is idle, has lag, has not read since `fromMs`, and either has no open problem or is
+/// more than a day behind.
+QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const models::timeline::Timeline& timeline,
+                          const QList<models::timeline::Problem>& open, qint64 fromMs, qint64 nowMs);
+
+} // namespace ui::overview
