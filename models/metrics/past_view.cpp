@@ -70,6 +70,7 @@ void PastView::take(const PastView& other) {
     m_keys = other.m_keys;
     m_pastKeys = other.m_pastKeys;
     m_isPastOfLiveStore = other.m_isPastOfLiveStore;
+    m_pastReadAtMs = other.m_pastReadAtMs;
     m_recentOthers.clear();
     m_outside->copyResult(*other.m_outside);
     m_outsideKeys = other.m_outsideKeys;
@@ -163,6 +164,9 @@ bool PastView::lacks(qint64 fromMs, qint64 toMs, qint64 stepMs) const {
         return false;
     if (fromMs < m_past.fromMs || untilMs > m_past.toMs || m_isPastOfLiveStore != (m_store->liveSinceMs() != 0))
         return true;
+    // A long piece may have arrived after the read, and memory is about to forget it.
+    if (m_store->newestMs() - m_pastReadAtMs > MetricsStore::kRereadMs)
+        return true;
     if (std::ranges::any_of(m_keys, isOthersKey))
         return stepMs != m_past.stepMs || !std::ranges::is_permutation(m_keys, m_pastKeys);
     return !std::ranges::all_of(m_keys, [this](const SeriesKey& key) { return m_pastKeys.contains(key); });
@@ -175,22 +179,23 @@ void PastView::load(qint64 fromMs, qint64 toMs, qint64 stepMs) {
     if (const qint64 edgeMs = roundedDown(untilMs, stepMs); edgeMs >= m_store->handoverMs(kHourMs))
         untilMs = edgeMs; // Then no column is made of two parts.
     m_loading = true;
-    task::then(
-        m_store->history()->read(m_store->cluster(), m_keys, fromMs - marginMs, untilMs, stepMs), this,
-        [this, request = ++m_request, keys = m_keys, isLive = m_store->liveSinceMs() != 0](const Result<Past>& past) {
-            if (request != m_request)
-                return;
-            m_loading = false;
-            m_problem = past ? Error{} : past.error();
-            if (past) {
-                m_past = *past;
-                m_pastKeys = keys;
-                m_isPastOfLiveStore = isLive;
-            } else {
-                m_retry.setRemainingTime(kRetryMs);
-            }
-            emit loaded();
-        });
+    task::then(m_store->history()->read(m_store->cluster(), m_keys, fromMs - marginMs, untilMs, stepMs), this,
+               [this, request = ++m_request, keys = m_keys, readAtMs = m_store->newestMs(),
+                isLive = m_store->liveSinceMs() != 0](const Result<Past>& past) {
+                   if (request != m_request)
+                       return;
+                   m_loading = false;
+                   m_problem = past ? Error{} : past.error();
+                   if (past) {
+                       m_past = *past;
+                       m_pastKeys = keys;
+                       m_isPastOfLiveStore = isLive;
+                       m_pastReadAtMs = readAtMs;
+                   } else {
+                       m_retry.setRemainingTime(kRetryMs);
+                   }
+                   emit loaded();
+               });
 }
 
 Pieces PastView::piecesOf(const SeriesKey& key, qint64 fromMs, qint64 toMs, qint64 stepMs) const {

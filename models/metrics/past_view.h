@@ -74,6 +74,7 @@ private:
     QList<SeriesKey> m_keys;     ///< Those of the last want().
     QList<SeriesKey> m_pastKeys; ///< Those that `m_past` was read for.
     bool m_isPastOfLiveStore = false; ///< Whether the store had begun to measure when `m_past` was read.
+    qint64 m_pastReadAtMs = 0;        ///< The store's newest time then.
     mutable QHash<SeriesKey, RecentOthers> m_recentOthers;
     bool m_loading = false;
     quint64 m_request = 0;
