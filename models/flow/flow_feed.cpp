@@ -2,6 +2,7 @@
 
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
+#include "models/deadletters/waiting_counts.h"
 #include "models/session/cluster_session.h"
 #include "models/timeline/problem_log.h"
 
@@ -67,6 +68,7 @@ Inputs FlowFeed::inputs() const {
     Inputs inputs = m_inputs;
     inputs.topics = m_session->topics().data;
     inputs.groups = m_session->groups().data;
+    inputs.waitingLetters = deadletters::WaitingCounts::of(m_session);
     inputs.timeline = m_session->timeline();
     inputs.problems = m_session->problems()->open();
     inputs.clusterId = m_session->brokers() ? m_session->brokers()->clusterId : QString();

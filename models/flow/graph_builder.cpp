@@ -132,17 +132,18 @@ void GraphBuilder::markDeadLetters(int topic) {
         return;
     const auto* state = m_inputs.topics->find(node.name);
     const bool wasWritten = std::ranges::any_of(state->partitions, [](const auto& each) { return each.end > 0; });
-    if (state->messages == 0 || !wasWritten)
+    const Figure letters = m_inputs.waitingLetters.value(node.name, {state->messages, state->messageCertainty});
+    if (letters.value == 0 || !wasWritten)
         return;
     node.severity = Severity::Warning;
-    if (state->messages < 0) { // Its first offsets are not known yet, so they may have expired.
+    if (letters.value < 0) { // Its first offsets are not known yet, so they may have expired.
         node.status = Text::tr("Has received dead letters");
         node.problem = Text::tr("%1 has received dead letters").arg(node.name);
         return;
     }
-    const auto plural = static_cast<int>(std::min<qint64>(state->messages, 1'000'000));
+    const auto plural = static_cast<int>(std::min<qint64>(letters.value, 1'000'000));
     node.status = Text::tr("%1 dead letter(s)", nullptr, plural)
-                      .arg(qualifiedShort(format::count(state->messages), state->messageCertainty));
+                      .arg(qualifiedShort(format::count(letters.value), letters.certainty));
     node.problem = Text::tr("%1 holds dead letters").arg(node.name);
 }
 

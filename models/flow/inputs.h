@@ -74,6 +74,8 @@ struct Inputs {
     applications::ProducerEvidence producers;
     ObservedWrites writes;
     QList<DeadLetterOrigin> deadLetters;
+    /// The dead letters that have not been sent again, for the topics where they have been counted.
+    QHash<QString, Figure> waitingLetters;
 
     [[nodiscard]] bool hasFailed(Source source) const { return states.value(source).error.has_value(); }
 };

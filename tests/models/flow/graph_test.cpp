@@ -218,6 +218,11 @@ private slots:
                               u"topic:big > group:mailer: assignment"_s, u"topic:big > mirror:to:west: mirror"_s,
                               u"topic:east.orders > query:Q1: query assignment"_s}));
         QCOMPARE(problemsOf(graph).size(), 2);
+
+        inputs.waitingLetters = {{u"big.DLT"_s, {11, {}}}};
+        QVERIFY(nodeOf(buildGraph(inputs), u"topic:big.DLT"_s).status.startsWith(u"11 dead letter"));
+        inputs.waitingLetters = {{u"big.DLT"_s, {0, {}}}}; // All have been sent again.
+        QCOMPARE(problemsOf(buildGraph(inputs)).size(), 1);
     }
 
     void averagesATopicsRateOverTheKnownSamples() {
