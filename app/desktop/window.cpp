@@ -29,6 +29,14 @@ constexpr int kSidebarGatherMs = 100;
 /// Checks fall due and mutings end even while nothing changes.
 constexpr int kSidebarIdleMs = 2500;
 
+Location placeOfAlert(const QString& key, const alerts::Rule& rule) {
+    if (!rule.group.isEmpty())
+        return {key, QStringLiteral("groups"), rule.group, {}};
+    if (!rule.topic.isEmpty())
+        return {key, QStringLiteral("partitions"), rule.topic, {}};
+    return {key, QStringLiteral("alerts"), rule.id(), {}};
+}
+
 /// Whether the connection or its masking rules are still being read.
 bool awaitsMasks(Services& services, const QString& key) {
     const auto* session = services.session(key);
@@ -264,8 +272,7 @@ void Window::notifyAlert(const QString& key, const alerts::Event& event) {
         m_main->withdrawNotice(outdated);
     if (event.delivery == alerts::Delivery::Silenced)
         return;
-    const Location place = !event.rule.group.isEmpty() ? Location{key, QStringLiteral("groups"), event.rule.group, {}}
-                                                       : Location{key, QStringLiteral("alerts"), event.rule.id(), {}};
+    const Location place = placeOfAlert(key, event.rule);
     const auto show = [this, place] {
         m_main->openLink(place);
         m_main->setWindowState(m_main->windowState() & ~Qt::WindowMinimized);

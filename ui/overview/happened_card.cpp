@@ -29,11 +29,13 @@ enum HappenedColumn { KindColumn = 1, WhatColumn = 3, WhenColumn = 5, HappenedCo
 QString timesText(const models::timeline::Problem& problem, qint64 nowMs) {
     const QString start = timeText(problem.startMs, nowMs);
     const QString end = timeText(problem.endMs, problem.startMs);
-    if (!problem.beganEarlier && !problem.endedEarlier)
-        return start == end ? start : HappenedCard::tr("%1–%2").arg(start, end);
-    return HappenedCard::tr("%1 to %2")
-        .arg(problem.beganEarlier ? HappenedCard::tr("before %1").arg(start) : start,
-             problem.endedEarlier ? HappenedCard::tr("before %1").arg(end) : end);
+    if (problem.beganEarlier && problem.endedEarlier)
+        return HappenedCard::tr("before %1 to before %2").arg(start, end);
+    if (problem.beganEarlier)
+        return HappenedCard::tr("before %1 to %2").arg(start, end);
+    if (problem.endedEarlier)
+        return HappenedCard::tr("%1 to before %2").arg(start, end);
+    return start == end ? start : QStringLiteral("%1\u2013%2").arg(start, end);
 }
 
 } // namespace

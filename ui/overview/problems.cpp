@@ -435,6 +435,14 @@ private:
         });
     }
 
+    [[nodiscard]] bool repeatsAProblem(const models::alerts::Rule& rule) const {
+        if (rule.kind == AlertKind::Expired)
+            return m_records.contains({Record::Kind::Expired, rule.group});
+        if (rule.kind == AlertKind::Silent)
+            return m_records.contains({Record::Kind::Silent, rule.topic});
+        return watchesGroups(rule.kind) ? m_reportedGroups.contains(rule.group) : m_covered.contains(rule.kind);
+    }
+
     void checkAlerts() {
         using models::alerts::Status;
         using models::alerts::WatchedRule;
@@ -444,8 +452,7 @@ private:
         int unknown = 0;
         const auto take = [&](const WatchedRule& watched) {
             const auto& rule = watched.alert.rule();
-            if (!watched.alert.isFiring() || m_covered.contains(rule.kind) ||
-                (watchesGroups(rule.kind) && m_reportedGroups.contains(rule.group)))
+            if (!watched.alert.isFiring() || repeatsAProblem(rule))
                 return;
             if (rule.kind != AlertKind::Backup)
                 return firing.append(&watched);
@@ -468,7 +475,7 @@ private:
             auto rule = watched->alert.rule();
             const QString title = titleOf(rule);
             if (!rule.pattern.isEmpty())
-                rule.group.clear(); // The page lists the pattern, and not its groups.
+                rule = rule.withSubject({}); // The page lists the pattern, and not its matches.
             return Problem{.label = Text::tr("Alert"),
                            .sentence = Text::tr("The alert %1 is firing: %2.").arg(title, watched->reading.text),
                            .names = {title},

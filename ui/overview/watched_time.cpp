@@ -14,21 +14,19 @@ using models::metrics::kMinuteMs;
 /// Measurements arrive a little late, so a shorter hole does not count as unwatched.
 constexpr qint64 kUnwatchedMinMs = 45'000;
 
-QString periodText(const Period& period) {
+QString noProblemsSentence(const Period& period) {
     const qint64 spanMs = period.toMs - period.fromMs;
+    const auto isSeveral = [&](qint64 unitMs) { return period.isLive && spanMs > unitMs && spanMs % unitMs == 0; };
     const auto spanIn = [spanMs](qint64 unitMs) { return static_cast<int>(spanMs / unitMs); };
-    if (!period.isLive)
-        return Text::tr("between %1 and %2")
-            .arg(timeText(period.fromMs, period.nowMs), timeText(period.toMs, period.nowMs));
-    if (spanMs % kDayMs == 0 && spanMs > kDayMs)
-        return Text::tr("in the last %n day(s)", nullptr, spanIn(kDayMs));
-    if (spanMs == kHourMs)
-        return Text::tr("in the last hour");
-    if (spanMs % kHourMs == 0)
-        return Text::tr("in the last %n hour(s)", nullptr, spanIn(kHourMs));
-    if (spanMs % kMinuteMs == 0 && spanMs > kMinuteMs && spanMs < kHourMs)
-        return Text::tr("in the last %n minute(s)", nullptr, spanIn(kMinuteMs));
-    return Text::tr("since %1").arg(timeText(period.fromMs, period.nowMs));
+    if (isSeveral(kDayMs))
+        return Text::tr("No problems in the last %n day(s).", nullptr, spanIn(kDayMs));
+    if (isSeveral(kHourMs))
+        return Text::tr("No problems in the last %n hour(s).", nullptr, spanIn(kHourMs));
+    if (period.isLive && spanMs == kHourMs)
+        return Text::tr("No problems in the last hour.");
+    if (isSeveral(kMinuteMs))
+        return Text::tr("No problems in the last %n minute(s).", nullptr, spanIn(kMinuteMs));
+    return Text::tr("No problems in this period.");
 }
 
 qint64 watchedMsOf(const Period& period, const QList<Stretch>& watched) {
@@ -54,33 +52,27 @@ QList<Stretch> watchedStretches(const QList<models::metrics::Bucket>& columns) {
 }
 
 QString happenedSentence(const Period& period, const QList<Stretch>& watched, int endedCount, bool hasOpenProblems) {
-    const QString when = periodText(period);
     const qint64 watchedMs = watchedMsOf(period, watched);
     const bool isWhole = watchedMs > 0 && period.toMs - period.fromMs - watchedMs < kUnwatchedMinMs;
     const bool isStillWatching =
         period.isLive && watched.size() == 1 && period.toMs - watched[0].toMs < kUnwatchedMinMs;
+    const QString start = isStillWatching ? timeText(watched[0].fromMs, period.nowMs) : QString();
     if (endedCount > 0) {
-        //: %1 is a period, such as "in the last 6 hours".
-        const QString ended = Text::tr("%Ln problem(s) came and went %1.", nullptr, endedCount).arg(when);
-        if (isWhole)
-            return ended;
-        if (isStillWatching)
-            return ended + u' ' +
-                   Text::tr("Samsa has watched since %1.").arg(timeText(watched[0].fromMs, period.nowMs));
-        return ended + u' ' + Text::tr("Samsa did not watch all of that time.");
+        QStringList sentences{Text::tr("%Ln problem(s) came and went in this period.", nullptr, endedCount)};
+        if (!isWhole)
+            sentences.append(isStillWatching ? Text::tr("Samsa has watched since %1.").arg(start)
+                                             : Text::tr("Samsa did not watch all of it."));
+        return sentences.join(u' ');
     }
     if (watchedMs == 0)
-        //: %1 is a period, such as "in the last 6 hours".
-        return Text::tr("Samsa has not watched this cluster %1.").arg(when);
+        return Text::tr("Samsa has not watched the cluster in this period.");
     if (isWhole)
-        //: %1 is a period, such as "in the last 6 hours".
-        return (hasOpenProblems ? Text::tr("No problem ended %1.") : Text::tr("No problems %1.")).arg(when);
+        return hasOpenProblems ? Text::tr("No problem ended in this period.") : noProblemsSentence(period);
     if (isStillWatching)
         return (hasOpenProblems ? Text::tr("No problem has ended since Samsa began to watch at %1.")
                                 : Text::tr("No problems since Samsa began to watch at %1."))
-            .arg(timeText(watched[0].fromMs, period.nowMs));
-    //: %2 is a period, such as "in the last 6 hours".
-    return Text::tr("Samsa watched for only %1 %2, and saw no problem end.").arg(minutesText(watchedMs), when);
+            .arg(start);
+    return Text::tr("Samsa watched for only %1 of this period, and saw no problem end.").arg(minutesText(watchedMs));
 }
 
 } // namespace ui::overview

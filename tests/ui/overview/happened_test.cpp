@@ -38,12 +38,12 @@ private slots:
         const Stretch lastHour{kNow - kHour, kNow};
         const QString start = ui::overview::timeText(lastHour.fromMs, kNow);
         QCOMPARE(said({whole}), u"No problems in the last 6 hours."_s);
-        QCOMPARE(said({whole}, 0, true), u"No problem ended in the last 6 hours."_s);
-        QCOMPARE(said({}), u"Samsa has not watched this cluster in the last 6 hours."_s);
+        QCOMPARE(said({whole}, 0, true), u"No problem ended in this period."_s);
+        QCOMPARE(said({}), u"Samsa has not watched the cluster in this period."_s);
         QCOMPARE(said({lastHour}), u"No problems since Samsa began to watch at %1."_s.arg(start));
         QCOMPARE(said({{kNow - 6 * kHour, kNow - 5 * kHour}, lastHour}),
-                 u"Samsa watched for only 2 h in the last 6 hours, and saw no problem end."_s);
-        QCOMPARE(said({whole}, 5), u"5 problems came and went in the last 6 hours."_s);
+                 u"Samsa watched for only 2 h of this period, and saw no problem end."_s);
+        QCOMPARE(said({whole}, 5), u"5 problems came and went in this period."_s);
         QVERIFY(said({lastHour}, 5).endsWith(u"Samsa has watched since %1."_s.arg(start)));
     }
 

@@ -295,6 +295,9 @@ private slots:
         QCOMPARE(assess().problems[2].label, u"Backup overdue"_s);
         QVERIFY(sentences()[3].endsWith(u"is firing: Broker 2 is 91% full."));
         QCOMPARE(assess().problems[3].place.toText(), u"samsa:shop/alerts/disk"_s);
+        addRecord(Record::Kind::Expired, u"audit"_s);
+        fire(AlertKind::Expired, u"520 messages"_s, u"audit"_s);
+        QCOMPARE(sentences().size(), 5);
     }
 };
 
