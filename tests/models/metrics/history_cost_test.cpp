@@ -20,14 +20,14 @@ class HistoryCostTest : public QObject {
     }
     /// Of every 80 keys, five are busy, one grows steadily, ten are constant, and the rest wake a few times a day.
     static bool isBusy(int number) { return number % 80 < 5; }
-    double valueOf(int number, qint64 timeMs) {
+    double valueOf(int number, qint64 timeMs, qint64 lengthMs) {
         if (isBusy(number))
             return m_random.bounded(1000.0);
         if (number % 80 == 5)
             return static_cast<double>(timeMs - kMidnightMs);
         if (number % 80 < 16)
             return number;
-        return m_random.bounded(500) == 0 ? m_random.bounded(10.0) : 0;
+        return m_random.bounded(8 * kHourMs) < lengthMs ? m_random.bounded(10.0) : 0;
     }
 
     /// It is 0 where the system does not say.
@@ -45,14 +45,18 @@ private slots:
         const QTemporaryDir folder;
         const auto history = History::open(folder.filePath(u"history.db"_s)).value();
         const qint64 emptyBytes = history->prune(kMidnightMs).result().value();
-        for (qint64 hourMs = kMidnightMs; hourMs < endMs; hourMs += kHourMs) {
+        for (qint64 fromMs = kMidnightMs, toMs = 0; fromMs < endMs; fromMs = toMs) {
+            // The earlier days come in longer portions and pieces, because they are thinned by the end anyway.
+            const bool isRecent = endMs - fromMs <= 4 * kDayMs;
+            toMs = fromMs + (isRecent ? kHourMs : 12 * kHourMs);
             PiecesByKey portion;
             for (int number = 0; number < kKeys / kScale; ++number) {
-                // Shorter pieces would have been thinned by the end.
-                const qint64 lengthMs = isBusy(number) && endMs - hourMs <= kDayMs ? 5000 : kMinuteMs;
+                const qint64 measuredMs = isBusy(number) ? 5000 : kMinuteMs;
+                const qint64 lengthMs = isRecent ? measuredMs : 5 * kMinuteMs;
                 auto& pieces = portion[keyOf(number)];
-                for (qint64 startMs = hourMs; startMs < hourMs + kHourMs; startMs += lengthMs)
-                    appendPiece(pieces, Piece::ofLevel(startMs, startMs + lengthMs, valueOf(number, startMs)));
+                for (qint64 startMs = fromMs; startMs < toMs; startMs += lengthMs)
+                    appendPiece(pieces,
+                                Piece::ofLevel(startMs, startMs + lengthMs, valueOf(number, startMs, lengthMs)));
             }
             QVERIFY(history->append(u"c"_s, portion).result());
         }
@@ -78,8 +82,8 @@ private slots:
             for (int number = 0; number < kKeys; ++number) {
                 const qint64 rounds = isBusy(number) ? 1 : 6;
                 if ((round + number) % rounds == 0)
-                    measurements.append(
-                        {keys[number], Piece::ofLevel(nowMs - rounds * 5000, nowMs, valueOf(number, nowMs))});
+                    measurements.append({keys[number], Piece::ofLevel(nowMs - rounds * 5000, nowMs,
+                                                                      valueOf(number, nowMs, rounds * 5000))});
             }
             run.store.add(measurements);
             if (nowMs % Recorder::kFlushEveryMs == 0) {

@@ -116,6 +116,25 @@ private slots:
         QVERIFY(chart.summary().contains(u"now 3"));
     }
 
+    void whatPrometheusDoesNotMeasureIsNotAskedFor() {
+        using models::metrics::Quantity, models::metrics::Scope;
+        tests::FakePrometheus server;
+        models::session::ClusterSession session(sessionWith(server.url()));
+        models::prometheus::attachHistory(&session);
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        const QList<models::metrics::SeriesKey> keys{{Quantity::ReadPerSecond, Scope::Group, u"billing"_s},
+                                                     {Quantity::ReadPerSecond, Scope::GroupTopic, u"orders/billing"_s},
+                                                     {Quantity::TimeBehind, Scope::Group, u"billing"_s},
+                                                     {Quantity::MessagesPerSecond, Scope::Group, u"billing"_s},
+                                                     models::metrics::othersKey(Quantity::Lag, Scope::Group)};
+        for (const auto& key : keys) {
+            models::metrics::PastView view(session.metrics());
+            view.want({key}, nowMs - 60'000, nowMs, 60);
+            QVERIFY(!view.outside().isLoading());
+            QCOMPARE(view.outsideNote({key}, nowMs - 60'000, nowMs), QString());
+        }
+    }
+
     void thePageChartsWhatPrometheusHas() {
         tests::FakePrometheus server;
         Window window(server.url());

@@ -4,6 +4,7 @@
 import argparse
 import base64
 import json
+import math
 import os
 import shutil
 import socket
@@ -14,6 +15,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from chart_history import converted_amount, finest_samples
 from commands import PATIENCE_SECONDS, SAMSA, ask, drift, expect, fields, messages, samsa
 from depot_cluster import check_depot
 from lab_cluster import check_lab
@@ -148,9 +150,7 @@ def check_window(version: int, home: Path) -> None:
     door = home.parent / "door"
     settings = window_settings(home)
     events = query(home / "history.db", "SELECT title, detail FROM event WHERE cluster = 'local:shop' AND detail != ''")
-    peak = "SELECT max(high) FROM sample JOIN series ON series = id WHERE quantity = 'messages/s' AND scope = 'topic'"
-    peak += " AND cluster = 'local:shop' AND entity = 'orders'"
-    [(stored_peak,)] = query(home / "history.db", peak)
+    samples = finest_samples(home / "history.db")
 
     def shown() -> Any:
         with socket.socket(socket.AF_UNIX) as asker:
@@ -188,7 +188,8 @@ def check_window(version: int, home: Path) -> None:
             window.kill()
     kept = window_settings(home)
     assert {key: kept.get(key) for key in settings} == settings, f"{kept}\n{settings}"
-    assert stored_peak > 0 and query(home / "history.db", peak) == [(stored_peak,)]
+    sampled, converted = sum(amount for _, _, amount in samples), converted_amount(home / "history.db", samples)
+    assert sampled > 0 and math.isclose(converted, sampled), f"{converted} messages instead of {sampled}"
 
 
 def check_profile(version: int, folder: Path) -> None:
