@@ -1,0 +1,142 @@
+#pragma once
+// A cluster in virtual time that knows exactly what was written and read. It knows nothing of Samsa.
+
+#include <QList>
+#include <QMap>
+#include <QRandomGenerator>
+#include <QString>
+#include <array>
+#include <cmath>
+#include <numbers>
+
+namespace tests::week {
+
+using namespace Qt::StringLiterals;
+
+constexpr qint64 kMinuteMs = 60'000, kHourMs = 60 * kMinuteMs, kDayMs = 24 * kHourMs;
+constexpr qint64 kStartMs = 1'800'000'000'000 / kDayMs * kDayMs;
+constexpr qint64 kTickMs = 5000;
+constexpr int kPartitions = 2;
+
+/// A total after each tick.
+struct Counter {
+    QList<qint64> totals{0};
+
+    void add(qint64 amount) { totals.append(totals.last() + amount); }
+    [[nodiscard]] double between(qint64 fromMs, qint64 toMs) const {
+        return static_cast<double>(totals[(toMs - kStartMs) / kTickMs] - totals[(fromMs - kStartMs) / kTickMs]);
+    }
+};
+
+struct Topic {
+    double rate = 0;         ///< The mean messages a second.
+    double waves = 0;        ///< By which share the rate swings around that.
+    qint64 retentionMs = -1; ///< Older messages are deleted every five minutes.
+    bool isSilent = false;
+    int generation = 1; ///< It grows when the topic is recreated.
+    std::array<qint64, kPartitions> begins = {}, ends = {};
+    QList<std::array<qint64, kPartitions>> earlierEnds = {};
+    Counter written = {};
+
+    [[nodiscard]] double fastest() const { return rate * (1 + waves); }
+};
+
+struct Group {
+    enum class Mode { Running, Stopped, Stuck, Crashing };
+
+    QString topic;
+    double speed = 0; ///< The most messages that it reads in a second.
+    qint64 commitMs = kTickMs;
+    bool isHourly = false; ///< It runs from the tenth to the fourteenth minute of each hour.
+    Mode mode = Mode::Running;
+    bool hasMember = true;
+    int starts = 1;
+    std::array<qint64, kPartitions> positions = {}, commits = {};
+    qint64 uncommitted = 0;
+    qint64 expired = 0;
+    Counter read = {}; ///< A message counts when it is committed.
+};
+
+struct ModelCluster {
+    explicit ModelCluster(quint32 seed)
+        : random(seed) {}
+
+    void tick() {
+        nowMs += kTickMs;
+        for (auto& topic : topics)
+            write(topic);
+        for (auto& group : groups)
+            consume(group);
+    }
+
+    void recreate(const QString& name) {
+        Topic& topic = topics[name];
+        ++topic.generation;
+        topic.begins = topic.ends = {};
+    }
+
+    QRandomGenerator random;
+    qint64 nowMs = kStartMs;
+    QMap<QString, Topic> topics{{u"orders"_s, {.rate = 40, .waves = 0.6}},
+                                {u"clicks"_s, {.rate = 20, .retentionMs = 20 * kMinuteMs}},
+                                {u"sensors"_s, {.rate = 30}},
+                                {u"scratch"_s, {.rate = 5}},
+                                {u"idle"_s, {}}};
+    QMap<QString, Group> groups{{u"billing"_s, {u"orders"_s, 400}},
+                                {u"shipping"_s, {u"orders"_s, 400}},
+                                {u"report"_s, {u"orders"_s, 2000, kTickMs, true}},
+                                {u"archive"_s, {u"orders"_s, 400, 2 * kMinuteMs}},
+                                {u"analytics"_s, {u"clicks"_s, 200}}};
+
+private:
+    void write(Topic& topic) {
+        constexpr qint64 kWaveMs = 23 * kMinuteMs, kCleanupMs = 5 * kMinuteMs;
+        const double phase = 2 * std::numbers::pi * static_cast<double>(nowMs % kWaveMs) / kWaveMs;
+        const double rate = topic.isSilent ? 0 : topic.rate * (1 + topic.waves * std::sin(phase));
+        qint64 written = 0;
+        for (auto& end : topic.ends) {
+            const auto count = static_cast<qint64>(rate * kTickMs / 1000 / kPartitions + random.generateDouble());
+            end += count;
+            written += count;
+        }
+        topic.written.add(written);
+        if (topic.retentionMs < 0)
+            return;
+        topic.earlierEnds.append(topic.ends);
+        if (topic.earlierEnds.size() > topic.retentionMs / kTickMs) {
+            const auto old = topic.earlierEnds.takeFirst();
+            if (nowMs % kCleanupMs == 0)
+                topic.begins = old;
+        }
+    }
+
+    [[nodiscard]] bool shouldHaveMember(const Group& group) const {
+        constexpr qint64 kCrashCycleMs = 55'000, kAliveMs = 20'000;
+        const qint64 minute = nowMs % kHourMs / kMinuteMs;
+        if (group.mode == Group::Mode::Stopped || (group.isHourly && (minute < 10 || minute >= 14)))
+            return false;
+        return group.mode != Group::Mode::Crashing || nowMs % kCrashCycleMs < kAliveMs;
+    }
+
+    void consume(Group& group) {
+        const Topic& topic = topics[group.topic];
+        const bool hadMember = std::exchange(group.hasMember, shouldHaveMember(group));
+        group.starts += group.hasMember && !hadMember ? 1 : 0;
+        const bool works = group.hasMember && group.mode == Group::Mode::Running;
+        for (std::size_t p = 0; works && p < kPartitions; ++p) {
+            qint64& position = group.positions.at(p);
+            group.expired += std::max<qint64>(0, topic.begins.at(p) - position);
+            position = std::max(position, topic.begins.at(p));
+            const auto count = std::min(topic.ends.at(p) - position,
+                                        static_cast<qint64>(group.speed * kTickMs / 1000 / kPartitions));
+            position += count;
+            group.uncommitted += count;
+        }
+        const bool commits = works && nowMs % group.commitMs == 0;
+        if (commits)
+            group.commits = group.positions;
+        group.read.add(commits ? std::exchange(group.uncommitted, 0) : 0);
+    }
+};
+
+} // namespace tests::week

@@ -1,0 +1,237 @@
+// What the recorder makes of awkward answers. The simulated week covers the ordinary ones.
+#include "models/metrics/history.h"
+#include "models/session/clock_watch.h"
+#include "models/session/recorder.h"
+#include "models/timeline/timeline_store.h"
+#include "tests/support/test_registry.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace tests::recorder {
+
+using namespace models;
+using namespace Qt::StringLiterals;
+using metrics::Quantity;
+using timeline::Jump;
+
+/// One partition that gets 100 messages a second, and a group that reads it.
+struct Rig {
+    void poll(qint64 slackMs = 0) {
+        const timeline::Moment moment{nowMs + slackMs, slackMs};
+        recorder.noteEnd(partition, topicId, end, moment);
+        session::TopicsSnapshot topics;
+        topics.topics.emplaceBack().name = partition.topic;
+        topics.topics[0].partitions = {{0, 1, {1}, {1}, begin, end}};
+        topics.rowOfName.insert(partition.topic, 0);
+        recorder.noteTopics(topics, moment.timeMs);
+        recorder.measure({}, topics, moment.timeMs);
+
+        session::Group group;
+        group.id = u"billing"_s;
+        group.hasProtocol = hasProtocol;
+        auto& seen = group.partitions.emplaceBack();
+        seen.partition = partition;
+        seen.begin = begin;
+        seen.end = end;
+        seen.committed = committed;
+        seen.leaderEpoch = epoch;
+        seen.lag = group.lag = end - seen.position();
+        seen.judgement.deletedUnread = std::max<qint64>(0, begin - committed);
+        if (hasMember) {
+            seen.memberId = u"one"_s;
+            group.members = {{seen.memberId, {}, {}, {}, {partition}}};
+        }
+        recorder.noteGroup(group, moment);
+        const session::Recording recording = recorder.take();
+        if (recording.clockWentBackMs > 0)
+            store.rewind(recording.rewoundToMs);
+        store.add(recording.measurements);
+    }
+    /// The group reads `speed` messages a second, and commits every `commitSeconds`.
+    void run(int seconds, qint64 speed, int commitSeconds = 5) {
+        for (int second = 1; second <= seconds; ++second) {
+            nowMs += 1000;
+            end += 100;
+            if (second % commitSeconds == 0)
+                committed = std::min(end, committed + speed * commitSeconds);
+            poll();
+        }
+    }
+    [[nodiscard]] metrics::Pieces pieces(Quantity quantity) const {
+        const auto* series = quantity == Quantity::ReadPerSecond
+                                 ? store.series(recorder.timeline().readKey(u"billing"_s))
+                                 : store.series({quantity, metrics::Scope::Topic, partition.topic});
+        return series == nullptr ? metrics::Pieces() : series->pieces();
+    }
+    [[nodiscard]] double peak(Quantity quantity) const {
+        double highest = 0;
+        for (const auto& piece : pieces(quantity))
+            highest = std::max(highest, piece.source == metrics::Source::Watched ? piece.value() : 0);
+        return highest;
+    }
+    [[nodiscard]] qint64 total(Quantity quantity) const {
+        return std::llround(metrics::totalOf(pieces(quantity), 0, 2 * nowMs).amount);
+    }
+    [[nodiscard]] QList<std::pair<Jump::Kind, qint64>> jumps() const {
+        QList<std::pair<Jump::Kind, qint64>> all;
+        for (const auto& jump : recorder.timeline().groupOf(u"billing"_s)->jumps)
+            all.append({jump.kind, jump.to - jump.from});
+        return all;
+    }
+
+    session::Recorder recorder;
+    metrics::MetricsStore store;
+    client::TopicPartition partition{u"orders"_s, 0};
+    QString topicId = u"first"_s;
+    qint64 nowMs = 1'800'000'000'000, begin = 0, end = 0, committed = 0;
+    int epoch = -1;
+    bool hasMember = true, hasProtocol = true;
+};
+
+class RecorderTest : public QObject {
+    Q_OBJECT
+    using Jumps = QList<std::pair<Jump::Kind, qint64>>;
+
+private slots:
+    void readingIsSpreadBetweenCommits() {
+        Rig rig;
+        rig.poll();
+        rig.run(1800, 1000, 30);
+        QCOMPARE(rig.total(Quantity::ReadPerSecond), rig.committed);
+        QVERIFY(rig.peak(Quantity::ReadPerSecond) < 105);
+    }
+
+    void aSlowAnswerMakesNoSpike() {
+        Rig rig;
+        rig.poll();
+        rig.run(10, 100);
+        // The broker answers at once, but its answer takes three seconds to arrive.
+        rig.nowMs += 1000;
+        rig.end += 100;
+        rig.poll(1500);
+        rig.nowMs += 2000;
+        rig.end += 200;
+        rig.run(10, 100);
+        QVERIFY(rig.peak(Quantity::MessagesPerSecond) < 135);
+        QCOMPARE(rig.total(Quantity::MessagesPerSecond), rig.end);
+    }
+
+    void anAnswerFromBeforeASleepIsDropped() {
+        using session::ClockWatch;
+        QCOMPARE(ClockWatch::momentOf({1000, 0}, {1100, 100}), (std::optional(timeline::Moment{1050, 50})));
+        QVERIFY(!ClockWatch::momentOf({1000, 0}, {6100, 100}));
+        QVERIFY(!ClockWatch::momentOf({1000, 0}, {121'000, 120'000}));
+        QVERIFY(!ClockWatch::momentOf({9000, 0}, {7100, 100}));
+    }
+
+    void aStepOfTheClockMakesNoSpike_data() {
+        QTest::addColumn<qint64>("stepMs");
+        for (const qint64 stepMs : {-3'600'000, -40'000, -900, 900, 20'000, 3'600'000})
+            QTest::addRow("%lld", stepMs) << stepMs;
+    }
+    void aStepOfTheClockMakesNoSpike() {
+        QFETCH(const qint64, stepMs);
+        Rig rig;
+        rig.poll();
+        rig.run(120, 100);
+        rig.nowMs += stepMs;
+        if (stepMs < 0)
+            rig.recorder.noteClockWentBack(-stepMs);
+        rig.run(60, 100);
+        QVERIFY(rig.peak(Quantity::MessagesPerSecond) < 101 && rig.peak(Quantity::ReadPerSecond) < 101);
+        QCOMPARE(rig.total(Quantity::MessagesPerSecond), rig.end);
+        QCOMPARE(rig.pieces(Quantity::MessagesPerSecond).last().endMs, rig.nowMs);
+    }
+
+    void aRecreatedTopicMakesNoSpikeAndNoReset() {
+        for (const qint64 newEnd : {50, 90'000}) {
+            Rig rig;
+            rig.poll();
+            rig.run(60, 100);
+            rig.topicId = u"second"_s;
+            rig.committed = rig.end = newEnd;
+            rig.run(60, 100);
+            QVERIFY(rig.peak(Quantity::MessagesPerSecond) < 101 && rig.peak(Quantity::ReadPerSecond) < 130);
+            QCOMPARE(rig.jumps(), Jumps());
+        }
+    }
+
+    void expiredMessagesAreNotRead_data() {
+        QTest::addColumn<bool>("seenBefore");
+        QTest::addColumn<bool>("toEnd");
+        QTest::newRow("the deletion is seen first") << true << false;
+        QTest::newRow("both are seen at once") << false << false;
+        QTest::newRow("it continues at the end") << true << true;
+    }
+    void expiredMessagesAreNotRead() {
+        QFETCH(const bool, seenBefore);
+        QFETCH(const bool, toEnd);
+        Rig rig;
+        rig.poll();
+        rig.run(100, 10);
+        rig.begin = rig.committed + 520;
+        if (seenBefore)
+            rig.run(2, 0);
+        rig.committed = toEnd ? rig.end : rig.begin + 20;
+        Jumps expected{{Jump::Kind::Expired, 520}};
+        if (toEnd)
+            expected.append({Jump::Kind::Skip, rig.end - rig.begin});
+        rig.run(60, 10);
+        QCOMPARE(rig.jumps(), expected);
+        QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 20);
+    }
+
+    void messagesThatWereReadBeforeTheirDeletionHaveNotExpired() {
+        Rig rig;
+        rig.poll();
+        rig.run(300, 1000, 60);
+        rig.run(50, 1000, 60);
+        rig.begin = rig.end - 1000; // Retention is shorter than the time between two commits.
+        rig.run(10, 1000, 60);
+        rig.committed = rig.end;
+        rig.run(1, 0);
+        QCOMPARE(rig.jumps(), Jumps());
+        QCOMPARE(rig.total(Quantity::ReadPerSecond), rig.committed);
+    }
+
+    void aSkipIsNotReadingButAShortJobIs() {
+        for (const int epoch : {-1, 3}) {
+            Rig rig;
+            rig.hasMember = false;
+            rig.poll();
+            rig.run(60, 0);
+            rig.epoch = epoch;
+            rig.committed = 5000;
+            rig.run(60, 0);
+            QCOMPARE(rig.total(Quantity::ReadPerSecond), epoch < 0 ? 0 : 5000);
+            QCOMPARE(rig.jumps(), epoch < 0 ? (Jumps{{Jump::Kind::Skip, 5000}}) : Jumps());
+        }
+    }
+
+    void theTimelineOutlivesTheProgram() {
+        const QTemporaryDir folder;
+        const auto history = metrics::History::open(folder.filePath(u"history.db"_s)).value();
+        // An earlier release has left the time at which a backlog began.
+        const auto left = history->database()->run<qint64>([](store::Connection& connection) {
+            return connection.insert("INSERT INTO log_end VALUES('dev', 'orders', 1, 40, 5000, 6000)");
+        });
+        QVERIFY(left.result().has_value());
+        const auto released = timeline::readTimeline(*history, u"dev"_s).result().value();
+        QCOMPARE(released.logOf({u"orders"_s, 1})->ends.stillSinceMs(), 5000);
+
+        Rig rig;
+        rig.poll();
+        rig.run(600, 50);
+        rig.committed = 7;
+        rig.run(10, 50);
+        QVERIFY(timeline::saveTimeline(*history, u"dev"_s, rig.recorder.take().timeline).result().has_value());
+        QVERIFY(timeline::readTimeline(*history, u"dev"_s).result().value() == rig.recorder.timeline());
+    }
+};
+
+SAMSA_TEST(RecorderTest)
+
+} // namespace tests::recorder
+
+#include "recorder_test.moc"
