@@ -1,6 +1,7 @@
 // Rules on the quorum, on min.insync.replicas, on verdicts and on patterns, and what they do without evidence.
 #include "models/alerts/state_report.h"
 #include "models/base/names.h"
+#include "models/timeline/problem_log.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 
@@ -208,7 +209,7 @@ private slots:
         QCOMPARE(statusOf(rule), Status::Pending);
     }
 
-    void verdictsFireAndAnUndecidedGroupIsUnknown() {
+    void problemsFireAndAnUndecidedGroupIsUnknown() {
         using session::Verdict;
         const auto stalled = patternRule(Kind::Stalled, u"*"_s);
         const auto stopped = patternRule(Kind::Stopped, u"*"_s);
@@ -217,14 +218,16 @@ private slots:
         m_groups.groups = {group(u"a"_s, 5, {}, Verdict::Unknown)};
         QCOMPARE(after(60), u"");
         QCOMPARE(statusOf(stalled), Status::Unknown);
-        m_groups.groups = {group(u"a"_s, 5, {}, Verdict::Stall)};
-        QCOMPARE(after(60), u"firing a");
+        QCOMPARE(statusOf(stopped), Status::Ok);
+        m_session->problems()->report(
+            {.kind = timeline::Problem::Kind::Stalled, .subject = u"a"_s, .startMs = m_nowMs - 60'000}, m_nowMs);
+        QCOMPARE(after(1), u"firing a");
         QCOMPARE(statusOf(stopped), Status::Ok);
         m_groups.groups = {group(u"a"_s, 5, Certainty::stale(1, u"its coordinator does not answer"_s))};
         QCOMPARE(after(60), u"");
-        m_groups.groups = {group(u"a"_s, 5, {}, Verdict::Stop, {})};
-        QCOMPARE(after(60), u"resolved a, firing a");
-        QCOMPARE(lastEvent()[u"alert"].toString(), u"stopped");
+        QCOMPARE(statusOf(stalled), Status::Firing);
+        m_groups.groups = {};
+        QCOMPARE(after(1), u"resolved a");
     }
 
     void storedRulesStayLiteralAndKeepTheirState() {

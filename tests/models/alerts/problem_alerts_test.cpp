@@ -1,0 +1,123 @@
+// The rules that follow the records of problems: stalled, stopped, expired and silent.
+#include "models/alerts/state_report.h"
+#include "tests/models/diagnosis/judged_cluster.h"
+#include "tests/support/test_registry.h"
+
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace models;
+using namespace models::alerts;
+using namespace Qt::StringLiterals;
+
+class ProblemAlertsTest : public QObject {
+    Q_OBJECT
+    std::unique_ptr<QTemporaryDir> m_dir;
+    std::shared_ptr<store::Database> m_database;
+    std::unique_ptr<tests::JudgedCluster> m_cluster;
+    std::unique_ptr<Monitor> m_monitor;
+    QStringList m_reported;
+
+    void restart() {
+        m_monitor = std::make_unique<Monitor>(&m_cluster->session, m_database);
+        m_monitor->setClock([this] { return m_cluster->nowMs; });
+        connect(m_monitor.get(), &Monitor::failed, this, [](const Error& error) { QFAIL(qPrintable(error.why)); });
+        connect(m_monitor.get(), &Monitor::reported, this, [this](const Event& event) {
+            m_reported.append(u"%1 %2 %3"_s.arg(nameOf(event.status), nameOf(event.rule.kind), event.rule.subject()));
+        });
+        QTRY_VERIFY_WITH_TIMEOUT(m_monitor->isLoaded(), 60'000);
+    }
+    /// Lets the time pass, and returns what was reported.
+    QString after(int seconds, const std::function<void(int)>& before = {}) {
+        m_cluster->run(seconds, before);
+        return std::exchange(m_reported, {}).join(u", "_s);
+    }
+    tests::JudgedCluster::Reader& reader() { return m_cluster->readers[u"a"_s]; }
+    [[nodiscard]] QJsonObject lastEvent() const { return toJson(m_monitor->history().events().first()); }
+
+private slots:
+    void init() {
+        m_dir = std::make_unique<QTemporaryDir>();
+        m_database = store::Database::open(m_dir->filePath(u"samsa.db"_s)).value();
+        m_cluster = std::make_unique<tests::JudgedCluster>();
+        m_cluster->readers = {{u"a"_s, {}}, {u"healthy"_s, {}}};
+        restart();
+        for (const Kind kind : {Kind::Stalled, Kind::Stopped, Kind::Expired, Kind::Silent})
+            m_monitor->set(defaultRule(kind).withTypedSubject(u"*"_s));
+        QCOMPARE(after(900), u"");
+        QCOMPARE(m_monitor->count(Status::Ok), 4);
+    }
+    void cleanup() {
+        m_monitor.reset();
+        m_database.reset();
+    }
+
+    void aCrashLoopAlertsOnceAlthoughItsKindChanges() {
+        reader().speed = reader().member = 0;
+        QCOMPARE(after(120), u"firing stopped a");
+        const QJsonObject problem = lastEvent()[u"problem"].toObject();
+        QCOMPARE(problem[u"cause"].toString(), u"no-members");
+        QVERIFY(problem[u"end"].isNull());
+        QCOMPARE(stateReport(*m_monitor, m_cluster->nowMs)[u"problems"][0].toObject(), problem);
+        QCOMPARE(after(1800, [this](int seconds) { reader().member = seconds % 60 < 20 ? 2 + seconds / 60 : 0; }), u"");
+        QCOMPARE(m_cluster->records(), u"stalled a");
+        restart();
+        QCOMPARE(after(60), u"");
+        reader().speed = reader().member = 1000;
+        QCOMPARE(after(1200), u"resolved stopped a");
+        QCOMPARE(lastEvent()[u"problem"][u"id"], problem[u"id"]);
+        QCOMPARE(lastEvent()[u"problem"][u"start"], problem[u"start"]);
+        QVERIFY(lastEvent()[u"problem"][u"end"].isString());
+    }
+
+    void theRulesTimeCountsFromTheProblemsStart() {
+        Rule rule = defaultRule(Kind::Stalled).withTypedSubject(u"*"_s);
+        rule.forMs = 180'000;
+        m_monitor->set(rule);
+        reader().speed = 0;
+        QCOMPARE(after(150), u"");
+        QCOMPARE(m_monitor->count(Status::Pending), 1);
+        reader().speed = 1000; // The time of the recovery does not count.
+        QCOMPARE(after(3600), u"");
+        reader().speed = 0;
+        QCOMPARE(after(175), u"");
+        QCOMPARE(after(5), u"firing stalled a");
+    }
+
+    void aMutedProblemStaysQuiet() {
+        reader().member = 0;
+        QCOMPARE(after(50), u"");
+        QCOMPARE(m_cluster->records(), u"stopped a");
+        m_cluster->session.problems()->mute({m_cluster->openProblem().id}, m_cluster->nowMs + 3'600'000);
+        QCOMPARE(after(3595), u"");
+        QCOMPARE(after(5), u"firing stopped a");
+    }
+
+    void expiredMessagesAlertOnce() {
+        reader().speed = 1;
+        QCOMPARE(after(600), u"");
+        reader().begin = reader().committed + 520;
+        QCOMPARE(after(300), u"firing expired a");
+        QCOMPARE(lastEvent()[u"problem"][u"messages"].toInt(), 520);
+        reader().begin = reader().committed + 1200;
+        QCOMPARE(after(300), u"");
+        reader().speed = 1000;
+        QCOMPARE(after(3600), u"resolved expired a");
+        QCOMPARE(lastEvent()[u"problem"][u"messages"].toInt(), 1720);
+    }
+
+    void aSilentTopicAlertsOnceAcrossARestart() {
+        reader().written = 0;
+        QCOMPARE(after(400), u"firing silent a");
+        QCOMPARE(lastEvent()[u"topic"].toString(), u"a");
+        QVERIFY(!lastEvent().contains(u"group"));
+        restart();
+        QCOMPARE(after(400), u"");
+        reader().written = 10;
+        QCOMPARE(after(400), u"resolved silent a");
+    }
+};
+
+SAMSA_TEST(ProblemAlertsTest)
+#include "problem_alerts_test.moc"

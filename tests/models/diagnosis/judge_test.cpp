@@ -1,0 +1,188 @@
+// Each planted problem gives one record, and healthy groups and topics give none.
+#include "models/diagnosis/judge.h"
+#include "tests/models/diagnosis/judged_cluster.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using models::timeline::Problem;
+using tests::JudgedCluster;
+
+class JudgeTest : public QObject {
+    Q_OBJECT
+    const QString m_name = u"a"_s;
+
+private slots:
+    void aStallIsRecordedFromItsStartToItsEnd() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        cluster.run(300);
+        QCOMPARE(cluster.records(), u"");
+        const qint64 stalledMs = cluster.nowMs;
+        reader.speed = 0;
+        cluster.run(90);
+        QCOMPARE(cluster.records(), u"stalled a");
+        QCOMPARE(cluster.openProblem().startMs, stalledMs);
+        QCOMPARE(cluster.openProblem().cause, u"stuck");
+        QVERIFY(!cluster.openProblem().beganEarlier);
+        QCOMPARE(groupHealth(cluster.session.groups()->groups.first()), models::session::GroupHealth::Stalled);
+
+        const qint64 resumedMs = cluster.nowMs;
+        reader.speed = 1000;
+        cluster.run(60);
+        QCOMPARE(cluster.records(), u"stalled a");
+        cluster.run(120);
+        QCOMPARE(cluster.records(), u"stalled a ended");
+        QVERIFY(cluster.session.problems()->ended(0, cluster.nowMs).first().endMs - resumedMs <= 15'000);
+        QStringList titles;
+        for (const auto& event : cluster.session.events()->events())
+            titles.append(event.title);
+        QCOMPARE(titles.join(u", "), u"group stalled, group no longer stalled");
+    }
+
+    void aCrashLoopStaysOneStall() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        cluster.run(300);
+        reader.speed = 0;
+        cluster.run(120);
+        cluster.run(3600, [&](int seconds) {
+            reader.member = seconds % 300 < 20 ? 2 + seconds / 300 : 0;
+            QCOMPARE(cluster.records(), u"stalled a");
+        });
+        cluster.run(900);
+        QCOMPARE(cluster.records(), u"stopped a");
+    }
+
+    void aGroupBehindAnOpenTransactionIsStalled() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        cluster.run(300);
+        reader.speed = 0;
+        reader.isHeldByTransaction = true;
+        cluster.run(90);
+        QCOMPARE(cluster.records(), u"stalled a");
+        QCOMPARE(cluster.openProblem().cause, u"open-transaction");
+    }
+
+    void wavesOfTrafficDoNotEndFallingBehind() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        reader.speed = 60;
+        cluster.run(300);
+        cluster.run(3600, [&reader](int seconds) { reader.written = seconds % 600 < 240 ? 100 : 40; });
+        QCOMPARE(cluster.records(), u"behind a");
+        QVERIFY(cluster.openProblem().startMs < JudgedCluster::kStartMs + 400'000);
+        reader.written = 10;
+        cluster.run(1800);
+        QCOMPARE(cluster.records(), u"behind a ended");
+    }
+
+    void aDeletedGroupEndsItsProblem() {
+        JudgedCluster cluster;
+        cluster.readers[m_name].member = 0;
+        cluster.run(300);
+        QCOMPARE(cluster.records(), u"stopped a");
+        QVERIFY(cluster.openProblem().beganEarlier);
+        cluster.readers[m_name].hasGroup = false;
+        cluster.run(5);
+        QCOMPARE(cluster.records(), u"stopped a ended");
+    }
+
+    void eachLostMessageIsCountedOnce() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        const auto lost = [&cluster, this] {
+            const Problem* problem = cluster.session.problems()->find(Problem::Kind::Expired, m_name);
+            return problem != nullptr ? problem->amount : 0;
+        };
+        cluster.run(60);
+        reader.member = 0;
+        cluster.run(600);
+        reader.begin = reader.committed + 520;
+        cluster.run(300);
+        QCOMPARE(lost(), 520);
+        reader.begin += 1200;
+        cluster.run(60);
+        QCOMPARE(lost(), 1720);
+        reader.member = 2;
+        cluster.run(60);
+        QCOMPARE(lost(), 1720);
+        cluster.run(3600);
+        QCOMPARE(lost(), 0);
+        QCOMPARE(cluster.records(), u"expired a ended, stopped a ended");
+    }
+
+    void aBusyTopicThatGetsNothingIsSilent() {
+        JudgedCluster cluster;
+        auto& topic = cluster.readers[m_name];
+        cluster.run(900);
+        cluster.sleep(600);
+        cluster.run(120);
+        const qint64 lastMessageMs = cluster.nowMs;
+        topic.written = 0;
+        cluster.run(280);
+        QCOMPARE(cluster.records(), u"");
+        cluster.run(3600);
+        QCOMPARE(cluster.records(), u"silent a");
+        QCOMPARE(cluster.openProblem().startMs, lastMessageMs);
+        QCOMPARE(qRound(cluster.openProblem().amount), 10);
+        topic.written = 10;
+        cluster.run(3600);
+        QCOMPARE(cluster.records(), u"silent a ended");
+        topic.written = 0; // Samsa has seen such a lull before.
+        cluster.run(4000);
+        QCOMPARE(cluster.records(), u"silent a ended");
+    }
+
+    void batchesAndLoadsAreNotSilent() {
+        JudgedCluster cluster;
+        auto& batches = cluster.readers[u"batches"_s];
+        auto& loaded = cluster.readers[u"loaded"_s];
+        auto& hourly = cluster.readers[u"hourly"_s];
+        cluster.run(4 * 3600, [&](int seconds) {
+            batches.written = seconds < 7200 && seconds % 600 < 60 ? 100 : 0;
+            loaded.written = seconds < 300 ? 100 : 0;
+            hourly.written = seconds % 3600 >= 2400 ? 100 : 0;
+        });
+        QCOMPARE(cluster.records(), u"");
+    }
+
+    void aBrokerThatIsDownHasOneRecordAndNoSecondEvent() {
+        JudgedCluster cluster;
+        cluster.brokers.brokers.resize(1);
+        auto& broker = cluster.brokers.brokers.first();
+        broker.id = 2;
+        for (const auto state : {models::session::BrokerState::Down, models::session::BrokerState::Unknown}) {
+            broker.state = state;
+            cluster.run(60);
+            QCOMPARE(cluster.records(), u"broker-down 2");
+        }
+        broker.state = models::session::BrokerState::Up;
+        cluster.run(30);
+        QCOMPARE(cluster.records(), u"broker-down 2 ended");
+        QVERIFY(cluster.session.events()->events().isEmpty());
+    }
+
+    void groupsThatStayTheSameAreDiagnosedRarely() {
+        JudgedCluster cluster;
+        for (int i = 0; i < 100; ++i)
+            cluster.readers[QString::number(i)].member = i < 10 ? 0 : 1;
+        cluster.run(1300);
+        QCOMPARE(cluster.session.problems()->open().size(), 10);
+        models::diagnosis::ProgressJudge judge;
+        int diagnoses = 0;
+        cluster.run(120, [&](int) {
+            judge.judge({*cluster.session.timeline(), *cluster.session.problems(), cluster.nowMs},
+                        *cluster.session.groups(), [&](const QString& group) {
+                            ++diagnoses;
+                            return models::diagnosis::Diagnoser::of(&cluster.session)->summary(group);
+                        });
+        });
+        QCOMPARE(diagnoses, 20);
+    }
+};
+
+SAMSA_TEST(JudgeTest)
+#include "judge_test.moc"

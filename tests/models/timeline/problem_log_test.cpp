@@ -1,0 +1,136 @@
+// When a problem ends, and what survives a restart.
+#include "models/metrics/history.h"
+#include "models/timeline/problem_log.h"
+#include "tests/support/test_registry.h"
+
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using models::timeline::Problem;
+using models::timeline::ProblemLog;
+
+class ProblemLogTest : public QObject {
+    Q_OBJECT
+    static constexpr qint64 kStartMs = 1'800'000'000'000;
+    const Problem m_stalled{.kind = Problem::Kind::Stalled, .subject = u"billing"_s, .cause = u"stuck"_s};
+    qint64 m_nowMs = kStartMs;
+
+    /// Reports every five seconds that the subject is fine. Returns the seconds after which its problem ended, or -1.
+    int recover(ProblemLog& log, const Problem& problem, int secondsMax) {
+        for (int seconds = 0; seconds <= secondsMax; seconds += 5) {
+            log.reportFine(problem.kind, problem.subject, m_nowMs += 5000);
+            if (log.find(problem.kind, problem.subject) == nullptr)
+                return seconds;
+        }
+        return -1;
+    }
+
+private slots:
+    void init() { m_nowMs = kStartMs; }
+
+    void aProblemEndsWhenItsRecoveryBegan() {
+        ProblemLog log;
+        log.report(m_stalled, m_nowMs);
+        QCOMPARE(recover(log, m_stalled, 3600), 120);
+        const Problem ended = log.ended(kStartMs, m_nowMs).value(0);
+        QCOMPARE(ended.startMs, kStartMs);
+        QCOMPARE(ended.endMs, kStartMs + 5000);
+        QVERIFY(!ended.endedEarlier);
+
+        const Problem broker{.kind = Problem::Kind::BrokerDown, .subject = u"2"_s};
+        log.report(broker, m_nowMs);
+        QCOMPARE(recover(log, broker, 3600), 10);
+    }
+
+    void aProblemThatLastedOrCameBackRecoversMoreSlowly() {
+        ProblemLog log;
+        const QSignalSpy began(&log, &ProblemLog::began);
+        log.report(m_stalled, m_nowMs);
+        QCOMPARE(recover(log, m_stalled, 100), -1);
+        log.report(m_stalled, m_nowMs);
+        QCOMPARE(began.size(), 1);
+        QCOMPARE(recover(log, m_stalled, 3600), 240);
+
+        log.report(m_stalled, m_nowMs += 86'400'000);
+        log.report(m_stalled, m_nowMs += 86'400'000);
+        QCOMPARE(recover(log, m_stalled, 3600), 900);
+    }
+
+    void timeThatWasNotWatchedProvesNoRecovery() {
+        ProblemLog log;
+        log.report(m_stalled, m_nowMs);
+        m_nowMs += 300'000;
+        QCOMPARE(recover(log, m_stalled, 20), -1);
+        m_nowMs += 3'600'000;
+        QCOMPARE(recover(log, m_stalled, 3600), 100);
+        QVERIFY(log.findEnded(m_stalled.kind, m_stalled.subject)->endedEarlier);
+    }
+
+    void anotherKindKeepsTheRecordAndEndsItsMuting() {
+        ProblemLog log;
+        log.report(m_stalled, m_nowMs);
+        const qint64 id = log.open().first().id;
+        log.mute({id}, Problem::kUntilItChanges);
+        log.report(m_stalled, m_nowMs += 5000);
+        QVERIFY(log.open().first().isMuted(m_nowMs));
+        log.report({.kind = Problem::Kind::Behind, .subject = m_stalled.subject}, m_nowMs += 5000);
+        QCOMPARE(log.open().size(), 1);
+        QCOMPARE(log.open().first().id, id);
+        QCOMPARE(log.open().first().startMs, kStartMs);
+        QVERIFY(!log.open().first().isMuted(m_nowMs));
+    }
+
+    void aStepOfTheClockKeepsDurations() {
+        ProblemLog log;
+        log.report(m_stalled, m_nowMs);
+        QCOMPARE(recover(log, m_stalled, 60), -1);
+        log.shift(-3'600'000);
+        m_nowMs -= 3'600'000;
+        QCOMPARE(recover(log, m_stalled, 3600), 55);
+        QCOMPARE(log.findEnded(m_stalled.kind, m_stalled.subject)->startMs, kStartMs - 3'600'000);
+    }
+
+    void savedProblemsMergeWithThoseThatWereReportedFirst() {
+        const QTemporaryDir folder;
+        const auto history = models::metrics::History::open(folder.filePath(u"history.db"_s)).value();
+        const Problem loss{.kind = Problem::Kind::Expired,
+                           .subject = u"billing"_s,
+                           .amount = 520,
+                           .partitions = {{u"orders"_s, 1}},
+                           .lostUpTo = {{{u"orders"_s, 1}, 9000}}};
+        Problem open, ended;
+        {
+            ProblemLog log;
+            log.attach(history, u"dev"_s);
+            QTRY_VERIFY(!log.isReading());
+            log.report(loss, m_nowMs);
+            log.reportGone(loss.kind, loss.subject, m_nowMs += 1000);
+            log.report(m_stalled, m_nowMs);
+            log.mute({log.open().first().id}, Problem::kUntilItChanges);
+            open = log.open().first();
+            ended = *log.findEnded(loss.kind, loss.subject);
+        }
+        ProblemLog log;
+        const QSignalSpy began(&log, &ProblemLog::began);
+        log.attach(history, u"dev"_s);
+        log.report(m_stalled, m_nowMs += 86'400'000);
+        log.report({.kind = Problem::Kind::Silent, .subject = u"orders"_s}, m_nowMs);
+        QTRY_VERIFY(!log.isReading());
+        open.seenMs = m_nowMs;
+        QCOMPARE(log.open().size(), 2);
+        QCOMPARE(log.open().first(), open);
+        QCOMPARE(log.ended(0, m_nowMs), QList{ended});
+        QCOMPARE(began.size(), 1);
+        QCOMPARE(began.first().first().value<Problem>().subject, u"orders"_s);
+
+        ProblemLog other;
+        other.attach(history, u"prod"_s);
+        QTRY_VERIFY(!other.isReading());
+        QVERIFY(other.open().isEmpty());
+    }
+};
+
+SAMSA_TEST(ProblemLogTest)
+#include "problem_log_test.moc"
