@@ -25,7 +25,7 @@ Syntax watchSyntax() {
         .add("--lag GROUP=LIMIT...", "Also watch a group's lag, in messages or time: billing=10000, billing=5min. In "
                                      "a group's name, * matches any text.")
         .many();
-    syntax.add("--stalled GROUP...", "Also alert when a member of this group commits nothing while messages wait.")
+    syntax.add("--stalled GROUP...", "Also alert when this group's consumers get no further while messages wait.")
         .many();
     syntax.add("--stopped GROUP...", "Also alert when messages wait for this group and no member reads them.").many();
     syntax.add("--expired GROUP...", "Also alert when messages are deleted before this group has read them.").many();

@@ -150,6 +150,7 @@ QJsonObject problemJson(const Problem& problem) {
                      {u"cause"_s, problem.cause.isEmpty() ? QJsonValue() : problem.cause},
                      {u"start"_s, timeJson(problem.startMs)},
                      {u"beganEarlier"_s, problem.beganEarlier},
+                     {u"recovering"_s, problem.recoveringSinceMs > 0},
                      {u"end"_s, problem.isOpen() ? QJsonValue() : timeJson(problem.endMs)},
                      {u"endedEarlier"_s, problem.endedEarlier}};
     if (problem.kind == Problem::Kind::Expired)

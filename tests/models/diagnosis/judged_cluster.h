@@ -47,7 +47,8 @@ struct JudgedCluster {
     [[nodiscard]] QString records() const {
         QStringList all;
         for (const auto& problem : session.problems()->ended(0, nowMs) + session.problems()->open())
-            all.append(nameOf(problem.kind) + u' ' + problem.subject + (problem.isOpen() ? u"" : u" ended"));
+            all.append(nameOf(problem.kind) + u' ' + problem.subject +
+                       (problem.isOpen() ? QString() : QStringLiteral(" ended")));
         return all.join(u", ");
     }
     [[nodiscard]] models::timeline::Problem openProblem() const { return session.problems()->open().value(0); }

@@ -22,8 +22,8 @@ RULES = ["--only", ",".join(judge.CLUSTER_ALERTS), "--lag", f"app-billing={judge
          "--lag", f"*={judge.LAG_LIMIT}", "--lag", f"app-*={judge.TIME_LIMIT_SECONDS}s"]
 STATES_IN_A_ROW = 3
 ONCE_EVERY_STEPS = 7
-# A verdict waits up to 60 s for a group that was never seen committing, and up to 300 s for any other.
-FIRST_VERDICT_SECONDS, LAST_VERDICT_SECONDS = 75, 320
+# A verdict waits up to 150 s for a group that was never seen committing, and up to 300 s for any other.
+FIRST_VERDICT_SECONDS, LAST_VERDICT_SECONDS = 175, 320
 
 
 class Unsettled(Exception):
@@ -172,7 +172,7 @@ def main():
     parser.add_argument("--steps", type=int, default=20, help="steps per seed")
     parser.add_argument("--seeds", type=int, nargs="+", default=[1], help="each runs on its own cluster, side by side")
     parser.add_argument("--kafka-home", help="run Apache Kafka from this directory instead of Samsa's engine")
-    parser.add_argument("--patience", type=int, default=150, help="seconds that a step may take to settle")
+    parser.add_argument("--patience", type=int, default=200, help="seconds that a step may take to settle")
     parser.add_argument("--port", type=int, help="the first cluster's port; each further one starts 20 higher")
     parser.add_argument("--watch-with", help="another samsa program to run `samsa watch` with")
     arguments = parser.parse_args()

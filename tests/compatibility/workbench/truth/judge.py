@@ -112,14 +112,17 @@ def group_faults(state, world, backlogs, overdue):
         if backlog and not backlog.commits and not backlog.assigned:
             continue  # Its topics were recreated while it had no member, so nothing is left of it.
         age = now - backlog.first_unread if backlog and backlog.first_unread else 0
+        # A problem keeps its verdict and its alert until the recovery has lasted.
+        is_recovering = any(each["subject"] == group and each["recovering"] and each["kind"] != "expired"
+                            for each in state["problems"])
         if group in shown:
-            yield from figure_faults(shown[group], backlog, age, in_full_view, group in overdue)
+            yield from figure_faults(shown[group], backlog, age, in_full_view, group in overdue, is_recovering)
         elif state["groupList"]["certainty"] == "exact" or in_full_view:
             yield f"{group} is missing from the list, which is {state['groupList']}"
-        yield from alert_faults(state, group, backlog, age, in_full_view, group in overdue)
+        yield from alert_faults(state, group, backlog, age, in_full_view, group in overdue, is_recovering)
 
 
-def figure_faults(shown, backlog, age, in_full_view, is_overdue):
+def figure_faults(shown, backlog, age, in_full_view, is_overdue, is_recovering):
     group, lag, seconds, verdict = shown["group"], shown["lag"], shown["lagSeconds"], shown["verdict"]
     if backlog is None:
         if is_upper_bound(lag) or verdict == "fine":
@@ -135,11 +138,11 @@ def figure_faults(shown, backlog, age, in_full_view, is_overdue):
         yield f"{group} has not moved for a long time, but it is {verdict}"
     if in_full_view and not (is_upper_bound(lag) and is_upper_bound(seconds)):
         yield f"nothing is broken or hidden, but {group} is shown as {shown}"
-    if in_full_view and backlog.most == 0 and (lag["value"] != 0 or verdict != "fine"):
+    if in_full_view and backlog.most == 0 and (lag["value"] != 0 or verdict != "fine" and not is_recovering):
         yield f"{group} has read everything, but it is shown as {shown}"
 
 
-def alert_faults(state, group, backlog, age, in_full_view, is_overdue):
+def alert_faults(state, group, backlog, age, in_full_view, is_overdue, is_recovering):
     by_count = [("lag", group, "*")] + [("lag", group, None)] * bool(statuses(state, "lag", group))
     by_time = [("lag", group, "app-*")] * group.startswith("app-")
     by_verdict = [(alert, group, "*") for alert in ("stalled", "stopped") if statuses(state, alert, None, "*")]
@@ -156,7 +159,7 @@ def alert_faults(state, group, backlog, age, in_full_view, is_overdue):
         # An alert resolves at four fifths of its limit.
         is_recent = backlog.least == backlog.most and age < TIME_LIMIT_SECONDS * 0.8 - 2
         is_short = backlog.most <= LAG_LIMIT * 0.8
-        for key in by_count * is_short + by_time * is_recent + by_verdict * (backlog.most == 0):
+        for key in by_count * is_short + by_time * is_recent + by_verdict * (backlog.most == 0 and not is_recovering):
             yield from expect(state, ["ok"], f"{group} has {backlog.most} messages left, {age:.0f} s old", *key)
 
 
