@@ -221,6 +221,7 @@ private slots:
         QCOMPARE(statusOf(stopped), Status::Ok);
         m_session->problems()->report(
             {.kind = timeline::Problem::Kind::Stalled, .subject = u"a"_s, .startMs = m_nowMs - 60'000}, m_nowMs);
+        m_monitor->evaluate();
         QCOMPARE(after(1), u"firing a");
         QCOMPARE(statusOf(stopped), Status::Ok);
         m_groups.groups = {group(u"a"_s, 5, Certainty::stale(1, u"its coordinator does not answer"_s))};
