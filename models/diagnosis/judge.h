@@ -1,6 +1,7 @@
 #pragma once
 // Turns what a session has observed into records of problems. Each judge says only what it sees now, and ProblemLog
-// decides when a recovery has lasted. They have no clock. README.md has the rules. Interface thread.
+// decides when a recovery has lasted. They have no clock. models/timeline/README.md has the rules.
+// Interface thread.
 
 #include "models/diagnosis/diagnosis.h"
 #include "models/session/event_log.h"

@@ -217,9 +217,11 @@ shell::PageHeader GroupsPage::header() const {
         header.quiet = {m_delete, m_access};
         if (const auto* group = m_group->group()) {
             const auto& diagnosis = m_group->diagnosis();
-            const bool keepsUp = diagnosis.cause() == models::diagnosis::Cause::None && !group->readsNothing();
-            header.pills.append({models::groups::diagnosedVerdict(*group, diagnosis),
-                                 keepsUp ? theme::Tone::Good : toneOfState(stateOf(diagnosis.cause()))});
+            const auto* problem = models::groups::problemOf(*m_session, group->id, diagnosis.topic);
+            const auto cause = models::groups::shownCause(diagnosis, problem);
+            const bool keepsUp = cause == models::diagnosis::Cause::None && !group->readsNothing();
+            header.pills.append({models::groups::diagnosedVerdict(*group, diagnosis, problem),
+                                 keepsUp ? theme::Tone::Good : toneOfState(stateOf(cause))});
             header.pills.append({models::groups::stateText(*group)});
             if (const QString protocol = group->type.toLower(); !protocol.isEmpty() && protocol != u"classic")
                 header.pills.append({tr("%1 group").arg(protocol)});

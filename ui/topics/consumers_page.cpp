@@ -28,7 +28,7 @@ models::PlainCell figureCell(const models::Figure& figure, const QString& text) 
 }
 
 models::PlainRow consumerRow(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
-                             const QString& topic, qint64 nowMs) {
+                             const models::timeline::Problem* problem, const QString& topic, qint64 nowMs) {
     using models::CellState;
     models::FigureSum sum;
     models::Figure oldest;
@@ -50,17 +50,17 @@ models::PlainRow consumerRow(const models::session::Group& group, const models::
     if (unknownAge)
         oldest.certainty = models::weakest(oldest.certainty, *unknownAge);
     const auto lag = sum.total();
-    const QString health = stateOf(diagnosis.cause());
+    const QString health = stateOf(models::groups::shownCause(diagnosis, problem));
+    const QString verdict = models::groups::diagnosedVerdict(group, diagnosis, problem);
     return {group.id,
             {{group.id},
              {models::groups::stateText(group)},
              models::countCell(group.error ? -1 : members.size()),
              figureCell(lag, models::format::count(lag.value)),
              figureCell(oldest, models::groups::lagTimeText(oldest)),
-             models::stateCell(models::groups::diagnosedVerdict(group, diagnosis), health == u"error" ? CellState::Error
-                                                                                   : health == u"warning"
-                                                                                       ? CellState::Warning
-                                                                                       : CellState::Quiet),
+             models::stateCell(verdict, health == u"error"     ? CellState::Error
+                                        : health == u"warning" ? CellState::Warning
+                                                               : CellState::Quiet),
              models::stateCell(diagnosis.headline(), CellState::Quiet)}};
 }
 
@@ -80,7 +80,8 @@ models::PlainTable consumerTable(models::session::ClusterSession* session, const
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     for (const auto& group : session->groups()->groups)
         if (readsTopic(group, topic))
-            table.rows.append(consumerRow(group, *diagnoser->summary(group.id, topic), topic, nowMs));
+            table.rows.append(consumerRow(group, *diagnoser->summary(group.id, topic),
+                                          models::groups::problemOf(*session, group.id, topic), topic, nowMs));
     return table;
 }
 
