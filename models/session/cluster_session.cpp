@@ -286,6 +286,16 @@ void ClusterSession::refresh() {
         m_poll->refresh();
 }
 
+void ClusterSession::lookAtTopic(const QString& topic) {
+    if (m_poll)
+        m_poll->lookAtTopic(topic);
+}
+
+void ClusterSession::lookAtGroup(const QString& group) {
+    if (m_poll)
+        m_poll->lookAtGroup(group);
+}
+
 void ClusterSession::setState(SessionState state, const Error& error) {
     if (m_state == state && m_stateError == error)
         return;

@@ -4,12 +4,10 @@
 
 #include <QSet>
 #include <algorithm>
-#include <array>
+#include <map>
 #include <utility>
 
 namespace models::session {
-
-using client::TopicPartition;
 
 namespace {
 
@@ -26,7 +24,10 @@ void noteOpenTransactions(Group& group, const QHash<client::TopicPartition, qint
 
 } // namespace
 
-void ClusterView::setMetadata(client::ClusterMetadata metadata, qint64 nowMs) {
+bool ClusterView::setMetadata(client::ClusterMetadata metadata, qint64 nowMs) {
+    if (m_hasMetadata && metadata.clusterId == m_metadata.clusterId && metadata.brokers == m_metadata.brokers &&
+        metadata.topics == m_metadata.topics)
+        return false;
     QSet<int> up;
     for (const auto& node : metadata.brokers) {
         up.insert(node.id);
@@ -55,15 +56,21 @@ void ClusterView::setMetadata(client::ClusterMetadata metadata, qint64 nowMs) {
     bool coordinated = true; // every partition of the offsets has somebody who can be asked for its groups
     QSet<QString> names;
     m_shortOfReplicas.clear();
+    m_lacksLeaders = false;
+    m_rowOfTopic.clear();
+    m_built.clear();
     for (const auto& topic : std::as_const(m_metadata.topics)) {
+        m_rowOfTopic.insert(topic.name, static_cast<int>(m_built.size()));
+        m_built.emplaceBack();
         m_partitionCount += static_cast<int>(topic.partitions.size());
         names.insert(topic.name);
         if (std::ranges::any_of(topic.partitions,
                                 [](const auto& each) { return each.inSync.size() < each.replicas.size(); }))
             m_shortOfReplicas.insert(topic.name);
+        const bool isLed = std::ranges::all_of(topic.partitions, [](const auto& each) { return each.leader >= 0; });
+        m_lacksLeaders = m_lacksLeaders || !isLed || topic.error;
         if (topic.name == QLatin1String("__consumer_offsets"))
-            coordinated =
-                std::ranges::all_of(topic.partitions, [](const auto& partition) { return partition.leader >= 0; });
+            coordinated = isLed;
     }
     m_groups.setCoordinators(up, coordinated);
     m_groups.setTopics(m_metadata.topics);
@@ -74,6 +81,8 @@ void ClusterView::setMetadata(client::ClusterMetadata metadata, qint64 nowMs) {
     // The setting may change before the topic is short of replicas again.
     m_minIsr.removeIf([this](const auto& it) { return !m_shortOfReplicas.contains(it.key()); });
     m_topicVisibility.setListed(names);
+    m_schedule.doubtLists(); // Groups move with the leaders of __consumer_offsets.
+    return true;
 }
 
 void ClusterView::noteTopicId(const client::TopicState& topic) {
@@ -92,23 +101,35 @@ void ClusterView::setDescription(const client::ClusterDescription& description) 
 }
 
 void ClusterView::setTopicDetails(const QList<client::TopicState>& topics) {
-    for (const auto& topic : topics)
+    for (const auto& topic : topics) {
         m_topicNotes.insert(topic.name, {topic.topicId, topic.internal});
+        rebuildTopic(topic.name);
+    }
 }
 
 void ClusterView::setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs,
                              const timeline::Moment& moment) {
-    m_readings.setOffsets(answers, at, monotonicNs, moment);
-    if (at != client::OffsetAt::Latest)
-        return;
-    for (const auto& answer : answers)
-        if (!answer.error && answer.offset >= 0)
-            m_recorder.noteEnd(answer.partition, m_topicNotes.value(answer.partition.topic).id, answer.offset, moment);
+    auto known = answers; // A topic may have been deleted since the request.
+    known.removeIf([this](const auto& answer) { return !m_rowOfTopic.contains(answer.partition.topic); });
+    const bool areEnds = at == client::OffsetAt::Latest;
+    if (areEnds)
+        scheduleAfterEnds(known, monotonicNs);
+    m_readings.setOffsets(known, at, monotonicNs, moment);
+    for (const auto& answer : std::as_const(known)) {
+        if (answer.error || answer.offset < 0)
+            continue;
+        const auto& [topic, partition] = answer.partition;
+        const int row = m_rowOfTopic.value(topic);
+        m_built[row].currentUntilNs.reset();
+        // The recorder makes room for every partition up to this one, whatever number a broker sends.
+        if (areEnds && partition < m_metadata.topics.at(row).partitions.size())
+            m_recorder.noteEnd(answer.partition, m_topicNotes.value(topic).id, answer.offset, moment);
+    }
 }
 
 void ClusterView::setCoordinatedGroups(int broker, const wire::CoordinatedGroups& groups,
-                                       const timeline::Moment& moment) {
-    m_groups.setCoordinated(broker, groups, moment, m_readings);
+                                       const timeline::Moment& moment, bool isListNew) {
+    m_groups.setCoordinated(broker, groups, moment, m_readings, isListNew);
 }
 
 void ClusterView::setCommitted(const QString& group, const Result<QList<client::CommittedOffset>>& committed,
@@ -118,25 +139,31 @@ void ClusterView::setCommitted(const QString& group, const Result<QList<client::
 
 void ClusterView::noteClockStep(qint64 byMs) {
     m_readings.restartRates();
+    m_schedule.refresh();
     if (byMs < 0)
         m_recorder.noteClockWentBack(-byMs);
 }
 
 void ClusterView::setRetention(const QHash<QString, TopicRetention>& retention) {
     m_retention.insert(retention);
+    for (auto it = retention.keyBegin(); it != retention.keyEnd(); ++it)
+        rebuildTopic(*it);
 }
 
 void ClusterView::setLogDirs(int broker, const wire::LogDirs& dirs, qint64 monotonicNs) {
     m_readings.setLogDirs(broker, dirs, monotonicNs);
     for (const auto& replica : dirs.replicas)
         m_topicVisibility.noteMentioned(replica.topic);
+    rebuildAllTopics();
 }
 
 void ClusterView::setReassignments(const QList<wire::Reassignment>& reassignments) {
-    m_adding.clear();
+    const auto before = std::exchange(m_adding, {});
     for (const auto& each : reassignments)
         if (!each.adding.isEmpty())
             m_adding.insert(each.partition, each.adding);
+    if (m_adding != before)
+        rebuildAllTopics();
 }
 
 QList<int> ClusterView::replicasOf(const QString& topic, const client::PartitionState& partition) const {
@@ -151,26 +178,21 @@ GroupsSnapshot ClusterView::groups(qint64 nowMs, qint64 monotonicNs) {
     const Visibility visible = visibility();
     m_groups.setHiding(visible.clusterDenied || !visible.hiddenTopics.isEmpty(),
                        visible.clusterDenied || !visible.hiddenGroups.isEmpty());
-    GroupsSnapshot snapshot = m_groups.snapshot(nowMs, m_readings, m_recorder.timeline(), monotonicNs);
-    for (auto& group : snapshot.groups) {
+    if (!isCalm())
+        m_groups.rebuildAll();
+    const auto complete = [&](Group& group, const Group* before, const std::optional<timeline::Moment>& news) {
         noteOpenTransactions(group, m_stableOffsets);
-        if (const auto moment = m_groups.takeNews(group.id))
-            m_recorder.noteGroup(group, *moment);
+        if (news)
+            m_recorder.noteGroup(group, *news);
         else
             m_recorder.noteUnreadGroup(group, nowMs);
         deriveVerdict(group, m_recorder.timeline(), nowMs);
-    }
+        if (news)
+            scheduleAfterGroup(group, before, nowMs, monotonicNs);
+    };
+    GroupsSnapshot snapshot = m_groups.snapshot(nowMs, m_readings, m_recorder.timeline(), monotonicNs, complete);
     m_recorder.forgetGoneGroups(snapshot);
     return snapshot;
-}
-
-QHash<int, QList<TopicPartition>> ClusterView::partitionsByLeader() const {
-    QHash<int, QList<TopicPartition>> all;
-    for (const auto& topic : m_metadata.topics)
-        for (const auto& partition : topic.partitions)
-            if (partition.leader >= 0)
-                all[partition.leader].append({topic.name, partition.partition});
-    return all;
 }
 
 QStringList ClusterView::topicsToDescribe(int countMax) const {
@@ -184,7 +206,8 @@ QStringList ClusterView::topicsToDescribe(int countMax) const {
     return names;
 }
 
-BrokersSnapshot ClusterView::brokers(qint64 monotonicNs) const {
+BrokersSnapshot ClusterView::brokers(qint64 monotonicNs) {
+    buildTopics(monotonicNs);
     BrokersSnapshot snapshot;
     snapshot.clusterId = m_clusterId;
     const wire::Quorum& quorum = m_evidence.describedQuorum();
@@ -222,28 +245,29 @@ BrokersSnapshot ClusterView::brokers(qint64 monotonicNs) const {
         }
         byId.insert(it.key(), std::move(broker));
     }
-    QHash<int, double> in;
-    QHash<int, double> bytesIn;
-    for (const auto& topic : m_metadata.topics) {
-        for (const auto& partition : topic.partitions) {
-            for (const int id : replicasOf(topic.name, partition)) {
+    std::map<int, Rates> led;
+    for (const auto& built : std::as_const(m_built)) {
+        for (qsizetype i = 0; i < built.topic.partitions.size(); ++i) {
+            const Partition& partition = built.topic.partitions[i];
+            for (const int id : partition.replicas) {
                 auto& broker = byId[id];
                 ++broker.replicas;
                 if (!partition.inSync.contains(id))
                     ++broker.notInSync;
             }
-            if (partition.leader < 0)
+            if (partition.offline())
                 continue;
             ++byId[partition.leader].leaders;
-            const TopicPartition key{topic.name, partition.partition};
-            addKnown(in.insert(partition.leader, in.value(partition.leader, metrics::kGap)).value(), m_readings.rateOf(key, false, monotonicNs));
-            addKnown(bytesIn.insert(partition.leader, bytesIn.value(partition.leader, metrics::kGap)).value(), m_readings.byteRateOf(partition.leader, key, monotonicNs));
+            Rates& sum = led[partition.leader];
+            addKnown(sum.messages, built.rates[i].messages);
+            addKnown(sum.bytes, built.rates[i].bytes);
         }
     }
     for (auto& broker : byId) {
         const bool up = broker.state == BrokerState::Up;
-        broker.messagesPerSecond = up ? orUnknown(in.value(broker.id, 0)) : -1;
-        broker.bytesInPerSecond = up && m_readings.sizes(broker.id) != nullptr ? orUnknown(bytesIn.value(broker.id, 0)) : -1;
+        const Rates rates = led.contains(broker.id) ? led[broker.id] : Rates{0, 0};
+        broker.messagesPerSecond = up ? orUnknown(rates.messages) : -1;
+        broker.bytesInPerSecond = up && m_readings.sizes(broker.id) != nullptr ? orUnknown(rates.bytes) : -1;
         snapshot.brokers.append(broker);
     }
     return snapshot;

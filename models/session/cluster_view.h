@@ -4,6 +4,7 @@
 #include "models/client/kafka_types.h"
 #include "models/session/group_tracker.h"
 #include "models/session/health_evidence.h"
+#include "models/session/poll_schedule.h"
 #include "models/session/readings.h"
 #include "models/session/recorder.h"
 #include "models/session/snapshots.h"
@@ -16,7 +17,14 @@ namespace models::session {
 
 class ClusterView {
 public:
-    void setMetadata(client::ClusterMetadata metadata, qint64 nowMs);
+    /// What a round asks of one leader.
+    struct OffsetQueries {
+        QList<client::OffsetQuery> latest;
+        QList<client::OffsetQuery> earliest;
+    };
+
+    /// Returns whether it differs from the last, whoever answered.
+    bool setMetadata(client::ClusterMetadata metadata, qint64 nowMs);
     void setDescription(const client::ClusterDescription& description);
     void setTopicDetails(const QList<client::TopicState>& topics);
     void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs,
@@ -34,8 +42,9 @@ public:
     void setReassignments(const QList<wire::Reassignment>& reassignments);
     /// `complete`: what is not among them is gone.
     void setGroups(const QList<client::GroupListing>& listings, bool complete) { m_groups.setGroups(listings, complete); }
-    /// All that one broker coordinates.
-    void setCoordinatedGroups(int broker, const wire::CoordinatedGroups& groups, const timeline::Moment& moment);
+    /// All that one broker coordinates. `isListNew` is false if the request may have reused an earlier list.
+    void setCoordinatedGroups(int broker, const wire::CoordinatedGroups& groups, const timeline::Moment& moment,
+                              bool isListNew = true);
     void setGroupDescriptions(const QList<client::GroupDescription>& descriptions) { m_groups.setDescriptions(descriptions); }
     void setCommitted(const QString& group, const Result<QList<client::CommittedOffset>>& committed,
                       const timeline::Moment& moment);
@@ -43,6 +52,20 @@ public:
     void noteClockStep(qint64 byMs);
 
     [[nodiscard]] Recorder& recorder() { return m_recorder; }
+
+    // What to ask: cluster_view_questions.cpp
+    [[nodiscard]] PollSchedule& schedule() { return m_schedule; }
+    [[nodiscard]] const PollSchedule& schedule() const { return m_schedule; }
+    /// Whether every listed broker and the quorum answer, and every partition has a leader and all its replicas.
+    [[nodiscard]] bool isCalm() const;
+    /// Returns the offsets that are due, by leader. They stay due until they have been answered.
+    [[nodiscard]] QHash<int, OffsetQueries> takeOffsetQueries(bool withBegins, qint64 monotonicNs);
+    /// Returns what is due of the broker's groups. That too stays due until it has been answered.
+    [[nodiscard]] wire::GroupSelection takeGroupSelection(int broker, qint64 nowMs, qint64 monotonicNs);
+    [[nodiscard]] QHash<int, QList<wire::BacklogQuery>> takeBacklogQueries(const QSet<int>& busyLeaders, qint64 nowMs,
+                                                                           const FetchBudget& budget = {}) {
+        return m_groups.takeBacklogQueries(busyLeaders, nowMs, m_readings, m_recorder.timeline(), budget);
+    }
 
     [[nodiscard]] HealthEvidence& evidence() { return m_evidence; }
     [[nodiscard]] const HealthEvidence& evidence() const { return m_evidence; }
@@ -57,26 +80,21 @@ public:
 
     [[nodiscard]] bool hasMetadata() const { return m_hasMetadata; }
     [[nodiscard]] const client::ClusterMetadata& metadata() const { return m_metadata; }
-    /// Partitions that have a leader, by leader.
-    [[nodiscard]] QHash<int, QList<client::TopicPartition>> partitionsByLeader() const;
     [[nodiscard]] int partitionCount() const { return m_partitionCount; }
     /// Names of topics whose id is not known yet, at most `countMax`.
     [[nodiscard]] QStringList topicsToDescribe(int countMax) const;
     [[nodiscard]] QStringList groupIds() const { return m_groups.ids(); }
 
-    [[nodiscard]] QHash<int, QList<wire::BacklogQuery>> takeBacklogQueries(const QSet<int>& busyLeaders, qint64 nowMs) {
-        return m_groups.takeBacklogQueries(busyLeaders, nowMs, m_readings, m_recorder.timeline());
-    }
     void countOnly(const QString& group) { m_groups.countOnly(group); }
     void setBacklog(const QList<wire::BacklogPart>& parts, qint64 nowMs) { m_groups.setBacklog(parts, nowMs); }
 
-    [[nodiscard]] BrokersSnapshot brokers(qint64 monotonicNs) const;
-    [[nodiscard]] TopicsSnapshot topics(qint64 monotonicNs) const;
+    [[nodiscard]] BrokersSnapshot brokers(qint64 monotonicNs);
+    [[nodiscard]] TopicsSnapshot topics(qint64 monotonicNs);
     /// `monotonicNs`: marks groups whose ends were read too long ago; -1 = does not look.
     /// It also records the groups whose offsets have been read since the last call.
     [[nodiscard]] GroupsSnapshot groups(qint64 nowMs, qint64 monotonicNs = -1);
 
-    /// Readings count as fresh for this long after they were taken; stretched with the cadence.
+    /// Readings count as fresh for this long after the next ones were due; stretched with the cadence.
     void setFreshness(qint64 offsetsNs, qint64 bytesNs) { m_readings.setFreshness(offsetsNs, bytesNs); }
 
 private:
@@ -88,10 +106,29 @@ private:
         Result<int> value;
         qint64 readSteadyMs = 0;
     };
+    struct Rates {
+        double messages = metrics::kGap;
+        double bytes = metrics::kGap;
+    };
+    /// Snapshots share it until something that it depends on changes.
+    struct BuiltTopic {
+        Topic topic;
+        QList<Rates> rates; ///< Of its partitions.
+        int notPreferred = 0;
+        std::optional<qint64> currentUntilNs; ///< It has no value once the topic has to be built again.
+    };
+    void rebuildTopic(const QString& name);
+    void rebuildAllTopics();
+    /// Brings `m_built` up to date.
+    void buildTopics(qint64 monotonicNs);
+    [[nodiscard]] BuiltTopic buildTopic(const client::TopicState& state, qint64 monotonicNs) const;
+    /// Tells the schedule what an answer with offsets shows. Call it before the readings take that answer.
+    void scheduleAfterEnds(const QList<client::OffsetResult>& answers, qint64 monotonicNs);
+    void scheduleAfterGroup(const Group& group, const Group* before, qint64 nowMs, qint64 monotonicNs);
     /// Fills in what is sure about the partitions' health, and counts those with problems.
     void judgeHealth(Topic& topic, const client::TopicState& state, const Certainty& metadata) const;
     /// Fills in the message counts, sizes and rates.
-    void measure(Topic& topic, qint64 monotonicNs) const;
+    void measure(BuiltTopic& built, qint64 monotonicNs) const;
     /// Without those that are being added and have not caught up.
     [[nodiscard]] QList<int> replicasOf(const QString& topic, const client::PartitionState& partition) const;
     void noteTopicId(const client::TopicState& topic);
@@ -99,6 +136,11 @@ private:
     bool m_hasMetadata = false;
     client::ClusterMetadata m_metadata;
     int m_partitionCount = 0;
+    bool m_lacksLeaders = false; ///< A partition has no leader, or a topic cannot be read.
+    QHash<QString, int> m_rowOfTopic;
+    QList<BuiltTopic> m_built;        ///< In the order of the metadata.
+    QList<BrokerState> m_builtStates; ///< The evidence that they were built with.
+    Certainty m_builtCertainty;
     QString m_clusterId;
     QHash<int, client::Node> m_known;      ///< every broker ever seen
     HealthEvidence m_evidence;
@@ -114,6 +156,8 @@ private:
     GroupTracker m_groups;
     QHash<client::TopicPartition, qint64> m_stableOffsets;
     Recorder m_recorder;
+    PollSchedule m_schedule;
+    qint64 m_restMs = 0; ///< The longest rest that the schedule has ever allowed.
 };
 
 } // namespace models::session

@@ -4,6 +4,7 @@
 
 #include <QCoreApplication>
 #include <algorithm>
+#include <limits>
 
 namespace models::session {
 namespace {
@@ -28,6 +29,7 @@ bool ClusterView::setMinIsr(const QString& topic, const Result<int>& value, qint
     const auto before = m_minIsr.constFind(topic);
     const bool isNews = before == m_minIsr.cend() || before->value.value_or(-1) != value.value_or(-1);
     m_minIsr.insert(topic, {value, steadyMs});
+    rebuildTopic(topic);
     return isNews;
 }
 
@@ -96,7 +98,9 @@ void ClusterView::judgeHealth(Topic& topic, const client::TopicState& state, con
     }
 }
 
-void ClusterView::measure(Topic& topic, qint64 monotonicNs) const {
+void ClusterView::measure(BuiltTopic& built, qint64 monotonicNs) const {
+    Topic& topic = built.topic;
+    built.currentUntilNs = std::numeric_limits<qint64>::max();
     double rate = metrics::kGap;
     double byteRate = metrics::kGap;
     bool lacksOffsets = false;
@@ -117,8 +121,11 @@ void ClusterView::measure(Topic& topic, qint64 monotonicNs) const {
         addCount(topic.bytes, partition.bytes);
         lacksOffsets = lacksOffsets || partition.messages() < 0;
         lacksSize = lacksSize || partition.bytes < 0;
-        addKnown(rate, m_readings.rateOf(key, partition.offline(), monotonicNs));
-        addKnown(byteRate, m_readings.byteRateOf(partition.leader, key, monotonicNs));
+        built.rates.append({m_readings.rateOf(key, partition.offline(), monotonicNs),
+                            m_readings.byteRateOf(partition.leader, key, monotonicNs)});
+        addKnown(rate, built.rates.last().messages);
+        addKnown(byteRate, built.rates.last().bytes);
+        built.currentUntilNs = std::min(*built.currentUntilNs, m_readings.freshUntilNs(partition.leader, key));
     }
     if (topic.leaderSilent > 0) { // The rate of the other partitions alone would look like a drop in traffic.
         topic.messageCertainty = topic.byteCertainty =
@@ -135,36 +142,68 @@ void ClusterView::measure(Topic& topic, qint64 monotonicNs) const {
         topic.messageCertainty = Certainty::atMost(TopicViewText::tr("compaction leaves gaps between offsets"));
 }
 
-TopicsSnapshot ClusterView::topics(qint64 monotonicNs) const {
-    TopicsSnapshot snapshot;
-    snapshot.topics.reserve(m_metadata.topics.size());
+void ClusterView::rebuildTopic(const QString& name) {
+    if (const int row = m_rowOfTopic.value(name, -1); row >= 0)
+        m_built[row].currentUntilNs.reset();
+}
+
+void ClusterView::rebuildAllTopics() {
+    for (auto& built : m_built)
+        built.currentUntilNs.reset();
+}
+
+ClusterView::BuiltTopic ClusterView::buildTopic(const client::TopicState& state, qint64 monotonicNs) const {
+    BuiltTopic built;
+    Topic& topic = built.topic;
+    topic.name = state.name;
+    const auto note = m_topicNotes.value(state.name);
+    topic.id = note.id;
+    topic.internal = state.internal || note.internal || ownerOfTopic(state.name) == TopicOwner::Registry;
+    topic.error = state.error;
+    if (const auto retention = m_retention.constFind(state.name); retention != m_retention.cend())
+        topic.retention = *retention;
+    topic.partitions.reserve(state.partitions.size());
+    built.rates.reserve(state.partitions.size());
+    for (const auto& each : state.partitions) {
+        topic.partitions.append({each.partition, each.leader, replicasOf(state.name, each), each.inSync});
+        const auto adding = m_adding.value({state.name, each.partition}).size();
+        topic.replicationFactor = std::max(topic.replicationFactor, static_cast<int>(each.replicas.size() - adding));
+        topic.moving += adding > 0 ? 1 : 0;
+        if (adding == 0 && each.leader >= 0 && !each.replicas.isEmpty() && each.leader != each.replicas.first() &&
+            each.inSync.contains(each.replicas.first()))
+            ++built.notPreferred;
+    }
+    judgeHealth(topic, state, m_builtCertainty);
+    measure(built, monotonicNs);
+    return built;
+}
+
+void ClusterView::buildTopics(qint64 monotonicNs) {
+    QList<BrokerState> states;
+    for (auto it = m_known.keyBegin(); it != m_known.keyEnd(); ++it)
+        states.append(m_evidence.statusOf(*it).state);
     const Certainty metadata = metadataCertainty();
-    snapshot.health = metadata;
+    if (states != m_builtStates || metadata != m_builtCertainty)
+        rebuildAllTopics();
+    m_builtStates = states;
+    m_builtCertainty = metadata;
+    for (qsizetype row = 0; row < m_built.size(); ++row)
+        if (auto& built = m_built[row]; !built.currentUntilNs || monotonicNs > *built.currentUntilNs)
+            built = buildTopic(m_metadata.topics.at(row), monotonicNs);
+}
+
+TopicsSnapshot ClusterView::topics(qint64 monotonicNs) {
+    buildTopics(monotonicNs);
+    TopicsSnapshot snapshot;
+    snapshot.topics.reserve(m_built.size());
+    snapshot.rowOfName = m_rowOfTopic;
+    snapshot.health = m_builtCertainty;
     double rate = metrics::kGap;
     double byteRate = metrics::kGap;
     bool ratesComplete = true;
-    for (const auto& from : m_metadata.topics) {
-        Topic topic;
-        topic.name = from.name;
-        const auto note = m_topicNotes.value(from.name);
-        topic.id = note.id;
-        topic.internal = from.internal || note.internal || ownerOfTopic(from.name) == TopicOwner::Registry;
-        topic.error = from.error;
-        if (const auto retention = m_retention.constFind(from.name); retention != m_retention.cend())
-            topic.retention = *retention;
-        topic.partitions.reserve(from.partitions.size());
-        for (const auto& state : from.partitions) {
-            topic.partitions.append({state.partition, state.leader, replicasOf(from.name, state), state.inSync});
-            const auto adding = m_adding.value({from.name, state.partition}).size();
-            topic.replicationFactor =
-                std::max(topic.replicationFactor, static_cast<int>(state.replicas.size() - adding));
-            topic.moving += adding > 0 ? 1 : 0;
-            if (adding == 0 && state.leader >= 0 && !state.replicas.isEmpty() &&
-                state.leader != state.replicas.first() && state.inSync.contains(state.replicas.first()))
-                ++snapshot.notPreferred;
-        }
-        judgeHealth(topic, from, metadata);
-        measure(topic, monotonicNs);
+    for (const auto& built : std::as_const(m_built)) {
+        const Topic& topic = built.topic;
+        snapshot.notPreferred += built.notPreferred;
         if (!topic.internal) { // What the cluster writes about itself is not the user's traffic.
             addKnown(rate, topic.messagesPerSecond < 0 ? metrics::kGap : topic.messagesPerSecond);
             addKnown(byteRate, topic.bytesPerSecond < 0 ? metrics::kGap : topic.bytesPerSecond);
@@ -183,8 +222,7 @@ TopicsSnapshot ClusterView::topics(qint64 monotonicNs) const {
         weaken(snapshot.minIsrCertainty, topic.minIsrCertainty);
         weaken(snapshot.byteCertainty, topic.byteCertainty);
         snapshot.pending = snapshot.pending || (!topic.minIsrCertainty.isExact() && !m_minIsr.contains(topic.name));
-        snapshot.rowOfName.insert(topic.name, static_cast<int>(snapshot.topics.size()));
-        snapshot.topics.append(std::move(topic));
+        snapshot.topics.append(topic);
     }
     if (ratesComplete) {
         snapshot.messagesPerSecond = orUnknown(rate);

@@ -281,6 +281,8 @@ QList<Event> eventsBetween(const BrokersSnapshot* brokersBefore, const BrokersSn
         const auto* old = topicsBefore->find(topic.name);
         if (old == nullptr || (!old->id.isEmpty() && !topic.id.isEmpty() && old->id != topic.id))
             continue;
+        if (old->partitions.constData() == topic.partitions.constData())
+            continue;
         for (const auto& partition : topic.partitions)
             if (partition.id < old->partitions.size() && old->partitions[partition.id].id == partition.id)
                 changes.compare(topic.name, old->partitions[partition.id], partition);
@@ -310,6 +312,8 @@ QList<Event> groupEventsBetween(const GroupsSnapshot* before, const GroupsSnapsh
     const auto known = byId(*before);
     for (const auto& group : after.groups) {
         const auto* old = known.value(group.id);
+        if (old != nullptr && old->state == group.state)
+            continue;
         if (old == nullptr)
             add(EventKind::GroupAppeared, EventsText::tr("group appeared"), group, group.id);
         else if (!rebalancing(old->state) && rebalancing(group.state))

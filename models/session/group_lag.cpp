@@ -170,7 +170,8 @@ bool GroupTracker::measure(GroupPartition& partition, Progress& progress, const 
         partition.lagCertainty = Certainty::atMost(
             LagText::tr("the group has no committed offset in %1, so its lag is counted from the first message")
                 .arg(partitionName(partition.partition)));
-    if (!hasLeader || nowMs - readMs > kSilentMs + readings.offsetsFreshMs())
+    const qint64 restedMs = (readings.dueNs(*reading) - reading->takenNs) / 1'000'000;
+    if (!hasLeader || nowMs - readMs - restedMs > kSilentMs + readings.offsetsFreshMs())
         partition.lagCertainty = Certainty::stale(readMs, silence());
     return true;
 }
@@ -256,6 +257,8 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
     group.hasProtocol = !note.listing.simple;
     group.hasStreamsCommits = note.hasStreamsCommits;
 
+    // A new commit may lie beyond the end of a topic that was resting, until the next rounds have read that again.
+    const qint64 endsCurrentMs = m_restMs > 0 ? nowMs - readings.offsetsFreshMs() : nowMs;
     FigureSum lag;
     bool readsSomething = false;
     auto partitions = partitionsOf(note);
@@ -268,18 +271,18 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
             if (partition.lag >= 0)
                 dateBacklog(partition, progress.backlog, timeline, nowMs);
             takeOldestBacklog(group, partition);
-            partition.judgement = assess(partition, progress, nowMs);
+            partition.judgement = assess(partition, progress, endsCurrentMs);
             // A share group's start offset trails its acknowledgements. Only a lag beyond the log shows a loss.
             if (auto& lost = partition.judgement.deletedUnread;
                 lost > 0 && group.type.compare(u"share", Qt::CaseInsensitive) == 0)
                 lost = std::clamp<qint64>(partition.lag - (partition.end - partition.begin), 0, lost);
             readsSomething = true;
-            const bool awaitsOffsets =
-                partition.lag < 0 && leaderOf(partition.partition) >= 0 &&
-                (partition.committed <= partition.end || partition.end < 0 ||
-                 isRecentCommit(progress.committedSinceMs, nowMs));
-            group.pending =
-                group.pending || awaitsOffsets || (note.listedMs > 0 && progress.backlog.isBeingCounted(partition.end));
+            const bool awaitsOffsets = partition.lag < 0 && leaderOf(partition.partition) >= 0 &&
+                                       (partition.committed <= partition.end || partition.end < 0 ||
+                                        isRecentCommit(progress.committedSinceMs, endsCurrentMs));
+            const bool awaitsCount =
+                note.listedMs > 0 && !progress.isCountPostponed && progress.backlog.isBeingCounted(partition.end);
+            group.pending = group.pending || awaitsOffsets || awaitsCount;
         }
         group.partitions.append(partition);
     }
@@ -292,7 +295,7 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
             weakest(Certainty::unknown(LagText::tr("the group's offsets have not been read")), group.lagCertainty);
     }
     if (const qint64 heardMs = note.committedMs < 0 ? note.listedMs : note.committedMs;
-        heardMs > 0 && nowMs - heardMs > kSilentMs) {
+        heardMs > 0 && nowMs - dueMs(note) > kSilentMs) {
         const bool denied = note.error && note.error->code == ErrorCode::NotAuthorized;
         group.lagCertainty =
             Certainty::stale(heardMs, denied ? LagText::tr("this login may no longer see the group")
@@ -307,43 +310,66 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
 
 QHash<int, QList<wire::BacklogQuery>> GroupTracker::takeBacklogQueries(const QSet<int>& busyLeaders, qint64 nowMs,
                                                                        const Readings& readings,
-                                                                       const timeline::Timeline& timeline) {
+                                                                       const timeline::Timeline& timeline,
+                                                                       FetchBudget budget) {
     constexpr int kBytesPerLeaderMax = 2 << 20;
-    std::vector<std::pair<Backlog*, wire::BacklogQuery>> due;
+    struct DueFetch {
+        Progress* progress;
+        wire::BacklogQuery query;
+        bool isLimited;
+    };
+    std::vector<DueFetch> due;
     for (auto& note : m_groups) {
-        if (!m_onlyCounted.isEmpty() && note.listing.id != m_onlyCounted)
+        if (restsWithoutLag(note, nowMs) || (!m_onlyCounted.isEmpty() && note.listing.id != m_onlyCounted))
             continue;
+        const bool isExempt = !budget.bytes || budget.exemptGroups.contains(note.listing.id);
+        const bool isRunning = !note.description.members.isEmpty() || (note.built && note.built->commitsWithoutMembers);
         for (auto it = note.progress.begin(); it != note.progress.end(); ++it) {
             const auto* reading = readings.offsets(it.key());
             const bool undated = arrivalOf(timeline.logOf(it.key()), it->backlog.position(), nowMs).wasEarlier;
+            // Whether a running group is stalled depends on whether any message waits, so that is always found out.
+            const bool isUrgent = isRunning && !it->backlog.holdsMessages();
             if (const auto query = it->backlog.nextQuery(it.key(), reading ? reading->end : -1, undated, nowMs))
-                due.emplace_back(&it->backlog, *query);
+                due.push_back({&*it, *query, !isExempt && !isUrgent});
         }
     }
     // Those that have waited longest go first, so that no backlog starves when more are due than a round may fetch.
-    std::ranges::stable_sort(due, {}, [](const auto& each) { return each.first->askedMs(); });
+    std::ranges::stable_sort(due, {}, [](const auto& each) { return each.progress->backlog.askedMs(); });
 
     QHash<int, QList<wire::BacklogQuery>> queries;
     QHash<int, int> bytes;
     QSet<TopicPartition> named;
-    for (const auto& [backlog, query] : due) {
+    for (const auto& [progress, query, isLimited] : due) {
+        progress->isCountPostponed = isLimited && query.bytesMax > *budget.bytes;
+        if (progress->isCountPostponed)
+            continue;
         const int leader = leaderOf(query.partition);
         if (leader < 0 || busyLeaders.contains(leader) || named.contains(query.partition) ||
             bytes[leader] + query.bytesMax > kBytesPerLeaderMax)
             continue;
+        if (isLimited)
+            *budget.bytes -= query.bytesMax;
         named.insert(query.partition);
         bytes[leader] += query.bytesMax;
         queries[leader].append(query);
-        backlog->markAsked(query.from, nowMs);
+        progress->backlog.markAsked(query.from, nowMs);
     }
     return queries;
 }
 
 void GroupTracker::setBacklog(const QList<wire::BacklogPart>& parts, qint64 nowMs) {
-    for (auto& note : m_groups)
-        for (const auto& part : parts)
-            if (const auto progress = note.progress.find(part.partition); progress != note.progress.end())
-                progress->backlog.apply(part, nowMs);
+    QHash<TopicPartition, const wire::BacklogPart*> byPartition;
+    for (const auto& part : parts)
+        byPartition.insert(part.partition, &part);
+    for (auto& note : m_groups) {
+        if (restsWithoutLag(note, nowMs))
+            continue;
+        for (auto it = note.progress.begin(); it != note.progress.end(); ++it)
+            if (const auto* part = byPartition.value(it.key())) {
+                it->backlog.apply(*part, nowMs);
+                note.isBuiltCurrent = false;
+            }
+    }
 }
 
 } // namespace models::session

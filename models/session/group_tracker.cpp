@@ -23,6 +23,48 @@ bool holdsReplayPosition(const QString& group, const QList<client::CommittedOffs
 
 } // namespace
 
+void GroupTracker::setTopics(const QList<client::TopicState>& topics) {
+    m_topics = topics;
+    rebuildAll();
+}
+
+void GroupTracker::setHiding(bool topics, bool groups) {
+    if (std::exchange(m_topicsMayBeHidden, topics) != topics)
+        rebuildAll();
+    m_groupsMayBeHidden = groups;
+}
+
+void GroupTracker::rebuildAll() {
+    for (auto& note : m_groups)
+        note.isBuiltCurrent = false;
+}
+
+void GroupTracker::noteWanted(int broker, QHash<QString, QString>& skipped, qint64 nowMs) {
+    for (auto& note : m_groups) {
+        if (note.coordinator >= 0 && note.coordinator != broker)
+            continue;
+        if (note.wantedMs)
+            skipped.remove(note.listing.id);
+        else if (!skipped.contains(note.listing.id))
+            note.wantedMs = nowMs;
+    }
+}
+
+qint64 GroupTracker::dueMs(const Note& note) const {
+    if (note.committedMs < 0)
+        return note.listedMs;
+    const qint64 latestMs = note.committedMs + m_restMs;
+    return std::min(latestMs, note.wantedMs.value_or(latestMs));
+}
+
+bool GroupTracker::isResting(const Note& note, qint64 nowMs) const {
+    return m_restMs > 0 && note.isBuiltCurrent && nowMs < dueMs(note);
+}
+
+bool GroupTracker::missesGroups() const {
+    return std::ranges::any_of(m_groups, [](const Note& note) { return note.coordinator < 0; });
+}
+
 void GroupTracker::setCoordinators(const QSet<int>& brokers, bool complete) {
     m_coordinators = brokers;
     m_coordinatorsComplete = complete;
@@ -31,12 +73,12 @@ void GroupTracker::setCoordinators(const QSet<int>& brokers, bool complete) {
 bool GroupTracker::isGone(const Note& note, qint64 nowMs) const {
     return note.coordinator < 0 && note.missingSinceMs > 0 && nowMs - note.missingSinceMs > kGroupMissingMs &&
            m_coordinatorsComplete && std::ranges::all_of(m_coordinators, [&](int broker) {
-               return m_answeredMs.value(broker) > note.missingSinceMs;
+               return m_listedMs.value(broker) > note.missingSinceMs;
            });
 }
 
 void GroupTracker::setCoordinated(int broker, const wire::CoordinatedGroups& groups, const timeline::Moment& moment,
-                                  const Readings& readings) {
+                                  const Readings& readings, bool isListNew) {
     const qint64 nowMs = moment.timeMs;
     QSet<QString> ids;
     for (const auto& listing : groups.listings) {
@@ -47,6 +89,8 @@ void GroupTracker::setCoordinated(int broker, const wire::CoordinatedGroups& gro
         note.listedMs = nowMs;
     }
     m_answeredMs[broker] = nowMs;
+    if (isListNew)
+        m_listedMs[broker] = nowMs;
     // A coordinator that no longer lists a group may have handed it on, and one that left the cluster has: it is gone
     // when everybody has been asked since.
     for (auto it = m_groups.begin(); it != m_groups.end();) {
@@ -80,6 +124,7 @@ void GroupTracker::setDescriptions(const QList<client::GroupDescription>& descri
         const auto it = m_groups.find(description.id);
         if (it == m_groups.end())
             continue;
+        it->isBuiltCurrent = false;
         it->error = description.error;
         if (!description.error)
             it->description = description;
@@ -91,22 +136,19 @@ void GroupTracker::setCommitted(const QString& group, const Result<QList<client:
     const auto it = m_groups.find(group);
     if (it == m_groups.end())
         return;
+    it->isBuiltCurrent = false;
     if (!committed) {
         it->error = committed.error();
         return;
     }
     it->committed = *committed;
     it->committedMs = moment.timeMs;
+    it->wantedMs.reset();
     it->news = moment;
     it->hasStreamsCommits =
         std::ranges::any_of(*committed, [](const auto& each) { return client::isStreamsCommit(each.metadata); });
     it->isReplay = holdsReplayPosition(group, *committed);
     advance(*it, moment.timeMs, readings);
-}
-
-std::optional<timeline::Moment> GroupTracker::takeNews(const QString& group) {
-    const auto it = m_groups.find(group);
-    return it == m_groups.end() ? std::nullopt : std::exchange(it->news, std::nullopt);
 }
 
 Certainty GroupTracker::completeness(qint64 nowMs) const {
@@ -122,10 +164,18 @@ Certainty GroupTracker::completeness(qint64 nowMs) const {
 }
 
 GroupsSnapshot GroupTracker::snapshot(qint64 nowMs, const Readings& readings, const timeline::Timeline& timeline,
-                                      qint64 monotonicNs) {
+                                      qint64 monotonicNs, const Complete& complete) {
     GroupsSnapshot snapshot;
-    for (auto& note : m_groups)
-        snapshot.groups.append(groupOf(note, nowMs, readings, timeline, monotonicNs));
+    snapshot.groups.reserve(m_groups.size());
+    for (auto& note : m_groups) {
+        if (!isResting(note, nowMs)) {
+            Group group = groupOf(note, nowMs, readings, timeline, monotonicNs);
+            complete(group, note.built ? &*note.built : nullptr, std::exchange(note.news, std::nullopt));
+            note.isBuiltCurrent = !group.pending && group.lagCertainty.kind < Certainty::Kind::Stale;
+            note.built = std::move(group);
+        }
+        snapshot.groups.append(*note.built);
+    }
     snapshot.completeness = completeness(nowMs);
     snapshot.pending = !m_listComplete && std::ranges::any_of(m_coordinators, [this](int broker) {
         return !m_answeredMs.contains(broker);

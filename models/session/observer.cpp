@@ -141,7 +141,7 @@ Result<void> Observer::follow(const QString& only, const std::function<bool(cons
     const auto poll =
         std::make_shared<PollThread>(handle, m_config, kFollowCadence,
                                      [look](const std::shared_ptr<PollThread::Round>& round) { look->take(*round); });
-    poll->countOnly(only);
+    poll->prepareCommand(only);
     poll->start();
     const auto finish = qScopeGuard([&] {
         poll->stop();

@@ -4,6 +4,9 @@
 #include "models/session/cluster_health.h"
 #include "models/session/event_diff.h"
 
+#include <algorithm>
+#include <array>
+
 namespace models::session {
 
 using namespace std::chrono_literals;
@@ -14,6 +17,15 @@ namespace {
 constexpr int kGroupsPerRound = 50;
 
 constexpr auto kStableOffsetsInterval = 8s;
+
+/// Whether the broker no longer has one of the groups that it was asked about.
+bool contradictsItsList(const wire::CoordinatedGroups& groups) {
+    // These are Kafka's codes for a coordinator that is loading, absent or another broker, and for an unknown group.
+    constexpr std::array kCodes{14, 15, 16, 69};
+    return std::ranges::any_of(groups.descriptions, [&kCodes](const client::GroupDescription& group) {
+        return group.state == u"Dead" || (group.error && std::ranges::count(kCodes, group.error->kafkaCode) > 0);
+    });
+}
 
 } // namespace
 
@@ -55,31 +67,40 @@ void PollThread::pollGroups() {
 void PollThread::pollGroupsPerBroker() {
     m_groups.at = Clock::now() + std::chrono::milliseconds(groupsMs());
     const bool isRoundUnfinished = !m_groupsInFlight.isEmpty();
-    for (const int broker : m_brokers.keys()) {
-        if (m_groupsInFlight.contains(broker))
-            continue;
-        m_groupsInFlight.insert(broker);
-        askBroker(
-            broker,
-            [broker](wire::WireClient& client, const wire::Address& address) {
-                return client.groups(address, broker, 3s);
-            },
-            [broker, asked = ClockWatch::now()](PollThread* self, const Result<wire::CoordinatedGroups>& answer) {
-                self->m_groupsInFlight.remove(broker);
-                noteError(self->m_groupErrors, QStringLiteral("groups of broker %1").arg(broker), answer);
-                if (const auto moment = ClockWatch::momentOf(asked); answer && moment) {
-                    self->m_view.setCoordinatedGroups(broker, *answer, *moment);
-                    self->m_groupsReceived = true;
-                }
-                if (self->m_groupsInFlight.isEmpty() && self->m_groupsReceived)
-                    self->publishGroups();
-            });
-    }
+    for (const int broker : m_brokers.keys())
+        pollGroupsOf(broker);
     pollBacklogs();
     pollStableOffsets();
     // A broker that hangs must not keep the news of the others: what came is shown one beat later.
     if (isRoundUnfinished && m_groupsReceived)
         publishGroups();
+}
+
+void PollThread::pollGroupsOf(int broker) {
+    // Groups become due, and later stale, also while their coordinator has not answered the last request.
+    const auto selection = m_view.takeGroupSelection(broker, wallMs(), monotonicNs());
+    if (m_groupsInFlight.contains(broker))
+        return;
+    const auto ask = [broker, selection](wire::WireClient& client, const wire::Address& address) {
+        return client.groups(address, broker, 3s, selection);
+    };
+    const auto take = [broker, isListNew = selection.listed.isEmpty(),
+                       asked = ClockWatch::now()](PollThread* self, const Result<wire::CoordinatedGroups>& answer) {
+        self->m_groupsInFlight.remove(broker);
+        noteError(self->m_groupErrors, QStringLiteral("groups of broker %1").arg(broker), answer);
+        if (answer && !isListNew && contradictsItsList(*answer)) {
+            self->m_view.schedule().doubtLists();
+            self->pollGroupsOf(broker);
+        } else if (const auto moment = ClockWatch::momentOf(asked); answer && moment) {
+            self->m_view.schedule().noteList(broker, answer->listings, isListNew, asked.steadyMs);
+            self->m_view.setCoordinatedGroups(broker, *answer, *moment, isListNew);
+            self->m_groupsReceived = true;
+        }
+        if (self->m_groupsInFlight.isEmpty() && self->m_groupsReceived)
+            self->publishGroups();
+    };
+    if (askBroker(broker, ask, take))
+        m_groupsInFlight.insert(broker);
 }
 
 void PollThread::pollCommitted() {
@@ -117,7 +138,7 @@ void PollThread::publishGroups() {
 }
 
 void PollThread::pollBacklogs() {
-    const auto due = m_view.takeBacklogQueries(m_backlogInFlight, wallMs());
+    const auto due = m_view.takeBacklogQueries(m_backlogInFlight, wallMs(), m_view.schedule().fetchBudget(steadyMs()));
     for (auto it = due.cbegin(); it != due.cend(); ++it) {
         const int leader = it.key();
         if (!m_brokers.contains(leader))
@@ -126,8 +147,11 @@ void PollThread::pollBacklogs() {
         whenDone(m_backlogClient->backlog(m_brokers[leader], *it, 5s),
                  [leader](PollThread* self, const Result<QList<wire::BacklogPart>>& answer) {
                      self->m_backlogInFlight.remove(leader);
-                     if (answer)
-                         self->m_view.setBacklog(*answer, wallMs());
+                     if (!answer)
+                         return;
+                     self->m_view.setBacklog(*answer, wallMs());
+                     for (const auto& part : *answer)
+                         self->m_view.schedule().noteFetched(part.bytes, steadyMs());
                  });
     }
 }
@@ -138,7 +162,10 @@ void PollThread::pollStableOffsets() {
     m_stableOffsetsAt = Clock::now() + kStableOffsetsInterval;
     const auto before = std::exchange(m_waitingAt, {});
     QSet<client::TopicPartition> still;
-    for (const auto& group : m_groupsBefore->groups)
+    const qint64 nowMs = steadyMs();
+    for (const auto& group : m_groupsBefore->groups) {
+        if (!m_view.schedule().isGroupDue(group.id, nowMs))
+            continue;
         for (const auto& each : group.partitions) {
             if (each.lag <= 0)
                 continue;
@@ -147,6 +174,7 @@ void PollThread::pollStableOffsets() {
             if (before.contains(place))
                 still.insert(each.partition);
         }
+    }
     m_view.stableOffsets().removeIf([&still](auto it) { return !still.contains(it.key()); });
     std::map<int, QList<client::OffsetQuery>> byLeader;
     for (const auto& partition : std::as_const(still))

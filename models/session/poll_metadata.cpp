@@ -13,17 +13,16 @@ namespace {
 
 constexpr auto kNextBrokerAfter = 700ms; ///< without metadata from one broker another is asked too
 
-/// Whoever answered.
-bool sameMetadata(const client::ClusterMetadata& one, const client::ClusterMetadata& other) {
-    return one.clusterId == other.clusterId && one.brokers == other.brokers && one.topics == other.topics;
-}
-
 } // namespace
 
 void PollThread::pollMetadata() {
     m_metadata.inFlight = true;
     ++m_metadataTurn;
     m_metadataTried.clear();
+    auto& schedule = m_view.schedule();
+    m_turnHasTopics = m_state != SessionState::Connected || !m_view.isCalm() || schedule.areTopicsDue(steadyMs());
+    if (m_turnHasTopics)
+        schedule.noteTopics(steadyMs());
     pollMetadataFromNext();
 }
 
@@ -69,13 +68,19 @@ void PollThread::pollMetadataFromNext() {
     m_metadataInFlight.insert(broker);
     m_metadataNextAt = Clock::now() + kNextBrokerAfter;
     askBroker(
-        broker, [](wire::WireClient& client, const wire::Address& address) { return client.metadata(address, 5s); },
-        [broker, turn = m_metadataTurn](PollThread* self, const Result<client::ClusterMetadata>& answer) {
+        broker,
+        [hasTopics = m_turnHasTopics](wire::WireClient& client, const wire::Address& address) {
+            return hasTopics ? client.metadata(address, 5s) : client.brokers(address, 5s);
+        },
+        [broker, turn = m_metadataTurn, hasTopics = m_turnHasTopics](PollThread* self,
+                                                                     const Result<client::ClusterMetadata>& answer) {
             self->m_metadataInFlight.remove(broker);
             // A broker that does not know the others is not the one to believe: an empty list means that it just
             // starts.
             if (answer && !answer->brokers.isEmpty() && turn > self->m_metadataTaken) {
-                if (!self->pollReassignments(broker, turn, *answer))
+                if (!hasTopics)
+                    self->takeBrokers(turn, *answer);
+                else if (!self->pollReassignments(broker, turn, *answer))
                     self->takeMetadataOf(turn, answer);
                 return;
             }
@@ -125,6 +130,17 @@ bool PollThread::pollReassignments(int broker, quint64 turn, const client::Clust
     return true;
 }
 
+void PollThread::takeBrokers(quint64 turn, client::ClusterMetadata metadata) {
+    const auto& known = m_view.metadata();
+    if (metadata.clusterId == known.clusterId && metadata.brokers == known.brokers) {
+        metadata.topics = known.topics;
+        takeMetadataOf(turn, metadata);
+        return;
+    }
+    m_view.schedule().doubtTopics();
+    pollMetadata();
+}
+
 void PollThread::takeMetadataOf(quint64 turn, const Result<client::ClusterMetadata>& answer) {
     if (turn <= m_metadataTaken || (!answer && turn < m_metadataTurn))
         return;
@@ -136,6 +152,7 @@ void PollThread::takeMetadata(Result<client::ClusterMetadata> answer) {
     const int pause = answer ? stretched(m_cadence.metadataMs) : std::min(1000, m_cadence.metadataMs);
     m_metadata = {Clock::now() + std::chrono::milliseconds(pause), false};
     if (!answer) {
+        m_view.schedule().doubtTopics();
         fail(answer.error());
         return;
     }
@@ -145,10 +162,11 @@ void PollThread::takeMetadata(Result<client::ClusterMetadata> answer) {
     for (const auto& broker : answer->brokers)
         if (m_client)
             m_brokers.insert(broker.id, {broker.host, broker.port});
-    const bool changed = m_state != SessionState::Connected || !sameMetadata(*answer, m_view.metadata());
-    m_view.setMetadata(std::move(*answer), m_lastAnswerWallMs);
+    const int answeredBy = answer->answeredBy;
+    const bool changed =
+        m_view.setMetadata(std::move(*answer), m_lastAnswerWallMs) || m_state != SessionState::Connected;
     if (!m_client) // Our own client's answers are recorded as they arrive.
-        m_view.evidence().noteRequest(m_view.metadata().answeredBy, nullptr, steadyMs());
+        m_view.evidence().noteRequest(answeredBy, nullptr, steadyMs());
     if (!changed) {
         // Snapshots of thousands of partitions cost more than all the rest: the next offsets bring new ones anyway.
         auto sign = std::make_shared<ClusterSession::Round>();

@@ -48,11 +48,19 @@ PollThread::PollThread(std::shared_ptr<client::ClusterHandle> handle, const clie
     , m_client(wire::WireClient::supportsConfig(config) ? std::make_unique<wire::WireClient>(config) : nullptr)
     , m_controllerClient(m_client ? std::make_unique<wire::WireClient>(config) : nullptr)
     , m_backlogClient(m_client ? std::make_unique<wire::WireClient>(config) : nullptr)
-    , m_servers(wire::bootstrapAddresses(config)) {}
+    , m_servers(wire::bootstrapAddresses(config)) {
+    if (!m_client)
+        m_view.schedule().askAboutEverything();
+}
+
+void PollThread::prepareCommand(const QString& group) {
+    m_view.schedule().askAboutEverything();
+    m_view.countOnly(group);
+}
 
 void PollThread::prepareSingleLook(bool withGroups, const QString& only) {
     m_singleLook = true;
-    m_view.countOnly(only);
+    prepareCommand(only);
     // The ends are read after the commits, or a busy group's commit could seem to lie beyond them. They wait for the
     // groups for one round at most.
     m_offsetsAt = Clock::time_point::max();
@@ -98,6 +106,21 @@ void PollThread::refresh() {
         for (auto* due : {&m_metadata, &m_description, &m_groups, &m_sizes, &m_begins, &m_quorum})
             due->at = {};
         m_offsetsAt = m_healthAt = m_hiddenRecheckAt = {};
+        m_view.schedule().refresh();
+    });
+}
+
+void PollThread::lookAtTopic(const QString& topic) {
+    post([this, topic] {
+        if (m_view.schedule().lookAtTopic(topic, steadyMs()))
+            m_offsetsAt = {};
+    });
+}
+
+void PollThread::lookAtGroup(const QString& group) {
+    post([this, group] {
+        if (m_view.schedule().lookAtGroup(group, steadyMs()))
+            m_offsetsAt = m_groups.at = {};
     });
 }
 
@@ -161,8 +184,19 @@ int PollThread::stretched(int ms) const {
     return std::max({ms, std::min(2000, partitions * 4 / 3), ms * partitions / 2000});
 }
 
+int PollThread::offsetsMs() const {
+    constexpr int kRoundWithRestsMaxMs = 10'000;
+    const int roundMs = stretched(m_cadence.offsetsMs);
+    if (m_view.schedule().restMs() == 0)
+        return roundMs;
+    return std::max(m_cadence.offsetsMs, std::min(roundMs, kRoundWithRestsMaxMs));
+}
+
 int PollThread::groupsMs() const {
-    return std::max(m_cadence.groupsMs, stretched(0)); // lag changes no faster than offsets are polled
+    // Lag changes no faster than offsets are polled.
+    constexpr int kRoundsPerRestMax = 12;
+    return std::max(
+        {m_cadence.groupsMs, stretched(0), static_cast<int>(m_view.schedule().restMs() / kRoundsPerRestMax)});
 }
 
 int PollThread::sizesMs() const {
@@ -261,7 +295,7 @@ void PollThread::pollDetails() {
 }
 
 void PollThread::pollOffsets(Clock::time_point now) {
-    const auto interval = std::chrono::milliseconds(stretched(m_cadence.offsetsMs));
+    const auto interval = std::chrono::milliseconds(offsetsMs());
     // A steady beat: missed beats are skipped, not caught up.
     m_offsetsAt = m_offsetsAt + interval > now ? m_offsetsAt + interval : now + interval;
     m_view.setFreshness(std::chrono::nanoseconds(interval).count() * 5 / 2,
@@ -269,19 +303,13 @@ void PollThread::pollOffsets(Clock::time_point now) {
     const bool begins = m_begins.ready(now);
     if (begins)
         m_begins.at = now + 5 * interval;
-    const auto byLeader = m_view.partitionsByLeader();
+    const auto byLeader = m_view.takeOffsetQueries(begins, monotonicNs());
     for (auto it = byLeader.cbegin(); it != byLeader.cend(); ++it) {
         const int leader = it.key();
         if (m_offsetsInFlight.contains(leader))
             continue; // it has not answered the last one: its numbers are a gap
         m_offsetsInFlight.insert(leader);
-        QList<client::OffsetQuery> latest, earliest;
-        for (const auto& partition : *it) {
-            latest.append({partition, OffsetAt::Latest});
-            if (begins)
-                earliest.append({partition, OffsetAt::Earliest});
-        }
-        pollOffsetsFrom(leader, latest, earliest);
+        pollOffsetsFrom(leader, it->latest, it->earliest);
     }
     m_samplePending = true;
     m_sampleDeadline = now + interval * 7 / 10;
@@ -322,6 +350,8 @@ void PollThread::takeOffsets(int leader, const ClockWatch::Stamp& asked,
     noteError(m_topicErrors, QStringLiteral("offsets of broker %1").arg(leader), answer);
     if (const auto moment = ClockWatch::momentOf(asked); answer && moment)
         m_view.setOffsets(*answer, OffsetAt::Latest, monotonicNs(), *moment);
+    if (m_view.schedule().restMs() > 0 && m_view.schedule().areTopicsDue(steadyMs()))
+        m_metadata.at = {};
     // librdkafka may report success without offsets when the leader is gone, so only an offset proves an answer.
     if (!m_client && answer && std::ranges::any_of(*answer, [](const auto& each) { return each.offset >= 0; }))
         noteRequest(leader, answer);
@@ -366,7 +396,9 @@ void PollThread::pollSizes() {
         m_sizes.at = Clock::now() + 60s;
         return;
     }
-    m_sizes.at = Clock::now() + std::chrono::milliseconds(sizesMs());
+    // A rate takes two readings, so the second one does not wait for a stretched round.
+    const bool isFirst = m_sizes.at == Clock::time_point{};
+    m_sizes.at = Clock::now() + std::chrono::milliseconds(isFirst ? m_cadence.logDirsMs : sizesMs());
     for (const int broker : brokers) {
         if (m_sizesInFlight.contains(broker))
             continue;

@@ -44,11 +44,13 @@ public:
     /// Call it before start(). Every answer is then followed up and published at once, instead of with the next round.
     /// If `only` names a group, the unread messages of the others are not counted.
     void prepareSingleLook(bool withGroups, const QString& only);
-    /// Call it before start(). The unread messages of other groups are then not counted.
-    void countOnly(const QString& group) { m_view.countOnly(group); }
+    /// Call it before start(). Nothing then rests, and the unread messages of other groups are not counted.
+    void prepareCommand(const QString& group);
     void start();
     void stop();    ///< any thread; returns at once, nothing is published afterwards
     void refresh(); ///< any thread: everything is due now
+    void lookAtTopic(const QString& topic);                 ///< any thread
+    void lookAtGroup(const QString& group);                 ///< any thread
     void noteClientEvent(const client::ClientEvent& event); ///< any thread
     /// Call it before start(). Nothing is then recorded until resumeFrom() is called.
     void awaitPast() { m_view.recorder().awaitPast(); }
@@ -78,6 +80,8 @@ private:
     /// answer, the turn has failed.
     void pollMetadataFromNext();
     [[nodiscard]] std::optional<int> nextForMetadata() const;
+    /// Takes an answer without topics. They are asked for at once if the brokers have changed.
+    void takeBrokers(quint64 turn, client::ClusterMetadata metadata);
     void takeMetadataOf(quint64 turn, const Result<client::ClusterMetadata>& answer);
     /// Asks `broker` first whether replicas are missing, or on their way to another one; false: that cannot be known
     /// now.
@@ -89,6 +93,7 @@ private:
     void takeOffsets(int leader, const ClockWatch::Stamp& asked, const Result<QList<client::OffsetResult>>& answer);
     void pollGroups();
     void pollGroupsPerBroker();
+    void pollGroupsOf(int broker);
     void pollCommitted();
     void pollStableOffsets(); ///< of partitions where a group stands still
     void pollBacklogs();
@@ -126,6 +131,7 @@ private:
     void publish(std::shared_ptr<ClusterSession::Round> round);
     [[nodiscard]] std::shared_ptr<ClusterSession::Round> clusterRound(bool withSamples);
     [[nodiscard]] int stretched(int ms) const;
+    [[nodiscard]] int offsetsMs() const;
     [[nodiscard]] int groupsMs() const;
     [[nodiscard]] int sizesMs() const;
 
@@ -182,6 +188,7 @@ private:
     ClockWatch m_clocks;
     int m_metadataBroker = 0; ///< the turn goes round
     quint64 m_metadataTurn = 0;
+    bool m_turnHasTopics = true;
     quint64 m_metadataTaken = 0;          ///< an answer of an older turn is old news
     Clock::time_point m_metadataNextAt{}; ///< when the next one is asked too
     QSet<int> m_metadataTried;            ///< in this turn

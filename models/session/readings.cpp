@@ -1,5 +1,8 @@
 #include "models/session/readings.h"
 
+#include <algorithm>
+#include <limits>
+
 namespace models::session {
 
 using client::TopicPartition;
@@ -21,7 +24,27 @@ void Readings::setOffsets(const QList<client::OffsetResult>& answers, client::Of
         }
         reading.end = answer.offset;
         reading.takenNs = monotonicNs;
+        reading.wantedNs.reset();
     }
+}
+
+void Readings::noteWanted(const TopicPartition& partition, qint64 monotonicNs) {
+    if (const auto reading = m_offsets.find(partition); reading != m_offsets.end() && !reading->wantedNs)
+        reading->wantedNs = monotonicNs;
+}
+
+qint64 Readings::dueNs(const Offsets& reading) const {
+    const qint64 latestNs = reading.takenNs + m_restNs;
+    return std::min(latestNs, reading.wantedNs.value_or(latestNs));
+}
+
+qint64 Readings::freshUntilNs(int leader, const TopicPartition& partition) const {
+    qint64 untilNs = std::numeric_limits<qint64>::max();
+    if (const auto* reading = offsets(partition))
+        untilNs = dueNs(*reading) + m_offsetsFreshNs;
+    if (const auto* known = size(leader, partition))
+        untilNs = std::min(untilNs, known->takenNs + m_bytesFreshNs);
+    return untilNs;
 }
 
 void Readings::setLogDirs(int broker, const wire::LogDirs& dirs, qint64 monotonicNs) {
@@ -52,7 +75,7 @@ double Readings::rateOf(const TopicPartition& partition, bool offline, qint64 mo
     if (offline)
         return 0; // nobody can write to it: that is known
     const auto it = m_offsets.constFind(partition);
-    return it == m_offsets.cend() || monotonicNs - it->takenNs > m_offsetsFreshNs ? metrics::kGap : it->rate;
+    return it == m_offsets.cend() || monotonicNs - dueNs(*it) > m_offsetsFreshNs ? metrics::kGap : it->rate;
 }
 
 double Readings::byteRateOf(int broker, const TopicPartition& partition, qint64 monotonicNs) const {

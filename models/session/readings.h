@@ -10,6 +10,7 @@
 #include <QHash>
 #include <QSet>
 #include <cmath>
+#include <optional>
 
 namespace models::session {
 
@@ -29,6 +30,7 @@ public:
         qint64 begin = -1;
         qint64 end = -1;
         qint64 takenNs = 0;
+        std::optional<qint64> wantedNs; ///< Since when a newer end has been asked for in vain.
         double rate = metrics::kGap;
         metrics::RateMeter meter;
         timeline::Moment metered; ///< Of the last end that the meter took.
@@ -43,6 +45,8 @@ public:
 
     void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs,
                     const timeline::Moment& moment);
+    /// Records that the partition's end is due, whether or not its leader can be asked.
+    void noteWanted(const client::TopicPartition& partition, qint64 monotonicNs);
     void setLogDirs(int broker, const wire::LogDirs& dirs, qint64 monotonicNs);
     /// The next rates start from the next readings, because the time since the last ones is not known.
     void restartRates();
@@ -58,7 +62,14 @@ public:
     [[nodiscard]] double rateOf(const client::TopicPartition& partition, bool offline, qint64 monotonicNs) const;
     [[nodiscard]] double byteRateOf(int broker, const client::TopicPartition& partition, qint64 monotonicNs) const;
 
-    /// Readings count as fresh for this long after they were taken; stretched with the cadence.
+    /// Until then, the two rates of the partition stay as they are unless something is read or wanted.
+    [[nodiscard]] qint64 freshUntilNs(int leader, const client::TopicPartition& partition) const;
+    /// When the next end was due, or will be at the latest.
+    [[nodiscard]] qint64 dueNs(const Offsets& reading) const;
+
+    /// The end of a quiet partition may go unasked for this long.
+    void setRest(qint64 restNs) { m_restNs = restNs; }
+    /// Ends count as fresh for this long after the next ones were due, and sizes after they were read.
     void setFreshness(qint64 offsetsNs, qint64 bytesNs) {
         m_offsetsFreshNs = offsetsNs;
         m_bytesFreshNs = bytesNs;
@@ -69,6 +80,7 @@ public:
 private:
     QHash<client::TopicPartition, Offsets> m_offsets;
     QHash<int, Sizes> m_sizes; ///< by broker
+    qint64 m_restNs = 0;
     qint64 m_offsetsFreshNs = 3'000'000'000;
     qint64 m_bytesFreshNs = 10'000'000'000;
 };

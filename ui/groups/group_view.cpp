@@ -245,6 +245,7 @@ QList<models::client::TopicPartition> GroupView::selectedPartitions() const {
 void GroupView::refresh() {
     if (m_place.name.isEmpty())
         return refreshActions();
+    m_session->lookAtGroup(m_place.name);
     const auto* shown = group();
     auto* diagnoser = models::diagnosis::Diagnoser::of(m_session);
     m_diagnosis = shown != nullptr ? diagnoser->diagnose(shown->id) : models::diagnosis::Diagnosis();

@@ -310,6 +310,7 @@ void MessagesPage::followTopics() {
             open(m_place);
         return refresh();
     }
+    m_session->lookAtTopic(m_place.name);
     const auto* topic = topics->find(m_place.name);
     m_bar->setPartitionCount(topic != nullptr ? static_cast<int>(topic->partitions.size()) : 0);
     const bool isGone = topic == nullptr && m_topicId;

@@ -56,6 +56,7 @@ void TopicPage::follow() {
 }
 
 void TopicPage::updatePage() {
+    m_session->lookAtTopic(m_place.name);
     m_actions->refresh();
     m_refresh->setRefusal(m_session->state() == models::session::SessionState::Idle ? tr("The cluster is not connected")
                                                                                     : QString());

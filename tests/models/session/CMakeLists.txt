@@ -1,5 +1,5 @@
 find_package(OpenSSL 3.0 REQUIRED)
-samsa_test(models_session_test LABEL unit TIMEOUT 300 SOURCES cluster_health_test.cpp cluster_view_test.cpp connect_test.cpp every_kafka_test.cpp group_lag_test.cpp ../../support/wire_broker.cpp
+samsa_test(models_session_test LABEL unit TIMEOUT 300 SOURCES cluster_health_test.cpp cluster_view_test.cpp connect_test.cpp every_kafka_test.cpp group_lag_test.cpp poll_schedule_test.cpp resting_test.cpp ../../support/wire_broker.cpp
   LIBS broker_protocol OpenSSL::SSL OpenSSL::Crypto models_session models_topics models_diagnosis models_groups Qt6::Network)
 
 if(TARGET samsa-broker)
