@@ -14,8 +14,8 @@ namespace {
 
 constexpr int kDashWidth = 10;
 constexpr int kNameIndent = 16;
-constexpr int kLegendColumnGap = 28;
-constexpr int kLegendValueRoom = 90;
+constexpr int kLegendColumnGap = 32;
+constexpr int kLegendValueRoom = 80;
 
 int legendRowsFor(qsizetype entries) {
     return static_cast<int>((entries + 1) / 2);
@@ -55,7 +55,7 @@ int ChartLegend::rowHeight() const {
 
 /// It does not depend on the values, so that nothing moves when they change.
 int ChartLegend::wantedColumnWidth() const {
-    constexpr int kNameRoomMin = 160;
+    constexpr int kNameRoomMin = 40;
     const QFont font = theme::of(this).font(theme::Face::Small);
     int names = theme::scaled(this, kNameRoomMin);
     for (const auto& entry : m_entries)

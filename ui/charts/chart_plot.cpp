@@ -12,6 +12,7 @@ namespace ui::charts {
 namespace {
 
 constexpr int kTimeLabelDistancePx = 64;
+constexpr int kBelowZeroPx = 2; ///< A line at zero needs room for its width.
 
 class ValueTicker : public QCPAxisTicker {
 public:
@@ -81,6 +82,7 @@ public:
         setLayoutDirection(Qt::LeftToRight);
         setPlottingHint(QCP::phCacheLabels, false);
         setPlottingHint(QCP::phImmediateRefresh, false); // all charts of a page are painted together
+        setPlottingHint(QCP::phFastPolylines); // Single segments are much cheaper than the outline of a whole line.
         xAxis->setTicker(times);
         yAxis->setTicker(values);
         for (auto* axis : {xAxis, yAxis}) {
@@ -115,7 +117,10 @@ protected:
 ChartPlot::ChartPlot(QWidget* parent) : QWidget(parent), m_surface(new Surface(this)) {
     setAttribute(Qt::WA_TransparentForMouseEvents);
     // How high the plot is is known when it has been laid out, just before it is drawn.
-    connect(m_surface, &QCustomPlot::afterLayout, this, [this] { m_surface->yAxis->setRange(0, rangeTop()); });
+    connect(m_surface, &QCustomPlot::afterLayout, this, [this] {
+        m_surface->yAxis->setRange(-kBelowZeroPx * valuePerPixel(),
+                                   (plotRect().height() - kBelowZeroPx) * valuePerPixel());
+    });
     // Ticks are made before the layout, so the height of the plot is estimated from that of the widget.
     m_surface->values->labelsMax = [this] {
         const int line = QFontMetrics(m_surface->yAxis->tickLabelFont()).height();
@@ -143,9 +148,7 @@ void ChartPlot::applyTheme() {
     m_surface->times->distancePx =
         std::max(kTimeLabelDistancePx, QFontMetrics(font).horizontalAdvance(QStringLiteral("00:00:00")) + 16);
     for (int i = 0; i < m_surface->graphCount(); ++i) {
-        // Round joins would be an arc at each point, and look the same.
-        m_surface->graph(i)->setPen(
-            QPen(lineColour(t, m_lines.at(i).colour), 1.5, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin));
+        m_surface->graph(i)->setPen(QPen(lineColour(t, m_lines.at(i).colour), 1.4, Qt::SolidLine, Qt::SquareCap));
     }
 }
 
@@ -163,10 +166,9 @@ void ChartPlot::setScale(const ValueScale& scale, Unit unit) {
 
 void ChartPlot::setHeadroom(int pixels) { m_headroom = pixels; }
 
-double ChartPlot::rangeTop() const {
+double ChartPlot::valuePerPixel() const {
     const int height = plotRect().height();
-    const int free = std::min(m_headroom, height / 3);
-    return height <= free ? m_scale.top : m_scale.top * height / (height - free);
+    return m_scale.top / std::max(1, height - kBelowZeroPx - std::clamp(height / 3, 1, std::max(1, m_headroom)));
 }
 
 void ChartPlot::setLines(const QVector<Line>& lines) {
@@ -213,6 +215,10 @@ QPixmap ChartPlot::picture(double scale) {
 
 void ChartPlot::updateOverlay() { m_surface->update(); }
 
+bool ChartPlot::isInSight() const {
+    return !m_surface->visibleRegion().isEmpty();
+}
+
 QRect ChartPlot::plotRect() const { return m_surface->axisRect()->rect(); }
 double ChartPlot::xOf(qint64 timeMs) const {
     const QRect r = plotRect();
@@ -224,7 +230,7 @@ qint64 ChartPlot::timeAt(double x) const {
 }
 double ChartPlot::yOf(double value) const {
     const QRect r = plotRect();
-    return r.top() + (1 - value / rangeTop()) * r.height();
+    return r.top() + r.height() - kBelowZeroPx - value / valuePerPixel();
 }
 
 void ChartPlot::changeEvent(QEvent* event) {

@@ -47,6 +47,8 @@ public:
     /// Only what the overlay shows has changed.
     void updateOverlay();
 
+    /// Whether any part of it is neither hidden nor scrolled away.
+    [[nodiscard]] bool isInSight() const;
     /// Where lines are drawn, in this widget's coordinates.
     [[nodiscard]] QRect plotRect() const;
     [[nodiscard]] double xOf(qint64 timeMs) const;
@@ -62,7 +64,7 @@ private:
     class Surface;
     Surface* m_surface;
     QVector<Line> m_lines;
-    [[nodiscard]] double rangeTop() const; ///< the value at the upper edge
+    [[nodiscard]] double valuePerPixel() const;
     ValueScale m_scale;
     int m_headroom = 0;
     qint64 m_fromMs = 0;

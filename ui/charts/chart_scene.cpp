@@ -14,7 +14,7 @@ namespace {
 
 constexpr int kLabelRowHeight = 24;
 constexpr int kPillPadding = 18;
-constexpr int kWatchedLineDrop = 4; ///< The time axis lies below zero, so that it does not hide a line there.
+constexpr int kWatchedLineDrop = 3; ///< The time axis lies below zero, so that it does not hide a line there.
 
 theme::Tone toneOfSeverity(int severity) {
     if (severity >= 2)
@@ -27,7 +27,7 @@ theme::Tone toneOfSeverity(int severity) {
 QRectF areaOf(const ChartPlot& plot, const Stretch& time) {
     const QRectF all = plot.plotRect();
     const double top = plot.yOf(plot.scale().top);
-    return QRectF(QPointF(plot.xOf(time.fromMs), top), QPointF(plot.xOf(time.toMs), all.bottom())).intersected(all);
+    return QRectF(QPointF(plot.xOf(time.fromMs), top), QPointF(plot.xOf(time.toMs), plot.yOf(0))).intersected(all);
 }
 
 /// Paints one line of small text on the panel's color, so that it stays readable over lines and hatching.
@@ -74,7 +74,8 @@ void paintCutPeaks(QPainter* painter, const ChartPlot& plot, const ChartScene& s
         painter->setPen(Qt::NoPen);
         painter->setBrush(colour);
         painter->drawPolygon(QPolygonF({QPointF(x - 4, y), QPointF(x + 4, y), QPointF(x, y - 6)}));
-        const QString text = Text::tr("peak %1").arg(valueText(peak.value, scene.unit));
+        const QString text =
+            Text::tr("%1, mean of %2").arg(valueText(peak.value, scene.unit), models::format::duration(scene.stepMs));
         QRectF plate = plateOf(t, text).translated(x + 10, y + 2);
         if (plate.right() > all.right())
             plate.moveRight(x - 10);

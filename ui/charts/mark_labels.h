@@ -1,6 +1,6 @@
 #pragma once
 // Where the labels of a chart's marks stand. Each label touches the line of the mark that it names, and the marks that
-// lie beneath it merge into it. All numbers are pixels.
+// lie beneath it merge into it. A label is cut if it has too little room. All numbers are pixels.
 
 #include <QList>
 

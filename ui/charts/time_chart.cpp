@@ -27,10 +27,9 @@ using models::metrics::isOthersKey;
 
 constexpr int kTableRowsMax = 2000;
 constexpr qint64 kDescribeEveryMs = 10'000;
-constexpr qint64 kCutForSamplesMs = 2000;
-constexpr qint64 kCutAtLeastEveryMs = 10'000; ///< Values stop being current, and Prometheus has new ones.
+constexpr qint64 kCutAtLeastEveryMs = 10'000; ///< A long period moves rarely, but gets new values.
 constexpr int kScrollPx = 3;                  ///< A live chart moves by this much at a time,
-constexpr qint64 kScrollMsMin = 1000;         ///< and not more often than this.
+constexpr qint64 kScrollMsMin = 2000;         ///< and not more often than this.
 
 bool isNamedByEntity(const ChartLine& line) {
     using models::metrics::Scope;
@@ -78,6 +77,10 @@ TimeChart::TimeChart(const QString& title, Unit unit, const models::metrics::Met
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_plot->setOverlay([this](QPainter* painter) { paintOver(painter); });
     connect(axis, &TimeAxis::moved, this, &TimeChart::follow);
+    connect(store, &models::metrics::MetricsStore::sampled, this, [this] {
+        if (!m_legend->visibleRegion().isEmpty() && !window()->isMinimized())
+            showValues();
+    });
     connect(store, &models::metrics::MetricsStore::markAdded, this, [this] { m_cutMs = 0; });
     connect(m_past, &models::metrics::PastView::loaded, this, [this] {
         emit tracesChanged();
@@ -221,11 +224,11 @@ Stretch TimeChart::shownTime() const {
 void TimeChart::follow() {
     if (!isVisible())
         return;
-    const qint64 sinceMs = std::abs(m_axis->nowMs() - m_cutMs);
-    const bool hasNewSamples = m_store->revision() != m_cutRevision && m_axis->isLive();
-    const bool isDue = shownTime() != m_scene->time || sinceMs >= kCutAtLeastEveryMs ||
-                       (hasNewSamples && (sinceMs >= kCutForSamplesMs || m_scene->known.isEmpty()));
-    if (isDue && !(visibleRegion().isEmpty() && m_legend->visibleRegion().isEmpty()))
+    const qint64 nowMs = m_axis->nowMs();
+    const bool hasNewSamples = m_store->revision() != m_cutRevision;
+    const bool isCutDue = shownTime() != m_scene->time || std::abs(nowMs - m_cutMs) >= kCutAtLeastEveryMs ||
+                          (hasNewSamples && m_scene->known.isEmpty());
+    if (isCutDue && m_plot->isInSight())
         refresh();
 }
 

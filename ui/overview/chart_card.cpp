@@ -25,6 +25,7 @@ ChartCard::ChartCard(const models::metrics::MetricsStore* store, charts::TimeAxi
     connect(m_openChoices, &QAction::triggered, this,
             [this, choice] { m_choices->popup(choice->mapToGlobal(QPoint(0, choice->height() + 2))); });
     head()->insertWidget(2, choice);
+    m_notes->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     head()->addWidget(m_notes->shrinkable());
     head()->addWidget(m_chart->menuButton());
     m_chart->setMinimumHeight(theme::scaled(this, kPlotHeight));

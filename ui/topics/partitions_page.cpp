@@ -8,6 +8,7 @@
 #include "models/topics/topic_status.h"
 #include "models/topics/topic_table_model.h"
 #include "ui/charts/chart_commands.h"
+#include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
 #include "ui/charts/time_chart.h"
 #include "ui/shell/error_text.h"
@@ -44,12 +45,15 @@ PartitionsPage::PartitionsPage(shell::PageContext& context, models::session::Clu
     m_chart = new charts::TimeChart(tr("Messages per second"), charts::Unit::MessagesPerSecond, session->metrics(),
                                     axis, m_chartCard);
     m_chart->setEmptyText(tr("No traffic was recorded in this period."));
+    auto* period = new charts::PeriodChoice(axis, m_chartCard);
+    period->setCompact(true);
+    m_chartCard->head()->addWidget(period);
     m_chartCard->head()->addWidget(m_chart->menuButton());
     m_chartCard->body()->addWidget(m_chart, 1);
     m_chartCard->setMinimumHeight(170);
     context.onTick(m_chart, [this, axis] {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        const qint64 since = cluster()->metrics()->shownSinceMs(now, charts::TimeAxis::kSpanAtFirstMs);
+        const qint64 since = cluster()->metrics()->shownSinceMs(now, axis->defaultSpanMs());
         axis->setDataStart(since > 0 ? since : now);
         axis->tick(now);
     });

@@ -70,6 +70,7 @@ private slots:
         QCOMPARE(labels[0].marks, (QList<qsizetype>{0, 1}));
         QCOMPARE(labels[1].right, 580);
         QCOMPARE(labels[2].left, 300);
+        QCOMPARE(placeMarkLabels({{400, 120, 2}, {620, 120, 0}}, 0, 640).last().left, 528); // It is cut, not merged.
         QCOMPARE(placeMarkLabels({{100, 120, 0}, {102, 120, 2}}, 0, 600).first().marks, (QList<qsizetype>{1, 0}));
     }
 

@@ -185,8 +185,8 @@ private slots:
         store.add({{topic(prefix + u'a'), Piece::ofLevel(kNow - 200'000, kNow - 100'000, 10)},
                    {topic(prefix + u'a'), Piece::ofLevel(kNow - 100'000, kNow, 20)},
                    {topic(prefix + u'b'), Piece::ofLevel(kNow - 100'000, kNow, 0)},
-                   {topic(prefix + u'c'), Piece::ofLevel(kNow - 200'000, kNow, 3)},
-                   {topic(prefix + u'd'), Piece::ofLevel(kNow - 200'000, kNow, 4)}});
+                   {topic(prefix + u'c'), Piece::ofLevel(kNow - 200'000, kNow, 30)},
+                   {topic(prefix + u'd'), Piece::ofLevel(kNow - 200'000, kNow, 40)}});
         TimeAxis axis;
         axis.tick(kNow);
         TimeChart chart({}, Unit::MessagesPerSecond, &store, &axis);
@@ -201,8 +201,8 @@ private slots:
                 words << entry.name << entry.value;
             return words.join(u' ');
         };
-        QCOMPARE(legendAt(-1), QStringLiteral("a 20/s b 0/s rest 7/s"));
-        QCOMPARE(legendAt(kNow - 150'000), QStringLiteral("a 10/s b \u2013 rest 7/s"));
+        QCOMPARE(legendAt(-1), QStringLiteral("a 20/s b 0/s rest 70/s"));
+        QCOMPARE(legendAt(kNow - 150'000), QStringLiteral("a 10/s b \u2013 rest 70/s"));
         QCOMPARE(chart.namesNote(), QStringLiteral("Full names: prod.eu-west-1.checkout.*"));
     }
 
