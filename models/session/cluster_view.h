@@ -115,6 +115,7 @@ private:
         Topic topic;
         QList<Rates> rates; ///< Of its partitions.
         int notPreferred = 0;
+        bool mayRest = true; ///< Its leaders answer, and its partitions have all their offsets and a rate.
         std::optional<qint64> currentUntilNs; ///< It has no value once the topic has to be built again.
     };
     void rebuildTopic(const QString& name);
@@ -122,6 +123,7 @@ private:
     /// Brings `m_built` up to date.
     void buildTopics(qint64 monotonicNs);
     [[nodiscard]] BuiltTopic buildTopic(const client::TopicState& state, qint64 monotonicNs) const;
+    [[nodiscard]] bool mayRest(const client::TopicPartition& partition, int leader) const;
     /// Tells the schedule what an answer with offsets shows. Call it before the readings take that answer.
     void scheduleAfterEnds(const QList<client::OffsetResult>& answers, qint64 monotonicNs);
     void scheduleAfterGroup(const Group& group, const Group* before, qint64 nowMs, qint64 monotonicNs);

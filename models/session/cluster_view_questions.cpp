@@ -17,11 +17,6 @@ bool meansOldMetadata(const Error& error) {
     return std::ranges::find(kCodes, error.kafkaCode) != kCodes.end();
 }
 
-/// A rate takes two readings.
-bool isComplete(const Readings::Offsets* reading) {
-    return reading != nullptr && reading->begin >= 0 && !reading->wantedNs && !std::isnan(reading->rate);
-}
-
 /// Partitions come in the order of their topics.
 void appendOnce(QStringList& topics, const QString& topic) {
     if (topics.isEmpty() || topics.constLast() != topic)
@@ -46,6 +41,12 @@ bool ClusterView::isCalm() const {
            std::ranges::all_of(m_metadata.brokers, isUp);
 }
 
+bool ClusterView::mayRest(const client::TopicPartition& partition, int leader) const {
+    const auto* reading = m_readings.offsets(partition);
+    const bool isComplete = reading != nullptr && reading->begin >= 0 && !std::isnan(reading->rate);
+    return isComplete && !reading->wantedNs && m_evidence.statusOf(leader).state == BrokerState::Up;
+}
+
 QHash<int, ClusterView::OffsetQueries> ClusterView::takeOffsetQueries(bool withBegins, qint64 monotonicNs) {
     using Offsets = PollSchedule::Offsets;
     m_schedule.setSize(m_partitionCount, m_groups.count());
@@ -54,20 +55,22 @@ QHash<int, ClusterView::OffsetQueries> ClusterView::takeOffsetQueries(bool withB
     m_readings.setRest(m_restMs * kNsPerMs);
     m_groups.setRest(m_restMs);
 
+    buildTopics(monotonicNs);
     QHash<int, OffsetQueries> byLeader;
     for (qsizetype row = 0; row < m_metadata.topics.size(); ++row) {
         const auto& topic = m_metadata.topics.at(row);
         const Offsets due = m_schedule.takeOffsets(topic.name, withBegins, monotonicNs / kNsPerMs);
+        if (due == Offsets::None && m_built.at(row).mayRest)
+            continue;
         for (const auto& state : topic.partitions) {
             if (state.leader < 0)
                 continue;
             const client::TopicPartition partition{topic.name, state.partition};
-            const auto* reading = m_readings.offsets(partition);
-            const bool isLeaderUp = m_evidence.statusOf(state.leader).state == BrokerState::Up;
-            if (due == Offsets::None && isLeaderUp && isComplete(reading))
+            if (due == Offsets::None && mayRest(partition, state.leader))
                 continue;
             auto& queries = byLeader[state.leader];
             queries.latest.append({partition, client::OffsetAt::Latest});
+            const auto* reading = m_readings.offsets(partition);
             const bool lacksBegin = reading == nullptr || reading->begin < 0;
             if (due == Offsets::EndsAndBegins || (lacksBegin && m_restMs > 0))
                 queries.earliest.append({partition, client::OffsetAt::Earliest});

@@ -125,6 +125,7 @@ void ClusterView::measure(BuiltTopic& built, qint64 monotonicNs) const {
                             m_readings.byteRateOf(partition.leader, key, monotonicNs)});
         addKnown(rate, built.rates.last().messages);
         addKnown(byteRate, built.rates.last().bytes);
+        built.mayRest = built.mayRest && mayRest(key, partition.leader);
         built.currentUntilNs = std::min(*built.currentUntilNs, m_readings.freshUntilNs(partition.leader, key));
     }
     if (topic.leaderSilent > 0) { // The rate of the other partitions alone would look like a drop in traffic.

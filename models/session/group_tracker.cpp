@@ -80,27 +80,34 @@ bool GroupTracker::isGone(const Note& note, qint64 nowMs) const {
 void GroupTracker::setCoordinated(int broker, const wire::CoordinatedGroups& groups, const timeline::Moment& moment,
                                   const Readings& readings, bool isListNew) {
     const qint64 nowMs = moment.timeMs;
-    QSet<QString> ids;
-    for (const auto& listing : groups.listings) {
-        ids.insert(listing.id);
-        auto& note = m_groups[listing.id];
+    // Searching the map for each of a thousand long names would cost more than walking it once.
+    QHash<QString, const client::GroupListing*> unseen;
+    unseen.reserve(groups.listings.size());
+    for (const auto& listing : groups.listings)
+        unseen.insert(listing.id, &listing);
+    const auto takeListing = [broker, nowMs](Note& note, const client::GroupListing& listing) {
         note.listing = listing;
         note.coordinator = broker;
         note.listedMs = nowMs;
-    }
+    };
     m_answeredMs[broker] = nowMs;
     if (isListNew)
         m_listedMs[broker] = nowMs;
     // A coordinator that no longer lists a group may have handed it on, and one that left the cluster has: it is gone
     // when everybody has been asked since.
     for (auto it = m_groups.begin(); it != m_groups.end();) {
+        const auto* listing = unseen.take(it.key());
+        if (listing != nullptr)
+            takeListing(*it, *listing);
         const bool left = !m_coordinators.isEmpty() && !m_coordinators.contains(it->coordinator);
-        if (it->coordinator >= 0 && (left || (it->coordinator == broker && !ids.contains(it.key())))) {
+        if (it->coordinator >= 0 && (left || (it->coordinator == broker && listing == nullptr))) {
             it->coordinator = -1;
             it->missingSinceMs = nowMs;
         }
         it = isGone(*it, nowMs) ? m_groups.erase(it) : std::next(it);
     }
+    for (const auto* listing : std::as_const(unseen))
+        takeListing(m_groups[listing->id], *listing);
     setDescriptions(groups.descriptions);
     for (auto it = groups.committed.cbegin(); it != groups.committed.cend(); ++it)
         setCommitted(it.key(), it.value(), moment, readings);
