@@ -19,6 +19,9 @@ using widgets::PlainLabel;
 
 namespace {
 
+/// A narrower card leaves out the durations.
+constexpr int kDurationsWidthMin = 960;
+
 /// The columns of the grid. Those between them are gaps.
 enum AttentionColumn {
     IconColumn = 1,
@@ -242,8 +245,7 @@ void AttentionCard::refreshRow(qsizetype index) {
     const Row& row = m_rows[index];
     const bool isShown = index < m_shown.size();
     const shell::Problem problem = m_shown.value(index);
-    for (auto* part :
-         std::initializer_list<QWidget*>{row.line, row.icon, row.label, row.sentence, row.since, row.duration})
+    for (auto* part : std::initializer_list<QWidget*>{row.line, row.icon, row.label, row.sentence})
         part->setVisible(isShown);
     row.mute->setVisible(!problem.records.isEmpty());
     row.button->setVisible(!problem.button.isEmpty());
@@ -253,6 +255,11 @@ void AttentionCard::refreshRow(qsizetype index) {
     row.icon->set(isMuted ? u"muted"_s : iconOfTone(problem.tone), problem.tone);
     row.label->setText(problem.label);
     row.label->setInk(inkOfTone(problem.tone));
+    // Without a start, the sentence also gets the room of the times.
+    const int lastColumn = problem.sinceMs > 0 ? SentenceColumn : DurationColumn;
+    m_grid->removeWidget(row.sentence);
+    m_grid->addWidget(row.sentence, 2 * static_cast<int>(index) + 1, SentenceColumn, 1,
+                      lastColumn - SentenceColumn + 1);
     row.sentence->set(problem.sentence, problem.names, m_names);
     row.sentence->setQuiet(isMuted);
     if (const QString text = isMuted ? tr("Unmute") : tr("Mute"); row.mute->action()->text() != text) {
@@ -267,13 +274,24 @@ void AttentionCard::refreshRow(qsizetype index) {
 }
 
 void AttentionCard::refreshTimes() {
-    for (qsizetype i = 0; i < m_shown.size(); ++i) {
+    const bool isWide = width() >= theme::scaled(this, kDurationsWidthMin);
+    for (qsizetype i = 0; i < m_rows.size(); ++i) {
+        const Row& row = m_rows[i];
+        const bool hasStart = i < m_shown.size() && m_shown[i].sinceMs > 0;
+        row.since->setVisible(hasStart);
+        row.duration->setVisible(hasStart && isWide);
+        if (!hasStart)
+            continue;
         const shell::Problem& problem = m_shown[i];
-        const bool hasStart = problem.sinceMs > 0;
         const QString since = problem.beganEarlier ? tr("since at least %1") : tr("since %1");
-        m_rows[i].since->setText(hasStart ? since.arg(timeText(problem.sinceMs, m_nowMs)) : QString());
-        m_rows[i].duration->setText(hasStart ? minutesText(m_nowMs - problem.sinceMs) : QString());
+        row.since->setText(since.arg(timeText(problem.sinceMs, m_nowMs)));
+        row.duration->setText(minutesText(m_nowMs - problem.sinceMs));
     }
+}
+
+void AttentionCard::resizeEvent(QResizeEvent* event) {
+    Card::resizeEvent(event);
+    refreshTimes();
 }
 
 } // namespace ui::overview

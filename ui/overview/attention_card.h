@@ -34,6 +34,9 @@ signals:
     /// A time of 0 unmutes them.
     void muteWanted(const QList<qint64>& records, qint64 untilMs);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     class Icon;
     struct Row {

@@ -51,7 +51,7 @@ QList<BrokerFigure> figuresOfBrokers(const QList<BrokerFacts>& brokers) {
     if (knowsBytes && brokers.size() > 1) {
         const BrokerFacts& largest = *std::ranges::max_element(brokers, {}, &BrokerFacts::bytes);
         figures.append({BrokersCard::tr("Largest"),
-                        BrokersCard::tr("Broker %1, %2").arg(largest.id).arg(format::bytes(largest.bytes))});
+                        BrokersCard::tr("Broker %1 (%2)").arg(largest.id).arg(format::bytes(largest.bytes))});
     }
     return figures;
 }

@@ -77,8 +77,7 @@ EventsCard::EventsCard(models::session::ClusterSession* session, const Leadershi
         {{QStringLiteral("time"), 116}, {QStringLiteral("event"), 244}, {QStringLiteral("since"), 96}},
         QStringLiteral("detail"));
     m_table->setEmptyText(tr("No events since connecting."));
-    m_table->setMinimumHeight(kEventsHeight);
-    m_table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_table->setFixedHeight(kEventsHeight);
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look;
         switch (index.column()) {

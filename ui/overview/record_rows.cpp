@@ -5,6 +5,8 @@
 #include "ui/overview/text.h"
 #include "ui/widgets/many.h"
 
+#include <cmath>
+
 namespace ui::overview {
 
 using namespace Qt::StringLiterals;
@@ -18,6 +20,12 @@ constexpr qint64 kSeenRecentlyMs = 5 * 60'000;
 
 bool isRecovering(const Record& record) {
     return record.recoveringSinceMs > 0;
+}
+
+/// 612.4 becomes 610. The value must be above 0.
+double toTwoDigits(double value) {
+    const double unit = std::pow(10, std::floor(std::log10(value)) - 1);
+    return std::round(value / unit) * unit;
 }
 
 /// Sets the row's button and the place that it leads to.
@@ -93,7 +101,8 @@ QString sentenceOfRecord(const Record& record, const Evidence& evidence) {
         return Text::tr("%1 Samsa last saw this at %2.")
             .arg(sentenceOf(record), timeText(record.seenMs, evidence.nowMs));
     if (record.kind == RecordKind::Silent && record.amount > 0)
-        return Text::tr("%1 It usually gets about %2.").arg(sentenceOf(record), models::format::rate(record.amount));
+        return Text::tr("%1 It usually gets about %2.")
+            .arg(sentenceOf(record), models::format::rate(toTwoDigits(record.amount)));
     return sentenceOf(record);
 }
 

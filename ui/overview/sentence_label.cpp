@@ -6,6 +6,7 @@
 
 #include <QEvent>
 #include <QPainter>
+#include <QStyle>
 #include <QTextLayout>
 #include <cmath>
 
@@ -126,7 +127,7 @@ int SentenceLabel::layOut(QTextLayout& layout, int width) const {
         ranges.append({static_cast<int>(at), static_cast<int>(name.size()), bold});
         from = at + name.size();
     }
-    QTextOption option;
+    QTextOption option(QStyle::visualAlignment(layoutDirection(), Qt::AlignLeading));
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     option.setTextDirection(layoutDirection());
     layout.setText(m_shown);

@@ -13,7 +13,7 @@ class ClusterSession;
 namespace ui::overview {
 
 /// The sentences of the page's cards begin at one edge, because their labels get at least this much room.
-inline constexpr int kLabelWidthMin = 112;
+inline constexpr int kLabelWidthMin = 130;
 
 /// Shortens the names of a cluster's topics and groups by the parts that all of their kind share.
 class ClusterNames {

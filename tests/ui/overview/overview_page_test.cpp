@@ -10,6 +10,7 @@
 #include "ui/charts/time_chart.h"
 #include "ui/overview/attention_card.h"
 #include "ui/overview/brokers_card.h"
+#include "ui/overview/events_card.h"
 #include "ui/overview/leadership_strip.h"
 #include "ui/overview/overview_page.h"
 #include "ui/overview/problem_watch.h"
@@ -222,6 +223,15 @@ private slots:
         QTRY_VERIFY(button(shop.page, u"See why"_qs) != nullptr);
         QCOMPARE(tableTop(), topBefore); // Kill must not move to where another broker's was.
         QCOMPARE(chart->height(), heightBefore);
+    }
+
+    void theListOfEventsHasRoomOnALowPage() {
+        Shop shop;
+        shop.page.resize(1240, 480);
+        shop.context.registry.find(u"overview.allEvents"_qs)->trigger();
+        const auto* card = shop.page.findChild<EventsCard*>();
+        const auto* table = card->findChild<ui::widgets::TableView*>();
+        QTRY_VERIFY(table->isVisible() && table->height() > 200 && card->rect().contains(table->geometry()));
     }
 
     void whatNobodySawIsNotDrawnAsHealthy() {
