@@ -83,6 +83,7 @@ QSize ChartLegend::minimumSizeHint() const {
 void ChartLegend::paintEvent(QPaintEvent*) {
     const theme::Theme& t = theme::of(this);
     QPainter painter(this);
+    painter.setLayoutDirection(layoutDirection()); // A painter starts with the direction of the application.
     const QFont nameFont = t.font(theme::Face::Small);
     const QFont valueFont = t.font(theme::Face::SmallMedium);
     for (qsizetype i = 0; i < m_entries.size(); ++i) {
