@@ -238,6 +238,12 @@ private:
             findings.push_back(*std::ranges::min_element(signs, {}, &Finding::level));
     }
 
+    /// A member asks for its offsets only when it gets a partition. If it connected before the check-up began, any
+    /// partition that it fetches may be the group's, although no commit has shown that.
+    [[nodiscard]] bool joinedUnseen(const ConsumingGroup& group) const {
+        return m_context.blindnessIn(group.member->info.sinceMs, group.memberSinceMs) == Blindness::BeforeStart;
+    }
+
     /// The log's answer about the messages from this position on. It is asked again while there are none.
     std::optional<LogAnswer> askWhatWaits(const TopicPartition& partition, Offset position) {
         const LogQuestion question{LogQuestion::Kind::Committed, partition, position, kEndlessOffset};
@@ -288,7 +294,8 @@ private:
         if (!finding.evidence.empty() && !isTooEarly &&
             m_context.blindnessIn(activeMs + 1, group.memberMs) == Blindness::None)
             finding.level = Level::Error;
-        if (!finding.evidence.empty() || unanswered)
+        const bool hasUnseenPartitions = !isTooEarly && joinedUnseen(group);
+        if (!finding.evidence.empty() || unanswered || hasUnseenPartitions)
             findings.push_back(about(group.member->info, Remedy::Resume, std::move(finding)));
     }
 
@@ -301,13 +308,14 @@ private:
             const RetryLoop& loop = progress.loop;
             // An automatic commit may cover the message that fails. If it covers all, this may be on purpose.
             const bool mayReread = progress.committed >= std::max(loop.end, loop.offset + 2);
-            if (loop.returns < kLoopReturnsMin || !progress.isOwn || group.memberMs - loop.lastMs >= kStuckMs)
+            const bool mayBeOwn = progress.isOwn || joinedUnseen(group);
+            if (loop.returns < kLoopReturnsMin || !mayBeOwn || group.memberMs - loop.lastMs >= kStuckMs)
                 continue;
             const Disturbance* fault = m_context.disturbanceIn(loop.sinceMs, loop.lastMs);
             const WallMs sinceMs = fault != nullptr ? fault->toMs : loop.sinceMs;
             if (sinceMs > loop.lastMs)
                 continue;
-            if (!mayReread && loop.lastMs - sinceMs >= kStuckMs &&
+            if (progress.isOwn && !mayReread && loop.lastMs - sinceMs >= kStuckMs &&
                 m_context.blindnessIn(sinceMs + 1, loop.lastMs) == Blindness::None) {
                 finding.level = Level::Error;
                 finding.title = fmt::format("{} keeps retrying the same message", name);
@@ -349,9 +357,10 @@ private:
                         .level = Level::Unknown,
                         .title = fmt::format("It is too early to tell whether {} is stuck", name)};
         WallMs sinceMs = kStillOpen;
+        bool isOwn = false;
         for (const auto& [partition, progress] : group.partitions) {
             const Offset position = progress.committed >= 0 ? progress.committed : startOf(group, partition);
-            if (!progress.isOwn || fetchedBy(group, partition, position) > dueMs)
+            if ((!progress.isOwn && !joinedUnseen(group)) || fetchedBy(group, partition, position) > dueMs)
                 continue;
             // The offsets that were fetched long ago may hold only markers, and the first message may be new.
             const auto answer = askWhatWaits(partition, position);
@@ -360,13 +369,16 @@ private:
             if (fetchedMs > dueMs)
                 continue;
             sinceMs = std::min(sinceMs, std::max(fetchedMs, activeMs));
+            isOwn = isOwn || progress.isOwn;
             addEvidence(finding.evidence, waitingIn(partition, answer->first, fetchedMs));
         }
         if (finding.evidence.empty())
             return;
         const WallMs quietMs = group.memberMs - sinceMs;
         finding.detail = fmt::format("Its members received messages, but committed nothing for {} s.", quietMs / 1000);
-        if (quietMs >= kStuckMs && m_context.blindnessIn(sinceMs + 1, group.memberMs) == Blindness::None) {
+        if (!isOwn) {
+            finding.title = fmt::format("It is not known whether {} is stuck", name);
+        } else if (quietMs >= kStuckMs && m_context.blindnessIn(sinceMs + 1, group.memberMs) == Blindness::None) {
             // Some groups never commit on purpose.
             finding.level = commits ? Level::Error : Level::Warning;
             finding.title =

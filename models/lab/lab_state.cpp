@@ -57,6 +57,7 @@ void LabState::setCaller(Caller caller) {
 
 void LabState::forget() {
     m_content = {};
+    m_engineCheckup = {};
     m_slots = {};
     m_faultTimer->stop();
     for (std::size_t i = 0; i < m_slots.size(); ++i)
@@ -155,7 +156,8 @@ void LabState::take(Part part, const QJsonObject& answer) {
         m_content.unheard = brokersFromJson(answer[u"unheard"]);
         break;
     case Part::Checkup:
-        m_content.checkup = Checkup::fromJson(answer);
+        m_engineCheckup = Checkup::fromJson(answer);
+        mergeCheckup();
         break;
     case Part::Snapshots:
         m_content.snapshots = listFromJson<SavedSnapshot>(answer[u"snapshots"]);
@@ -167,6 +169,28 @@ void LabState::take(Part part, const QJsonObject& answer) {
         m_content.verbs = listFromJson<Verb>(answer[u"verbs"]);
         break;
     }
+}
+
+void LabState::setStalledGroups(const QStringList& groups) {
+    if (std::exchange(m_stalledGroups, groups) == groups)
+        return;
+    mergeCheckup();
+    emit changed(Part::Checkup);
+}
+
+void LabState::mergeCheckup() {
+    m_content.checkup = m_engineCheckup;
+    auto& findings = m_content.checkup.findings;
+    const auto passed = std::ranges::find_if(
+        findings, [](const Finding& each) { return each.rule == u"stuck" && each.level == Finding::Level::Passed; });
+    if (m_stalledGroups.isEmpty() || passed == findings.end())
+        return;
+    passed->level = Finding::Level::Unknown;
+    const char* title = QT_TR_NOOP("Samsa finds a stalled group: %1");
+    passed->title = tr(title).arg(m_stalledGroups.join(u", "));
+    passed->englishTitle = QString::fromLatin1(title).arg(m_stalledGroups.join(u", "));
+    passed->detail = tr("The clients' requests do not show why. The group's page under Consumers has the diagnosis.");
+    std::ranges::stable_sort(findings, {}, &Finding::level);
 }
 
 void LabState::takeTimeline(const QJsonObject& answer) {

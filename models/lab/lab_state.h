@@ -63,6 +63,8 @@ public:
     void poll(Part part);
     /// Asks for the part now, or right after the call that is under way.
     void refresh(Part part);
+    /// The check-up sees only requests. While Samsa itself finds a group stalled, the rule `stuck` does not pass.
+    void setStalledGroups(const QStringList& groups);
     /// For a cluster that has stopped: its faults and its timeline have ended with it.
     void forget();
     /// Makes any other call that changes nothing. The answer is dropped if `receiver` is destroyed first.
@@ -81,11 +83,14 @@ private:
     };
     [[nodiscard]] const Slot& slot(Part part) const { return m_slots.at(static_cast<std::size_t>(part)); }
     void take(Part part, const QJsonObject& answer);
+    void mergeCheckup();
     void takeTimeline(const QJsonObject& answer);
 
     QString m_cluster;
     Caller m_caller;
     Content m_content;
+    Checkup m_engineCheckup;
+    QStringList m_stalledGroups;
     std::array<Slot, 7> m_slots;
     std::shared_ptr<std::atomic<int>> m_pending = std::make_shared<std::atomic<int>>(0);
     QTimer* m_faultTimer;

@@ -383,6 +383,28 @@ private slots:
         QCOMPARE(rig.level("stuck"), "passed");
     }
 
+    void aGroupThatWasStuckBeforeTheStartHasNotPassed_data() {
+        QTest::addColumn<QString>("behavior");
+        for (const char* behavior : {"retries", "fetches ahead", "fetches nothing"})
+            QTest::newRow(behavior) << QString::fromLatin1(behavior);
+    }
+
+    void aGroupThatWasStuckBeforeTheStartHasNotPassed() {
+        QFETCH(const QString, behavior);
+        Rig rig;
+        auto client = rig.client("worker");
+        client.sinceMs = Rig::kStartMs - 60'000;
+        for (Offset second = 0; second < 90; ++second, rig.now += 1000) {
+            join(rig, client);
+            if (behavior == u"retries")
+                fetch(rig, client, 10, 50);
+            else if (behavior == u"fetches ahead")
+                fetch(rig, client, 10 + second, 11 + second);
+        }
+        QCOMPARE(rig.level("stuck"), "unknown");
+        QCOMPARE(rig.finding("stuck").group, "billing");
+    }
+
     void rereadingATopicIsNoError() {
         for (const bool forTheGroup : {false, true}) {
             Rig rig;

@@ -300,6 +300,18 @@ private slots:
         QCOMPARE(named<TableView>(u"Check-up"_s)->shownCount(), 1);
     }
 
+    void aStalledGroupKeepsItsCheckFromPassing() {
+        const auto fake = FakeLab::untouched();
+        fake->setText(u"checkup"_s,
+                      u"{'findings': [{'rule': 'stuck', 'level': 'passed', 'title': 'No group is stuck'}]}"_s);
+        open<CheckupPage>(fake, {}, u"checkup"_s);
+        QVERIFY(says(u"No group is stuck"_s));
+        m_tools.lab->setStalledGroups({u"accounting"_s});
+        QVERIFY(says(u"a stalled group: accounting"_s) && !says(u"No group is stuck"_s));
+        m_tools.lab->setStalledGroups({});
+        QVERIFY(says(u"No group is stuck"_s));
+    }
+
     void aScriptIsOpenedCheckedAndRun() {
         auto* page = open<ScriptsPage>(FakeLab::untouched());
         QFile file(m_home->filePath(u"a.faults"_s));
