@@ -74,7 +74,7 @@ operations::Section diagnosisSection(const Diagnosis& found) {
 
 operations::Section otherCausesSection(const Diagnosis& found) {
     PlainTable table;
-    for (const auto& finding : found.findings.mid(1)) {
+    for (const auto& finding : found.otherCauses()) {
         DiagnosisRecord record(nameOf(finding.cause), {});
         record.addFinding(finding);
         const auto& [columns, rows] = record.section.table;
@@ -124,8 +124,8 @@ Result<messages::EvidenceSource> sourceOf(const operations::Context& context, co
                                     TRY(masking::masksForReading(context, topic, false))};
 }
 
-/// A member that blocks stops in all its partitions. If the next message is unusual in one of them, the finding's
-/// command becomes the one that skips it.
+/// A member that blocks stops in all its partitions. The finding's command skips the next message of one of them only
+/// if that message is the likely cause.
 Result<operations::Section> messageSection(const operations::Context& context, const diagnosis::History& history,
                                            Finding& finding) {
     constexpr qsizetype kPartitionsMax = 8;
@@ -145,10 +145,14 @@ Result<operations::Section> messageSection(const operations::Context& context, c
         }
         if (message && !message->difference.found.isEmpty()) {
             chosen = *message;
+            finding.next.text = Text::tr("The first uncommitted message is unusual. Skip it if the consumer cannot "
+                                         "handle it.");
             finding.next.command = diagnosis::skipCommand(history.group, stalled);
             break;
         }
     }
+    if (finding.crashesAtMessage && chosen->difference.found.isEmpty() && chosen->difference.laterOffset >= 0)
+        finding.next = {.text = Text::tr("A later message is unusual, so look at that one. Do not skip the next one.")};
     DiagnosisRecord record(u"message"_s, Text::tr("The first uncommitted message of %1")
                                              .arg(client::partitionName({chosen->topic, chosen->record.partition})));
     record.add(u"offset"_s, Text::tr("Offset"), format::count(chosen->record.offset), chosen->record.offset);
@@ -210,7 +214,7 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
         if (!finding.next.command.isEmpty())
             finding.next.command += context.cluster().commandOptions;
     }
-    if (found.findings.size() > 1)
+    if (!found.otherCauses().isEmpty())
         answer.sections.prepend(otherCausesSection(found));
     answer.sections.prepend(diagnosisSection(found));
     if (!history.isShare)

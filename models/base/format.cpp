@@ -240,7 +240,7 @@ QString inOrder(const QString& text) {
 QString percent(double fraction, const QLocale& locale) {
     if (std::isnan(fraction) || fraction < 0)
         return unknown();
-    return Text::tr("%1 %").arg(effective(locale).toString(std::round(fraction * 100), 'f', 0));
+    return Text::tr("%1%").arg(effective(locale).toString(std::round(fraction * 100), 'f', 0));
 }
 
 } // namespace models::format

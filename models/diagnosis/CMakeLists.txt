@@ -1,7 +1,8 @@
 samsa_qt_library(models_diagnosis
-  SOURCES diagnose.cpp diagnoser.cpp diagnoser.h diagnosis.cpp examination.cpp forecast.cpp history.cpp inquiry.cpp
-          obstacles.cpp reader.cpp inquirer.cpp standstill.cpp surge.cpp throttling.cpp throughput.cpp
-          judge_cluster.cpp judge_events.cpp judge_losses.cpp judge_progress.cpp judge_silence.cpp watch.cpp
+  SOURCES crash_loop.cpp diagnose.cpp diagnoser.cpp diagnoser.h diagnosis.cpp examination.cpp forecast.cpp history.cpp
+          inquirer.cpp inquiry.cpp judge_cluster.cpp judge_events.cpp judge_losses.cpp judge_progress.cpp
+          judge_silence.cpp jumps.cpp obstacles.cpp pacing.cpp reader.cpp rhythm.cpp standstill.cpp surge.cpp
+          throttling.cpp throughput.cpp troughs.cpp watch.cpp waves.cpp
   LINKS models_base models_client models_session Qt6::Core
   PRIVATE_LINKS models_maintenance models_operations models_wire)
 samsa_warm(models_diagnosis)

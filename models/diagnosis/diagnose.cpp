@@ -2,6 +2,7 @@
 
 #include "models/client/admin_types.h"
 #include "models/diagnosis/examination.h"
+#include "models/diagnosis/pacing.h"
 #include "models/diagnosis/text.h"
 
 #include <QMap>
@@ -13,7 +14,21 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// What can be said about readers that no rule has found fault with. Only the first kind that occurs is reported.
-enum class Remainder { Unseen, Uncommitted, Silent, Steady, OneLeft, Unclear, Reset, CatchingUp, CommitsRarely };
+enum class Remainder {
+    Unseen,
+    Uncommitted,
+    Silent,
+    Rising,
+    Steady,
+    OneLeft,
+    Unclear,
+    Reset,
+    CatchingUp,
+    InWaves,
+    Delayed,
+    FillsBatch,
+    CommitsRarely
+};
 
 std::optional<Remainder> remainderOf(const History& history, const Reader& reader, const PartitionHistory& partition) {
     constexpr qint64 kResetExplainsMs = 60'000;
@@ -26,11 +41,22 @@ std::optional<Remainder> remainderOf(const History& history, const Reader& reade
         return Remainder::Silent;
     if (reader.trend == Trend::KeepingUp)
         return std::nullopt;
+    if (fillsBatch(reader, partition, history.nowMs))
+        return Remainder::FillsBatch;
     if (reader.trend == Trend::CommitsRarely)
         return Remainder::CommitsRarely;
+    if (reader.trend == Trend::InWaves)
+        return Remainder::InWaves;
+    if (reader.trend == Trend::Rising)
+        return Remainder::Rising;
+    const bool awaitsDelay = reader.trend == Trend::Unclear && reader.member != nullptr && reader.delayMs > 0 &&
+                             stillMs(history, partition) >= kTurnMs / 4 &&
+                             history.nowMs < reader.dueMs.value(&partition);
+    if (reader.trend == Trend::Delayed || awaitsDelay)
+        return Remainder::Delayed;
     if (partition.lag == 1 && reader.member != nullptr && mayBeOffByOne(history, partition))
         return Remainder::OneLeft;
-    const bool isStill = stillMs(history, partition) >= std::max(kTurnMs, 2 * reader.usualWaitMs());
+    const bool isStill = stillMs(history, partition) >= std::max(kTurnMs, 2 * reader.usualWaitMs);
     // An offset that keeps going back is a consumer's retry, and no reset.
     if (partition.resetMs >= reader.behindSinceMs - kResetExplainsMs && partition.resetMs > partition.clearMs &&
         partition.resets < 3 && !isStill &&
@@ -59,6 +85,12 @@ QString verdictText(Remainder remainder) {
         return Text::tr("reading again");
     case Remainder::CatchingUp:
         return Text::tr("catching up");
+    case Remainder::Rising:
+    case Remainder::InWaves:
+        return Text::tr("behind a wave");
+    case Remainder::Delayed:
+        return Text::tr("delayed");
+    case Remainder::FillsBatch:
     case Remainder::CommitsRarely:
         return Text::tr("commits rarely");
     case Remainder::Silent:
@@ -77,7 +109,7 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
     const Reader reader = owner == readers.end() ? Reader() : *owner;
     const QString names = Examination::namesOf(partitions);
     const NextStep wait =
-        history.nowMs - history.fromMs < 170'000
+        history.nowMs - std::max(watchedFromMs(history), first.ownerSinceMs) < 170'000
             ? NextStep{.text = Text::tr("Keep watching."),
                        .command = {u"group"_s, u"diagnose"_s, history.group, u"--watch"_s, u"3m"_s}}
             : NextStep{.text = Text::tr("Watching has not settled it. The members' logs show what they are doing.")};
@@ -101,13 +133,51 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
                 u' ' + Text::tr("Its member may be stuck, may be busy with other partitions, or may commit rarely.");
         // A member that commits other partitions is not silent, so no time can be promised for it.
         const qint64 quietMs = reader.member != nullptr ? silenceMs(history, reader) : stillMs(history, first);
-        const qint64 neededMs =
-            reader.member != nullptr ? stuckAfterMs(reader, readers) : abandonedAfterMs(history, reader);
-        if (const qint64 leftMs = neededMs - quietMs;
-            leftMs > 0 && !history.isShare && (reader.member == nullptr || quietMs >= 10'000))
-            evidence += u' ' + Text::tr("If that does not change, Samsa can tell in about %1.").arg(spanText(leftMs));
-        return {Cause::Unknown, watching, evidence, {{u"stillMs"_s, stillMs(history, first)}}, wait};
+        const qint64 neededMs = reader.member != nullptr
+                                    ? stuckAfterMs(reader, readers)
+                                    : std::max(abandonedAfterMs(history, reader), returnAwaitedMs(examination));
+        if (const qint64 leftMs = neededMs - quietMs; leftMs > 0 && !history.isShare &&
+                                                      !reader.isEarly(history, first) &&
+                                                      (reader.member == nullptr || quietMs >= 10'000))
+            evidence +=
+                u' ' + Text::tr("If that does not change, Samsa can tell in about %1.").arg(roundSpanText(leftMs));
+        const bool hasJustLeft = history.members.isEmpty() && !history.departed.isEmpty() &&
+                                 history.nowMs - history.departed.last().leftMs <= kRestartMaxMs;
+        return {Cause::Unknown,
+                hasJustLeft ? Text::tr("The last member has just left, and may be restarting.") : watching,
+                evidence,
+                {{u"stillMs"_s, stillMs(history, first)}},
+                wait};
     }
+    case Remainder::Rising:
+        return {Cause::Unknown,
+                Text::tr("More messages arrive than the group reads at the moment."),
+                Text::tr("%1 reads %2, while %3 are written. It kept up before, so this may be a wave that passes.")
+                    .arg(reader.name, format::rate(reader.read), format::rate(reader.written)),
+                {{u"readPerSecond"_s, reader.read}, {u"writtenPerSecond"_s, reader.written}},
+                {.text = Text::tr("Keep watching.")},
+                reader.fellBehindMs};
+    case Remainder::InWaves:
+        return {Cause::Harmless,
+                Text::tr("The lag comes in waves, and the group works them off."),
+                Text::tr("%1 has caught up after waves of about this size before.").arg(reader.name),
+                {{u"reason"_s, u"waves"_s}},
+                relax};
+    case Remainder::Delayed:
+        return {
+            Cause::Harmless,
+            Text::tr("The group reads each message about %1 after it was written.").arg(roundSpanText(reader.delayMs)),
+            Text::tr("That delay does not grow. The consumers of a retry topic wait like this on purpose."),
+            {{u"reason"_s, u"delay"_s}, {u"delayMs"_s, reader.delayMs}},
+            relax};
+    case Remainder::FillsBatch:
+        return {
+            Cause::Harmless,
+            Text::tr("The group only looks behind, because it commits whole batches."),
+            Text::tr("It commits a partition after every %1 messages, as a sink connector does when a file is full.")
+                .arg(format::count(reader.batch)),
+            {{u"reason"_s, u"commits-batches"_s}, {u"batch"_s, reader.batch}},
+            relax};
     case Remainder::Steady:
         return {
             Cause::Unknown,
@@ -129,7 +199,7 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
         return {Cause::Harmless,
                 Text::tr("The group's offsets were reset, so it reads messages again."),
                 Text::tr("At %1, the offset of %2 went back by %3.")
-                    .arg(format::clock(first.resetMs, false), client::partitionName(first.partition),
+                    .arg(momentText(first.resetMs, history.nowMs), client::partitionName(first.partition),
                          format::count(first.resetBy)),
                 {{u"reason"_s, u"reset"_s}, {u"resetBy"_s, first.resetBy}},
                 relax,
@@ -156,9 +226,9 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
     case Remainder::CommitsRarely:
         return {Cause::Harmless,
                 Text::tr("The group only looks behind, because it commits rarely."),
-                Text::tr("Its commits are at least %1 apart, and at the last one it had read everything.")
-                    .arg(spanText(reader.usualWaitMs())),
-                {{u"reason"_s, u"commits-rarely"_s}, {u"intervalMs"_s, reader.usualWaitMs()}},
+                Text::tr("Its commits are about %1 apart, and at the last one it had read everything.")
+                    .arg(roundSpanText(reader.usualWaitMs)),
+                {{u"reason"_s, u"commits-rarely"_s}, {u"intervalMs"_s, reader.usualWaitMs}},
                 relax};
     }
     return {Cause::Unknown,
@@ -201,9 +271,6 @@ void conclude(Examination& examination, const QList<Reader>& readers) {
     const Partitions reported = examination.reported(examination.all());
     if (!history.idleNote.isEmpty())
         examination.findings = {{Cause::None, Text::tr("The group reads no topic."), history.idleNote}};
-    else if (std::ranges::any_of(reported, [](const auto* each) { return each->deletedUnread > 0; }))
-        examination.findings = {{Cause::None, Text::tr("The group is not behind, but it has missed messages."),
-                                 Text::tr("They were deleted before it read them.")}};
     else if (lagOf(reported) == 0)
         examination.findings = {{Cause::None, Text::tr("The group has read everything.")}};
     else
@@ -250,7 +317,7 @@ Figure lagFigureOf(const History& history, const Partitions& partitions) {
 void measureGroup(const Examination& examination, const QList<Reader>& readers, Diagnosis& diagnosis) {
     const History& history = examination.history;
     const Partitions all = examination.reported(examination.all());
-    const qint64 fromMs = std::max(history.fromMs, history.nowMs - 30'000);
+    const qint64 fromMs = std::max(watchedFromMs(history), history.nowMs - 30'000);
     if (history.nowMs - fromMs < 3000 || history.lag.certainty.kind >= Certainty::Kind::Stale)
         return;
     diagnosis.writtenPerSecond = writeRate(all, fromMs, history.nowMs);
@@ -262,7 +329,7 @@ void measureGroup(const Examination& examination, const QList<Reader>& readers, 
             reader.commits.last().timeMs - recent->timeMs >= (history.nowMs - fromMs) / 2)
             read += readRate(own, recent->timeMs, reader.commits.last().timeMs);
         else if ((reader.trend == Trend::CommitsRarely && reader.toMs == 0) ||
-                 (reader.trend == Trend::Unclear && diagnosis.cause() == Cause::Unknown))
+                 (reader.trend == Trend::Unclear && diagnosis.progress().cause == Cause::Unknown))
             return;
         else if (reader.trend == Trend::KeepingUp || reader.trend == Trend::Unclear)
             read += readRate(own, fromMs, history.nowMs);
@@ -272,14 +339,8 @@ void measureGroup(const Examination& examination, const QList<Reader>& readers, 
     diagnosis.readPerSecond = read;
 }
 
-} // namespace
-
-Diagnosis diagnose(const History& history, const QString& topic) {
-    Examination examination(history, topic);
-    findUnavailable(examination);
-    findOpenTransactions(examination);
-    const Partitions beforeRebalancing = examination.unexplained();
-    QList<Reader> readers = examination.readers();
+/// The rules for a group whose members stay. They measure the readers again where that is needed.
+void examineReaders(Examination& examination, QList<Reader>& readers) {
     // A partition that stands still says nothing about how fast its member is.
     const auto measureAgainAfter = [&](const auto& rule) {
         const qsizetype before = examination.unexplained().size();
@@ -287,23 +348,34 @@ Diagnosis diagnose(const History& history, const QString& topic) {
         if (examination.unexplained().size() != before)
             readers = examination.readers();
     };
-    findRebalancing(examination);
-    const bool isRebalancing = examination.unexplained().size() != beforeRebalancing.size();
-    if (!isRebalancing) {
-        measureAgainAfter([&] { findMissingMembers(examination); });
-        measureAgainAfter([&] { findStuckPartitions(examination, readers); });
-        findThrottling(examination, readers, QuotaFit::Close);
-        findStuckMembers(examination, readers);
-        QList<Reader> unthrottled = readers;
-        unthrottled.removeIf([&](const Reader& reader) {
-            return std::ranges::any_of(reader.partitions, [&](const auto* each) {
-                return examination.verdictOf(each).cause == Cause::Throttled;
-            });
-        });
-        findBottlenecks(examination, unthrottled);
-        findThrottling(examination, readers, QuotaFit::Loose);
-    }
+    measureAgainAfter([&] { findMissingMembers(examination); });
+    measureAgainAfter([&] { findStuckPartitions(examination, readers); });
+    findThrottling(examination, readers, QuotaFit::Close);
+    QList<Reader> unthrottled = readers;
+    unthrottled.removeIf([&](const Reader& reader) {
+        return std::ranges::any_of(
+            reader.partitions, [&](const auto* each) { return examination.verdictOf(each).cause == Cause::Throttled; });
+    });
+    findStuckMembers(examination, unthrottled);
+    findBottlenecks(examination, unthrottled);
+    findThrottling(examination, readers, QuotaFit::Loose);
+}
+
+} // namespace
+
+Diagnosis diagnose(const History& history, const QString& topic) {
+    Examination examination(history, topic);
+    findUnavailable(examination);
+    findOpenTransactions(examination);
+    QList<Reader> readers = examination.readers();
+    const qsizetype unexplained = examination.unexplained().size();
+    if (findCrashLoop(examination) || !findRhythm(examination))
+        findRebalancing(examination);
+    if (examination.unexplained().size() == unexplained)
+        examineReaders(examination, readers);
     conclude(examination, readers);
+    nameRecentJumps(examination);
+    findExpired(examination);
 
     const Partitions reported = examination.reported(examination.all());
     Diagnosis diagnosis{.group = history.group,
@@ -314,7 +386,7 @@ Diagnosis diagnose(const History& history, const QString& topic) {
                         .expiry = forecastExpiry(examination, readers),
                         .members = lagByMember(examination),
                         .takenMs = history.nowMs,
-                        .watchedMs = history.fromMs > 0 ? history.nowMs - history.fromMs : 0};
+                        .watchedMs = history.fromMs > 0 ? history.nowMs - watchedFromMs(history) : 0};
     measureGroup(examination, readers, diagnosis);
     const QString keepingUp = Text::tr("keeping up");
     for (const auto* each : reported) {

@@ -50,7 +50,10 @@ Partitions Examination::waiting(Partitions partitions) const {
 }
 
 qint64 Examination::seenSince(qint64 sinceMs) const {
-    return std::abs(sinceMs - history.fromMs) < 3000 ? 0 : sinceMs;
+    constexpr qint64 kPollMs = 3000;
+    const bool isFirstSight =
+        std::abs(sinceMs - history.fromMs) < kPollMs || std::abs(sinceMs - history.resumedMs) < kPollMs;
+    return isFirstSight ? 0 : sinceMs;
 }
 
 Partitions Examination::explain(const Partitions& partitions, Cause cause, const QString& verdict, qint64 sinceMs) {

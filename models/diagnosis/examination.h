@@ -10,6 +10,13 @@
 
 namespace models::diagnosis {
 
+/// A member that was killed keeps its partitions for a session of 45 seconds, counted from after its last commit.
+constexpr qint64 kSilenceMinMs = 52'000;
+/// A deployment that stops all members before it starts the new ones takes less.
+constexpr qint64 kRestartMaxMs = 75'000;
+/// Kubernetes waits for up to five minutes before it starts a failed container again.
+constexpr qint64 kBackOffMaxMs = 6 * 60'000;
+
 class Examination {
 public:
     Examination(const History& seen, QString topic);
@@ -29,7 +36,7 @@ public:
     /// Gives the partitions a verdict, unless they have one, and returns those that are reported. The caller adds a
     /// finding about them if there are any.
     Partitions explain(const Partitions& partitions, Cause cause, const QString& verdict, qint64 sinceMs = 0);
-    /// `sinceMs` is dropped if it is the start of the history.
+    /// `sinceMs` is dropped if it is when Samsa began to watch.
     void add(Finding finding, const Partitions& partitions);
     [[nodiscard]] PartitionVerdict verdictOf(const PartitionHistory* partition) const;
 
@@ -57,11 +64,30 @@ void findRebalancing(Examination& examination);
 void findMissingMembers(Examination& examination);
 /// How long partitions without a member must be without a commit to count as abandoned.
 qint64 abandonedAfterMs(const History& history, const Reader& reader);
+/// How long partitions must have been without a member, because one that was just there may come back.
+qint64 returnAwaitedMs(const Examination& examination);
+// crash_loop.cpp
+bool findCrashLoop(Examination& examination);
+/// Whether members had kept failing in the present standstill, perhaps before Samsa's last break.
+bool hadCrashLoop(const Examination& examination);
+// rhythm.cpp
+/// Returns true if the group's rhythm explains everything that waits.
+bool findRhythm(Examination& examination);
+/// For how long the group pauses between its runs, or 0 if it has shown no rhythm.
+qint64 usualPauseMs(const Examination& examination);
+// jumps.cpp. Both come last: one adds to the first finding, and the other puts its own before it.
+void nameRecentJumps(Examination& examination);
+void findExpired(Examination& examination);
 // standstill.cpp
 void findStuckPartitions(Examination& examination, const QList<Reader>& readers);
 void findStuckMembers(Examination& examination, const QList<Reader>& readers);
-/// `sentence` takes the names of the partitions, and `evidence` the time for which the first has not moved.
-void addStuck(Examination& examination, const Partitions& partitions, const QString& sentence, const QString& evidence);
+/// `sentence` takes the names of the partitions, and `evidence` the time for which the first has not moved. Returns the
+/// new finding, or null if none of the partitions is reported.
+Finding* addStuck(Examination& examination, const Partitions& partitions, const QString& sentence,
+                  const QString& evidence);
+/// The same for a member that is alive, which may be waiting for something other than a message.
+void addWaiting(Examination& examination, const Partitions& partitions, const QString& sentence,
+                const QString& evidence);
 /// For how long the reader has committed nothing, although messages were waiting.
 qint64 silenceMs(const History& history, const Reader& reader);
 /// Some clients commit the offset of the last message instead of the next one, so their lag never falls below 1.

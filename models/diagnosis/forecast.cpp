@@ -21,7 +21,7 @@ qint64 durationMs(double amount, double perSecond) {
     return static_cast<qint64>(std::min(kLongestForecastMs, 1000 * amount / perSecond));
 }
 
-const Reader* readerOf(const QList<Reader>& readers, const PartitionHistory* partition) {
+const Reader* ownerOf(const QList<Reader>& readers, const PartitionHistory* partition) {
     const auto found =
         std::ranges::find_if(readers, [&](const Reader& each) { return each.partitions.contains(partition); });
     return found == readers.end() ? nullptr : &*found;
@@ -34,12 +34,14 @@ std::optional<qint64> expiryMs(const History& history, const PartitionHistory& p
     if (!retention.isKnown)
         return std::nullopt;
     const double written =
-        writeRate({&partition}, std::max(partition.log.ends.firstMs(), history.nowMs - 120'000), history.nowMs);
+        reader != nullptr && reader->hasWaves && reader->toMs > 0
+            ? writeRate({&partition}, reader->fromMs, reader->toMs)
+            : writeRate({&partition}, std::max(partition.log.ends.firstMs(), history.nowMs - 120'000), history.nowMs);
     // The part of what is written that is left unread. Unless that was measured, the group may read nothing at all.
     double unread = 1;
     if (reader != nullptr && reader->trend <= Trend::Steady)
         unread = 0;
-    else if (reader != nullptr && reader->trend == Trend::Growing && written > 0)
+    else if (reader != nullptr && (reader->trend == Trend::Growing || reader->trend == Trend::Rising) && written > 0)
         unread =
             std::clamp(kRateMargin * (1 - readRate({&partition}, reader->fromMs, reader->toMs) / written), 0.01, 1.0);
     qint64 earliestMs = -1;
@@ -62,6 +64,38 @@ std::optional<qint64> expiryMs(const History& history, const PartitionHistory& p
                  kRateMargin * written * unread);
     }
     return earliestMs;
+}
+
+/// When Kafka forgets the offsets of a group without members. Its next consumer then starts at auto.offset.reset,
+/// which by default passes over everything that waits.
+std::optional<Estimate> forecastForgetting(const Examination& examination) {
+    constexpr qint64 kDefaultRetentionMs = 7 * 86'400'000LL;
+    const History& history = examination.history;
+    if (!history.members.isEmpty() || history.isShare ||
+        std::ranges::count(examination.findings, Cause::NoMembers, &Finding::cause) == 0)
+        return std::nullopt;
+    // The time runs from when the last member left, or from the last commit of consumers that do not join.
+    qint64 idleFromMs = history.departed.isEmpty() ? history.fromMs : history.departed.last().leftMs;
+    if (!history.hasProtocol && !history.runs.isEmpty())
+        idleFromMs = history.runs.last().toMs;
+    const bool wasSeen = idleFromMs != history.fromMs && idleFromMs != history.resumedMs;
+    const bool isKnown = history.offsetsRetentionMs > 0;
+    const qint64 leftMs = idleFromMs + (isKnown ? history.offsetsRetentionMs : kDefaultRetentionMs) - history.nowMs;
+    const QString detail = isKnown ? Text::tr("Kafka then forgets the group's offsets.")
+                                   : Text::tr("By default, Kafka then forgets the group's offsets.");
+    if (leftMs <= 0)
+        return isKnown ? std::optional(Estimate{Estimate::Kind::Within, 0, -1, Text::tr("At any moment"), detail})
+                       : std::nullopt;
+    return Estimate{Estimate::Kind::Within, wasSeen ? leftMs : 0, leftMs,
+                    (wasSeen ? Text::tr("in about %1") : Text::tr("within %1")).arg(roundSpanText(leftMs)), detail};
+}
+
+/// Whether no limit applies to any unread message.
+bool isKeptForever(const Partitions& partitions) {
+    const auto isUnlimited = [](const auto* each) { return each->log.retention == Retention{.isKnown = true}; };
+    return std::ranges::any_of(partitions, isUnlimited) && std::ranges::all_of(partitions, [&](const auto* each) {
+               return isUnlimited(each) || (each->lag == 0 && !each->log.retention.isKnown);
+           });
 }
 
 } // namespace
@@ -89,7 +123,7 @@ std::pair<qint64, qint64> catchUpMs(const Reader& reader) {
             sinceCommitMs = each->commits.points.last().timeMs - reader.toMs;
     }
     return {std::max<qint64>(0, durationMs(remaining, fastest) - sinceCommitMs),
-            slowest > 0 ? durationMs(remaining, slowest) + reader.usualWaitMs() : -1};
+            slowest > 0 ? durationMs(remaining, slowest) + reader.usualWaitMs : -1};
 }
 
 Estimate forecastCatchUp(const Examination& examination, const QList<Reader>& readers) {
@@ -99,14 +133,14 @@ Estimate forecastCatchUp(const Examination& examination, const QList<Reader>& re
         const PartitionVerdict verdict = examination.verdictOf(partition);
         if (verdict.cause == Cause::None)
             continue;
-        const Reader* reader = readerOf(readers, partition);
+        const Reader* reader = ownerOf(readers, partition);
         const Trend trend = reader != nullptr ? reader->trend : Trend::Unclear;
         if (trend == Trend::Falling && verdict.cause != Cause::Unknown) {
             const auto [earliestMs, latestMs] = catchUpMs(*reader);
             const bool isOpen = latestMs < 0 || (estimate.kind == Estimate::Kind::Within && estimate.latestMs < 0);
             estimate = {Estimate::Kind::Within, std::max(estimate.earliestMs, earliestMs),
                         isOpen ? -1 : std::max(estimate.latestMs, latestMs)};
-        } else if (trend == Trend::Growing || trend == Trend::Steady ||
+        } else if (trend == Trend::Growing || trend == Trend::Steady || trend == Trend::Delayed ||
                    (isAlarming(verdict.cause) && verdict.cause != Cause::Rebalancing &&
                     verdict.cause != Cause::Throttled)) {
             return {.kind = Estimate::Kind::Never,
@@ -121,8 +155,8 @@ Estimate forecastCatchUp(const Examination& examination, const QList<Reader>& re
         return unknownEstimate({});
     if (estimate.kind == Estimate::Kind::Within) {
         estimate.text = estimate.latestMs < 0
-                            ? Text::tr("in %1 or more").arg(spanText(estimate.earliestMs))
-                            : Text::tr("in %1 to %2").arg(spanText(estimate.earliestMs), spanText(estimate.latestMs));
+                            ? Text::tr("in %1 or more").arg(roundSpanText(estimate.earliestMs))
+                            : Text::tr("in about %1").arg(roundSpanText((estimate.earliestMs + estimate.latestMs) / 2));
         estimate.detail = Text::tr("at the present rates");
     }
     return estimate;
@@ -133,15 +167,18 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
     const PartitionHistory* first = nullptr;
     qint64 earliestMs = -1;
     bool isUnknown = !history.problem.isEmpty() || history.fromMs == 0;
-    for (const auto* partition : examination.reported(examination.all())) {
-        if (partition->deletedUnread > 0)
+    const Finding& gravest = examination.findings.first();
+    const Partitions reported = examination.reported(examination.all());
+    for (const auto* partition : reported) {
+        if (partition->deletedUnread > 0 ||
+            (gravest.cause == Cause::Expired && gravest.partitions.contains(partition->partition)))
             return {.kind = Estimate::Kind::Already,
                     .text = Text::tr("Some already have"),
                     .detail = Text::tr("Messages of %1 were deleted before the group read them.")
                                   .arg(client::partitionName(partition->partition))};
         if (examination.verdictOf(partition).cause == Cause::None || partition->lag == 0)
             continue;
-        const auto ms = partition->lag < 0 ? std::nullopt : expiryMs(history, *partition, readerOf(readers, partition));
+        const auto ms = partition->lag < 0 ? std::nullopt : expiryMs(history, *partition, ownerOf(readers, partition));
         isUnknown = isUnknown || !ms;
         if (ms && *ms >= 0 && (first == nullptr || *ms < earliestMs)) {
             first = partition;
@@ -154,10 +191,14 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
             Text::tr("Unread messages of %1 are beyond its retention.").arg(client::partitionName(first->partition))};
     if (isUnknown)
         return unknownEstimate({});
+    if (const auto forgetting = forecastForgetting(examination);
+        forgetting && (first == nullptr || forgetting->latestMs < earliestMs))
+        return *forgetting;
     if (first == nullptr)
-        return {.kind = Estimate::Kind::Never, .text = Text::tr("Not at this rate")};
+        return {.kind = Estimate::Kind::Never,
+                .text = isKeptForever(reported) ? Text::tr("Never") : Text::tr("Not at this rate")};
     // Kafka deletes whole segments, some time after their last message has expired.
-    return {Estimate::Kind::Within, earliestMs, -1, Text::tr("in %1").arg(spanText(earliestMs)),
+    return {Estimate::Kind::Within, earliestMs, -1, Text::tr("in about %1").arg(roundSpanText(earliestMs)),
             Text::tr("at the earliest, in %1, if the rates stay").arg(client::partitionName(first->partition))};
 }
 

@@ -17,10 +17,10 @@ SAMSA_FIELDS(diagnosis::Log, SAMSA_FIELDS_OF(Log), SAMSA_FIELD(earlierEnds), SAM
              SAMSA_FIELD(transaction));
 SAMSA_FIELDS(diagnosis::PartitionHistory, SAMSA_FIELDS_OF(Progress), SAMSA_FIELD(log));
 SAMSA_FIELDS(diagnosis::FetchQuota, SAMSA_FIELD(clientId), SAMSA_FIELD(user), SAMSA_FIELD(entity),
-             SAMSA_FIELD(bytesPerSecond), SAMSA_FIELD(requestPercent));
+             SAMSA_FIELD(bytesPerSecond), SAMSA_FIELD(requestPercent), SAMSA_FIELD(isShared));
 SAMSA_FIELDS(diagnosis::History, SAMSA_FIELDS_OF(GroupState), SAMSA_FIELD(lag), SAMSA_FIELD(problem),
-             SAMSA_FIELD(idleNote), SAMSA_FIELD(partitions), SAMSA_FIELD(quotas), SAMSA_FIELD(quotasAreKnown),
-             SAMSA_FIELD(seesTransactions));
+             SAMSA_FIELD(idleNote), SAMSA_FIELD(partitions), SAMSA_FIELD(quotas), SAMSA_FIELD(offsetsRetentionMs),
+             SAMSA_FIELD(quotasAreKnown), SAMSA_FIELD(seesTransactions));
 
 } // namespace models::timeline
 

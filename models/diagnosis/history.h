@@ -48,6 +48,7 @@ struct FetchQuota {
     QString entity = {}; ///< For whom it was set, in words.
     double bytesPerSecond = -1;
     double requestPercent = -1;
+    bool isShared = false; ///< It names no client ID, so all clients of a user count against it together.
     bool operator==(const FetchQuota&) const = default;
 };
 
@@ -57,6 +58,7 @@ struct History : timeline::GroupState {
     QString idleNote = {}; ///< Why it reads no topic, as a sentence.
     QList<PartitionHistory> partitions = {};
     QList<FetchQuota> quotas = {};
+    qint64 offsetsRetentionMs = 0; ///< For how long Kafka keeps the offsets of a group without members, or 0.
     bool quotasAreKnown = false;
     bool seesTransactions = true; ///< False for the logins that only librdkafka supports.
     bool operator==(const History&) const = default;

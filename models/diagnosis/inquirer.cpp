@@ -45,7 +45,7 @@ QList<FetchQuota> quotasFor(const QList<client::Quota>& all, const QList<Member>
                     continue;
                 const double limit = quota.limits[key];
                 found.append({client, user, maintenance::entityText(quota.entity), key == bytes ? limit : -1,
-                              key == time ? limit : -1});
+                              key == time ? limit : -1, !quota.entity.contains(maintenance::kQuotaClient)});
             }
     std::ranges::stable_sort(found, {}, [](const FetchQuota& each) { return std::tie(each.user, each.clientId); });
     return found;
@@ -95,6 +95,7 @@ History Inquirer::historyOf(const timeline::Timeline& timeline, const QString& i
                 partition.log.earlierEnds = asked->earlierEnds;
         }
     }
+    history.offsetsRetentionMs = m_offsetsRetentionMs;
     history.seesTransactions = m_seesTransactions;
     history.quotasAreKnown = m_quotas.has_value();
     if (m_quotas && !m_quotas->isEmpty())
@@ -131,6 +132,8 @@ void Inquirer::addQuestions(const timeline::Timeline& timeline, const timeline::
         const qint64 waitedMs = group.nowMs - std::max(progress.clearMs, progress.unreadSinceMs);
         isBehind = isBehind || (isRead && waitedMs >= kBehindMs);
     }
+    if (!inquiry.retention.isEmpty() && group.members.isEmpty())
+        inquiry.offsetsRetention = true;
     if (!isBehind)
         return;
     inquiry.quotas = inquiry.quotas || isDue(m_quotasAskedMs, freshMs);
@@ -165,6 +168,7 @@ void Inquirer::apply(const Replies& replies) {
     if (replies.quotas)
         m_quotas = replies.quotas;
     m_retention.insert(replies.retention);
+    m_offsetsRetentionMs = replies.offsetsRetentionMs.value_or(m_offsetsRetentionMs);
     for (const auto& [partition, transaction] : replies.transactions.asKeyValueRange())
         m_partitions[partition].transaction = transaction;
     for (const auto& [partition, ends] : replies.earlierEnds.asKeyValueRange())

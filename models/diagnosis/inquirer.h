@@ -40,6 +40,7 @@ private:
     QHash<QString, Retention> m_retention;
     QHash<QString, qint64> m_retentionAskedMs;
     std::optional<QList<client::Quota>> m_quotas;
+    qint64 m_offsetsRetentionMs = 0;
     qint64 m_quotasAskedMs = 0;
     qint64 m_earlierEndsAskedMs = 0;
     bool m_seesTransactions = true;

@@ -29,6 +29,18 @@ QHash<QString, Retention> askRetention(wire::AdminClient& admin, const QStringLi
     return found;
 }
 
+std::optional<qint64> askOffsetsRetentionMs(wire::AdminClient& admin) {
+    const QString name = u"offsets.retention.minutes"_s;
+    const auto metadata = admin.metadata();
+    if (!metadata)
+        return std::nullopt;
+    for (const auto& entries : admin.maintenance().brokerConfigs(metadata->brokers.mid(0, 1), {name}))
+        for (const auto& entry : entries.value_or(QList<client::ConfigEntry>()))
+            if (entry.name == name && entry.value)
+                return entry.value->toLongLong() * 60'000;
+    return std::nullopt;
+}
+
 QHash<client::TopicPartition, OpenTransaction> askTransactions(wire::AdminClient& admin,
                                                                const QSet<client::TopicPartition>& partitions) {
     QHash<client::TopicPartition, OpenTransaction> oldest;
@@ -91,6 +103,8 @@ Replies inquire(wire::AdminClient& admin, const Inquiry& inquiry, qint64 nowMs) 
     }
     if (!inquiry.retention.isEmpty())
         replies.retention = askRetention(admin, inquiry.retention.values());
+    if (inquiry.offsetsRetention)
+        replies.offsetsRetentionMs = askOffsetsRetentionMs(admin);
     if (!inquiry.transactions.isEmpty())
         replies.transactions = askTransactions(admin, inquiry.transactions);
     if (!inquiry.earlierEnds.isEmpty())

@@ -17,6 +17,7 @@ namespace models::diagnosis {
 struct Inquiry {
     bool quotas = false;
     QSet<QString> retention = {}; ///< Topics.
+    bool offsetsRetention = false; ///< It is asked only along with `retention`.
     QSet<client::TopicPartition> transactions = {};
     QSet<client::TopicPartition> earlierEnds = {};
 
@@ -29,6 +30,7 @@ struct Inquiry {
 struct Replies {
     std::optional<QList<client::Quota>> quotas = {};
     QHash<QString, Retention> retention = {};
+    std::optional<qint64> offsetsRetentionMs = {};
     QHash<client::TopicPartition, OpenTransaction> transactions = {}; ///< The oldest of each partition.
     QHash<client::TopicPartition, Trail> earlierEnds = {};
 };

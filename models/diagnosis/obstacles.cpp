@@ -63,11 +63,12 @@ QList<const Member*> shortLivedReplacements(const History& history) {
     constexpr qint64 kLookBackMs = 20 * 60'000;
     QList<const Member*> found;
     for (const auto& member : history.departed) {
+        if (member.leftMs - member.joinedMs >= kLifeMaxMs || history.nowMs - member.leftMs >= kLookBackMs)
+            continue;
         const bool isReplacement = std::ranges::any_of(history.departed, [&](const Member& earlier) {
             return earlier.leftMs <= member.joinedMs && member.joinedMs - earlier.leftMs < kLifeMaxMs;
         });
-        if (isReplacement && member.leftMs - member.joinedMs < kLifeMaxMs &&
-            history.nowMs - member.leftMs < kLookBackMs)
+        if (isReplacement)
             found.append(&member);
     }
     return found;
@@ -153,7 +154,9 @@ bool runsAsJob(const History& history) {
     if (history.departed.isEmpty() || history.rebalancingSinceMs > 0)
         return false;
     const Member& last = history.departed.last();
-    return last.joinedMs > 0 &&
+    // A job is away for longer than it runs.
+    const qint64 awayMs = last.joinedMs - history.departed.value(history.departed.size() - 2).leftMs;
+    return last.joinedMs > 0 && awayMs >= last.leftMs - last.joinedMs &&
            std::ranges::all_of(history.members, [&](const Member& each) { return each.joinedMs > last.leftMs; }) &&
            std::ranges::all_of(history.partitions, [&](const PartitionHistory& each) {
                return each.clearMs >= last.joinedMs ||
@@ -165,10 +168,12 @@ QString departureText(const Examination& examination) {
     const History& history = examination.history;
     if (history.departed.isEmpty())
         return Text::tr("It has had no member in the %1 that Samsa has watched.")
-            .arg(spanText(history.nowMs - history.fromMs));
+            .arg(spanText(history.nowMs - watchedFromMs(history)));
     const Member& last = history.departed.last();
-    return Text::tr("The last member, %1 on %2, left at %3.")
-        .arg(examination.nameOf(last), last.host, format::clock(last.leftMs, false));
+    const bool wasSeen = last.leftMs != history.resumedMs;
+    return (wasSeen ? Text::tr("The last member, %1 on %2, left at %3.")
+                    : Text::tr("The last member, %1 on %2, left before %3."))
+        .arg(examination.nameOf(last), last.host, momentText(last.leftMs, history.nowMs));
 }
 
 } // namespace
@@ -250,7 +255,7 @@ void findRebalancing(Examination& examination) {
     const auto churn = history.isShare ? std::nullopt : churnOf(examination);
     if (!churn)
         return;
-    if (churn->figures.contains(u"departures") && runsAsJob(history)) {
+    if (churn->figures.contains(u"departures") && examination.findings.isEmpty() && runsAsJob(history)) {
         const qint64 intervalMs = churn->figures[u"intervalMs"].toInteger();
         examination.add(
             {Cause::Harmless,
@@ -261,33 +266,49 @@ void findRebalancing(Examination& examination) {
             examination.explain(examination.unexplained(), Cause::Harmless, Text::tr("read periodically")));
         return;
     }
-    // A message that makes its consumer crash causes both: members come and go, and its offset stays.
-    Partitions still = examination.unexplained();
-    still.removeIf([&](const auto* each) { return uncommittedMs(history, *each) < kLongRebalanceMs; });
+    // While members keep joining again, no partition has had its owner for long, so the standstill is timed by itself.
     const Partitions open = examination.unexplained();
-    const bool othersMove = std::ranges::any_of(open, [&](const auto* each) {
-        return !still.contains(each) && each->commits.stillSinceMs() > history.nowMs - kLongRebalanceMs / 2;
-    });
-    const auto addChurn = [&] {
-        Partitions affected = open;
-        affected.removeIf([&](const auto* each) { return othersMove && still.contains(each); });
-        examination.add(*churn,
-                        examination.explain(affected, Cause::Rebalancing, Text::tr("rebalancing"), churn->sinceMs));
-    };
-    if (!othersMove)
-        addChurn();
-    if (!still.isEmpty())
-        addStuck(examination, still, Text::tr("One message in %1 may make its members fail."),
-                 Text::tr("The committed offset has not moved for %1, while members came and went."));
-    if (othersMove)
-        addChurn();
+    const bool isOneRebalance = churn->figures.contains(u"rebalancingMs");
+    const Reader group = measureReader(history, nullptr, open);
+    const qint64 stuckMs = std::max(kSilenceMinMs, group.usualWaitMs * 5 / 2);
+    Partitions still;
+    bool mayBecomeStuck = false;
+    for (const auto* each : open) {
+        const qint64 lastedMs = uncommittedMs(history, *each);
+        const bool isLeftOver = each->memberId.isEmpty() && each->ownerSinceMs <= watchedFromMs(history);
+        if (isOneRebalance || isLeftOver || mayBeOffByOne(history, *each) || group.isEarly(history, *each))
+            continue;
+        if (lastedMs >= stuckMs)
+            still.append(each);
+        else if (history.nowMs - lastedMs < churn->sinceMs)
+            mayBecomeStuck = true;
+    }
+    addWaiting(examination, still, Text::tr("The group is stuck in %1."),
+               Text::tr("The committed offset has not moved for %1, while the group kept rebalancing."));
+    // A crash loop begins like this, and one trouble should not raise two different alarms.
+    if (mayBecomeStuck && examination.findings.isEmpty())
+        return;
+    const Partitions affected =
+        examination.explain(examination.unexplained(), Cause::Rebalancing, Text::tr("rebalancing"), churn->sinceMs);
+    if (!affected.isEmpty() || examination.findings.isEmpty())
+        examination.add(*churn, affected);
 }
 
 qint64 abandonedAfterMs(const History& history, const Reader& reader) {
     const bool hasCommitted = hasCommittedWithoutMember(history, reader);
     if (hasCommitted && reader.patienceMs() >= 0)
         return std::max(kLongRebalanceMs, reader.patienceMs());
-    return hasCommitted || !history.hasProtocol ? std::max(kMemberlessMinMs, 2 * reader.usualWaitMs()) : kUnreadMinMs;
+    return hasCommitted || !history.hasProtocol ? std::max(kMemberlessMinMs, 2 * reader.usualWaitMs) : kUnreadMinMs;
+}
+
+qint64 returnAwaitedMs(const Examination& examination) {
+    const History& history = examination.history;
+    // Samsa's break may have cut a loop short, which then goes on.
+    if (history.resumedMs > history.fromMs && history.nowMs - history.resumedMs < kBackOffMaxMs &&
+        hadCrashLoop(examination))
+        return kBackOffMaxMs;
+    const bool hasSeenMember = !history.departed.isEmpty() && history.departed.last().leftMs >= watchedFromMs(history);
+    return hasSeenMember ? kRestartMaxMs : kOutageMinMs;
 }
 
 void findMissingMembers(Examination& examination) {
@@ -302,11 +323,10 @@ void findMissingMembers(Examination& examination) {
     };
     if (std::ranges::none_of(unowned, [&](const auto* each) { return unreadMs(each) >= kUnreadMinMs; }))
         return;
-    const Reader reader{.partitions = unowned, .commits = commitsOf(unowned)};
+    const Reader reader = readerOf(unowned);
     const bool commitsWithoutMember = hasCommittedWithoutMember(history, reader);
     const qint64 patienceMs = abandonedAfterMs(history, reader);
-    // A member that has just left and come back may do so again.
-    const qint64 awayMinMs = shortLivedReplacements(history).isEmpty() ? kOutageMinMs : kLongRebalanceMs;
+    const qint64 awayMinMs = returnAwaitedMs(examination);
     const auto isAbandoned = [&](const auto* each) {
         return unreadMs(each) >= patienceMs && history.nowMs - each->ownerSinceMs >= awayMinMs;
     };
@@ -341,8 +361,13 @@ void findMissingMembers(Examination& examination) {
     } else if (!history.departed.isEmpty()) {
         finding.figures.insert(u"leftAgoMs"_s, history.nowMs - history.departed.last().leftMs);
     }
-    if (const qint64 resetMs = unowned.first()->resetMs; resetMs > 0)
-        finding.evidence += u' ' + Text::tr("Its offsets were reset at %1.").arg(format::clock(resetMs, false));
+    if (const qint64 pauseMs = usualPauseMs(examination); pauseMs > 0 && isEmpty) {
+        finding.sentence = Text::tr("The group's next run is overdue.");
+        finding.evidence += u' ' + Text::tr("It usually pauses for about %1.").arg(roundSpanText(pauseMs));
+        finding.next.text = Text::tr("Check the job's schedule and its log.");
+    } else if (isEmpty && !history.departed.isEmpty()) {
+        finding.next.text = Text::tr("Start its consumers.");
+    }
     examination.add(finding, unowned);
 }
 

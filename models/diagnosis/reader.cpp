@@ -1,14 +1,16 @@
 #include "models/diagnosis/reader.h"
 
+#include "models/diagnosis/pacing.h"
+#include "models/diagnosis/waves.h"
+
 #include <algorithm>
+#include <array>
+#include <cmath>
 #include <map>
-#include <span>
 
 namespace models::diagnosis {
 namespace {
 
-/// A consumer that keeps up has committed everything that was written this long before.
-constexpr qint64 kInFlightMs = 3000;
 /// Two automatic commits of five seconds each, and a poll.
 constexpr qint64 kOrdinaryAgeMs = 12'000;
 constexpr qint64 kRareWaitMs = 20'000;
@@ -18,44 +20,21 @@ constexpr qint64 kFallMinMs = 10'000;
 constexpr qint64 kWindowMs = 120'000;
 constexpr qint64 kShortWindowMs = 45'000;
 
-/// The lag just after a commit lay between `low` and `high`.
-struct Trough {
-    qint64 timeMs = 0;
-    double low = 0;
-    double high = 0;
-};
-using Troughs = std::span<const Trough>;
-
-/// The offsets that were written by `writtenMs`, and not committed at `committedMs`.
-double gapAt(const Partitions& partitions, qint64 writtenMs, qint64 committedMs, double slack) {
-    double gap = 0;
-    for (const auto* each : partitions) {
-        const bool heldNoMessage = committedMs <= each->clearMs && committedMs >= each->commits.stillSinceMs();
-        if (!heldNoMessage)
-            gap += std::max(0.0, each->log.ends.at(writtenMs) - each->commits.at(committedMs) - slack);
-    }
-    return gap;
-}
-
-Troughs troughsSince(Troughs troughs, qint64 fromMs) {
-    return {std::ranges::lower_bound(troughs, fromMs, {}, &Trough::timeMs), troughs.end()};
-}
-
-qint64 lengthMs(Troughs troughs) {
-    return troughs.empty() ? 0 : troughs.back().timeMs - troughs.front().timeMs;
-}
-
-/// A change of the lag by less than this may come from the timing of polls and batches.
-double noiseOf(const Reader& reader, Troughs troughs) {
-    return std::max(6.0, 1.5 * writeRate(reader.partitions, troughs.front().timeMs, troughs.back().timeMs));
-}
-
 /// The lowest lag has risen from each third to the next, by more than it ever fell, and it is not falling now.
 bool isGrowing(const Reader& reader, Troughs troughs) {
     if (troughs.size() < 3 || lengthMs(troughs) < kGrowthMinMs)
         return false;
-    const auto floorOf = [troughs](std::size_t third) {
-        const std::size_t from = third * troughs.size() / 3, to = (third + 1) * troughs.size() / 3;
+    // Older troughs lie further apart, so the thirds of a long stretch are those of its time.
+    const bool isLong = lengthMs(troughs) > kWindowMs + 5 * reader.usualWaitMs;
+    std::array<std::size_t, 4> bounds{0, troughs.size() / 3, 2 * troughs.size() / 3, troughs.size()};
+    for (std::size_t third = 1; isLong && third < 3; ++third) {
+        const qint64 fromMs = troughs.front().timeMs + lengthMs(troughs) * static_cast<qint64>(third) / 3;
+        bounds.at(third) = troughs.size() - troughsSince(troughs, fromMs).size();
+    }
+    if (bounds[1] == bounds[2])
+        return false;
+    const auto floorOf = [&](std::size_t third) {
+        const std::size_t from = bounds.at(third), to = bounds.at(third + 1);
         return std::ranges::min(troughs.subspan(from, to - from), {}, &Trough::high);
     };
     const Trough first = floorOf(0), middle = floorOf(1), last = floorOf(2);
@@ -70,9 +49,12 @@ bool isGrowing(const Reader& reader, Troughs troughs) {
     // A few commits may each have met a larger burst by chance, so they must show a large deficit.
     const double written = writeRate(reader.partitions, first.timeMs, last.timeMs) *
                            static_cast<double>(last.timeMs - first.timeMs) / 1000;
-    const double enough = std::max({noise, fall, troughs.size() < 6 ? written / 4 : 0});
-    return first.high < middle.high && middle.high < last.high && growth >= enough &&
-           peak - troughs.back().high <= 1.2 * earlierFall + 2;
+    // A lag that stands for a fixed time of writing varies by chance, as the number of messages in that time does.
+    const double chance = first.low > written ? 3 * std::sqrt(2 * written) : 0;
+    const double enough = std::max({noise, fall, chance, troughs.size() < 6 ? written / 4 : 0});
+    const bool goesOn = !isLong || last.lag() - middle.lag() >= enough / 2;
+    return first.high < middle.high && middle.high < last.high && growth >= enough && goesOn &&
+           peak - troughs.back().high <= 1.2 * earlierFall + (isLong ? 2 * noise : 2);
 }
 
 /// Returns the troughs from the peak on, if the lag has been falling since.
@@ -98,76 +80,100 @@ void measureRates(Reader& reader, Troughs troughs) {
     reader.read = readRate(reader.partitions, reader.fromMs, reader.toMs);
 }
 
-/// Sets when the reader was last caught up, and returns its troughs for as long as it has had these partitions.
-std::vector<Trough> findTroughs(const History& history, Reader& reader) {
+/// Sets when the reader was last caught up, and returns its troughs for as long as it has had these partitions. Those
+/// before both that time and `windowFromMs` are left out.
+std::vector<Trough> findTroughs(const History& history, Reader& reader, qint64 windowFromMs) {
     qint64 comparableMs = 0, clearMs = history.nowMs;
     for (const auto* each : std::as_const(reader.partitions)) {
         comparableMs = std::max({comparableMs, each->ownerSinceMs, each->log.ends.firstMs(), each->resetMs,
                                  each->hasCommit ? each->commits.firstMs() : 0});
         clearMs = std::min(clearMs, each->clearMs);
     }
-    std::vector<Trough> troughs;
-    for (const auto& commit : std::as_const(reader.commits)) {
-        if (commit.timeMs <= comparableMs)
-            continue;
-        troughs.push_back({commit.timeMs, gapAt(reader.partitions, commit.beforeMs, commit.timeMs, 0),
-                           gapAt(reader.partitions, commit.timeMs, commit.timeMs, 0)});
-        if (gapAt(reader.partitions, commit.beforeMs - kInFlightMs, commit.timeMs, 1) == 0)
-            clearMs = std::max(clearMs, commit.timeMs);
+    const auto noteCaughtUp = [&](Troughs troughs) {
+        // The ends at the time of rare commits have been thinned, and are less exact.
+        const qint64 inFlightMs = std::max(kInFlightMs, reader.usualWaitMs / 10);
+        for (auto each = troughs.rbegin(); each != troughs.rend() && each->timeMs > clearMs; ++each)
+            if (gapAt(reader.partitions, each->beforeMs - inFlightMs, each->timeMs, 1) == 0)
+                clearMs = each->timeMs;
+    };
+    std::vector<Trough> troughs = troughsOf(reader, std::max(comparableMs, windowFromMs - 1));
+    noteCaughtUp(troughs);
+    if (comparableMs < windowFromMs && (clearMs < windowFromMs || troughs.empty())) {
+        troughs = troughsOf(reader, comparableMs);
+        noteCaughtUp(troughs);
     }
     reader.wasCaughtUp = clearMs >= comparableMs;
     reader.behindSinceMs = std::max(clearMs, comparableMs);
+    reader.fellBehindMs = reader.wasCaughtUp ? clearMs : 0;
     return troughs;
 }
 
-Trend trendOf(const History& history, Reader& reader) {
-    const std::vector<Trough> all = findTroughs(history, reader);
-    const qint64 usualWaitMs = reader.usualWaitMs();
-    const qint64 windowFromMs = history.nowMs - std::max(kWindowMs, 5 * usualWaitMs);
-    measureRates(reader, troughsSince(all, windowFromMs));
-
-    qint64 oldestMs = 0, quietMs = 0;
-    for (const auto* each : std::as_const(reader.partitions))
-        if (isWaiting(history, *each)) {
-            oldestMs = std::max(
-                oldestMs, std::min(history.nowMs - each->clearMs, ageMs(*each, each->commits.last(), history.nowMs)));
-            quietMs = std::max(quietMs, stillMs(history, *each));
-        }
-    const Trend otherwise = oldestMs <= kOrdinaryAgeMs ? Trend::KeepingUp : Trend::Unclear;
-    if (oldestMs == 0 || all.empty())
-        return otherwise;
-    quietMs = std::min(quietMs, history.nowMs - all.back().timeMs);
-    if (reader.wasCaughtUp && reader.behindSinceMs >= all.back().timeMs) {
-        if (quietMs > usualWaitMs * 5 / 4 + 5000)
-            return otherwise;
-        return usualWaitMs >= kRareWaitMs ? Trend::CommitsRarely : Trend::KeepingUp;
-    }
-    // What a reader did before it fell silent says nothing about the present.
-    if (quietMs > std::max({kRareWaitMs, 2 * usualWaitMs, reader.commits.last().waitMs * 5 / 2}))
-        return otherwise;
-
-    // A reader that has time to spare is not slow, even if it leaves some partition untouched.
+/// Whether the reader has time to spare, although it leaves some partition untouched.
+bool hasTimeToSpare(const History& history, const Reader& reader, const Trough& last) {
     Partitions moving = reader.partitions;
-    moving.removeIf([&](const auto* each) { return stillMs(history, *each) >= std::max(kOrdinaryAgeMs, usualWaitMs); });
-    const Commit& last = reader.commits.last();
-    if (moving.size() < reader.partitions.size() && gapAt(moving, last.beforeMs - kInFlightMs, last.timeMs, 1) == 0 &&
-        std::ranges::any_of(moving, [&](const auto* each) { return each->commits.stillSinceMs() == last.timeMs; }))
-        return otherwise;
+    moving.removeIf(
+        [&](const auto* each) { return stillMs(history, *each) >= std::max(kOrdinaryAgeMs, reader.usualWaitMs); });
+    return moving.size() < reader.partitions.size() &&
+           gapAt(moving, last.beforeMs - kInFlightMs, last.timeMs, 1) == 0 &&
+           std::ranges::any_of(moving, [&](const auto* each) { return each->commits.stillSinceMs() == last.timeMs; });
+}
 
-    const Troughs behind = troughsSince(all, std::max(reader.behindSinceMs, windowFromMs));
-    for (const Troughs troughs : {behind, troughsSince(behind, history.nowMs - kShortWindowMs)}) {
-        if (!isGrowing(reader, troughs))
-            continue;
-        const bool hasManagedAsMuch = std::ranges::any_of(all, [&](const Trough& each) {
-            return each.timeMs < reader.behindSinceMs && each.low >= 0.7 * troughs.back().high;
-        });
-        if (hasManagedAsMuch && history.nowMs - reader.behindSinceMs < kWindowMs)
-            return Trend::Unclear;
-        measureRates(reader, troughs);
-        return Trend::Growing;
+/// Sets when the reader fell behind, which lies between the episode's first two troughs. If they are far apart, the
+/// later growth tells where.
+void dateEpisode(Reader& reader, Troughs episode) {
+    const Trough &before = episode[0], &after = episode[1], &last = episode.back();
+    if (after.timeMs - before.timeMs > kShortWindowMs && last.high > 2 * after.high) {
+        const double msForEach = static_cast<double>(last.timeMs - after.timeMs) / (last.high - after.high);
+        reader.fellBehindMs = std::max(before.timeMs, after.timeMs - static_cast<qint64>(after.high * msForEach));
+    } else if (!reader.wasCaughtUp) {
+        reader.fellBehindMs = before.timeMs;
     }
-    if (otherwise == Trend::KeepingUp)
-        return otherwise;
+}
+
+/// The trend of a reader that is behind, where the whole history of its partitions decides it. `growth` has the
+/// recent troughs if they show a growing lag.
+std::optional<Trend> longTrendOf(Reader& reader, Troughs growth) {
+    qint64 firstMs = 0;
+    for (const auto* each : std::as_const(reader.partitions))
+        firstMs = std::max({firstMs, each->log.ends.firstMs(), each->hasCommit ? each->commits.firstMs() : 0});
+    const std::vector<Trough> all = troughsOf(reader, firstMs);
+    if (all.empty())
+        return std::nullopt;
+    const Troughs episode = lastEpisodeOf(reader, all);
+    if (episode.size() > 1 && !isBehind(reader, episode.front()))
+        dateEpisode(reader, episode);
+    if (keepsDelay(reader, episode))
+        return Trend::Delayed;
+    if (hasWorkedOffAsMuch(reader, all, episode))
+        return Trend::InWaves;
+    const Troughs settled = troughsSince(episode, episode.front().timeMs + lengthMs(episode) / 4);
+    const bool growsForLong =
+        lengthMs(episode) > kWindowMs && isGrowing(reader, episode) && !mayKeepDelay(reader, settled);
+    const auto waves = trendOfWaves(reader, episode);
+    if (waves && (waves->trend == Trend::Growing || waves->trend == Trend::Falling || !growsForLong)) {
+        reader.hasWaves = true;
+        measureRates(reader, waves->measured);
+        const bool mayBeDelay = waves->trend == Trend::Growing && mayKeepDelay(reader, waves->measured);
+        return mayBeDelay ? Trend::Steady : waves->trend;
+    }
+    if (growth.empty() && growsForLong)
+        growth = settled;
+    if (growth.empty())
+        return std::nullopt;
+    const auto isAsHigh = [&](const Trough& each) {
+        return each.timeMs < reader.behindSinceMs && each.timeMs > reader.behindSinceMs - 5 * kWindowMs &&
+               each.low >= 0.7 * growth.back().high;
+    };
+    if (growth.back().timeMs - reader.behindSinceMs < kWindowMs && std::ranges::any_of(all, isAsHigh))
+        return Trend::Unclear;
+    if (!growsForLong && mayKeepDelay(reader, growth))
+        return Trend::Unclear;
+    measureRates(reader, growth);
+    return mayBeFirstWave(reader, all, episode) ? Trend::Rising : Trend::Growing;
+}
+
+/// The trend of a reader whose lag does not grow, from its recent troughs.
+Trend shortTrendOf(Reader& reader, Troughs behind, qint64 oldestMs) {
     if (const Troughs fall = fallOf(reader, behind); !fall.empty()) {
         measureRates(reader, fall);
         return Trend::Falling;
@@ -179,8 +185,52 @@ Trend trendOf(const History& history, Reader& reader) {
         return Trend::Unclear;
     measureRates(reader, behind);
     // A pipeline or a checkpoint keeps some seconds of messages in flight.
-    const bool isInFlight = highest <= reader.written * 20 && oldestMs <= 30'000 + 2 * usualWaitMs;
+    const bool isInFlight = highest <= reader.written * 20 && oldestMs <= 30'000 + 2 * reader.usualWaitMs;
     return isInFlight ? Trend::KeepingUp : Trend::Steady;
+}
+
+Trend trendOf(const History& history, Reader& reader) {
+    const qint64 usualWaitMs = reader.usualWaitMs;
+    const qint64 windowFromMs = history.nowMs - std::max(kWindowMs, 5 * usualWaitMs);
+    const std::vector<Trough> own = findTroughs(history, reader, windowFromMs);
+    measureRates(reader, troughsSince(own, windowFromMs));
+
+    qint64 oldestMs = 0, quietMs = 0;
+    for (const auto* each : std::as_const(reader.partitions))
+        if (isWaiting(history, *each)) {
+            oldestMs = std::max(
+                oldestMs, std::min(history.nowMs - each->clearMs, ageMs(*each, each->commits.last(), history.nowMs)));
+            quietMs = std::max(quietMs, stillMs(history, *each));
+        }
+    const Trend otherwise = oldestMs <= kOrdinaryAgeMs ? Trend::KeepingUp : Trend::Unclear;
+    if (otherwise != Trend::KeepingUp)
+        measurePacing(history, reader);
+    const auto fillsItsBatch = [&](const auto* each) { return fillsBatch(reader, *each, history.nowMs); };
+    if (std::ranges::all_of(reader.partitions, fillsItsBatch))
+        return Trend::CommitsRarely;
+    if (oldestMs == 0 || own.empty() || reader.commits.isEmpty())
+        return otherwise;
+    quietMs = std::min(quietMs, history.nowMs - own.back().timeMs);
+    if (reader.wasCaughtUp && reader.behindSinceMs >= own.back().timeMs) {
+        if (quietMs > usualWaitMs * 5 / 4 + 5000)
+            return otherwise;
+        return usualWaitMs >= kRareWaitMs ? Trend::CommitsRarely : Trend::KeepingUp;
+    }
+    // What a reader did before it fell silent says nothing about the present.
+    if (quietMs > std::max({kRareWaitMs, 2 * usualWaitMs, reader.commits.last().waitMs * 5 / 2}) ||
+        hasTimeToSpare(history, reader, own.back()))
+        return otherwise;
+
+    const Troughs behind = troughsSince(own, std::max(reader.behindSinceMs, windowFromMs));
+    Troughs growth;
+    for (const Troughs troughs : {behind, troughsSince(behind, history.nowMs - kShortWindowMs)})
+        if (growth.empty() && isGrowing(reader, troughs))
+            growth = troughs;
+    if (growth.empty() && otherwise == Trend::KeepingUp && !isBehind(reader, own.back()))
+        return otherwise;
+    if (const auto trend = longTrendOf(reader, growth))
+        return *trend;
+    return otherwise == Trend::KeepingUp ? otherwise : shortTrendOf(reader, behind, oldestMs);
 }
 
 double rateOf(const Partitions& partitions, qint64 fromMs, qint64 toMs,
@@ -206,8 +256,10 @@ QList<Commit> commitsOf(const Partitions& partitions) {
     std::map<qint64, Commit> byTime;
     for (const auto* each : partitions) {
         const auto& points = each->commits.points;
-        qint64 previousMs = each->commits.firstMs();
-        for (qsizetype i = 1; i < points.size(); ++i) {
+        const qint64 firstMs = std::max(each->commits.firstMs(), each->commits.observedFromMs);
+        qint64 previousMs = firstMs;
+        const qsizetype first = std::ranges::lower_bound(points, firstMs, {}, &Trail::Point::timeMs) - points.begin();
+        for (qsizetype i = first + 1; i < points.size(); ++i) {
             const auto &before = points[i - 1], &after = points[i];
             if (after.offset == before.offset)
                 continue;
@@ -218,7 +270,7 @@ QList<Commit> commitsOf(const Partitions& partitions) {
             Commit& commit = byTime.try_emplace(after.timeMs, Commit{before.timeMs, after.timeMs}).first->second;
             commit.beforeMs = std::max(commit.beforeMs, before.timeMs);
             commit.waitMs = std::max(commit.waitMs, before.timeMs - waitFromMs);
-            commit.isWaitCut = commit.isWaitCut || waitFromMs == each->commits.firstMs() || waitFromMs == ownedMs;
+            commit.isWaitCut = commit.isWaitCut || waitFromMs == firstMs || waitFromMs == ownedMs;
             previousMs = after.timeMs;
         }
     }
@@ -226,11 +278,6 @@ QList<Commit> commitsOf(const Partitions& partitions) {
     for (const auto& [timeMs, commit] : byTime)
         commits.append(commit);
     return commits;
-}
-
-qint64 Reader::usualWaitMs() const {
-    const auto waits = recentWaitsMs(commits);
-    return waits.value(waits.size() / 2);
 }
 
 qint64 Reader::patienceMs() const {
@@ -242,14 +289,31 @@ qint64 Reader::patienceMs() const {
         shortestMs = std::min(shortestMs, commits[i].timeMs - commits[i - 1].timeMs);
     const auto waits = recentWaitsMs(commits);
     return std::max(
-        {usualWaitMs() * 5 / 2, commits.last().waitMs * 5 / 2, waits[waits.size() - 2] * 3 / 2, shortestMs * 3 / 2});
+        {usualWaitMs * 5 / 2, commits.last().waitMs * 5 / 2, waits[waits.size() - 2] * 3 / 2, shortestMs * 3 / 2});
+}
+
+bool Reader::isEarly(const History& history, const PartitionHistory& partition) const {
+    constexpr qint64 kDueSlackMs = 45'000;
+    return fillsBatch(*this, partition, history.nowMs) || history.nowMs < dueMs.value(&partition) + kDueSlackMs;
+}
+
+Reader readerOf(Partitions partitions) {
+    Reader reader{.partitions = std::move(partitions)};
+    reader.commits = commitsOf(reader.partitions);
+    const auto waits = recentWaitsMs(reader.commits);
+    reader.usualWaitMs = waits.value(waits.size() / 2);
+    return reader;
 }
 
 Reader measureReader(const History& history, const Member* member, Partitions partitions) {
-    Reader reader{.member = member, .partitions = std::move(partitions)};
-    reader.commits = commitsOf(reader.partitions);
+    Reader reader = readerOf(std::move(partitions));
+    reader.member = member;
     reader.trend = trendOf(history, reader);
     return reader;
+}
+
+qint64 watchedFromMs(const History& history) {
+    return std::max(history.fromMs, history.resumedMs);
 }
 
 bool isWaiting(const History& history, const PartitionHistory& partition) {
@@ -257,8 +321,17 @@ bool isWaiting(const History& history, const PartitionHistory& partition) {
 }
 
 qint64 uncommittedMs(const History& history, const PartitionHistory& partition) {
-    return isWaiting(history, partition) ? history.nowMs - std::max(partition.commits.stillSinceMs(), partition.clearMs)
-                                         : 0;
+    if (!isWaiting(history, partition))
+        return 0;
+    // The group may not have been read for long, so the wait begins no earlier than the message was seen. Where the
+    // ends have been thinned, its timestamp is more exact.
+    const Trail& ends = partition.log.ends;
+    const auto seen = std::ranges::upper_bound(ends.points, partition.commits.last(), {}, &Trail::Point::offset);
+    qint64 arrivedMs = 0;
+    if (seen != ends.points.begin() && seen != ends.points.end())
+        arrivedMs = seen->timeMs > ends.observedFromMs ? seen->timeMs : std::min(seen->timeMs, partition.unreadSinceMs);
+    return std::max<qint64>(0,
+                            history.nowMs - std::max({partition.commits.stillSinceMs(), partition.clearMs, arrivedMs}));
 }
 
 qint64 stillMs(const History& history, const PartitionHistory& partition) {

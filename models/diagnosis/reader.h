@@ -1,11 +1,11 @@
 #pragma once
 // Inside models/diagnosis: how one member gets on with its partitions. Pure.
 //
-// Lag as Kafka reports it is a sawtooth that rises between commits. So it is measured only just after a commit, and as
-// a range, because the commit happened at some time between two polls. A member's partitions are added up, because a
-// busy consumer works on one of them at a time.
+// A member's partitions are added up, because a busy consumer works on one of them at a time.
 
 #include "models/diagnosis/history.h"
+
+#include <QHash>
 
 namespace models::diagnosis {
 
@@ -13,10 +13,13 @@ using Partitions = QList<const PartitionHistory*>;
 
 enum class Trend {
     KeepingUp,
+    Delayed,       ///< It reads each message at the same age.
+    InWaves,       ///< It is behind by no more than waves that it has worked off before.
     CommitsRarely, ///< It had read everything at its last commit, and the next one is not overdue.
     Falling,
     Steady, ///< It stays far behind.
     Growing,
+    Rising, ///< It is growing, but that may be the first wave that Samsa sees.
     Unclear,
 };
 
@@ -33,25 +36,35 @@ struct Reader {
     const Member* member = nullptr;
     QString name = {};
     Partitions partitions = {};
-    QList<Commit> commits = {}; ///< Oldest first.
+    QList<Commit> commits = {}; ///< Oldest first. Those that have been thinned are missing.
+    qint64 usualWaitMs = 0;     ///< The usual time for which messages wait for a commit, or 0.
     Trend trend = Trend::Unclear;
     qint64 behindSinceMs = 0; ///< When it had last caught up, or as far back as its history can be compared.
     bool wasCaughtUp = false; ///< The former is the case.
+    qint64 fellBehindMs = 0;  ///< When its partitions were last caught up, whoever had them, or 0 if that was not seen.
+    bool hasWaves = false;    ///< The trend and the rates are those of whole waves.
     /// The commits between which the rates were measured. All four are 0 if there are no two.
     qint64 fromMs = 0;
     qint64 toMs = 0;
     double written = 0;
     double read = 0;
+    qint64 batch = 0;                                  ///< If it commits only whole batches, their size.
+    qint64 delayMs = 0;                                ///< If it has been seen to let messages age, by how much.
+    QHash<const PartitionHistory*, qint64> dueMs = {}; ///< When the oldest message of a delayed partition is due.
 
     /// How long a silence of this reader can be ordinary, or -1 if too few of its commits were seen.
     [[nodiscard]] qint64 patienceMs() const;
-    /// The usual time for which messages wait for a commit, or 0.
-    [[nodiscard]] qint64 usualWaitMs() const;
+    /// Whether the partition's batch or delay explains that it has not been committed yet.
+    [[nodiscard]] bool isEarly(const History& history, const PartitionHistory& partition) const;
 };
 
+/// A reader with its commits, but without a trend.
+Reader readerOf(Partitions partitions);
 Reader measureReader(const History& history, const Member* member, Partitions partitions);
 QList<Commit> commitsOf(const Partitions& partitions);
 
+/// Since when Samsa has watched the group without a break.
+qint64 watchedFromMs(const History& history);
 /// Whether a message is certainly waiting.
 bool isWaiting(const History& history, const PartitionHistory& partition);
 /// For how long messages have been waiting without a commit, whatever else happened.

@@ -13,24 +13,62 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 kPassedOverMinMs = 30'000;
-/// A member that was killed keeps its partitions for a session of 45 seconds, counted from after its last commit.
-constexpr qint64 kSilenceMinMs = 52'000;
 /// Without any commit to compare with.
 constexpr qint64 kUnexplainedSilenceMs = 150'000;
 /// Beyond this, neither a timer nor another partition is a likely excuse.
 constexpr qint64 kBeyondDoubtMs = 15 * 60'000;
 
-/// How long the reader's moving partitions have recently left a message uncommitted. A late poll does not add to it.
-qint64 worstDelayMs(const Partitions& moving, qint64 fromMs) {
+/// How long the partition has recently left a message uncommitted, and how often it was committed. A late poll does not
+/// add to the time.
+std::pair<qint64, int> worstDelayMs(const PartitionHistory& partition, qint64 fromMs) {
     qint64 worstMs = 0;
-    for (const auto* each : moving) {
-        const auto& points = each->commits.points;
-        for (qsizetype i = points.size() - 1; i > 0 && points[i].timeMs >= fromMs; --i)
-            if (const qint64 before = points[i - 1].offset; points[i].offset > before) // It may be a marker's.
-                worstMs =
-                    std::max(worstMs, ageMs(*each, std::min(before + 1, points[i].offset - 1), points[i - 1].timeMs));
+    int commits = 0;
+    const auto& points = partition.commits.points;
+    for (qsizetype i = points.size() - 1;
+         i > 0 && points[i].timeMs >= fromMs && points[i - 1].timeMs >= partition.commits.observedFromMs; --i)
+        if (const qint64 before = points[i - 1].offset; points[i].offset > before) { // It may be a marker's.
+            worstMs =
+                std::max(worstMs, ageMs(partition, std::min(before + 1, points[i].offset - 1), points[i - 1].timeMs));
+            ++commits;
+        }
+    return {worstMs, commits};
+}
+
+/// For how long the reader's other work can keep it from a partition. One partition that it keeps serving promptly
+/// shows that every partition gets its turn, however far behind it is in another.
+qint64 excuseMs(const Reader& reader, qint64 fromMs) {
+    constexpr int kServedMin = 3;
+    qint64 worstMs = 0, promptestMs = std::numeric_limits<qint64>::max();
+    for (const auto* each : reader.partitions) {
+        const auto [delayMs, commits] = worstDelayMs(*each, fromMs);
+        worstMs = std::max(worstMs, delayMs);
+        if (commits >= kServedMin)
+            promptestMs = std::min(promptestMs, delayMs);
     }
-    return worstMs;
+    const qint64 delayMs = std::min(worstMs, promptestMs);
+    return std::min(5 * delayMs, std::max(kUnexplainedSilenceMs, delayMs * 5 / 2));
+}
+
+/// For how long messages had been collecting before the reader's only commits. One commit shows no interval, but its
+/// size does, if it left nothing behind.
+qint64 collectedMs(const Reader& reader) {
+    if (reader.commits.isEmpty() || reader.behindSinceMs < reader.commits.last().timeMs)
+        return 0;
+    const Commit& last = reader.commits.last();
+    const Trail& ends = reader.partitions.first()->log.ends;
+    const double written = writeRate(reader.partitions, ends.firstMs(), ends.lastMs());
+    const double read = readRate(reader.partitions, last.beforeMs, last.timeMs);
+    const double ms = written > 0 ? read / written * static_cast<double>(last.timeMs - last.beforeMs) : 0;
+    return static_cast<qint64>(std::min(ms, static_cast<double>(kBeyondDoubtMs)));
+}
+
+/// Whether fewer messages wait in the partition than the reader has just committed in each of its others.
+bool isQuieter(const Reader& reader, const PartitionHistory& partition) {
+    const Commit& last = reader.commits.last();
+    return std::ranges::all_of(reader.partitions, [&](const auto* each) {
+        const double step = each->commits.at(last.timeMs) - each->commits.at(last.beforeMs);
+        return step == 0 || step > static_cast<double>(partition.lag);
+    });
 }
 
 /// Members of one group run the same code, so those that commit show how often the others should.
@@ -46,7 +84,7 @@ qint64 peersPatienceMs(const QList<Reader>& readers) {
 qint64 silenceMs(const History& history, const Reader& reader) {
     qint64 longestMs = 0;
     for (const auto* each : reader.partitions)
-        if (!mayBeOffByOne(history, *each))
+        if (!mayBeOffByOne(history, *each) && !reader.isEarly(history, *each))
             longestMs = std::max(longestMs, stillMs(history, *each));
     return reader.commits.isEmpty() ? longestMs : std::min(longestMs, history.nowMs - reader.commits.last().timeMs);
 }
@@ -58,7 +96,7 @@ bool mayBeOffByOne(const History& history, const PartitionHistory& partition) {
                history.partitions,
                [&](const PartitionHistory& each) {
                    // At first, a single offset has not been counted yet and passes for a marker.
-                   return each.position > 0 && each.clearMs > history.fromMs + kPassedOverMinMs / 2;
+                   return each.position > 0 && each.clearMs > watchedFromMs(history) + kPassedOverMinMs / 2;
                });
 }
 
@@ -73,14 +111,14 @@ QStringList skipCommand(const QString& group, const PartitionHistory& partition)
             QString::number(partition.position)};
 }
 
-void addStuck(Examination& examination, const Partitions& partitions, const QString& sentence,
-              const QString& evidence) {
+Finding* addStuck(Examination& examination, const Partitions& partitions, const QString& sentence,
+                  const QString& evidence) {
     const History& history = examination.history;
     for (const auto* each : partitions)
         examination.explain({each}, Cause::Stuck, Text::tr("stalled"), history.nowMs - uncommittedMs(history, *each));
     Partitions shown = examination.reported(partitions);
     if (shown.isEmpty())
-        return;
+        return nullptr;
     // A member that blocks on one message stops in its other partitions too, but at later messages.
     std::ranges::stable_sort(shown, std::greater(),
                              [&](const auto* each) { return ageMs(*each, each->position, history.nowMs); });
@@ -94,64 +132,67 @@ void addStuck(Examination& examination, const Partitions& partitions, const QStr
                         .arg(format::count(first.position), client::partitionName(first.partition)),
         .figures = {{u"stillMs"_s, lastedMs}, {u"lag"_s, lagOf(shown)}, {u"share"_s, examination.shareOf(shown)}},
         .next = {NextStep::Kind::Message,
-                 Text::tr("Look at the message and at the member's log. Skip the message only if it is the cause."),
+                 Text::tr("Look in the member's log for what it waits for."),
                  {u"group"_s, u"describe"_s, history.group}},
         .sinceMs = history.nowMs - lastedMs,
         .offset = first.position,
         .memberId = first.memberId};
-    if (partitions.size() > 1) {
-        finding.evidence += u' ' + Text::tr("Several partitions stop together if the consumer waits for something "
-                                            "else, such as a database, or if it blocks on a message in one of them.");
-        finding.next.text =
-            Text::tr("Look in the member's log for what it waits for. Skipping helps only if a message is the cause.");
-    }
     if (const auto* member = examination.member(first.memberId))
         finding.evidence += u' ' + Text::tr("Its member is %1 on %2.").arg(examination.nameOf(*member), member->host);
     if (!history.seesTransactions)
         finding.evidence += u' ' + Text::tr("An open transaction would look the same, and this login cannot show one.");
     examination.add(finding, shown);
+    return &examination.findings.last();
+}
+
+void addWaiting(Examination& examination, const Partitions& partitions, const QString& sentence,
+                const QString& evidence) {
+    if (Finding* finding = addStuck(examination, partitions, sentence, evidence))
+        finding->evidence += u' ' + Text::tr("The consumer may be waiting for something else, such as a database, or "
+                                             "may block on a message.");
 }
 
 void findStuckPartitions(Examination& examination, const QList<Reader>& readers) {
     const History& history = examination.history;
-    Partitions passedOver, starved, circling;
+    Partitions passedOver, starved, circling, quiet;
     for (const auto& reader : readers) {
-        const qint64 recentMs = history.nowMs - std::max(kPassedOverMinMs, 3 * reader.usualWaitMs());
-        Partitions moving = reader.partitions;
-        moving.removeIf([&](const auto* each) { return each->commits.stillSinceMs() < recentMs; });
-        const qint64 delayMs = worstDelayMs(moving, recentMs);
-        const qint64 excuseMs = std::min(5 * delayMs, std::max(kUnexplainedSilenceMs, delayMs * 5 / 2));
+        const qint64 recentMs = history.nowMs - std::max(kPassedOverMinMs, 3 * reader.usualWaitMs);
         for (const auto* each : reader.partitions) {
             const qint64 lastedMs = stillMs(history, *each);
             if (each->resets >= 3 && history.nowMs - each->resetMs < kSilenceMinMs && reader.member != nullptr &&
                 each->ownerSinceMs < each->resetMs - kPassedOverMinMs / 2 && each->clearMs < each->resetMs)
                 circling.append(each);
             if (history.isShare || lastedMs < kPassedOverMinMs || each->transactionAt >= 0 ||
-                mayBeOffByOne(history, *each))
+                mayBeOffByOne(history, *each) || reader.isEarly(history, *each))
                 continue;
             const auto meanwhile = std::ranges::count_if(reader.commits, [&](const Commit& commit) {
                 return commit.beforeMs > std::max(history.nowMs - lastedMs + 5000, recentMs);
             });
-            if (meanwhile < 2 || lastedMs < Reader{.commits = commitsOf({each})}.usualWaitMs() * 5 / 2)
+            if (meanwhile < 2 || lastedMs < readerOf({each}).usualWaitMs * 5 / 2)
                 continue;
-            if (lastedMs >= excuseMs)
+            if (lastedMs >= excuseMs(reader, recentMs))
                 passedOver.append(each);
             else if (lastedMs >= kBeyondDoubtMs)
                 starved.append(each);
+            if (isQuieter(reader, *each))
+                quiet.append(each);
         }
     }
     if (!passedOver.isEmpty())
-        addStuck(examination, passedOver,
-                 passedOver.size() == 1 ? Text::tr("The group is stuck on one message in %1.")
-                                        : Text::tr("The group is stuck in %1."),
-                 Text::tr("The offset has not moved for %1, while the same member keeps up in other partitions."));
+        addWaiting(examination, passedOver, Text::tr("The group is stuck in %1."),
+                   Text::tr("The offset has not moved for %1, while the same member keeps up in other partitions."));
     else if (!starved.isEmpty())
-        addStuck(examination, starved, Text::tr("The group may be stuck on one message in %1."),
-                 Text::tr("The offset has not moved for %1. The same member is still working through other "
-                          "partitions, which may also be the reason."));
-    // Only here is the member known to be alive and well, which points to the message.
-    if (passedOver.size() == 1 && !examination.reported(passedOver).isEmpty())
-        examination.findings.last().next.command = skipCommand(history.group, *passedOver.first());
+        addWaiting(examination, starved, Text::tr("The group may be stuck in %1."),
+                   Text::tr("The offset has not moved for %1. The same member is still working through other "
+                            "partitions, which may also be the reason."));
+    if (const Partitions shown = examination.reported(passedOver);
+        !shown.isEmpty() && std::ranges::all_of(shown, [&](const auto* each) { return quiet.contains(each); }))
+        examination.add({.cause = Cause::Harmless,
+                         .sentence = Text::tr("The consumer may also be waiting for more messages before it commits."),
+                         .evidence = Text::tr("A sink connector commits a partition only when its file is full, so a "
+                                              "quiet partition waits while a busy one moves."),
+                         .figures = {{u"reason"_s, u"commits-batches"_s}}},
+                        shown);
 
     circling = examination.explain(circling, Cause::Stuck, Text::tr("going in circles"));
     if (circling.isEmpty())
@@ -175,7 +216,12 @@ qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers) {
     if (const qint64 ownMs = reader.patienceMs(); ownMs >= 0)
         return std::max(kSilenceMinMs, ownMs);
     const qint64 peersMs = peersPatienceMs(readers);
-    return std::max({kSilenceMinMs, peersMs < 0 ? kUnexplainedSilenceMs : peersMs, reader.usualWaitMs() * 5 / 2});
+    if (peersMs >= 0)
+        return std::max({kSilenceMinMs, peersMs, reader.usualWaitMs * 5 / 2});
+    qint64 intervalMs = std::max(reader.usualWaitMs, collectedMs(reader));
+    for (const auto& peer : readers)
+        intervalMs = std::max({intervalMs, peer.usualWaitMs, collectedMs(peer)});
+    return std::max(kUnexplainedSilenceMs, intervalMs * 5 / 2);
 }
 
 void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
@@ -193,15 +239,14 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
                 silent.append(&reader);
         }
     const bool isWholeGroup = silent.size() > 1 && silent.size() == readers.size();
+    const bool isStatic = !silent.isEmpty() && !silent.first()->member->instanceId.isEmpty();
     if (isWholeGroup)
-        addStuck(examination, stuck, Text::tr("All members are stuck, in %1."), Text::tr("None has committed for %1."));
+        addWaiting(examination, stuck, Text::tr("All members are stuck, in %1."),
+                   Text::tr("None has committed for %1."));
     else if (!stuck.isEmpty())
-        addStuck(examination, stuck,
-                 !silent.isEmpty() && !silent.first()->member->instanceId.isEmpty()
-                     ? Text::tr("A member may be stuck in %1.")
-                 : stuck.size() == 1 ? Text::tr("The group is stuck on one message in %1.")
-                                     : Text::tr("The group is stuck in %1."),
-                 Text::tr("The member has committed nothing for %1, but Kafka still counts it as alive."));
+        addWaiting(examination, stuck,
+                   isStatic ? Text::tr("A member may be stuck in %1.") : Text::tr("The group is stuck in %1."),
+                   Text::tr("The member has committed nothing for %1, but Kafka still counts it as alive."));
     if (silent.isEmpty())
         return;
 
@@ -210,7 +255,7 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
     // Static members usually have sessions of several minutes, so that a restart causes no rebalance.
     if (!reader.member->instanceId.isEmpty() && lastedMs < kBeyondDoubtMs)
         examination.add({.cause = Cause::NoMembers,
-                         .sentence = Text::tr("Or %1 is no longer running.").arg(reader.name),
+                         .sentence = Text::tr("%1 may also have stopped running.").arg(reader.name),
                          .evidence = Text::tr("A static member keeps its partitions until its session times out."),
                          .next = {NextStep::Kind::Member, Text::tr("Check whether its process is running.")},
                          .memberId = reader.member->id},
@@ -222,14 +267,14 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
         if (lastedMs >= kUnexplainedSilenceMs)
             return;
         other.cause = Cause::SlowMember;
-        other.sentence =
-            Text::tr("Or %1 is so slow that one batch takes longer than %2.").arg(reader.name, spanText(lastedMs));
+        other.sentence = Text::tr("%1 may also be so slow that one batch takes longer than %2.")
+                             .arg(reader.name, spanText(lastedMs));
         other.evidence = Text::tr("The other members commit regularly, but Samsa has not yet seen this one do so.");
     } else {
         if (lastedMs >= kBeyondDoubtMs)
             return;
         other.cause = Cause::Harmless;
-        other.sentence = Text::tr("Or it commits less often than every %1.").arg(spanText(lastedMs));
+        other.sentence = Text::tr("The group may also commit less often than every %1.").arg(spanText(lastedMs));
         other.evidence = Text::tr("Samsa has not yet seen how often this group commits.");
     }
     other.next.text = Text::tr("Keep watching. A commit would settle it.");

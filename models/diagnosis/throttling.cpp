@@ -18,7 +18,7 @@ constexpr double kThrottledShareMin = 0.3;
 /// What a consumer fetches of one partition by default. The broker then mutes it until the average fits the quota.
 constexpr double kFetchBytes = 1 << 20;
 
-/// What the members with one client ID fetch from one broker, in bytes.
+/// What the members under one quota fetch from one broker, in bytes.
 struct Fetching {
     Partitions partitions;
     Partitions behind;
@@ -28,6 +28,8 @@ struct Fetching {
     double lowPerSecond = 0;
     double highPerSecond = 0;
     bool isMeasured = true;
+    /// Over the whole time, without regard to commits. It is a fair measure where many members share a quota.
+    double overallPerSecond = 0;
     qint64 stillMs = 0;
 };
 
@@ -36,6 +38,7 @@ void addFetching(const History& history, const Reader& reader, const PartitionHi
     const qint64 fromMs = std::max(partition->ownerSinceMs, history.nowMs - 120'000);
     fetching.partitions.append(partition);
     fetching.neededPerSecond += size * writeRate({partition}, fromMs, history.nowMs);
+    fetching.overallPerSecond += size * readRate({partition}, fromMs, history.nowMs);
     fetching.backlog += size * static_cast<double>(partition->lag);
     const bool isBehind = reader.trend == Trend::Growing || (reader.trend > Trend::CommitsRarely &&
                                                              history.nowMs - reader.behindSinceMs >= kThrottledMinMs);
@@ -65,7 +68,8 @@ std::optional<QuotaFit> fitOf(const FetchQuota& quota, const Fetching& fetching)
         const double pauseMs = 2000 * kFetchBytes * static_cast<double>(fetching.partitions.size()) / limit;
         if (static_cast<double>(fetching.stillMs) > pauseMs)
             return std::nullopt;
-        return quota.user.isEmpty() ? QuotaFit::Close : QuotaFit::Loose;
+        const bool isNearLimit = fetching.overallPerSecond >= limit / 2 && fetching.overallPerSecond <= 1.3 * limit;
+        return quota.user.isEmpty() || isNearLimit ? QuotaFit::Close : QuotaFit::Loose;
     }
     const auto isWithin = [&](double low, double high) {
         return fetching.highPerSecond >= low * limit && fetching.lowPerSecond <= high * limit;
@@ -80,7 +84,8 @@ std::optional<QuotaFit> fitOf(const FetchQuota& quota, const Fetching& fetching)
 Finding quotaFinding(const FetchQuota& quota, const QString& evidence) {
     Finding finding{
         .cause = Cause::Throttled,
-        .sentence = Text::tr("A quota may be throttling the client %1.").arg(quota.clientId),
+        .sentence = quota.isShared ? Text::tr("A quota may be throttling the group's consumers.")
+                                   : Text::tr("A quota may be throttling the client %1.").arg(quota.clientId),
         .evidence = evidence,
         .next = {NextStep::Kind::Quota,
                  Text::tr("Raise the quota. The client's metric fetch-throttle-time-avg confirms throttling."),
@@ -94,14 +99,16 @@ Finding quotaFinding(const FetchQuota& quota, const QString& evidence) {
 
 Finding byteQuotaFinding(const FetchQuota& quota, int broker, const Fetching& fetching) {
     const double measured = (fetching.lowPerSecond + fetching.highPerSecond) / 2;
-    const QString limit = Text::tr("The quota for %1 allows %2 from each broker.")
+    const QString limit = (quota.isShared ? Text::tr("The quota for %1 allows %2 from each broker, for all of that "
+                                                     "user's clients together.")
+                                          : Text::tr("The quota for %1 allows %2 from each broker."))
                               .arg(quota.entity, format::byteRate(quota.bytesPerSecond));
     const QString load =
         fetching.isMeasured
-            ? Text::tr("The client reads about %1 from broker %2, where %3 are written.")
+            ? Text::tr("The consumers read about %1 from broker %2, where %3 are written.")
                   .arg(format::byteRate(measured), QString::number(broker), format::byteRate(fetching.neededPerSecond))
-            : Text::tr("On broker %1, %2 are waiting and %3 are written. The client has committed too rarely to "
-                       "measure its rate, as happens in the long pauses of throttling.")
+            : Text::tr("On broker %1, %2 are waiting and %3 are written. The consumers have committed too rarely to "
+                       "measure their rate, as happens in the long pauses of throttling.")
                   .arg(QString::number(broker), format::bytes(static_cast<qint64>(fetching.backlog)),
                        format::byteRate(fetching.neededPerSecond));
     Finding finding = quotaFinding(quota, limit + u' ' + load);
@@ -112,11 +119,22 @@ Finding byteQuotaFinding(const FetchQuota& quota, int broker, const Fetching& fe
     return finding;
 }
 
-QMap<int, Fetching> fetchingOf(const History& history, const QList<Reader>& readers, const QString& clientId) {
+/// The client IDs whose fetches count against this quota.
+QStringList clientsUnder(const History& history, const FetchQuota& quota) {
+    if (!quota.isShared)
+        return {quota.clientId};
+    QStringList clients;
+    for (const auto& each : history.quotas)
+        if (each.entity == quota.entity && each.bytesPerSecond == quota.bytesPerSecond)
+            clients.append(each.clientId);
+    return clients;
+}
+
+QMap<int, Fetching> fetchingOf(const History& history, const QList<Reader>& readers, const QStringList& clients) {
     QMap<int, Fetching> byBroker;
-    const bool isShared = history.isShare && std::ranges::count(history.members, clientId, &Member::clientId) > 0;
+    // The members of a share group have one reader together.
     for (const auto& reader : readers)
-        if (isShared || (reader.member != nullptr && reader.member->clientId == clientId))
+        if (history.isShare || (reader.member != nullptr && clients.contains(reader.member->clientId)))
             for (const auto* partition : reader.partitions)
                 addFetching(history, reader, partition, byBroker[partition->log.leader.broker]);
     return byBroker;
@@ -144,7 +162,9 @@ void findThrottling(Examination& examination, const QList<Reader>& readers, Quot
                 known->partitions.append(each->partition);
     };
     for (const auto& quota : history.quotas) {
-        const auto byBroker = fetchingOf(history, readers, quota.clientId);
+        const QStringList clients = clientsUnder(history, quota);
+        const bool isJudged = clients.first() != quota.clientId;
+        const auto byBroker = isJudged ? QMap<int, Fetching>() : fetchingOf(history, readers, clients);
         for (const auto& [broker, fetching] : byBroker.asKeyValueRange())
             if (fitOf(quota, fetching) == fit)
                 report(fetching.behind, byteQuotaFinding(quota, broker, fetching),

@@ -59,8 +59,9 @@ Partitions laggingOf(const Examination& examination, const Readers& readers) {
     for (const auto* reader : readers) {
         const Partitions waiting = examination.waiting(reader->partitions);
         Partitions late = waiting;
+        const qint64 committedMs = reader->commits.isEmpty() ? reader->toMs : reader->commits.last().timeMs;
         late.removeIf([&](const auto* each) {
-            return each->commits.last() >= static_cast<qint64>(each->log.ends.at(reader->toMs - 3000));
+            return each->commits.last() >= static_cast<qint64>(each->log.ends.at(committedMs - 3000));
         });
         lagging += late.isEmpty() ? waiting : late;
     }
@@ -101,7 +102,7 @@ Comparison compare(const Reader& reader, const QList<Reader>& readers) {
             keepsUp(peer) && peer.wasCaughtUp && peer.behindSinceMs > (reader.fromMs + reader.toMs) / 2;
         const double rate = isUpToDate ? writeRate(shared, reader.fromMs, reader.toMs)
                                        : std::min(readSince(peer, shared, reader.fromMs),
-                                                  readSince(peer, shared, reader.toMs - 20'000 - peer.usualWaitMs()));
+                                                  readSince(peer, shared, reader.toMs - 20'000 - peer.usualWaitMs));
         if (sharedTopics != topics || rate <= 0)
             continue;
         ++peers;
@@ -140,8 +141,14 @@ QList<HotPartition> hotPartitionsOf(const Examination& examination, const Reader
 }
 
 qint64 behindSinceMs(const Readers& readers) {
-    const auto* first = std::ranges::min(readers, {}, &Reader::behindSinceMs);
-    return first->wasCaughtUp ? first->behindSinceMs : 0;
+    return std::ranges::min(readers, {}, &Reader::fellBehindMs)->fellBehindMs;
+}
+
+/// Says how much of the lag these readers hold.
+QString shareText(const Examination& examination, const Readers& readers) {
+    const QString share = format::percent(examination.shareOf(examination.reported(partitionsOf(readers))));
+    return (readers.size() == 1 ? Text::tr("It holds %1 of the lag.") : Text::tr("They hold %1 of the lag."))
+        .arg(share);
 }
 
 void addSlowMembers(Examination& examination, Readers slow, const QList<Reader>& readers, bool isProven) {
@@ -159,16 +166,18 @@ void addSlowMembers(Examination& examination, Readers slow, const QList<Reader>&
     const Reader& worst = *slow.first();
     const double share = examination.shareOf(examination.reported(partitionsOf(slow)));
     const double peersRead = compare(worst, readers).peersRead;
-    const QString sentence = !isProven ? Text::tr("Or %1, with %2 of the lag, is slower than the other members.")
-                             : slow.size() == 1
-                                 ? Text::tr("%1 is slower than the other members, and holds %2 of the lag.")
-                                 : Text::tr("%1 are slower than the other members, and hold %2 of the lag.");
+    QString sentence = Text::tr("%1 may also be slower than the other members.").arg(someNames(names));
+    if (isProven)
+        sentence = (slow.size() == 1 ? Text::tr("%1 is slower than the other members.")
+                                     : Text::tr("%1 are slower than the other members."))
+                       .arg(someNames(names)) +
+                   u' ' + shareText(examination, slow);
     QString evidence = Text::tr("%1 on %2 reads %3, while %4 are written to its partitions.")
                            .arg(worst.name, worst.member->host, format::rate(worst.read), format::rate(worst.written));
     evidence += u' ' + (peersRead > 0 ? Text::tr("Other members read %1 each.").arg(format::rate(peersRead))
                                       : Text::tr("The others have less to read, so their speed is not known."));
     examination.add({.cause = Cause::SlowMember,
-                     .sentence = sentence.arg(someNames(names), format::percent(share)),
+                     .sentence = sentence,
                      .evidence = evidence,
                      .figures = {{u"host"_s, worst.member->host},
                                  {u"clientId"_s, worst.member->clientId},
@@ -177,8 +186,7 @@ void addSlowMembers(Examination& examination, Readers slow, const QList<Reader>&
                                  {u"writtenPerSecond"_s, worst.written},
                                  {u"othersReadPerSecond"_s, peersRead > 0 ? QJsonValue(peersRead) : QJsonValue()}},
                      .next = {NextStep::Kind::Member,
-                              Text::tr("Check that member's host and log. If it is stopped, the others take over its "
-                                       "partitions."),
+                              Text::tr("Check that member's host and log."),
                               {u"group"_s, u"describe"_s, examination.history.group}},
                      .sinceMs = behindSinceMs(slow),
                      .memberId = worst.member->id},
@@ -226,6 +234,16 @@ void addHotPartitions(Examination& examination, const Readers& owners, const QLi
     examination.add(finding, shown);
 }
 
+QString addConsumersText(qint64 members, qint64 needed) {
+    static constexpr std::array kAddOne{QT_TRANSLATE_NOOP("Diagnosis", "Add a second consumer."),
+                                        QT_TRANSLATE_NOOP("Diagnosis", "Add a third consumer."),
+                                        QT_TRANSLATE_NOOP("Diagnosis", "Add a fourth consumer."),
+                                        QT_TRANSLATE_NOOP("Diagnosis", "Add a fifth consumer.")};
+    if (needed == members + 1 && members <= std::ssize(kAddOne))
+        return Text::tr(kAddOne.at(static_cast<std::size_t>(members - 1)));
+    return Text::tr("Run %1 consumers instead of %2.").arg(format::count(needed), format::count(members));
+}
+
 /// Says how many members would keep up, and whether the partitions allow that many.
 NextStep moreMembers(const Examination& examination, const Readers& behind, const Partitions& load,
                      QJsonObject& figures) {
@@ -252,10 +270,7 @@ NextStep moreMembers(const Examination& examination, const Readers& behind, cons
     figures.insert(u"membersNeeded"_s, needed);
     figures.insert(u"partitions"_s, partitions);
     if (history.isShare || needed <= partitions)
-        return {.text = Text::tr("Add %Ln member(s), which makes %1. The partitions allow that.", nullptr,
-                                 plural(needed - members))
-                            .arg(format::count(needed)),
-                .command = {u"group"_s, u"describe"_s, history.group}};
+        return {.text = addConsumersText(members, needed), .command = {u"group"_s, u"describe"_s, history.group}};
     return {NextStep::Kind::AddPartitions,
             Text::tr("It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add "
                      "partitions, which moves keys to other partitions.",
@@ -297,7 +312,7 @@ void addSurge(Examination& examination, const Readers& behind, const QList<Reade
                     .sentence = Text::tr("Producers write %1 times as much as before.")
                                     .arg(QLocale().toString(surge.now / surge.before, 'f', 1)),
                     .evidence = Text::tr("Since about %1 they write %2, after %3 in the %4 before.")
-                                    .arg(format::clock(surge.sinceMs, false), format::rate(surge.now),
+                                    .arg(momentText(surge.sinceMs, examination.history.nowMs), format::rate(surge.now),
                                          format::rate(surge.before), spanText(surge.baselineMs)),
                     .figures = {{u"writtenPerSecond"_s, surge.now},
                                 {u"earlierWrittenPerSecond"_s, surge.before},
@@ -308,7 +323,6 @@ void addSurge(Examination& examination, const Readers& behind, const QList<Reade
                                     : Text::tr("The group reads %1, which would not have been enough before either."))
                                    .arg(format::rate(read));
     finding.next = moreMembers(examination, behind, load, finding.figures);
-    finding.next.text = Text::tr("Find out whether the rise will last.") + u' ' + finding.next.text;
     if (finding.next.kind == NextStep::Kind::None)
         finding.next.kind = NextStep::Kind::Topic;
     examination.add(finding, shown);
@@ -324,16 +338,15 @@ void addTooSlow(Examination& examination, const Readers& behind, bool othersKeep
     for (const auto* each : behind)
         names.append(each->name);
     const double read = sumOf(behind, &Reader::read), written = sumOf(behind, &Reader::written);
-    Finding finding{
-        .cause = Cause::TooSlow,
-        .sentence = othersKeepUp
-                        ? Text::tr("The group has too few members: the share of %1 is too large.").arg(someNames(names))
-                        : Text::tr("The group reads more slowly than messages arrive."),
-        .evidence = (othersKeepUp ? Text::tr("In that share, %1 are written and %2 are read.")
-                                  : Text::tr("Producers write %1, and all members together read %2."))
-                        .arg(format::rate(written), format::rate(read)),
-        .figures = {{u"writtenPerSecond"_s, written}, {u"readPerSecond"_s, read}},
-        .sinceMs = sinceMs};
+    Finding finding{.cause = Cause::TooSlow,
+                    .sentence = othersKeepUp ? Text::tr("%1 can't keep up.").arg(someNames(names)) + u' ' +
+                                                   shareText(examination, behind)
+                                             : Text::tr("The group reads more slowly than messages arrive."),
+                    .evidence = (othersKeepUp ? Text::tr("In those partitions, %1 are written and %2 are read.")
+                                              : Text::tr("Producers write %1, and all members together read %2."))
+                                    .arg(format::rate(written), format::rate(read)),
+                    .figures = {{u"writtenPerSecond"_s, written}, {u"readPerSecond"_s, read}},
+                    .sinceMs = sinceMs};
     if (const double earlier = earlierReadRate(partitionsOf(behind), sinceMs); earlier > 1.3 * read) {
         finding.evidence +=
             u' ' + Text::tr("They read %1 before, so something has slowed them down.").arg(format::rate(earlier));
@@ -357,10 +370,10 @@ void findBottlenecks(Examination& examination, const QList<Reader>& readers) {
     // Members fall behind one after the other, and the first of them must not get the blame.
     const bool awaitsPeers = std::ranges::any_of(readers, [&](const Reader& each) {
         return each.trend == Trend::Unclear &&
-               examination.history.nowMs - each.behindSinceMs < kPeersAwaitedMs + 2 * each.usualWaitMs();
+               examination.history.nowMs - each.behindSinceMs < kPeersAwaitedMs + 2 * each.usualWaitMs;
     });
     for (const auto& reader : readers) {
-        if (awaitsPeers && reader.toMs - reader.behindSinceMs < kPeersAwaitedMs + 2 * reader.usualWaitMs())
+        if (awaitsPeers && reader.toMs - reader.behindSinceMs < kPeersAwaitedMs + 2 * reader.usualWaitMs)
             continue;
         if (reader.trend != Trend::Falling && reader.trend != Trend::Growing)
             continue;
@@ -399,7 +412,9 @@ void findBottlenecks(Examination& examination, const QList<Reader>& readers) {
         return;
 
     overloaded += overloadedAnyway;
-    const auto surge = findSurge(loadOf(examination, growing), examination.history.nowMs);
+    // The rise of one wave among many is no surge.
+    const bool hasWaves = std::ranges::any_of(growing, &Reader::hasWaves);
+    const auto surge = hasWaves ? std::nullopt : findSurge(loadOf(examination, growing), examination.history.nowMs);
     const bool wasEnough =
         surge && !overloaded.isEmpty() &&
         sumOf(overloaded, &Reader::read) >= 0.9 * sumOf(overloaded, &Reader::written) * surge->before / surge->now;

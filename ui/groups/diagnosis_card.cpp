@@ -42,13 +42,18 @@ QString stepButtonText(const Finding& finding) {
     return {};
 }
 
+QString otherCauseText(const Finding& finding) {
+    return QStringList{finding.sentence, finding.evidence, finding.next.text}.join(u' ').simplified();
+}
+
 QString lagTrendText(const Diagnosis& diagnosis) {
     const auto& certainty = diagnosis.lag.certainty;
     if (certainty.kind == models::Certainty::Kind::Stale)
         return DiagnosisCard::tr("as of %1").arg(models::format::clock(certainty.sinceMs, false));
     // The lag of a healthy group rises and falls between commits, which is no trend.
+    const auto cause = diagnosis.progress().cause;
     if (diagnosis.lag.value <= 0 || diagnosis.writtenPerSecond < 0 || diagnosis.readPerSecond < 0 ||
-        diagnosis.cause() == models::diagnosis::Cause::None || diagnosis.cause() == models::diagnosis::Cause::Unknown)
+        cause == models::diagnosis::Cause::None || cause == models::diagnosis::Cause::Unknown)
         return DiagnosisCard::tr("unread messages");
     const double growth = diagnosis.writtenPerSecond - diagnosis.readPerSecond;
     if (std::abs(growth) < 0.05)
@@ -129,8 +134,12 @@ void DiagnosisCard::addStepRow() {
         if (index < m_findings.size())
             emit stepChosen(Finding(m_findings[index]));
     });
-    const StepRow step{row, wrappedLabel(row, theme::Face::Medium, theme::Ink::Primary),
-                       new widgets::Button(action, theme::ButtonKind::Normal, row)};
+    const bool isFirst = m_steps.isEmpty();
+    const StepRow step{
+        row,
+        isFirst ? wrappedLabel(row, theme::Face::Medium, theme::Ink::Primary)
+                : wrappedLabel(row, theme::Face::Small, theme::Ink::Secondary),
+        new widgets::Button(action, isFirst ? theme::ButtonKind::Normal : theme::ButtonKind::Quiet, row)};
     auto* layout = new QHBoxLayout(row);
     layout->setContentsMargins({});
     layout->addWidget(step.text, 1);
@@ -140,27 +149,21 @@ void DiagnosisCard::addStepRow() {
 }
 
 void DiagnosisCard::showDiagnosis(const Diagnosis& diagnosis) {
-    m_findings.clear();
-    for (const auto& finding : diagnosis.findings) // Two causes may call for the same step.
-        if (m_findings.isEmpty() || m_findings.last().next != finding.next ||
-            m_findings.last().broker != finding.broker)
-            m_findings.append(finding);
+    m_findings = QList{diagnosis.first()} + diagnosis.otherCauses();
     m_headline->setText(diagnosis.headline());
-    QStringList evidence;
-    for (const auto& finding : diagnosis.findings)
-        evidence.append(finding.evidence);
-    m_evidence->setText(evidence.join(u' ').trimmed());
+    m_evidence->setText(diagnosis.first().evidence);
     m_evidence->setVisible(!m_evidence->text().isEmpty());
     while (m_steps.size() < m_findings.size())
         addStepRow();
     for (qsizetype i = 0; i < m_steps.size(); ++i) {
         const Finding finding = m_findings.value(i);
         const QString button = stepButtonText(finding);
-        m_steps[i].text->setText(finding.next.text);
+        const QString text = i == 0 ? finding.next.text : otherCauseText(finding);
+        m_steps[i].text->setText(text);
         m_steps[i].button->setVisible(!button.isEmpty());
         if (!button.isEmpty())
             m_steps[i].button->action()->setText(button);
-        m_steps[i].row->setVisible(!button.isEmpty() || !finding.next.text.isEmpty());
+        m_steps[i].row->setVisible(i < m_findings.size() && (!button.isEmpty() || !text.isEmpty()));
     }
     const auto& lag = diagnosis.lag;
     const bool isStale = lag.certainty.kind == models::Certainty::Kind::Stale; // The line below says so.

@@ -44,7 +44,7 @@ private:
     QHBoxLayout* m_figures;
     widgets::PlainLabel* m_headline;
     widgets::PlainLabel* m_evidence;
-    QList<StepRow> m_steps; ///< One for each of m_findings. Those that are left over are hidden.
+    QList<StepRow> m_steps; ///< One for each of m_findings: the next step, then the other causes. The rest are hidden.
     FigureLabels m_lag, m_catchUp, m_expiry;
     QList<models::diagnosis::Finding> m_findings;
 };

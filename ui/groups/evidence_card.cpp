@@ -142,8 +142,9 @@ void EvidenceCard::showFailure(const models::Error& error) {
 }
 
 void EvidenceCard::showParts(bool ofMessage) {
-    for (auto* part : std::initializer_list<QWidget*>{m_skip, m_plainValue, m_fields, m_footer})
+    for (auto* part : std::initializer_list<QWidget*>{m_plainValue, m_fields, m_footer})
         part->setVisible(ofMessage);
+    m_skip->hide();
     m_keys->setVisible(!ofMessage);
     m_stack->showContent();
 }
@@ -155,7 +156,7 @@ void EvidenceCard::showKeys(const models::client::TopicPartition& partition, con
     showParts(false);
 }
 
-void EvidenceCard::showMessage(const models::messages::StuckMessage& message, bool canSkip) {
+void EvidenceCard::showMessage(const models::messages::StuckMessage& message) {
     namespace format = models::format;
     m_message = message;
     const auto& record = message.record;
@@ -170,7 +171,6 @@ void EvidenceCard::showMessage(const models::messages::StuckMessage& message, bo
         headlines.append(each.headline);
     m_callout->set(headlines.join(u' '), found.isEmpty() ? message.difference.summary : found.first().usual);
     showParts(true);
-    m_skip->setVisible(canSkip);
     m_footer->setVisible(found.isEmpty() && message.difference.laterOffset < 0 &&
                          message.difference.previousOffset < 0);
     const bool isWithheld = models::messages::isWithheld(record);
@@ -185,6 +185,10 @@ void EvidenceCard::showMessage(const models::messages::StuckMessage& message, bo
                 ? message.value.root.text.left(kPlainValueLengthMax)
                 : models::serdes::preview(*record.value, models::serdes::Format::Automatic, kPlainValueLengthMax)));
     fillFields();
+}
+
+void EvidenceCard::offerSkip(bool isOffered) {
+    m_skip->setVisible(isOffered);
 }
 
 void EvidenceCard::fillFields() {

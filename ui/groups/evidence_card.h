@@ -28,7 +28,9 @@ public:
 
     void showLoading();
     void showFailure(const models::Error& error);
-    void showMessage(const models::messages::StuckMessage& message, bool canSkip);
+    void showMessage(const models::messages::StuckMessage& message);
+    /// Shows *Skip it…* beside the message. Call it after showMessage().
+    void offerSkip(bool isOffered);
     void showKeys(const models::client::TopicPartition& partition, const models::messages::HotKeys& keys);
 
 protected:

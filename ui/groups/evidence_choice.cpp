@@ -41,7 +41,7 @@ EvidenceRequest EvidenceChoice::choose(const models::session::Group& group,
                            known.offset == each.position() ? known : Wait{each.position(), diagnosis.takenMs});
         }
     m_passed.removeIf([this](const auto& passed) { return m_waits.value(passed.partition).offset != passed.offset; });
-    const auto& named = diagnosis.first().partitions;
+    const auto& named = diagnosis.progress().partitions;
     EvidenceRequest best;
     std::tuple<bool, bool, bool, bool, bool, bool, qint64> bestRank;
     for (const auto& each : group.partitions) {

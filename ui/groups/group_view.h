@@ -76,6 +76,7 @@ private:
     void openMessages(const models::client::TopicPartition& partition);
     [[nodiscard]] const models::client::GroupMember* selectedMember() const;
     void chooseEvidence();
+    void showBlame();
     void readEvidence();
     [[nodiscard]] models::messages::EvidenceSource evidenceSource() const;
 
@@ -108,6 +109,8 @@ private:
     EvidenceRequest m_evidence;
     qint64 m_messageOffset = -1; ///< Of the message that is shown. Markers may lie between it and the group's offset.
     quint64 m_readings = 0;      ///< Only the answer to the newest one is shown.
+    bool m_isMessageOdd = false; ///< It differs from the messages before it.
+    bool m_isNeighborOdd = false;
     bool m_hasChosenPartition = false; ///< The table selects its first row by itself when it gets the focus.
     bool m_hidesMemberLag = false;
 };

@@ -150,11 +150,24 @@ void GroupView::chooseEvidence() {
                                                selected.size() == 1 ? std::optional(selected.first()) : std::nullopt);
     if (std::exchange(m_evidence, request) != request)
         readEvidence();
-    const auto* verdict = m_diagnosis.verdictOf(request.partition);
-    m_evidenceCard->setTitle(request.kind == EvidenceKind::Keys ? tr("The keys that fill it")
-                             : verdict != nullptr && verdict->cause == models::diagnosis::Cause::Stuck
-                                 ? tr("The message it is stuck on")
-                                 : tr("The first unread message"));
+    showBlame();
+}
+
+/// A skip loses a message, so the card offers one only where that message is the likely cause.
+void GroupView::showBlame() {
+    const auto crashesHere = [this](const models::diagnosis::Finding& finding) {
+        return finding.crashesAtMessage && finding.partitions.first() == m_evidence.partition;
+    };
+    const bool causesCrashes = !m_isNeighborOdd && std::ranges::any_of(m_diagnosis.findings, crashesHere);
+    const bool isSuspect = m_messageOffset >= 0 && (m_isMessageOdd || causesCrashes);
+    m_evidenceCard->offerSkip(isSuspect && protocolOf(group()) != u"share");
+    const auto* verdict = m_diagnosis.verdictOf(m_evidence.partition);
+    if (m_evidence.kind == EvidenceKind::Keys)
+        m_evidenceCard->setTitle(tr("The keys that fill it"));
+    else if (isSuspect && verdict != nullptr && verdict->cause == models::diagnosis::Cause::Stuck)
+        m_evidenceCard->setTitle(tr("The message it is stuck on"));
+    else
+        m_evidenceCard->setTitle(tr("The first unread message"));
 }
 
 /// The messages are decoded as the topic's Messages tab was told to decode them.
@@ -205,7 +218,10 @@ void GroupView::readEvidence() {
                 return;
         }
         m_messageOffset = message->record.offset;
-        m_evidenceCard->showMessage(*message, protocolOf(group()) != u"share");
+        m_isMessageOdd = !difference.found.isEmpty();
+        m_isNeighborOdd = difference.previousOffset >= 0 || difference.laterOffset >= 0;
+        m_evidenceCard->showMessage(*message);
+        showBlame();
         refreshActions();
     };
     models::task::run(

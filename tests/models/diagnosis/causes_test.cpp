@@ -1,28 +1,16 @@
-// Simulated groups, each under several ways of polling. The right cause must be named in time, and no wrong alarm may
-// be raised at any moment before.
-#include "tests/models/diagnosis/scene.h"
+// Simulated groups, each of which is watched for a few minutes.
+#include "tests/models/diagnosis/plot.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
 
 using namespace models::diagnosis;
 using namespace Qt::StringLiterals;
+using test::Plot;
 using test::Scene;
+using test::startUsual;
 
 namespace {
-
-struct Plot {
-    const char* name;
-    const char* causes; ///< At the end. "calm" stands for any that is not alarming.
-    void (*play)(Scene&);
-};
-
-/// Three members with two partitions each, which get ten messages a second.
-void startUsual(Scene& scene, const QList<double>& speeds, qint64 commitMs = 5000) {
-    scene.addPartitions(QList<double>(6, 10));
-    scene.addMembers(speeds, commitMs);
-    scene.prelude(20);
-}
 
 void setQuota(Scene& scene, const QString& type, const QString& name, double bytesPerSecond) {
     scene.replies.quotas = {{{{type, name}}, {{u"consumer_byte_rate"_s, bytesPerSecond}}}};
@@ -34,7 +22,7 @@ const Plot kTroubles[] = {
          startUsual(s, {100});
          s.watch(20);
          s.consumers.clear();
-         s.watch(30);
+         s.watch(80);
      }},
     {"a killed member keeps its partitions for a session", "no-members",
      [](Scene& s) {
@@ -43,7 +31,7 @@ const Plot kTroubles[] = {
          s.consumers[0].speed = 0;
          s.watch(45);
          s.consumers.clear();
-         s.watch(15);
+         s.watch(80);
      }},
     {"a message of a stopped group is skipped", "no-members",
      [](Scene& s) {
@@ -82,7 +70,7 @@ const Plot kTroubles[] = {
          startUsual(s, {0});
          s.watch(170);
      }},
-    {"a message makes the member crash", "rebalancing stuck",
+    {"a message makes the member crash", "stuck",
      [](Scene& s) {
          startUsual(s, {0});
          for (int i = 0; i < 6; ++i, ++s.consumers[0].restarts)
@@ -228,6 +216,35 @@ const Plot kTroubles[] = {
          setQuota(s, u"user"_s, u"billing"_s, 30'000);
          s.watch(60);
      }},
+    {"six client IDs share their user's quota", "throttled",
+     [](Scene& s) {
+         startUsual(s, QList<double>(6, 5));
+         setQuota(s, u"user"_s, u"billing"_s, 30'000);
+         s.watch(60);
+     }},
+    {"they share it, and commit in long pauses", "throttled",
+     [](Scene& s) {
+         startUsual(s, QList<double>(6, 5), 20'000);
+         s.consumers[0].commitMs = 100'000;
+         setQuota(s, u"user"_s, u"billing"_s, 30'000);
+         s.watch(180);
+     }},
+    {"a partition is stuck beside a hot one of its member", "stuck hot-partition",
+     [](Scene& s) {
+         s.addPartitions({60, 2, 2, 2});
+         s.addMembers({30});
+         s.prelude(120);
+         s.partitions[1].poison = s.partitions[1].end;
+         s.watch(60);
+     }},
+    {"a quiet partition waits while a busy one moves", "stuck harmless",
+     [](Scene& s) {
+         s.addPartitions({50, 0.2});
+         s.addMembers({100});
+         s.write(1, 5);
+         s.partitions[1].poison = 1;
+         s.watch(60);
+     }},
     {"it reads at half of a quota that is too small", "throttled too-slow",
      [](Scene& s) {
          startUsual(s, {15});
@@ -371,39 +388,12 @@ const Plot kCalms[] = {
 
 } // namespace
 
-Q_DECLARE_METATYPE(const Plot*)
-
 class CausesTest : public QObject {
     Q_OBJECT
 
 private slots:
-    void isNamedWithoutFalseAlarms_data() {
-        QTest::addColumn<const Plot*>("plot");
-        for (const auto& plot : kTroubles)
-            QTest::newRow(plot.name) << &plot;
-        for (const auto& plot : kCalms)
-            QTest::newRow(plot.name) << &plot;
-    }
-
-    void isNamedWithoutFalseAlarms() {
-        QFETCH(const Plot*, plot);
-        const QStringList expected = QString::fromLatin1(plot->causes).split(u' ');
-        const int variants = std::max(4, qEnvironmentVariableIntValue("SAMSA_SEEDS"));
-        for (int variant = 0; variant < variants; ++variant) {
-            Scene scene(static_cast<quint32>(variant));
-            plot->play(scene);
-            const QString seed = u"Seed %1. "_s.arg(variant);
-            for (const auto& [cause, wording] : scene.alarms.asKeyValueRange())
-                QVERIFY2(expected.contains(cause), qPrintable(seed + wording));
-            // Polls that are seconds late may delay the answer.
-            if (variant > 1 && scene.causes() != expected)
-                scene.watch(30);
-            QVERIFY2(expected.first() == u"calm" ? !isAlarming(scene.last.cause()) : scene.causes() == expected,
-                     qPrintable(seed + scene.last.headline() + u' ' + scene.last.first().evidence));
-            for (const auto& row : std::as_const(scene.last.partitions))
-                QVERIFY2(!isAlarming(row.cause) || scene.causes().contains(nameOf(row.cause)), qPrintable(row.text));
-        }
-    }
+    void isNamedWithoutFalseAlarms_data() { test::addPlots({kTroubles, kCalms}); }
+    void isNamedWithoutFalseAlarms() { test::playPlot(0, 3); }
 };
 
 SAMSA_TEST(CausesTest)

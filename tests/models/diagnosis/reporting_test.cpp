@@ -4,6 +4,7 @@
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace models::diagnosis;
@@ -21,7 +22,9 @@ private slots:
         scene.addMembers({100});
         scene.partitions[3].poison = 0;
         QCOMPARE(scene.watch(60).cause(), Cause::Stuck);
-        QCOMPARE(scene.last.first().next.command.join(u' '), u"group skip billing payments --partition 1 --offset 0"_s);
+        QCOMPARE(scene.last.headline(), u"The group is stuck in payments-1."_s);
+        QVERIFY(scene.last.first().evidence.contains(u"may be waiting"));
+        QVERIFY(!scene.last.first().next.command.contains(u"skip") && !scene.last.first().crashesAtMessage);
         QCOMPARE(scene.last.verdictOf({u"payments"_s, 1})->cause, Cause::Stuck);
         QCOMPARE(scene.last.verdictOf({u"payments"_s, 0})->cause, Cause::None);
         QCOMPARE(scene.last.catchUp.kind, Estimate::Kind::Never);
@@ -75,12 +78,44 @@ private slots:
             scene.replies.retention.insert(u"orders"_s, retention);
             return scene.watch(1).expiry;
         };
-        QCOMPARE(expiryUnder({true, -1, -1}).kind, Estimate::Kind::Never);
         QCOMPARE(expiryUnder({true, 3'600'000, -1}).earliestMs / 10'000, 353);
         // The limit is 2,000 messages, of which 630 are there.
         const qint64 bySizeMs = expiryUnder({true, 3'600'000, 2'000'000}).earliestMs;
         QVERIFY(bySizeMs > 100'000 && bySizeMs < 137'000);
         QCOMPARE(expiryUnder({true, 30'000, -1}).earliestMs, 0);
+    }
+
+    void aStoppedGroupLosesItsOffsetsBeforeItsMessages() {
+        constexpr qint64 kDayMs = 86'400'000;
+        Scene scene;
+        scene.addPartitions({10});
+        scene.replies.retention.insert(u"orders"_s, {true, 90 * kDayMs, -1});
+        QCOMPARE(scene.watch(30).expiry.text, u"within 7 days"_s); // Samsa has not seen the last member leave.
+        scene.addMembers({100});
+        scene.watch(30);
+        scene.stop(0);
+        scene.replies.offsetsRetentionMs = 600'000;
+        QCOMPARE(scene.watch(120).expiry.text, u"in about 8 min"_s);
+        QVERIFY(scene.last.expiry.detail.contains(u"forgets"));
+        QVERIFY(scene.inquirer.takeInquiry(scene.recorder.timeline(), u"billing"_s).offsetsRetention);
+    }
+
+    void givesOneCauseOneActionAndRoundNumbers() {
+        Scene scene;
+        scene.addPartitions({10, 10, 10});
+        scene.addMembers({14, 14});
+        scene.replies.retention.insert(u"orders"_s, {true, -1, -1});
+        scene.watch(90);
+        QCOMPARE(scene.causes(), (QStringList{u"too-slow"_s, u"slow-member"_s}));
+        QVERIFY2(QRegularExpression(uR"(^member-1 can't keep up\. It holds \d+% of the lag\.$)"_s)
+                     .match(scene.last.headline())
+                     .hasMatch(),
+                 qPrintable(scene.last.headline()));
+        QCOMPARE(scene.last.first().next.text, u"Add a third consumer."_s);
+        QCOMPARE(scene.last.expiry.text, u"Never"_s);
+        scene.consumers[0].speed = 22.5;
+        QVERIFY2(QRegularExpression(uR"(^in about [2-4] min$)"_s).match(scene.watch(60).catchUp.text).hasMatch(),
+                 qPrintable(scene.last.catchUp.text));
     }
 
     void saysHowManyMembersWouldHelp() {

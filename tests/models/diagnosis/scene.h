@@ -20,7 +20,7 @@ struct Scene {
     struct Partition {
         double rate = 0;
         QString topic = u"orders"_s;
-        qint64 end = 0, position = 0, committed = 0;
+        qint64 begin = 0, end = 0, position = 0, committed = 0;
         qint64 poison = -1;      ///< The member does not get past this offset.
         qint64 transaction = -1; ///< The same, because a transaction is open from here.
         qint64 markers = 0;      ///< Offsets at the end that are no messages.
@@ -34,7 +34,10 @@ struct Scene {
         qint64 commitMs = 5000;
         bool blocks = false; ///< At a bad message it stops altogether, and not only in that partition.
         qint64 batch = 1;    ///< It takes this many messages of one partition in a row.
+        qint64 delayMs = 0;  ///< It reads no message before it is this old.
+        qint64 fileSize = 1; ///< It commits only multiples of this.
         bool joins = true;
+        bool runs = true;
         int restarts = 0;
         double credit = 0;
         int current = 0;
@@ -68,6 +71,17 @@ struct Scene {
             each.rate = rate;
     }
 
+    /// The consumer exits, and forgets what it has not committed.
+    void stop(int consumer) {
+        consumers[consumer].joins = consumers[consumer].runs = false;
+        for (const int each : std::as_const(consumers[consumer].partitions))
+            partitions[each].position = partitions[each].committed;
+    }
+    void start(int consumer) {
+        consumers[consumer].joins = consumers[consumer].runs = true;
+        ++consumers[consumer].restarts;
+    }
+
     /// Time passes before Samsa looks.
     void prelude(int seconds) {
         for (const qint64 untilMs = nowMs + seconds * 1000; nowMs < untilMs;)
@@ -82,10 +96,15 @@ struct Scene {
         return last;
     }
     [[nodiscard]] QStringList causes() const {
-        QStringList names;
-        for (const auto& finding : last.findings)
+        QStringList names{nameOf(last.cause())};
+        for (const auto& finding : last.otherCauses())
             names.append(nameOf(finding.cause));
         return names;
+    }
+    /// The test judges only what is said from now on.
+    void forgetVerdicts() {
+        verdicts.clear();
+        alarms.clear();
     }
     [[nodiscard]] History history() const { return inquirer.historyOf(recorder.timeline(), shown.id, &shown); }
 
@@ -101,6 +120,7 @@ struct Scene {
     Inquirer inquirer;
     session::Group shown;
     Diagnosis last;
+    QStringList verdicts;          ///< The first cause, each time that it changed.
     QMap<QString, QString> alarms; ///< Every alarming cause that was ever named, with its first wording.
 
 private:
@@ -109,6 +129,8 @@ private:
         for (int i = 0; i < partitions.size(); ++i)
             write(i, static_cast<qint64>(partitions[i].rate * kTickMs / 1000 + random.generateDouble()));
         for (auto& consumer : consumers) {
+            if (!consumer.runs)
+                continue;
             consumer.credit = std::min(consumer.credit, 1.0) + consumer.speed * kTickMs / 1000;
             while (consumer.credit >= 1 && readOne(consumer))
                 consumer.credit -= 1;
@@ -116,9 +138,9 @@ private:
                 consumer.nextCommitMs = nowMs + random.bounded(consumer.commitMs);
             if (nowMs < consumer.nextCommitMs)
                 continue;
-            consumer.nextCommitMs += consumer.commitMs;
+            consumer.nextCommitMs = std::max(consumer.nextCommitMs, nowMs - kTickMs) + consumer.commitMs;
             for (const int each : std::as_const(consumer.partitions))
-                partitions[each].committed = partitions[each].position;
+                partitions[each].committed = partitions[each].position / consumer.fileSize * consumer.fileSize;
         }
     }
 
@@ -129,7 +151,7 @@ private:
             if (isBad && consumer.blocks)
                 return false;
             if (consumer.left > 0 && log.position < log.end - log.markers && !isBad &&
-                log.position != log.transaction) {
+                log.position != log.transaction && log.writtenMs[log.position] + consumer.delayMs <= nowMs) {
                 --consumer.left;
                 ++log.position;
                 return true;
@@ -162,11 +184,12 @@ private:
         for (const auto& log : std::as_const(partitions)) {
             auto& seen = group.partitions.emplaceBack();
             seen.partition = {log.topic, addPartition(log.topic, log.isOffline, log.end)};
-            seen.begin = 0;
+            seen.begin = log.begin;
             seen.committed = log.committed;
             seen.end = log.end;
-            seen.lag = log.end - log.markers - log.committed;
-            seen.unreadSinceMs = seen.lag > 0 ? log.writtenMs[log.committed] : 0;
+            seen.lag = log.end - log.markers - seen.position();
+            seen.unreadSinceMs = seen.lag > 0 ? log.writtenMs[seen.position()] : 0;
+            seen.judgement.deletedUnread = seen.position() - log.committed;
             seen.judgement.openTransactionAt = log.committed == log.transaction ? log.transaction : -1;
             group.lag += seen.lag;
         }
@@ -183,6 +206,8 @@ private:
         recorder.take();
         inquirer.apply(replies);
         last = diagnose(history());
+        if (verdicts.isEmpty() || verdicts.last() != nameOf(last.cause()))
+            verdicts.append(nameOf(last.cause()));
         for (const auto& finding : std::as_const(last.findings))
             if (isAlarming(finding.cause) && !alarms.contains(nameOf(finding.cause)))
                 alarms.insert(nameOf(finding.cause),

@@ -178,7 +178,7 @@ private slots:
         message.record.mask = std::make_shared<client::MaskNote>(client::MaskNote{{u"value.age"_s}});
         message.value = serdes::Decoder().read({message.record.value->toStdString()});
         message.difference.found = {{{}, u"Here total is text."_s, {}, {u"value"_s, u"total"_s}}};
-        card.showMessage(message, true);
+        card.showMessage(message);
         card.show();
         QVERIFY(textOf(card).contains(u"Here total is text."));
         const auto* value = card.findChild<QTreeWidget*>()->topLevelItem(0);

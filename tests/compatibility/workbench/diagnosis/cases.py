@@ -41,7 +41,7 @@ def members(world, name, *speeds, **options):
             for number, speed in enumerate(speeds, 1)]
 
 
-@case("no-members", shows=["no-members-1 on"], retention_ms="3600000")
+@case("no-members", seconds=110, shows=["no-members-1 on"], retention_ms="3600000")
 def no_members(world, name):
     """The only member leaves."""
     world.traffic.rates[name] = [1, 1, 1]
@@ -49,6 +49,12 @@ def no_members(world, name):
     yield
     stop.wait(15)
     member.leave()
+
+
+@case("unknown", shows=["may be restarting"])
+def just_left(world, name):
+    """The only member left 45 s ago, so it may still be restarting."""
+    yield from no_members(world, name)
 
 
 @case("stuck", shows=["field-type", "group skip stuck-partition stuck-partition --partition 1"])

@@ -1,0 +1,101 @@
+// Messages that a group has passed without reading them, and offsets that somebody has moved. A lag of 0 must not hide
+// either.
+#include "models/diagnosis/examination.h"
+
+#include "models/client/admin_types.h"
+#include "models/diagnosis/text.h"
+
+namespace models::diagnosis {
+
+using namespace Qt::StringLiterals;
+using timeline::Jump;
+
+namespace {
+
+/// A jump is reported for this long.
+constexpr qint64 kJumpShownMs = 15 * 60'000;
+
+/// The jumps of one kind in these partitions that are recent, or followed each other closely until then. The newest
+/// comes first.
+QList<Jump> recentJumps(const History& history, const Partitions& partitions, Jump::Kind kind) {
+    QList<Jump> found;
+    qint64 laterMs = history.nowMs;
+    for (auto jump = history.jumps.rbegin(); jump != history.jumps.rend() && laterMs - jump->timeMs < kJumpShownMs;
+         ++jump)
+        if (jump->kind == kind && std::ranges::count(partitions, jump->partition, &PartitionHistory::partition) > 0) {
+            found.append(*jump);
+            laterMs = jump->timeMs;
+        }
+    return found;
+}
+
+qint64 distanceOf(const QList<Jump>& jumps) {
+    qint64 offsets = 0;
+    for (const auto& each : jumps)
+        offsets += std::abs(each.to - each.from);
+    return offsets;
+}
+
+/// A consumer that still commits may hold the deleted messages in its buffer.
+bool isBeingRead(const History& history, const PartitionHistory& partition) {
+    const Reader reader = readerOf({&partition});
+    return !reader.commits.isEmpty() &&
+           history.nowMs - reader.commits.last().timeMs < std::max(kSilenceMinMs / 2, 2 * reader.usualWaitMs);
+}
+
+} // namespace
+
+void findExpired(Examination& examination) {
+    const History& history = examination.history;
+    const Partitions reported = examination.reported(examination.all());
+    const QList<Jump> jumps = recentJumps(history, reported, Jump::Kind::Expired);
+    qint64 lost = distanceOf(jumps);
+    Partitions affected;
+    for (const auto* each : reported) {
+        const bool isLosing = each->deletedUnread > 0 && !isBeingRead(history, *each);
+        lost += isLosing ? each->deletedUnread : 0;
+        if (isLosing || std::ranges::count(jumps, each->partition, &Jump::partition) > 0)
+            affected.append(each);
+    }
+    if (affected.isEmpty())
+        return;
+    const QString names = Examination::namesOf(affected);
+    // Offsets include transaction markers and the gaps of compaction.
+    examination.add(
+        {.cause = Cause::Expired,
+         .sentence = Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost)),
+         .evidence =
+             jumps.isEmpty()
+                 ? Text::tr("In %1, the committed offset lies before the oldest message that is left.").arg(names)
+                 : Text::tr("The group has jumped over deleted messages in %1, most recently at %2.")
+                       .arg(names, momentText(jumps.first().timeMs, history.nowMs)),
+         .figures = {{u"lost"_s, lost}},
+         .next = {NextStep::Kind::Topic,
+                  Text::tr("Raise the topic's retention, so that no more are lost."),
+                  {u"topic"_s, u"describe"_s, affected.first()->partition.topic}},
+         .sinceMs = jumps.isEmpty() ? 0 : jumps.last().timeMs},
+        affected);
+    std::ranges::rotate(examination.findings, std::prev(examination.findings.end()));
+}
+
+void nameRecentJumps(Examination& examination) {
+    const History& history = examination.history;
+    if (history.jumps.isEmpty())
+        return;
+    const Partitions reported = examination.reported(examination.all());
+    Finding& finding = examination.findings.first();
+    QStringList sentences{finding.evidence};
+    if (const auto skips = recentJumps(history, reported, Jump::Kind::Skip); !skips.isEmpty()) {
+        if (finding.cause == Cause::None)
+            finding.sentence = Text::tr("The group is not behind, but it has skipped messages.");
+        sentences << Text::tr("Its offsets were moved forward by %1, most recently at %2.")
+                         .arg(format::count(distanceOf(skips)), momentText(skips.first().timeMs, history.nowMs));
+        finding.figures.insert(u"skipped"_s, distanceOf(skips));
+    }
+    const auto resets = recentJumps(history, reported, Jump::Kind::Reset);
+    if (!resets.isEmpty() && !finding.figures.contains(u"resetBy"))
+        sentences << Text::tr("Its offsets were reset at %1.").arg(momentText(resets.first().timeMs, history.nowMs));
+    finding.evidence = sentences.join(u' ').trimmed();
+}
+
+} // namespace models::diagnosis
