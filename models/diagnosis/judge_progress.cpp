@@ -225,8 +225,9 @@ void ProgressJudge::judge(const Hearing& hearing, const session::GroupsSnapshot&
     QHash<QString, Look> looks;
     for (const session::Group& group : groups.groups) {
         const GroupRecord* record = hearing.timeline.groupOf(group.id);
+        const bool awaitsOffsets = group.pending && !group.lagCertainty.isUpperBound();
         // A record from before a break says nothing about the present.
-        if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || group.pending)
+        if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || awaitsOffsets)
             continue;
         const bool hasProblem = hearing.problems.find(Problem::Kind::Stalled, group.id) != nullptr;
         if (!hasProblem && (group.isReplay || !needsDiagnosis(hearing, *record)))

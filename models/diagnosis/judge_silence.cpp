@@ -66,12 +66,25 @@ double steadyRateOf(const QList<Rise>& rises, qint64 untilMs) {
     return 0;
 }
 
+/// Whether an earlier pause suggests that the silence after `lastMessageMs` is ordinary. The lull of each night does
+/// not excuse a silence at noon, and neither does last week's outage.
+bool isPrecedent(qint64 fromMs, qint64 toMs, qint64 lastMessageMs) {
+    constexpr qint64 kHourMs = 3'600'000, kDayMs = 24 * kHourMs;
+    constexpr qint64 kBatchMaxMs = 2 * kHourMs, kRecentMs = 6 * kHourMs, kSameTimeMs = 3 * kHourMs / 2;
+    const qint64 busySinceMs = lastMessageMs - toMs;
+    const bool isBetweenBatches = busySinceMs <= kBatchMaxMs;
+    const bool isShortAndRecent = toMs - fromMs <= kBatchMaxMs && busySinceMs <= kRecentMs;
+    const bool beganAtThisTimeOfDay = (lastMessageMs - fromMs + kSameTimeMs) % kDayMs <= 2 * kSameTimeMs;
+    return isBetweenBatches || isShortAndRecent || beganAtThisTimeOfDay;
+}
+
 /// Thinning can shorten a pause, but never makes one up.
-qint64 longestPauseMs(const QList<Rise>& rises, qint64 firstSeenMs) {
+qint64 longestPrecedentMs(const QList<Rise>& rises, qint64 firstSeenMs, qint64 lastMessageMs) {
     qint64 longestMs = 0;
     qint64 busyUntilMs = firstSeenMs;
     for (const Rise& rise : rises) {
-        longestMs = std::max(longestMs, rise.fromMs - busyUntilMs);
+        if (isPrecedent(busyUntilMs, rise.fromMs, lastMessageMs))
+            longestMs = std::max(longestMs, rise.fromMs - busyUntilMs);
         busyUntilMs = std::max(busyUntilMs, rise.toMs);
     }
     return longestMs;
@@ -92,10 +105,12 @@ SilenceJudge::Expectation SilenceJudge::expectationOf(const Hearing& hearing, co
     qint64 firstSeenMs = 0;
     for (const timeline::Log& log : record.partitions)
         firstSeenMs = std::max(firstSeenMs, log.ends.firstMs());
-    qint64 pauseMs = longestPauseMs(rises, firstSeenMs);
+    qint64 pauseMs = longestPrecedentMs(rises, firstSeenMs, lastMessageMs);
     for (const Problem& earlier : hearing.problems.ended(lastMessageMs - kRememberedMs, lastMessageMs)) {
-        if (earlier.kind == Problem::Kind::Silent && earlier.subject == topic)
-            pauseMs = std::max(pauseMs, (earlier.endedEarlier ? earlier.seenMs : earlier.endMs) - earlier.startMs);
+        const qint64 endMs = earlier.endedEarlier ? earlier.seenMs : earlier.endMs;
+        if (earlier.kind == Problem::Kind::Silent && earlier.subject == topic &&
+            isPrecedent(earlier.startMs, endMs, lastMessageMs))
+            pauseMs = std::max(pauseMs, endMs - earlier.startMs);
     }
     return {lastMessageMs, std::max(kSilenceLeastMs, kTimesThePause * pauseMs), perSecond};
 }

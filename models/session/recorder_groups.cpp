@@ -319,31 +319,34 @@ void Recorder::countGroup(GroupRecord& record, const Group& group, const Visit& 
 void Recorder::countReading(GroupRecord& record, const Visit& visit) {
     if (!visit.isReadingKnown || record.readUntilMs == 0) {
         for (auto& progress : record.partitions)
-            progress.reading = {{{visit.nowMs, 0}}};
+            progress.reading = {};
         record.readUntilMs = visit.nowMs;
-        return;
     }
     // A commit stands for the reading since the one before, so the series can grow only as far as every partition has
     // committed, has had nothing to read, or has been silent for too long.
     const qint64 patienceMs = commitPatienceMs(record);
-    qint64 toMs = visit.nowMs;
+    qint64 fromMs = record.readUntilMs, toMs = visit.nowMs;
     Trails all;
     QMap<QString, Trails> byTopic;
     for (auto& progress : record.partitions) {
         timeline::Trail& reading = progress.reading;
         const bool isWaiting = progress.lag > 0 && progress.clearMs < visit.nowMs;
-        if (const qint64 idleUntilMs = std::max(record.readUntilMs, visit.nowMs - (isWaiting ? patienceMs : 0));
-            idleUntilMs > reading.lastMs())
+        const qint64 idleUntilMs = visit.nowMs - (isWaiting ? patienceMs : 0);
+        // The first commit may stand for reading from before the series began, so it only starts the trail.
+        if (reading.isEmpty() && idleUntilMs >= record.readUntilMs)
+            reading.note(isWaiting ? record.readUntilMs : visit.nowMs, 0);
+        if (!reading.isEmpty() && idleUntilMs > reading.lastMs())
             reading.note(idleUntilMs, reading.last());
         while (reading.points.size() > 1 && reading.points.at(1).timeMs <= record.readUntilMs)
             reading.points.removeFirst();
+        fromMs = std::max(fromMs, reading.firstMs());
         toMs = std::min(toMs, reading.lastMs());
         all.append(&reading);
         byTopic[progress.partition.topic].append(&reading);
     }
-    if (toMs <= record.readUntilMs)
+    if (toMs <= fromMs)
         return;
-    const qint64 fromMs = std::exchange(record.readUntilMs, toMs);
+    record.readUntilMs = toMs;
     addPieces(m_timeline.readKey(record.group), all, fromMs, toMs);
     if (byTopic.size() > 1)
         for (const auto& [topic, trails] : byTopic.asKeyValueRange())

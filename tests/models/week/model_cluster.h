@@ -85,7 +85,7 @@ struct ModelCluster {
     QMap<QString, Group> groups{{u"billing"_s, {u"orders"_s, 400}},
                                 {u"shipping"_s, {u"orders"_s, 400}},
                                 {u"report"_s, {u"orders"_s, 2000, kTickMs, true}},
-                                {u"archive"_s, {u"orders"_s, 400, 2 * kMinuteMs}},
+                                {u"archive"_s, {u"orders"_s, 70, 2 * kMinuteMs}},
                                 {u"analytics"_s, {u"clicks"_s, 200}}};
 
 private:

@@ -102,6 +102,15 @@ private slots:
         QVERIFY(rig.peak(Quantity::ReadPerSecond) < 105);
     }
 
+    void aCommitJustAfterTheStartMakesNoSpike() {
+        Rig rig;
+        rig.end = 11'700;
+        rig.poll();
+        rig.run(3, 4000, 3);
+        rig.run(600, 1000, 120);
+        QVERIFY(rig.peak(Quantity::ReadPerSecond) > 95 && rig.peak(Quantity::ReadPerSecond) < 105);
+    }
+
     void aSlowAnswerMakesNoSpike() {
         Rig rig;
         rig.poll();

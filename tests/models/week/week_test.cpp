@@ -20,8 +20,8 @@ using timeline::Problem;
 constexpr qint64 kSlotMs = 6 * kHourMs;
 constexpr int kSlots = 28;
 
-enum class Incident { CrashLoop, Stall, Stop, Expiry, Silence, Reset, Skip, Recreation };
-constexpr int kIncidents = 8;
+enum class Incident { CrashLoop, Stall, Stop, Expiry, Silence, Reset, Skip, Recreation, None };
+constexpr int kIncidents = 9;
 
 struct Span {
     qint64 fromMs = 0;
@@ -195,6 +195,8 @@ private:
             m_model.recreate(u"scratch"_s);
             m_recreations.append({m_model.nowMs - kMinuteMs, m_model.nowMs + kMinuteMs});
             return;
+        case Incident::None:
+            return;
         }
     }
 
@@ -366,7 +368,9 @@ private slots:
     void samsaNeverContradictsTheModel() {
         QFETCH(const int, seed);
         const QStringList faults = tests::week::Week(seed).run();
-        QVERIFY2(faults.isEmpty(), qPrintable(u'\n' + faults.join(u'\n')));
+        for (const auto& fault : faults)
+            qWarning().noquote() << fault;
+        QVERIFY(faults.isEmpty());
     }
 };
 
