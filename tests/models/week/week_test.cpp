@@ -19,6 +19,7 @@ using timeline::Problem;
 /// Each slot has one incident in its first half, and one break in Samsa's watching in its second.
 constexpr qint64 kSlotMs = 6 * kHourMs;
 constexpr int kSlots = 28;
+constexpr qint64 kPollMaxMs = 5 * kTickMs;
 
 enum class Incident { CrashLoop, Stall, Stop, Expiry, Silence, Reset, Skip, Recreation, None };
 constexpr int kIncidents = 9;
@@ -94,7 +95,7 @@ private:
     }
 
     void passUnwatched(qint64 ms) {
-        m_disturbed.append({m_model.nowMs - kTickMs * 4, m_model.nowMs + ms + kTickMs * 4});
+        m_disturbed.append({m_model.nowMs - kPollMaxMs, m_model.nowMs + ms + kPollMaxMs});
         for (const qint64 untilMs = m_model.nowMs + ms; m_model.nowMs < untilMs;)
             m_model.tick();
     }
@@ -127,7 +128,7 @@ private:
             m_model.tick();
             if (m_model.nowMs < m_nextPollMs)
                 continue;
-            m_nextPollMs = m_model.nowMs + kTickMs * m_random.bounded(2, 5);
+            m_nextPollMs = m_model.nowMs + kTickMs * m_random.bounded(3, 6);
             const qint64 slowMs = m_random.bounded(50) == 0 ? m_random.bounded(3000) : 10;
             const qint64 beforeMs = m_random.bounded(2) * slowMs;
             m_watcher->take(m_watcher->ask(beforeMs), slowMs - beforeMs);
@@ -165,7 +166,7 @@ private:
                 commit -= 20'000;
         }
         group.positions = group.commits;
-        watch(4 * kTickMs);
+        watch(kPollMaxMs);
         group.mode = Group::Mode::Running;
     }
 
@@ -251,7 +252,7 @@ private:
             const double truth = line.truth->between(span.fromMs, span.toMs);
             // Nobody knows when between two polls, or two commits, a message came.
             const double fastest = isRead ? std::min(line.fastest, 200.0) : line.fastest;
-            const double tolerance = 2 + fastest * static_cast<double>(line.commitMs + 4 * kTickMs) / 1000;
+            const double tolerance = 2 + fastest * static_cast<double>(line.commitMs + kPollMaxMs) / 1000;
             const QString said = u"%1 from %2: Samsa counts %3, and the model %4."_s.arg(line.key.entity, timeText(span.fromMs))
                                      .arg(total.amount)
                                      .arg(truth);
