@@ -325,11 +325,17 @@ qint64 uncommittedMs(const History& history, const PartitionHistory& partition) 
         return 0;
     // The group may not have been read for long, so the wait begins no earlier than the message was seen. Where the
     // ends have been thinned, its timestamp is more exact.
+    constexpr qint64 kPollMaxMs = 10'000;
     const Trail& ends = partition.log.ends;
     const auto seen = std::ranges::upper_bound(ends.points, partition.commits.last(), {}, &Trail::Point::offset);
     qint64 arrivedMs = 0;
-    if (seen != ends.points.begin() && seen != ends.points.end())
-        arrivedMs = seen->timeMs > ends.observedFromMs ? seen->timeMs : std::min(seen->timeMs, partition.unreadSinceMs);
+    if (seen != ends.points.begin() && seen != ends.points.end()) {
+        const qint64 unseenMs = std::prev(seen)->timeMs;
+        if (seen->timeMs <= ends.observedFromMs)
+            arrivedMs = std::min(seen->timeMs, partition.unreadSinceMs);
+        else
+            arrivedMs = seen->timeMs - unseenMs <= kPollMaxMs ? unseenMs : seen->timeMs;
+    }
     return std::max<qint64>(0,
                             history.nowMs - std::max({partition.commits.stillSinceMs(), partition.clearMs, arrivedMs}));
 }
