@@ -239,10 +239,10 @@
 </context>
 <context>
   <name>Diagnosis</name>
-  <message numerus="yes"><source>Add %Ln member(s), which makes %1. The partitions allow that.</source>
-    <translation><numerusform>Add %Ln member, which makes %1. The partitions allow that.</numerusform><numerusform>Add %Ln members, which makes %1. The partitions allow that.</numerusform></translation></message>
   <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
     <translation><numerusform>For at least %1, no leader has answered for %Ln partition.</numerusform><numerusform>For at least %1, no leader has answered for %Ln partitions.</numerusform></translation></message>
+  <message numerus="yes"><source>In that time a member has left %Ln time(s), most recently %1 on %2 at %3.</source>
+    <translation><numerusform>In that time a member has left once: %1 on %2 at %3.</numerusform><numerusform>In that time a member has left %Ln times, most recently %1 on %2 at %3.</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>In the last %1, %Ln member left soon after joining, about one every %2: %3.</numerusform><numerusform>In the last %1, %Ln members left soon after joining, about one every %2: %3.</numerusform></translation></message>
   <message numerus="yes"><source>It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add partitions, which moves keys to other partitions.</source>
@@ -253,6 +253,8 @@
     <translation><numerusform>Its members have joined again %Ln time, about every %1.</numerusform><numerusform>Its members have joined again %Ln times, about every %1.</numerusform></translation></message>
   <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
     <translation><numerusform>The group has %Ln member, but it does not have that assignment.</numerusform><numerusform>The group has %Ln members, but none has that assignment.</numerusform></translation></message>
+  <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>Up to %Ln message was deleted before the group read it.</numerusform><numerusform>Up to %Ln messages were deleted before the group read them.</numerusform></translation></message>
 </context>
 <context>
   <name>Discovery</name>
@@ -490,12 +492,14 @@
 </context>
 <context>
   <name>Overview</name>
+  <message numerus="yes"><source>%1 There are %Ln more problem(s) of this kind.</source>
+    <translation><numerusform>%1 There is %Ln more problem of this kind.</numerusform><numerusform>%1 There are %Ln more problems of this kind.</numerusform></translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
     <translation><numerusform>%1 holds %2 dead letter that has not been sent again.</numerusform><numerusform>%1 holds %2 dead letters that have not been sent again.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is %2 message(s) behind.</source>
-    <translation><numerusform>%1 is %2 message behind.</numerusform><numerusform>%1 is %2 messages behind.</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%1 message of %2 failed in %3 and has not been sent again.</numerusform><numerusform>%1 messages of %2 failed in %3 and have not been sent again.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 partition</numerusform><numerusform>%1 partitions</numerusform></translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1; %Ln problem</numerusform><numerusform>%1; %Ln problems</numerusform></translation></message>
   <message numerus="yes"><source>%Ln alert(s)</source>
@@ -504,8 +508,14 @@
     <translation><numerusform>%Ln backup</numerusform><numerusform>%Ln backups</numerusform></translation></message>
   <message numerus="yes"><source>%Ln consumer group(s)</source>
     <translation><numerusform>%Ln consumer group</numerusform><numerusform>%Ln consumer groups</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s), all replicas in sync</source>
-    <translation><numerusform>%n broker, all replicas in sync</numerusform><numerusform>%n brokers, all replicas in sync</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) came and went in this period.</source>
+    <translation><numerusform>%Ln problem came and went in this period.</numerusform><numerusform>%Ln problems came and went in this period.</numerusform></translation></message>
+  <message numerus="yes"><source>No problems in the last %n day(s).</source>
+    <translation><numerusform>No problems in the last day.</numerusform><numerusform>No problems in the last %n days.</numerusform></translation></message>
+  <message numerus="yes"><source>No problems in the last %n hour(s).</source>
+    <translation><numerusform>No problems in the last hour.</numerusform><numerusform>No problems in the last %n hours.</numerusform></translation></message>
+  <message numerus="yes"><source>No problems in the last %n minute(s).</source>
+    <translation><numerusform>No problems in the last minute.</numerusform><numerusform>No problems in the last %n minutes.</numerusform></translation></message>
   <message numerus="yes"><source>Nobody can read or write %1 partition(s), because no leader answers.</source>
     <translation><numerusform>Nobody can read or write %1 partition, because no leader answers.</numerusform><numerusform>Nobody can read or write %1 partitions, because no leader answers.</numerusform></translation></message>
   <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
@@ -518,6 +528,19 @@
     <translation><numerusform>leads %n partition</numerusform><numerusform>leads %n partitions</numerusform></translation></message>
   <message numerus="yes"><source>up, %Ln replica(s) behind</source>
     <translation><numerusform>up, %Ln replica behind</numerusform><numerusform>up, %Ln replicas behind</numerusform></translation></message>
+</context>
+<context>
+  <name>Problem</name>
+  <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
+    <translation><numerusform>%Ln dead letter waited in %1.</numerusform><numerusform>%Ln dead letters waited in %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) expired before group %1 read them.</source>
+    <translation><numerusform>%Ln message expired before group %1 read it.</numerusform><numerusform>%Ln messages expired before group %1 read them.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were offline.</source>
+    <translation><numerusform>%Ln partition was offline.</numerusform><numerusform>%Ln partitions were offline.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were under min ISR.</source>
+    <translation><numerusform>%Ln partition was under min ISR.</numerusform><numerusform>%Ln partitions were under min ISR.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
+    <translation><numerusform>%Ln partition was under-replicated.</numerusform><numerusform>%Ln partitions were under-replicated.</numerusform></translation></message>
 </context>
 <context>
   <name>ProviderAdmin</name>
@@ -629,6 +652,8 @@
 </context>
 <context>
   <name>Text</name>
+  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
+    <translation><numerusform>%Ln problem is muted: %1.</numerusform><numerusform>%Ln problems are muted: %1.</numerusform></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>(%Ln internal topic)</numerusform><numerusform>(%Ln internal topics)</numerusform></translation></message>
   <message numerus="yes"><source>It is running, with %n member(s).</source>
@@ -963,9 +988,13 @@
     <translation><numerusform>%Ln problem</numerusform><numerusform>%Ln problems</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::overview::ChartRow</name>
-  <message numerus="yes"><source>not drawn: %n idle group(s) with lag, up to %1 for %2</source>
-    <translation><numerusform>not drawn: %n idle group with lag, up to %1 for %2</numerusform><numerusform>not drawn: %n idle groups with lag, up to %1 for %2</numerusform></translation></message>
+  <name>ui::overview::ChartCard</name>
+  <message numerus="yes"><source>Sum of %Ln other(s)</source>
+    <translation><numerusform>Sum of %Ln other</numerusform><numerusform>Sum of %Ln others</numerusform></translation></message>
+  <message numerus="yes"><source>Without %Ln muted or idle group(s)</source>
+    <translation><numerusform>Without %Ln muted or idle group</numerusform><numerusform>Without %Ln muted or idle groups</numerusform></translation></message>
+  <message numerus="yes"><source>Worst of %Ln other(s)</source>
+    <translation><numerusform>Worst of %Ln other</numerusform><numerusform>Worst of %Ln others</numerusform></translation></message>
 </context>
 <context>
   <name>ui::overview::OverviewPage</name>
@@ -1027,8 +1056,8 @@
 </context>
 <context>
   <name>ui::shell::Sidebar</name>
-  <message numerus="yes"><source>%n problem(s)</source>
-    <translation><numerusform>%n problem</numerusform><numerusform>%n problems</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln problem</numerusform><numerusform>%Ln problems</numerusform></translation></message>
 </context>
 <context>
   <name>ui::shell::StatusBar</name>
