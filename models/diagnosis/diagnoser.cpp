@@ -115,6 +115,7 @@ Diagnoser::Diagnoser(session::ClusterSession* session)
         m_private->sweep();
         m_private->judge(nowMs);
     });
+    connect(session, &session::ClusterSession::stateChanged, this, [this] { m_private->summaries.clear(); });
     const auto announce = [session](const timeline::Problem& problem) {
         if (const auto event = eventOf(problem))
             session->events()->add(*event);

@@ -57,10 +57,21 @@ void findUnavailableCoordinator(Examination& examination) {
                     examination.explain(affected, Cause::Unavailable, Text::tr("cannot commit"), sinceMs));
 }
 
+/// Whether members failed during a standstill, but the group has been reading since, and has kept its members.
+bool hasRecoveredFromFailures(const History& history) {
+    if (history.runs.isEmpty() || history.departed.isEmpty() || history.members.isEmpty())
+        return false;
+    const timeline::Run& run = history.runs.last();
+    const Member& last = history.departed.last();
+    return run.pauseMs >= kSilenceMinMs && last.joinedMs > run.fromMs - run.pauseMs && last.leftMs <= run.fromMs;
+}
+
 /// The members that replaced others and soon left again. A deployment replaces each member once.
 QList<const Member*> shortLivedReplacements(const History& history) {
     constexpr qint64 kLifeMaxMs = 6 * 60'000; // Clients give up after five minutes without a poll.
     constexpr qint64 kLookBackMs = 20 * 60'000;
+    if (hasRecoveredFromFailures(history))
+        return {};
     QList<const Member*> found;
     for (const auto& member : history.departed) {
         if (member.leftMs - member.joinedMs >= kLifeMaxMs || history.nowMs - member.leftMs >= kLookBackMs)

@@ -108,10 +108,10 @@ private slots:
         QVERIFY(groupHealth(group) == GroupHealth::Unknown);
         QVERIFY(diagnosisText(group, scene.nowMs).contains(u"orders-1"));
 
-        scene.ends[1] = 5201;
+        scene.ends[1] = 5210;
         scene.poll(160);
         QVERIFY(scene.cause() == diagnosis::Cause::Stuck);
-        scene.commits[1] = 5201;
+        scene.commits[1] = 5210;
         group = scene.poll();
         QVERIFY(groupHealth(group) == GroupHealth::Fine);
         QCOMPARE(group.lagFigure(), (Figure{0, {}}));
