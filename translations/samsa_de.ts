@@ -620,12 +620,18 @@
     <translation>%1 und %2 weitere</translation></message>
   <message><source>%1 because %2</source>
     <translation>%1. Grund: %2</translation></message>
+  <message><source>%1 expired before the group read them</source>
+    <translation>%1 verfallen, bevor die Gruppe sie gelesen hat</translation></message>
   <message><source>%1 for %2</source><comment>limit, duration</comment>
     <translation>%1 für %2</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
   <message><source>%1 · Rule: %2</source>
     <translation>%1 · Regel: %2</translation></message>
+  <message><source>%1 · The problem began at %2</source>
+    <translation>%1 · Das Problem begann um %2</translation></message>
+  <message><source>%1 · The problem began before %2</source>
+    <translation>%1 · Das Problem begann vor %2</translation></message>
   <message><source>%1, and the true figure may be higher</source>
     <translation>%1; der tatsächliche Wert kann höher sein</translation></message>
   <message><source>%1, in the topics that this login can see</source>
@@ -746,6 +752,10 @@
     <translation>Ereignisse werden nur aufgezeichnet, solange das Fenster geöffnet ist.</translation></message>
   <message><source>Every partition has a leader</source>
     <translation>Jede Partition hat einen Leader</translation></message>
+  <message><source>Expired messages of %1</source>
+    <translation>Verfallene Nachrichten von %1</translation></message>
+  <message><source>Expired messages of groups matching %1</source>
+    <translation>Verfallene Nachrichten von Gruppen nach Muster %1</translation></message>
   <message><source>Expired on %2: %3, on broker %1</source>
     <translation>Am %2 abgelaufen: %3, auf Broker %1</translation></message>
   <message><source>Expires on %2: %3, on broker %1</source>
@@ -786,6 +796,8 @@
     <translation>Das Log-Verzeichnis %2 von Broker %1 ist offline</translation></message>
   <message><source>Looking for backups</source>
     <translation>Sicherungen werden gesucht</translation></message>
+  <message><source>Messages expired unread</source>
+    <translation>Ungelesen verfallene Nachrichten</translation></message>
   <message><source>No backup of this cluster was completed on this computer</source>
     <translation>Auf diesem Computer wurde keine Sicherung dieses Clusters abgeschlossen</translation></message>
   <message><source>No connector task has failed</source>
@@ -802,8 +814,14 @@
     <translation>Keine Gruppe passt auf dieses Muster</translation></message>
   <message><source>No member reads partition %2 of %1, with %3 unread</source>
     <translation>Kein Mitglied liest Partition %2 von %1; ungelesen: %3</translation></message>
+  <message><source>No message has expired unread</source>
+    <translation>Keine Nachricht ist ungelesen verfallen</translation></message>
   <message><source>No partition is below min.insync.replicas</source>
     <translation>Keine Partition liegt unter min.insync.replicas</translation></message>
+  <message><source>No topic has gone silent</source>
+    <translation>Kein Topic ist still geworden</translation></message>
+  <message><source>No topic matches this pattern</source>
+    <translation>Kein Topic passt zu diesem Muster</translation></message>
   <message><source>Not connected</source>
     <translation>Nicht verbunden</translation></message>
   <message><source>Not every group is visible</source>
@@ -812,6 +830,8 @@
     <translation>OK</translation></message>
   <message><source>Offline partitions</source>
     <translation>Offline-Partitionen</translation></message>
+  <message><source>Only muted problems are open</source>
+    <translation>Nur stummgeschaltete Probleme sind offen</translation></message>
   <message><source>Partitions under min ISR</source>
     <translation>Partitionen unter Min-ISR</translation></message>
   <message><source>Pause the notifications of one alert rule, or of all</source>
@@ -838,6 +858,8 @@
     <translation>Samsa kann Alarme an diesen Webhook zustellen</translation></message>
   <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
     <translation>Samsa prüft diese Regeln, solange das Fenster geöffnet ist. Der Cluster wird nicht geändert.</translation></message>
+  <message><source>Samsa has not watched for long enough to know a silence</source>
+    <translation>Samsa hat noch nicht lange genug beobachtet, um Stille zu erkennen</translation></message>
   <message><source>Samsa has not watched the group for long enough</source>
     <translation>Samsa hat die Gruppe noch nicht lange genug beobachtet</translation></message>
   <message><source>Set the webhook of %1</source>
@@ -856,6 +878,12 @@
     <translation>Alarme auf %1 stummgeschaltet</translation></message>
   <message><source>Silenced until</source>
     <translation>Stumm bis</translation></message>
+  <message><source>Silent topic %1</source>
+    <translation>Stilles Topic %1</translation></message>
+  <message><source>Silent topics</source>
+    <translation>Stille Topics</translation></message>
+  <message><source>Silent topics matching %1</source>
+    <translation>Stille Topics nach Muster %1</translation></message>
   <message><source>Stalled group %1</source>
     <translation>Stockende Gruppe %1</translation></message>
   <message><source>Stalled groups</source>
@@ -894,6 +922,8 @@
     <translation>Das Client-Zertifikat läuft am %1 ab</translation></message>
   <message><source>The cluster does not list this group</source>
     <translation>Der Cluster führt diese Gruppe nicht auf</translation></message>
+  <message><source>The cluster does not list this topic</source>
+    <translation>Der Cluster listet dieses Topic nicht auf</translation></message>
   <message><source>The cluster has no groups</source>
     <translation>Der Cluster hat keine Gruppen</translation></message>
   <message><source>The cluster is responding</source>
@@ -904,6 +934,8 @@
     <translation>Die Controller haben keinen Leader</translation></message>
   <message><source>The format to post. By default, the URL's host decides.</source>
     <translation>Das zu sendende Format. Standardmäßig entscheidet der Host der URL.</translation></message>
+  <message><source>The group gets no further in partition %2 of %1, with %3 unread</source>
+    <translation>Die Gruppe kommt in Partition %2 von %1 nicht weiter, ungelesen: %3</translation></message>
   <message><source>The group has no lag</source>
     <translation>Die Gruppe hat keinen Lag</translation></message>
   <message><source>The group is %1 behind</source>
@@ -914,10 +946,16 @@
     <translation>Die Gruppe ist nicht gestoppt</translation></message>
   <message><source>The group is not visible</source>
     <translation>Die Gruppe ist nicht sichtbar</translation></message>
+  <message><source>The group is stalled</source>
+    <translation>Die Gruppe stockt</translation></message>
+  <message><source>The group is stopped</source>
+    <translation>Die Gruppe ist gestoppt</translation></message>
   <message><source>The group no longer exists</source>
     <translation>Die Gruppe existiert nicht mehr</translation></message>
-  <message><source>The group of a lag, stalled or stopped alert. In its name, * matches any text.</source>
-    <translation>Die Gruppe eines Alarms der Art lag, stalled oder stopped. In ihrem Namen steht * für beliebigen Text.</translation></message>
+  <message><source>The group of a lag, stalled, stopped or expired alert. In its name, * matches any text.</source>
+    <translation>Die Gruppe eines Alarms der Art lag, stalled, stopped oder expired. Im Namen steht * für beliebigen Text.</translation></message>
+  <message><source>The group reads again, but has not recovered yet</source>
+    <translation>Die Gruppe liest wieder, hat sich aber noch nicht erholt</translation></message>
   <message><source>The group reads no topic</source>
     <translation>Die Gruppe liest kein Topic</translation></message>
   <message><source>The group's lag is not known yet</source>
@@ -928,10 +966,24 @@
     <translation>Die letzte Sicherung in %1 ist %2 Std. alt</translation></message>
   <message><source>The list of brokers cannot be confirmed</source>
     <translation>Die Liste der Broker lässt sich nicht bestätigen</translation></message>
+  <message><source>The problem is muted</source>
+    <translation>Das Problem ist stummgeschaltet</translation></message>
   <message><source>The quorum cannot be checked</source>
     <translation>Das Quorum kann nicht geprüft werden</translation></message>
   <message><source>The saved URL and headers are deleted.</source>
     <translation>Die gespeicherte URL und die Header werden gelöscht.</translation></message>
+  <message><source>The topic cannot be checked</source>
+    <translation>Das Topic lässt sich nicht prüfen</translation></message>
+  <message><source>The topic gets messages again, but has not recovered yet</source>
+    <translation>Das Topic erhält wieder Nachrichten, hat sich aber noch nicht erholt</translation></message>
+  <message><source>The topic has had no message for %1</source>
+    <translation>Das Topic hat seit %1 keine Nachricht erhalten</translation></message>
+  <message><source>The topic has not gone silent</source>
+    <translation>Das Topic ist nicht still geworden</translation></message>
+  <message><source>The topic no longer exists</source>
+    <translation>Das Topic existiert nicht mehr</translation></message>
+  <message><source>The topic of a silent alert. In its name, * matches any text.</source>
+    <translation>Das Topic eines Alarms der Art silent. Im Namen steht * für beliebigen Text.</translation></message>
   <message><source>The webhook's URL.</source>
     <translation>Die URL des Webhooks.</translation></message>
   <message><source>There are no rules.</source>
@@ -954,6 +1006,8 @@
     <translation>Diese Anmeldung sieht kein Topic</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
   <message><source>Under-replicated partitions</source>
     <translation>Unterreplizierte Partitionen</translation></message>
   <message><source>Undo removes the webhook.</source>
@@ -996,6 +1050,8 @@
     <translation>er hat die Anfrage abgelehnt (%1)</translation></message>
   <message numerus="yes"><source>less than %Ln day(s) left</source>
     <translation><numerusform>weniger als %Ln Tag übrig</numerusform><numerusform>weniger als %Ln Tage übrig</numerusform></translation></message>
+  <message><source>messages expire unread</source>
+    <translation>Nachrichten verfallen ungelesen</translation></message>
   <message><source>more than %1</source>
     <translation>mehr als %1</translation></message>
   <message><source>name an alert, such as brokers-down or lag</source>
@@ -1016,12 +1072,16 @@
     <translation>nichts ist stummgeschaltet</translation></message>
   <message><source>older than %1 h</source>
     <translation>älter als %1 Std.</translation></message>
-  <message><source>only lag, stalled and stopped alerts watch a group</source>
-    <translation>nur Alarme der Art lag, stalled und stopped überwachen eine Gruppe</translation></message>
+  <message><source>only lag, stalled, stopped and expired alerts watch a group</source>
+    <translation>nur Alarme der Art lag, stalled, stopped und expired überwachen eine Gruppe</translation></message>
+  <message><source>only the silent alert watches a topic</source>
+    <translation>nur der Alarm der Art silent überwacht ein Topic</translation></message>
   <message><source>over %1% full</source>
     <translation>über %1 % voll</translation></message>
   <message><source>silenced until %1</source>
     <translation>stumm bis %1</translation></message>
+  <message><source>silent</source>
+    <translation>still</translation></message>
   <message><source>stalled</source>
     <translation>stockt</translation></message>
   <message><source>stopped</source>
@@ -1038,6 +1098,8 @@
     <translation>diese Regel gibt es nicht; siehe samsa alert list</translation></message>
   <message><source>this alert needs a group, or '*' for all groups</source>
     <translation>dieser Alarm braucht eine Gruppe, oder '*' für alle Gruppen</translation></message>
+  <message><source>this alert needs a topic, or '*' for all topics</source>
+    <translation>dieser Alarm braucht ein Topic oder '*' für alle Topics</translation></message>
   <message><source>this login needs the Describe permission on the cluster</source>
     <translation>diese Anmeldung braucht die Berechtigung Describe für den Cluster</translation></message>
   <message><source>this time has passed; choose a later one</source>
@@ -1067,6 +1129,8 @@
     <translation><numerusform>%Ln neuere Nachricht in einem anderen Format lässt sich nicht dekodieren.</numerusform><numerusform>%Ln neuere Nachrichten in einem anderen Format lassen sich nicht dekodieren.</numerusform></translation></message>
   <message numerus="yes"><source>%n internal topic(s) deleted</source>
     <translation><numerusform>%n internes Topic gelöscht</numerusform><numerusform>%n interne Topics gelöscht</numerusform></translation></message>
+  <message><source>A later message is unusual, so look at that one. Do not skip the next one.</source>
+    <translation>Eine spätere Nachricht ist ungewöhnlich, sehen Sie sich daher diese an. Überspringen Sie nicht die nächste.</translation></message>
   <message><source>A reset leaves such a topic alone unless you include it</source>
     <translation>Beim Zurücksetzen bleibt ein solches Topic unberührt, sofern Sie es nicht einschließen</translation></message>
   <message><source>Add sasl.jaas.config: this login has no equivalent in Java's client.</source>
@@ -1189,6 +1253,8 @@
     <translation>Die Spalten stammen aus dem Schema des Topics oder aus seinen neuesten Nachrichten. Die Source liest nur committete Nachrichten und hat Platzhalter für Secrets.</translation></message>
   <message numerus="yes"><source>The fields come from the newest %Ln message(s). Older ones may have others.</source>
     <translation><numerusform>Die Felder stammen aus %Ln Nachricht, der neuesten. Ältere können andere haben.</numerusform><numerusform>Die Felder stammen aus den neuesten %Ln Nachrichten. Ältere können andere haben.</numerusform></translation></message>
+  <message><source>The first uncommitted message is unusual. Skip it if the consumer cannot handle it.</source>
+    <translation>Die erste nicht committete Nachricht ist ungewöhnlich. Überspringen Sie sie, wenn der Consumer sie nicht verarbeiten kann.</translation></message>
   <message><source>The first uncommitted message of %1</source>
     <translation>Die erste nicht committete Nachricht von %1</translation></message>
   <message><source>The format is that of the subject, because no message could be read: %1</source>
@@ -2425,8 +2491,12 @@
   <name>Charts</name>
   <message><source>%1 ms</source>
     <translation>%1 ms</translation></message>
+  <message><source>%1, mean of %2</source>
+    <translation>%1, Mittel über %2</translation></message>
   <message><source>%1/s</source>
     <translation>%1/s</translation></message>
+  <message><source>0 s</source>
+    <translation>0 s</translation></message>
   <message><source>Close</source>
     <translation>Schließen</translation></message>
   <message><source>Copy</source>
@@ -2447,6 +2517,8 @@
     <translation>Hier ist kein Diagramm.</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
+  <message><source>and %1 more</source>
+    <translation>und %1 weitere</translation></message>
 </context>
 <context>
   <name>ClientSettings</name>
@@ -2607,6 +2679,8 @@
     <translation>Die Compaction endet frühestens, wenn die aktiven Segmente gewechselt haben (%1). Segmente wechseln nur, solange Nachrichten eintreffen.</translation></message>
   <message><source>Compaction has nothing to remove</source>
     <translation>Die Compaction hat nichts zu entfernen</translation></message>
+  <message><source>Compaction has removed %1</source>
+    <translation>Die Compaction hat %1 entfernt</translation></message>
   <message><source>Compaction is off, so old values stay, too.</source>
     <translation>Die Compaction ist aus, daher bleiben auch alte Werte.</translation></message>
   <message><source>Compaction is off. Add --set cleanup.policy=compact to see what it would remove.</source>
@@ -2631,6 +2705,8 @@
     <translation>Jede Nachricht bleibt erhalten</translation></message>
   <message><source>How many messages retention deletes now is not known from this sample.</source>
     <translation>Wie viele Nachrichten die Retention jetzt löscht, lässt sich aus dieser Stichprobe nicht sagen.</translation></message>
+  <message><source>It has kept the latest message of each key, which makes %1.</source>
+    <translation>Sie hat die neueste Nachricht jedes Keys behalten, insgesamt %1.</translation></message>
   <message><source>It reads the whole topic once, and changes nothing.</source>
     <translation>Das ganze Topic wird einmal gelesen; geändert wird nichts.</translation></message>
   <message><source>Kafka does not report its segments, so the time is an estimate.</source>
@@ -5027,22 +5103,34 @@
   <name>Diagnosis</name>
   <message><source>%1 and %2 more</source>
     <translation>%1 und %2 weitere</translation></message>
-  <message><source>%1 are slower than the other members, and hold %2 of the lag.</source>
-    <translation>%1 sind langsamer als die anderen Mitglieder, und auf sie entfallen %2 des Lags.</translation></message>
+  <message><source>%1 are slower than the other members.</source>
+    <translation>%1 sind langsamer als die anderen Mitglieder.</translation></message>
+  <message><source>%1 can't keep up.</source>
+    <translation>%1 hält nicht Schritt.</translation></message>
   <message><source>%1 get far more messages than the other partitions.</source>
     <translation>%1 erhalten weit mehr Nachrichten als die anderen Partitionen.</translation></message>
   <message><source>%1 gets far more messages than the topic's other partitions.</source>
     <translation>%1 erhält weit mehr Nachrichten als die anderen Partitionen des Topics.</translation></message>
+  <message><source>%1 has caught up after waves of about this size before.</source>
+    <translation>%1 hat nach Wellen etwa dieser Größe schon früher aufgeholt.</translation></message>
   <message><source>%1 holds %2 of the lag. It reads %3, while %4 are written.</source>
     <translation>Auf %1 entfallen %2 des Lags. Gelesen werden %3, geschrieben %4.</translation></message>
-  <message><source>%1 is slower than the other members, and holds %2 of the lag.</source>
-    <translation>%1 ist langsamer als die anderen Mitglieder und hat %2 des Lags.</translation></message>
+  <message><source>%1 is slower than the other members.</source>
+    <translation>%1 ist langsamer als die anderen Mitglieder.</translation></message>
+  <message><source>%1 may also be slower than the other members.</source>
+    <translation>Möglich ist auch, dass die anderen Mitglieder schneller sind als %1.</translation></message>
+  <message><source>%1 may also be so slow that one batch takes longer than %2.</source>
+    <translation>%1 ist möglicherweise auch so langsam, dass ein Batch länger als %2 dauert.</translation></message>
+  <message><source>%1 may also have stopped running.</source>
+    <translation>Möglich ist auch, dass %1 nicht mehr läuft.</translation></message>
   <message><source>%1 on %2</source><comment>a member and its host</comment>
     <translation>%1 auf %2</translation></message>
   <message><source>%1 on %2 reads %3, while %4 are written to its partitions.</source>
     <translation>%1 auf %2 liest %3, während %4 in seine Partitionen geschrieben werden.</translation></message>
   <message><source>%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.</source>
     <translation>%1 liest %2, so schnell, wie Nachrichten eintreffen. Möglicherweise ist die Leistungsgrenze erreicht, oder Nachrichten werden absichtlich verzögert.</translation></message>
+  <message><source>%1 reads %2, while %3 are written. It kept up before, so this may be a wave that passes.</source>
+    <translation>%1 liest %2, während %3 geschrieben werden. Bisher reichte das Tempo, es kann also eine vorübergehende Welle sein.</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1: %2</translation></message>
   <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
@@ -5051,12 +5139,22 @@
     <translation>Ein Mitglied hängt möglicherweise in %1 fest.</translation></message>
   <message><source>A quota may be throttling the client %1.</source>
     <translation>Möglicherweise drosselt eine Quota den Client %1.</translation></message>
+  <message><source>A quota may be throttling the group's consumers.</source>
+    <translation>Möglicherweise drosselt eine Quota die Consumer der Gruppe.</translation></message>
+  <message><source>A sink connector commits a partition only when its file is full, so a quiet partition waits while a busy one moves.</source>
+    <translation>Ein Sink-Connector committet eine Partition erst, wenn ihre Datei voll ist. Daher wartet eine ruhige Partition, während eine aktive vorankommt.</translation></message>
   <message><source>A static member keeps its partitions until its session times out.</source>
     <translation>Ein statisches Mitglied behält seine Partitionen, bis seine Sitzung abläuft.</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>Brechen Sie die hängende Transaktion ab.</translation></message>
-  <message numerus="yes"><source>Add %Ln member(s), which makes %1. The partitions allow that.</source>
-    <translation><numerusform>Fügen Sie %Ln Mitglied hinzu, dann sind es %1. Die Partitionen reichen dafür.</numerusform><numerusform>Fügen Sie %Ln Mitglieder hinzu, dann sind es %1. Die Partitionen reichen dafür.</numerusform></translation></message>
+  <message><source>Add a fifth consumer.</source>
+    <translation>Fügen Sie einen fünften Consumer hinzu.</translation></message>
+  <message><source>Add a fourth consumer.</source>
+    <translation>Fügen Sie einen vierten Consumer hinzu.</translation></message>
+  <message><source>Add a second consumer.</source>
+    <translation>Fügen Sie einen zweiten Consumer hinzu.</translation></message>
+  <message><source>Add a third consumer.</source>
+    <translation>Fügen Sie einen dritten Consumer hinzu.</translation></message>
   <message><source>After %1, it is not yet clear whether the lag of %2 grows or falls. That takes at least 30 s and three commits.</source>
     <translation>Nach %1 ist noch nicht klar, ob der Lag von %2 steigt oder sinkt. Dazu braucht es mindestens 30 s und drei Commits.</translation></message>
   <message><source>All members are stuck, in %1.</source>
@@ -5069,10 +5167,14 @@
     <translation>Um %1 ging der Offset von %2 um %3 zurück.</translation></message>
   <message><source>At any moment</source>
     <translation>Jeden Moment</translation></message>
-  <message><source>Check that member's host and log. If it is stopped, the others take over its partitions.</source>
-    <translation>Prüfen Sie Host und Log dieses Mitglieds. Wird es gestoppt, übernehmen die anderen seine Partitionen.</translation></message>
+  <message><source>By default, Kafka then forgets the group's offsets.</source>
+    <translation>Standardmäßig vergisst Kafka dann die Offsets der Gruppe.</translation></message>
+  <message><source>Check that member's host and log.</source>
+    <translation>Prüfen Sie Host und Log dieses Mitglieds.</translation></message>
   <message><source>Check the brokers. The group continues by itself afterwards.</source>
     <translation>Prüfen Sie die Broker. Die Gruppe macht danach von selbst weiter.</translation></message>
+  <message><source>Check the job's schedule and its log.</source>
+    <translation>Prüfen Sie den Zeitplan und das Log des Jobs.</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
     <translation>Prüfen Sie, was die Mitglieder abonnieren. Brauchen sie das Topic nicht mehr, sind diese Offsets nur Überbleibsel.</translation></message>
   <message><source>Check whether its process is running.</source>
@@ -5081,8 +5183,6 @@
     <translation>Prüfen Sie, welchen Offset die Consumer committen.</translation></message>
   <message><source>Exactly one message stays uncommitted in %1.</source>
     <translation>In %1 bleibt genau eine Nachricht ohne Commit.</translation></message>
-  <message><source>Find out whether the rise will last.</source>
-    <translation>Klären Sie, ob der Anstieg von Dauer ist.</translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>Suchen Sie den Producer der Transaktion.</translation></message>
   <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
@@ -5091,14 +5191,20 @@
     <translation>Falls der Consumer dauerhaft laufen soll, suchen Sie in seinem Log, warum er sich beendet.</translation></message>
   <message><source>If that does not change, Samsa can tell in about %1.</source>
     <translation>Bleibt das so, kann Samsa es in etwa %1 sagen.</translation></message>
-  <message><source>In that share, %1 are written and %2 are read.</source>
-    <translation>In diesem Anteil werden %1 geschrieben und %2 gelesen.</translation></message>
+  <message><source>In %1, the committed offset lies before the oldest message that is left.</source>
+    <translation>In %1 liegt der committete Offset vor der ältesten noch vorhandenen Nachricht.</translation></message>
+  <message numerus="yes"><source>In that time a member has left %Ln time(s), most recently %1 on %2 at %3.</source>
+    <translation><numerusform>In dieser Zeit hat einmal ein Mitglied die Gruppe verlassen: %1 auf %2 um %3.</numerusform><numerusform>In dieser Zeit hat %Ln-mal ein Mitglied die Gruppe verlassen, zuletzt %1 auf %2 um %3.</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>Innerhalb von %1 ist zuletzt %Ln Mitglied kurz nach dem Beitritt ausgetreten, etwa eines alle %2: %3.</numerusform><numerusform>Innerhalb von %1 sind zuletzt %Ln Mitglieder kurz nach dem Beitritt ausgetreten, etwa eines alle %2: %3.</numerusform></translation></message>
+  <message><source>In those partitions, %1 are written and %2 are read.</source>
+    <translation>In diesen Partitionen werden %1 geschrieben und %2 gelesen.</translation></message>
   <message><source>It applies only if the members log in as %1.</source>
     <translation>Sie gilt nur, wenn sich die Mitglieder als %1 anmelden.</translation></message>
   <message><source>It begins at offset %1 of %2, and read_committed consumers cannot get past it.</source>
     <translation>Sie beginnt bei Offset %1 von %2, und Consumer mit read_committed kommen nicht an ihr vorbei.</translation></message>
+  <message><source>It commits a partition after every %1 messages, as a sink connector does when a file is full.</source>
+    <translation>Die Gruppe committet eine Partition nach jeweils %1 Nachrichten, wie ein Sink-Connector, wenn eine Datei voll ist.</translation></message>
   <message><source>It has been rebalancing for at least %1. A rebalance waits until every member has polled again.</source>
     <translation>Das Rebalancing dauert seit mindestens %1 an. Es wartet, bis jedes Mitglied wieder gepollt hat.</translation></message>
   <message><source>It has had no member in the %1 that Samsa has watched.</source>
@@ -5113,16 +5219,20 @@
     <translation>Die Gruppe ist noch nicht zu %1 gekommen, und Samsa kann nicht sagen, ob sie dort durchkommt.</translation></message>
   <message><source>It has not seen the group yet.</source>
     <translation>Samsa hat die Gruppe noch nicht gesehen.</translation></message>
+  <message><source>It holds %1 of the lag.</source>
+    <translation>Auf dieses Mitglied entfallen %1 des Lags.</translation></message>
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
     <translation>Sie hält die Position eines Replays, das läuft oder unterbrochen wurde.</translation></message>
   <message><source>It keeps up</source>
     <translation>Hält Schritt</translation></message>
+  <message><source>It usually pauses for about %1.</source>
+    <translation>Die Gruppe pausiert gewöhnlich etwa %1.</translation></message>
   <message numerus="yes"><source>It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add partitions, which moves keys to other partitions.</source>
     <translation><numerusform>Nötig wären %1 Mitglieder, aber %2 hat nur %Ln Partition. Machen Sie die Mitglieder schneller, oder fügen Sie Partitionen hinzu, wodurch Keys in andere Partitionen wandern.</numerusform><numerusform>Nötig wären %1 Mitglieder, aber %2 hat nur %Ln Partitionen. Machen Sie die Mitglieder schneller, oder fügen Sie Partitionen hinzu, wodurch Keys in andere Partitionen wandern.</numerusform></translation></message>
   <message><source>Its ID is %1. It has been open for %2, and times out after %3.</source>
     <translation>Ihre ID ist %1. Sie ist seit %2 offen und läuft nach %3 ab.</translation></message>
-  <message><source>Its commits are at least %1 apart, and at the last one it had read everything.</source>
-    <translation>Ihre Commits liegen mindestens %1 auseinander, und beim letzten hatte sie alles gelesen.</translation></message>
+  <message><source>Its commits are about %1 apart, and at the last one it had read everything.</source>
+    <translation>Ihre Commits liegen etwa %1 auseinander, und beim letzten hatte sie alles gelesen.</translation></message>
   <message numerus="yes"><source>Its committed offset has gone back %Ln time(s), most recently by %1.</source>
     <translation><numerusform>Ihr committeter Offset ist %Ln-mal zurückgegangen, zuletzt um %1.</numerusform><numerusform>Ihr committeter Offset ist %Ln-mal zurückgegangen, zuletzt um %1.</numerusform></translation></message>
   <message><source>Its coordinator does not know it, so it will never end by itself.</source>
@@ -5139,24 +5249,32 @@
     <translation><numerusform>Ihre Mitglieder sind %Ln-mal neu beigetreten, etwa alle %1.</numerusform><numerusform>Ihre Mitglieder sind %Ln-mal neu beigetreten, etwa alle %1.</numerusform></translation></message>
   <message><source>Its members have no partitions.</source>
     <translation>Ihre Mitglieder haben keine Partitionen.</translation></message>
+  <message><source>Its offsets advance about every %1, most recently at %2.</source>
+    <translation>Ihre Offsets rücken etwa alle %1 vor, zuletzt um %2.</translation></message>
   <message><source>Its offsets expired, or its topics were deleted.</source>
     <translation>Ihre Offsets sind abgelaufen, oder ihre Topics wurden gelöscht.</translation></message>
+  <message><source>Its offsets were moved forward by %1, most recently at %2.</source>
+    <translation>Ihre Offsets wurden um %1 vorgerückt, zuletzt um %2.</translation></message>
   <message><source>Its offsets were reset at %1.</source>
     <translation>Ihre Offsets wurden um %1 zurückgesetzt.</translation></message>
   <message><source>Its partition of __consumer_offsets has had fewer replicas in sync than min.insync.replicas for at least %1.</source>
     <translation>Die Partition der Gruppe in __consumer_offsets hat seit mindestens %1 weniger synchrone Replikate als min.insync.replicas.</translation></message>
+  <message><source>Kafka then forgets the group's offsets.</source>
+    <translation>Kafka vergisst dann die Offsets der Gruppe.</translation></message>
   <message><source>Keep watching.</source>
     <translation>Beobachten Sie weiter.</translation></message>
   <message><source>Keep watching. A commit would settle it.</source>
     <translation>Beobachten Sie weiter. Ein Commit würde Klarheit schaffen.</translation></message>
   <message><source>Let its producer finish, or abort the transaction.</source>
     <translation>Lassen Sie den Producer die Transaktion abschließen, oder brechen Sie sie ab.</translation></message>
-  <message><source>Look at the message and at the member's log. Skip the message only if it is the cause.</source>
-    <translation>Sehen Sie sich die Nachricht und das Log des Mitglieds an. Überspringen Sie die Nachricht nur, wenn sie die Ursache ist.</translation></message>
+  <message><source>Look in the consumer's log for why it exits.</source>
+    <translation>Sehen Sie im Log des Consumers nach, warum er sich beendet.</translation></message>
+  <message><source>Look in the consumer's log for work that takes longer than max.poll.interval.ms.</source>
+    <translation>Suchen Sie im Log des Consumers nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
   <message><source>Look in the member's log for the failure that makes it seek back.</source>
     <translation>Suchen Sie im Log des Mitglieds nach dem Fehler, der es zurückspringen lässt.</translation></message>
-  <message><source>Look in the member's log for what it waits for. Skipping helps only if a message is the cause.</source>
-    <translation>Suchen Sie im Log des Mitglieds, worauf es wartet. Überspringen hilft nur, wenn eine Nachricht die Ursache ist.</translation></message>
+  <message><source>Look in the member's log for what it waits for.</source>
+    <translation>Sehen Sie im Log des Mitglieds nach, worauf es wartet.</translation></message>
   <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
     <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
@@ -5165,6 +5283,10 @@
     <translation>Ständig treten Mitglieder bei und wieder aus.</translation></message>
   <message><source>Messages of %1 were deleted before the group read them.</source>
     <translation>Nachrichten von %1 wurden gelöscht, bevor die Gruppe sie gelesen hat.</translation></message>
+  <message><source>More messages arrive than the group reads at the moment.</source>
+    <translation>Derzeit kommen mehr Nachrichten an, als die Gruppe liest.</translation></message>
+  <message><source>Never</source>
+    <translation>Nie</translation></message>
   <message><source>No consumer of this group is running.</source>
     <translation>Kein Consumer dieser Gruppe läuft.</translation></message>
   <message><source>No member has it, but a consumer may be restarting, or may commit without joining.</source>
@@ -5173,6 +5295,8 @@
     <translation>Kein Mitglied liest %1.</translation></message>
   <message><source>None has committed for %1.</source>
     <translation>Seit %1 hat keines committet.</translation></message>
+  <message><source>None is running at the moment.</source>
+    <translation>Derzeit läuft keiner.</translation></message>
   <message><source>Not at this rate</source>
     <translation>Nicht bei dieser Rate</translation></message>
   <message><source>Not known yet</source>
@@ -5185,18 +5309,8 @@
     <translation>In %1 ist nichts committet.</translation></message>
   <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
     <translation>Offset %1 von %2 ist committet, aber die Partition endet bei %3: Das Topic wurde neu erstellt oder hat Nachrichten verloren.</translation></message>
-  <message><source>On broker %1, %2 are waiting and %3 are written. The client has committed too rarely to measure its rate, as happens in the long pauses of throttling.</source>
-    <translation>Auf Broker %1 warten %2, und %3 werden geschrieben. Der Client hat zu selten committet, um seine Rate zu messen, wie es in den langen Pausen einer Drosselung vorkommt.</translation></message>
-  <message><source>One message in %1 may make its members fail.</source>
-    <translation>Möglicherweise lässt eine Nachricht in %1 die Mitglieder scheitern.</translation></message>
-  <message><source>Or %1 is no longer running.</source>
-    <translation>Oder %1 läuft nicht mehr.</translation></message>
-  <message><source>Or %1 is so slow that one batch takes longer than %2.</source>
-    <translation>Oder %1 ist so langsam, dass ein Batch länger als %2 dauert.</translation></message>
-  <message><source>Or %1, with %2 of the lag, is slower than the other members.</source>
-    <translation>Oder %1, mit %2 des Lags, ist langsamer als die anderen Mitglieder.</translation></message>
-  <message><source>Or it commits less often than every %1.</source>
-    <translation>Oder die Gruppe committet seltener als alle %1.</translation></message>
+  <message><source>On broker %1, %2 are waiting and %3 are written. The consumers have committed too rarely to measure their rate, as happens in the long pauses of throttling.</source>
+    <translation>Auf Broker %1 warten %2, und %3 werden geschrieben. Die Consumer haben zu selten committet, um ihre Rate zu messen, wie es in den langen Pausen einer Drosselung vorkommt.</translation></message>
   <message><source>Other members read %1 each.</source>
     <translation>Andere Mitglieder lesen je %1.</translation></message>
   <message><source>Producers write %1 times as much as before.</source>
@@ -5205,6 +5319,10 @@
     <translation>Die Producer schreiben %1, und alle Mitglieder zusammen lesen %2.</translation></message>
   <message><source>Raise the quota. The client's metric fetch-throttle-time-avg confirms throttling.</source>
     <translation>Erhöhen Sie die Quota. Die Metrik fetch-throttle-time-avg des Clients bestätigt eine Drosselung.</translation></message>
+  <message><source>Raise the topic's retention, so that no more are lost.</source>
+    <translation>Erhöhen Sie die Retention des Topics, damit keine weiteren verloren gehen.</translation></message>
+  <message><source>Run %1 consumers instead of %2.</source>
+    <translation>Betreiben Sie %1 Consumer statt %2.</translation></message>
   <message><source>Samsa cannot tell whether this group keeps up.</source>
     <translation>Samsa kann nicht feststellen, ob diese Gruppe Schritt hält.</translation></message>
   <message><source>Samsa could not check whether a quota throttles them.</source>
@@ -5217,20 +5335,30 @@
     <translation>Samsa erkennt das Lesen nur an Commits. Die Consumer haben vielleicht am Ende begonnen oder speichern ihre Positionen anderswo.</translation></message>
   <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
     <translation>Sehen Sie nach, welche Keys die Partition füllen, und verteilen Sie sie. Mitglieder können sich eine Partition nicht teilen.</translation></message>
-  <message><source>Several partitions stop together if the consumer waits for something else, such as a database, or if it blocks on a message in one of them.</source>
-    <translation>Mehrere Partitionen bleiben zugleich stehen, wenn der Consumer auf etwas anderes wartet, etwa eine Datenbank, oder wenn er an einer Nachricht in einer von ihnen festhängt.</translation></message>
   <message><source>Since about %1 they write %2, after %3 in the %4 before.</source>
     <translation>Seit etwa %1 schreiben sie %2. Davor waren es %4 lang %3.</translation></message>
+  <message><source>Skip the message if the consumer's log names it.</source>
+    <translation>Überspringen Sie die Nachricht, wenn das Log des Consumers sie nennt.</translation></message>
   <message><source>Some already have</source>
     <translation>Teils schon geschehen</translation></message>
+  <message><source>Start its consumers.</source>
+    <translation>Starten Sie die Consumer der Gruppe.</translation></message>
   <message><source>Start its consumers. If nobody needs the group any more, delete it.</source>
     <translation>Starten Sie ihre Consumer. Wenn niemand die Gruppe mehr braucht, löschen Sie sie.</translation></message>
-  <message><source>The client reads about %1 from broker %2, where %3 are written.</source>
-    <translation>Der Client liest etwa %1 von Broker %2, wo %3 geschrieben werden.</translation></message>
-  <message><source>The committed offset has not moved for %1, while members came and went.</source>
-    <translation>Der committete Offset hat sich seit %1 nicht bewegt, während Mitglieder kamen und gingen.</translation></message>
+  <message><source>That delay does not grow. The consumers of a retry topic wait like this on purpose.</source>
+    <translation>Diese Verzögerung wächst nicht. Die Consumer eines Retry-Topics warten absichtlich so.</translation></message>
+  <message><source>The committed offset has not moved for %1, while the group kept rebalancing.</source>
+    <translation>Der committete Offset hat sich seit %1 nicht bewegt, während die Gruppe immer wieder im Rebalancing war.</translation></message>
+  <message><source>The committed offset has not moved for %1.</source>
+    <translation>Der committete Offset hat sich seit %1 nicht bewegt.</translation></message>
+  <message><source>The consumer may also be waiting for more messages before it commits.</source>
+    <translation>Möglich ist auch, dass der Consumer vor dem Commit auf weitere Nachrichten wartet.</translation></message>
+  <message><source>The consumer may be waiting for something else, such as a database, or may block on a message.</source>
+    <translation>Der Consumer wartet möglicherweise auf etwas anderes, etwa eine Datenbank, oder hängt an einer Nachricht fest.</translation></message>
   <message><source>The consumers probably commit the offset of their last message instead of the next one, which is harmless. They may also be stuck on that message.</source>
     <translation>Die Consumer committen wahrscheinlich den Offset ihrer letzten Nachricht statt der nächsten, was harmlos ist. Sie können aber auch an dieser Nachricht festhängen.</translation></message>
+  <message><source>The consumers read about %1 from broker %2, where %3 are written.</source>
+    <translation>Die Consumer lesen etwa %1 von Broker %2, wo %3 geschrieben werden.</translation></message>
   <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
     <translation>Die Gruppe kann %1 nicht lesen, weil Broker %2 nicht verfügbar ist.</translation></message>
   <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
@@ -5241,46 +5369,60 @@
     <translation>Das Rebalancing der Gruppe kommt nicht zum Ende.</translation></message>
   <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
     <translation><numerusform>Die Gruppe hat %Ln Mitglied, aber es hat diese Zuweisung nicht.</numerusform><numerusform>Die Gruppe hat %Ln Mitglieder, aber keines hat diese Zuweisung.</numerusform></translation></message>
+  <message><source>The group has jumped over deleted messages in %1, most recently at %2.</source>
+    <translation>Die Gruppe hat in %1 gelöschte Nachrichten übersprungen, zuletzt um %2.</translation></message>
   <message><source>The group has read everything.</source>
     <translation>Die Gruppe hat alles gelesen.</translation></message>
-  <message><source>The group has too few members: the share of %1 is too large.</source>
-    <translation>Die Gruppe hat zu wenige Mitglieder: Der Anteil von %1 ist zu groß.</translation></message>
   <message><source>The group is catching up.</source>
     <translation>Die Gruppe holt auf.</translation></message>
-  <message><source>The group is not behind, but it has missed messages.</source>
-    <translation>Die Gruppe ist nicht im Rückstand, hat aber Nachrichten verpasst.</translation></message>
+  <message><source>The group is not behind, but it has skipped messages.</source>
+    <translation>Die Gruppe ist nicht im Rückstand, hat aber Nachrichten übersprungen.</translation></message>
+  <message><source>The group is stuck in %1, and a member has left.</source>
+    <translation>Die Gruppe hängt in %1 fest, und ein Mitglied hat sie verlassen.</translation></message>
   <message><source>The group is stuck in %1.</source>
     <translation>Die Gruppe hängt in %1 fest.</translation></message>
-  <message><source>The group is stuck on one message in %1.</source>
-    <translation>Die Gruppe hängt an einer Nachricht in %1 fest.</translation></message>
   <message><source>The group keeps going back to messages that it has read in %1.</source>
     <translation>Die Gruppe kehrt in %1 immer wieder zu schon gelesenen Nachrichten zurück.</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>Die Gruppe ist immer wieder im Rebalancing.</translation></message>
   <message><source>The group keeps up.</source>
     <translation>Die Gruppe hält Schritt.</translation></message>
-  <message><source>The group may be stuck on one message in %1.</source>
-    <translation>Die Gruppe hängt möglicherweise an einer Nachricht in %1 fest.</translation></message>
+  <message><source>The group may also commit less often than every %1.</source>
+    <translation>Möglich ist auch, dass die Gruppe seltener als alle %1 committet.</translation></message>
+  <message><source>The group may be stuck in %1.</source>
+    <translation>Die Gruppe hängt möglicherweise in %1 fest.</translation></message>
   <message><source>The group only looks behind, because it commits rarely.</source>
     <translation>Die Gruppe scheint nur im Rückstand zu sein, weil sie selten committet.</translation></message>
+  <message><source>The group only looks behind, because it commits whole batches.</source>
+    <translation>Die Gruppe scheint nur im Rückstand zu sein, weil sie ganze Batches committet.</translation></message>
   <message><source>The group reads %1, which was enough before.</source>
     <translation>Die Gruppe liest %1, was zuvor gereicht hat.</translation></message>
   <message><source>The group reads %1, which would not have been enough before either.</source>
     <translation>Die Gruppe liest %1, was auch zuvor nicht gereicht hätte.</translation></message>
+  <message><source>The group reads each message about %1 after it was written.</source>
+    <translation>Die Gruppe liest jede Nachricht etwa %1 nach dem Schreiben.</translation></message>
   <message><source>The group reads more slowly than messages arrive.</source>
     <translation>Die Gruppe liest langsamer, als Nachrichten eintreffen.</translation></message>
   <message><source>The group reads no topic.</source>
     <translation>Die Gruppe liest kein Topic.</translation></message>
   <message><source>The group runs from time to time, and catches up when it does.</source>
     <translation>Die Gruppe läuft von Zeit zu Zeit und holt dann auf.</translation></message>
+  <message><source>The group's consumer keeps crashing at one message in %1.</source>
+    <translation>Der Consumer der Gruppe stürzt immer wieder bei einer Nachricht in %1 ab.</translation></message>
+  <message><source>The group's consumers keep failing in %1.</source>
+    <translation>Die Consumer der Gruppe scheitern immer wieder in %1.</translation></message>
   <message><source>The group's coordinator, broker %1, cannot store commits.</source>
     <translation>Der Koordinator der Gruppe, Broker %1, kann keine Commits speichern.</translation></message>
   <message><source>The group's coordinator, broker %1, is unavailable.</source>
     <translation>Der Koordinator der Gruppe, Broker %1, ist nicht verfügbar.</translation></message>
+  <message><source>The group's next run is overdue.</source>
+    <translation>Der nächste Lauf der Gruppe ist überfällig.</translation></message>
   <message><source>The group's offsets were reset, so it reads messages again.</source>
     <translation>Die Offsets der Gruppe wurden zurückgesetzt, daher liest sie Nachrichten erneut.</translation></message>
   <message><source>The hot partition gets %1 and a usual one %2. Its member %3 reads %4 in all.</source>
     <translation>Die heiße Partition erhält %1, eine gewöhnliche %2. Ihr Mitglied %3 liest insgesamt %4.</translation></message>
+  <message><source>The lag comes in waves, and the group works them off.</source>
+    <translation>Der Lag kommt in Wellen, und die Gruppe arbeitet sie ab.</translation></message>
   <message><source>The lag is unknown because %1.</source>
     <translation>Der Lag ist unbekannt. Grund: %1.</translation></message>
   <message><source>The lag may be higher because %1.</source>
@@ -5289,8 +5431,12 @@
     <translation>Der Lag von %1 ist nicht bekannt.</translation></message>
   <message><source>The lag of %1 neither grows nor falls.</source>
     <translation>Der Lag von %1 steigt nicht und sinkt nicht.</translation></message>
+  <message><source>The last member has just left, and may be restarting.</source>
+    <translation>Das letzte Mitglied hat die Gruppe gerade verlassen und startet möglicherweise neu.</translation></message>
   <message><source>The last member, %1 on %2, left at %3.</source>
     <translation>Das letzte Mitglied, %1 auf %2, ist um %3 ausgetreten.</translation></message>
+  <message><source>The last member, %1 on %2, left before %3.</source>
+    <translation>Das letzte Mitglied, %1 auf %2, hat die Gruppe vor %3 verlassen.</translation></message>
   <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
     <translation>Das Mitglied hat seit %1 nichts committet, gilt für Kafka aber noch als aktiv.</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
@@ -5305,18 +5451,22 @@
     <translation>Die anderen haben weniger zu lesen, daher ist ihre Geschwindigkeit nicht bekannt.</translation></message>
   <message><source>The quota for %1 allows %2 % of the time of one broker thread. Samsa cannot measure how much the client uses.</source>
     <translation>Die Quota für %1 erlaubt %2 % der Zeit eines Broker-Threads. Samsa kann nicht messen, wie viel der Client nutzt.</translation></message>
+  <message><source>The quota for %1 allows %2 from each broker, for all of that user's clients together.</source>
+    <translation>Die Quota für %1 erlaubt %2 von jedem Broker, für alle Clients dieses Benutzers zusammen.</translation></message>
   <message><source>The quota for %1 allows %2 from each broker.</source>
     <translation>Die Quota für %1 erlaubt %2 von jedem Broker.</translation></message>
   <message><source>The unread messages have only just arrived.</source>
     <translation>Die ungelesenen Nachrichten sind gerade erst eingetroffen.</translation></message>
+  <message><source>They hold %1 of the lag.</source>
+    <translation>Auf diese Mitglieder entfallen %1 des Lags.</translation></message>
   <message><source>They read %1 before, so something has slowed them down.</source>
     <translation>Zuvor lasen sie %1, also hat etwas sie gebremst.</translation></message>
-  <message><source>They were deleted before it read them.</source>
-    <translation>Sie wurden gelöscht, bevor die Gruppe sie gelesen hat.</translation></message>
   <message><source>This is no emergency.</source>
     <translation>Das ist kein Notfall.</translation></message>
   <message><source>Unread messages of %1 are beyond its retention.</source>
     <translation>Ungelesene Nachrichten von %1 haben die Retention überschritten.</translation></message>
+  <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>Bis zu %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Bis zu %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>Watching has not settled it. The members' logs show what they are doing.</source>
     <translation>Die Beobachtung hat keine Klarheit gebracht. Die Logs der Mitglieder zeigen, was sie tun.</translation></message>
   <message><source>at the earliest, in %1, if the rates stay</source>
@@ -5325,12 +5475,16 @@
     <translation>bei den aktuellen Raten</translation></message>
   <message><source>behind a hot partition</source>
     <translation>hinter heißer Partition</translation></message>
+  <message><source>behind a wave</source>
+    <translation>Rückstand durch Welle</translation></message>
   <message><source>cannot commit</source>
     <translation>kann nicht committen</translation></message>
   <message><source>catching up</source>
     <translation>holt auf</translation></message>
   <message><source>commits rarely</source>
     <translation>committet selten</translation></message>
+  <message><source>delayed</source>
+    <translation>verzögert</translation></message>
   <message><source>deleted</source>
     <translation>gelöscht</translation></message>
   <message><source>diagnose group %1</source>
@@ -5345,16 +5499,16 @@
     <translation>heiß</translation></message>
   <message><source>hot partition</source>
     <translation>heiße Partition</translation></message>
-  <message><source>in %1</source>
-    <translation>in %1</translation></message>
   <message><source>in %1 or more</source>
     <translation>in %1 oder später</translation></message>
-  <message><source>in %1 to %2</source>
-    <translation>in %1 bis %2</translation></message>
+  <message><source>in about %1</source>
+    <translation>in etwa %1</translation></message>
   <message><source>keeping up</source>
     <translation>hält Schritt</translation></message>
   <message><source>may be throttled</source>
     <translation>evtl. gedrosselt</translation></message>
+  <message><source>messages expired</source>
+    <translation>Nachrichten verfallen</translation></message>
   <message><source>more traffic</source>
     <translation>mehr Traffic</translation></message>
   <message><source>no emergency</source>
@@ -5391,6 +5545,8 @@
     <translation>nicht verfügbar</translation></message>
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
+  <message><source>within %1</source>
+    <translation>innerhalb von %1</translation></message>
 </context>
 <context>
   <name>Discovery</name>
@@ -7712,6 +7868,10 @@
     <translation>%1 ist fehlgeschlagen</translation></message>
   <message><source>%1 has failed tasks</source>
     <translation>%1 hat fehlgeschlagene Tasks</translation></message>
+  <message><source>%1 has gone silent</source>
+    <translation>%1 ist still geworden</translation></message>
+  <message><source>%1 has missed messages</source>
+    <translation>%1 hat Nachrichten verpasst</translation></message>
   <message><source>%1 has offline partitions</source>
     <translation>%1 hat Partitionen, die offline sind</translation></message>
   <message><source>%1 has partitions whose leader does not answer</source>
@@ -7730,6 +7890,8 @@
     <translation>%1 antwortet nicht</translation></message>
   <message><source>%1 is not running</source>
     <translation>%1 läuft nicht</translation></message>
+  <message><source>%1 keeps rebalancing</source>
+    <translation>%1 ist immer wieder im Rebalancing</translation></message>
   <message numerus="yes"><source>%1 reader(s) and writer(s)</source>
     <translation><numerusform>%1 Leser oder Schreiber</numerusform><numerusform>%1 Leser und Schreiber</numerusform></translation></message>
   <message><source>%1 refuses writes</source>
@@ -7802,6 +7964,10 @@
     <translation>Interne Topics</translation></message>
   <message><source>Internal topics need --internal.</source>
     <translation>Interne Topics erfordern --internal.</translation></message>
+  <message><source>It began before %1.</source>
+    <translation>Beginn: vor %1.</translation></message>
+  <message><source>It began on %1.</source>
+    <translation>Beginn: %1.</translation></message>
   <message><source>It lists topics, groups, applications, connectors, ksqlDB queries, mirrors and producers, and the edges between them. Each edge says how it is known.</source>
     <translation>Listet Topics, Gruppen, Anwendungen, Connectors, ksqlDB-Abfragen, Spiegelungen und Producer sowie die Kanten dazwischen auf. Jede Kante gibt an, woher sie bekannt ist.</translation></message>
   <message><source>It may copy more topics, because %1.</source>
@@ -7938,6 +8104,8 @@
     <translation>Der transaktionale Producer %1 hat in das Topic geschrieben.</translation></message>
   <message><source>There is too much here for one map.</source>
     <translation>Das ist zu viel für eine Karte.</translation></message>
+  <message><source>This problem is muted.</source>
+    <translation>Dieses Problem ist stummgeschaltet.</translation></message>
   <message><source>To</source>
     <translation>Nach</translation></message>
   <message><source>Topic</source>
@@ -8065,8 +8233,6 @@
 </context>
 <context>
   <name>Format</name>
-  <message><source>%1 %</source>
-    <translation>%1 %</translation></message>
   <message><source>%1 %2 h</source>
     <translation>%1 %2 Std.</translation></message>
   <message><source>%1 days</source>
@@ -8091,6 +8257,8 @@
     <translation>%1 s</translation></message>
   <message><source>%1 s ago</source>
     <translation>vor %1 s</translation></message>
+  <message><source>%1%</source>
+    <translation>%1 %</translation></message>
   <message><source>%1/s</source>
     <translation>%1/s</translation></message>
   <message><source>1 day</source>
@@ -8367,6 +8535,8 @@
     <translation>Die Gruppe hat möglicherweise Offsets in anderen Topics, die nicht zurückgesetzt werden. Grund: %1.</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
     <translation>Die Gruppe führt ein Rebalancing durch. Nachrichten, die das Mitglied gelesen, aber nicht committet hat, werden erneut gelesen.</translation></message>
+  <message><source>The group seems to be recovering.</source>
+    <translation>Die Gruppe scheint sich zu erholen.</translation></message>
   <message><source>The group starts at the present end of this topic.</source>
     <translation>Die Gruppe beginnt am aktuellen Ende dieses Topics.</translation></message>
   <message><source>The group.</source>
@@ -8385,6 +8555,10 @@
     <translation>Die ID des Mitglieds, seine Instanz-ID oder eine Client-ID, die kein anderes Mitglied hat.</translation></message>
   <message><source>The name of the new group.</source>
     <translation>Der Name der neuen Gruppe.</translation></message>
+  <message><source>The problem began at %1.</source>
+    <translation>Das Problem begann um %1.</translation></message>
+  <message><source>The problem began before %1.</source>
+    <translation>Das Problem begann vor %1.</translation></message>
   <message><source>The share group.</source>
     <translation>Die Share-Gruppe.</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
@@ -11759,12 +11933,20 @@
   <name>Overview</name>
   <message><source>%1 %2</source>
     <translation>%2 %1</translation></message>
+  <message><source>%1 It looks fine now, and Samsa is checking that this lasts.</source>
+    <translation>%1 Jetzt sieht es gut aus, und Samsa prüft, ob das so bleibt.</translation></message>
+  <message><source>%1 It usually gets about %2.</source>
+    <translation>%1 Gewöhnlich erhält es etwa %2.</translation></message>
+  <message><source>%1 Samsa last saw this at %2.</source>
+    <translation>%1 Samsa hat das zuletzt um %2 gesehen.</translation></message>
+  <message numerus="yes"><source>%1 There are %Ln more problem(s) of this kind.</source>
+    <translation><numerusform>%1 Es gibt %Ln weiteres Problem dieser Art.</numerusform><numerusform>%1 Es gibt %Ln weitere Probleme dieser Art.</numerusform></translation></message>
   <message><source>%1 alerts are firing, among them %2.</source>
     <translation>%1 Alarme sind ausgelöst, darunter %2.</translation></message>
-  <message><source>%1 at risk</source>
-    <translation>%1 gefährdet</translation></message>
   <message><source>%1 behind</source>
     <translation>%1 im Rückstand</translation></message>
+  <message><source>%1 busy topics have gone silent, and %2 is usually the busiest.</source>
+    <translation>%1 aktive Topics sind still geworden, und %2 ist gewöhnlich das aktivste.</translation></message>
   <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
     <translation>%1 Connectors sind fehlgeschlagen oder haben fehlgeschlagene Tasks, darunter %2.</translation></message>
   <message><source>%1 dead-letter topics hold messages, and %2 has the most: %3.</source>
@@ -11779,28 +11961,32 @@
     <translation>%1 Gruppen halten nicht Schritt, und %2 ist am weitesten im Rückstand.</translation></message>
   <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
     <translation>%1 Gruppen lesen nicht mehr, und %2 ist am weitesten im Rückstand.</translation></message>
+  <message><source>%1 groups keep rebalancing, and %2 is furthest behind.</source>
+    <translation>%1 Gruppen sind immer wieder im Rebalancing, und %2 ist am weitesten im Rückstand.</translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
     <translation><numerusform>%1 enthält %2 Dead Letter, der nicht erneut gesendet wurde.</numerusform><numerusform>%1 enthält %2 Dead Letters, die nicht erneut gesendet wurden.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is %2 message(s) behind.</source>
-    <translation><numerusform>%1 ist %2 Nachricht im Rückstand.</numerusform><numerusform>%1 ist %2 Nachrichten im Rückstand.</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>soeben %1</translation></message>
+  <message><source>%1 lost data</source>
+    <translation>%1 mit Verlust</translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%1 Nachricht von %2 ist in %3 fehlgeschlagen und wurde nicht erneut gesendet.</numerusform><numerusform>%1 Nachrichten von %2 sind in %3 fehlgeschlagen und wurden nicht erneut gesendet.</numerusform></translation></message>
-  <message><source>%1 needs attention.</source>
-    <translation>Bei %1 besteht Handlungsbedarf.</translation></message>
-  <message><source>%1 not in sync</source>
-    <translation>%1 nicht synchron</translation></message>
-  <message><source>%1 of %2 up</source>
-    <translation>%1 von %2 aktiv</translation></message>
-  <message><source>%1 offline</source>
-    <translation>%1 offline</translation></message>
+  <message><source>%1 of %2 up.</source>
+    <translation>%1 von %2 in Betrieb.</translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 Partition</numerusform><numerusform>%1 Partitionen</numerusform></translation></message>
   <message><source>%1 paused</source>
     <translation>%1 angehalten</translation></message>
+  <message><source>%1 rebalancing</source>
+    <translation>%1 Rebalancing</translation></message>
+  <message><source>%1 silent</source>
+    <translation>%1 still</translation></message>
   <message><source>%1 stalled</source>
     <translation>%1 stockend</translation></message>
   <message><source>%1 stopped</source>
     <translation>%1 gestoppt</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1; %Ln Problem</numerusform><numerusform>%1; %Ln Probleme</numerusform></translation></message>
   <message numerus="yes"><source>%Ln alert(s)</source>
@@ -11809,18 +11995,18 @@
     <translation><numerusform>%Ln Sicherung</numerusform><numerusform>%Ln Sicherungen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln consumer group(s)</source>
     <translation><numerusform>%Ln Consumer-Gruppe</numerusform><numerusform>%Ln Consumer-Gruppen</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s), all replicas in sync</source>
-    <translation><numerusform>%n Broker, alle Replikate synchron</numerusform><numerusform>%n Broker, alle Replikate synchron</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) came and went in this period.</source>
+    <translation><numerusform>%Ln Problem kam und ging in diesem Zeitraum.</numerusform><numerusform>%Ln Probleme kamen und gingen in diesem Zeitraum.</numerusform></translation></message>
   <message><source>A backup is overdue: %1.</source>
     <translation>Eine Sicherung ist überfällig: %1.</translation></message>
   <message><source>Alert</source>
     <translation>Alarm</translation></message>
+  <message><source>All %1 are up, and every replica is in sync.</source>
+    <translation>Alle %1 sind in Betrieb, und jedes Replikat ist synchron.</translation></message>
   <message><source>Backup</source>
     <translation>Sicherung</translation></message>
   <message><source>Backup overdue</source>
     <translation>Sicherung überfällig</translation></message>
-  <message><source>Behind</source>
-    <translation>Rückstand</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1 does not respond.</source>
@@ -11853,12 +12039,20 @@
     <translation>Kopieren</translation></message>
   <message><source>Dead letters</source>
     <translation>Dead Letters</translation></message>
+  <message><source>Each is muted until it changes.</source>
+    <translation>Jedes ist stummgeschaltet, bis es sich ändert.</translation></message>
   <message><source>From</source>
     <translation>Von</translation></message>
+  <message><source>It is muted until %1.</source>
+    <translation>Es ist bis %1 stummgeschaltet.</translation></message>
+  <message><source>It is muted until it changes.</source>
+    <translation>Es ist stummgeschaltet, bis es sich ändert.</translation></message>
   <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
     <translation>Er lief bereits, als Samsa sich verband. Kafka meldet seine Startzeit nicht.</translation></message>
   <message><source>Kafka Connect could not be read, so connectors may have failed unnoticed.</source>
     <translation>Kafka Connect konnte nicht gelesen werden, daher können Connectors unbemerkt fehlgeschlagen sein.</translation></message>
+  <message><source>Messages expired before %1 groups read them, and %2 lost the most.</source>
+    <translation>Nachrichten sind verfallen, bevor %1 Gruppen sie gelesen haben, und %2 hat die meisten verloren.</translation></message>
   <message><source>Messages lost</source>
     <translation>Nachrichtenverlust</translation></message>
   <message><source>Needs attention</source>
@@ -11871,6 +12065,22 @@
     <translation>Für diese Anmeldung sind keine Consumer-Gruppen sichtbar.</translation></message>
   <message><source>No consumer groups in this cluster.</source>
     <translation>Keine Consumer-Gruppen in diesem Cluster.</translation></message>
+  <message><source>No problem ended in this period.</source>
+    <translation>In diesem Zeitraum endete kein Problem.</translation></message>
+  <message><source>No problem has ended since Samsa began to watch at %1.</source>
+    <translation>Seit Beginn der Beobachtung um %1 endete kein Problem.</translation></message>
+  <message numerus="yes"><source>No problems in the last %n day(s).</source>
+    <translation><numerusform>Keine Probleme am letzten Tag.</numerusform><numerusform>Keine Probleme in den letzten %n Tagen.</numerusform></translation></message>
+  <message numerus="yes"><source>No problems in the last %n hour(s).</source>
+    <translation><numerusform>Keine Probleme in der letzten Stunde.</numerusform><numerusform>Keine Probleme in den letzten %n Stunden.</numerusform></translation></message>
+  <message numerus="yes"><source>No problems in the last %n minute(s).</source>
+    <translation><numerusform>Keine Probleme in der letzten Minute.</numerusform><numerusform>Keine Probleme in den letzten %n Minuten.</numerusform></translation></message>
+  <message><source>No problems in the last hour.</source>
+    <translation>Keine Probleme in der letzten Stunde.</translation></message>
+  <message><source>No problems in this period.</source>
+    <translation>Keine Probleme in diesem Zeitraum.</translation></message>
+  <message><source>No problems since Samsa began to watch at %1.</source>
+    <translation>Keine Probleme seit Beginn der Beobachtung um %1.</translation></message>
   <message><source>No quorum</source>
     <translation>Kein Quorum</translation></message>
   <message><source>No topics are visible to this login.</source>
@@ -11901,10 +12111,20 @@
     <translation><numerusform>In %1 Partition sind Replikate nicht synchron.</numerusform><numerusform>In %1 Partitionen sind Replikate nicht synchron.</numerusform></translation></message>
   <message><source>Resume broker %1</source>
     <translation>Broker %1 fortsetzen</translation></message>
+  <message><source>Samsa did not watch all of it.</source>
+    <translation>Samsa hat nicht den ganzen Zeitraum beobachtet.</translation></message>
   <message><source>Samsa has not seen enough commits</source>
     <translation>Samsa hat noch nicht genug Commits gesehen</translation></message>
+  <message><source>Samsa has not watched the cluster in this period.</source>
+    <translation>Samsa hat den Cluster in diesem Zeitraum nicht beobachtet.</translation></message>
+  <message><source>Samsa has watched since %1.</source>
+    <translation>Samsa beobachtet seit %1.</translation></message>
   <message><source>Samsa holds the cluster for a snapshot or a rewind.</source>
     <translation>Samsa hält den Cluster für einen Snapshot oder zum Zurückspulen an.</translation></message>
+  <message><source>Samsa watched for only %1 of this period, and saw no problem end.</source>
+    <translation>Samsa hat nur %1 dieses Zeitraums beobachtet und kein Problem enden sehen.</translation></message>
+  <message><source>See activity</source>
+    <translation>Aktivität ansehen</translation></message>
   <message><source>See the error</source>
     <translation>Fehler ansehen</translation></message>
   <message><source>See why</source>
@@ -11939,6 +12159,8 @@
     <translation>Die Sicherung in %1 fehlt.</translation></message>
   <message><source>The backups in %1 places have failed or are incomplete.</source>
     <translation>Die Sicherungen an %1 Speicherorten sind fehlgeschlagen oder unvollständig.</translation></message>
+  <message><source>The broker is up, and every replica is in sync.</source>
+    <translation>Der Broker ist in Betrieb, und jedes Replikat ist synchron.</translation></message>
   <message><source>The cluster does not answer, so what you see may be out of date.</source>
     <translation>Der Cluster antwortet nicht, daher kann die Anzeige veraltet sein.</translation></message>
   <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
@@ -11953,6 +12175,8 @@
     <translation>Der Connector %1 ist fehlgeschlagen.</translation></message>
   <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
     <translation>Beim Connector %1 laufen nur %2 von %3 Tasks.</translation></message>
+  <message><source>The first returns at %1.</source>
+    <translation>Das erste erscheint um %1 wieder.</translation></message>
   <message><source>The last backup to %1 failed.</source>
     <translation>Die letzte Sicherung nach %1 ist fehlgeschlagen.</translation></message>
   <message><source>The last backup to %1 has gaps.</source>
@@ -11965,6 +12189,8 @@
     <translation>Die Schema Registry ist ausgefallen und startet automatisch neu; ihr Log ist %1.</translation></message>
   <message><source>The topics that this login can see have no traffic at the moment.</source>
     <translation>Die Topics, die diese Anmeldung sehen kann, haben im Moment keinen Traffic.</translation></message>
+  <message><source>They are muted until %1.</source>
+    <translation>Sie sind bis %1 stummgeschaltet.</translation></message>
   <message><source>This login cannot see the whole lag.</source>
     <translation>Diese Anmeldung sieht nicht den ganzen Lag.</translation></message>
   <message><source>To</source>
@@ -11995,6 +12221,8 @@
     <translation>abgestürzt</translation></message>
   <message><source>down</source>
     <translation>ausgefallen</translation></message>
+  <message><source>down for %1</source>
+    <translation>seit %1 ausgefallen</translation></message>
   <message><source>joining</source>
     <translation>tritt bei</translation></message>
   <message><source>killed</source>
@@ -12013,6 +12241,8 @@
     <translation>Partitionen</translation></message>
   <message><source>paused</source>
     <translation>angehalten</translation></message>
+  <message><source>paused for %1</source>
+    <translation>seit %1 angehalten</translation></message>
   <message><source>starting</source>
     <translation>startet</translation></message>
   <message><source>state unknown</source>
@@ -12027,6 +12257,8 @@
     <translation>der Cluster hat kein Quorum</translation></message>
   <message><source>topics that this login cannot see</source>
     <translation>Topics, die diese Anmeldung nicht sehen kann</translation></message>
+  <message><source>under 1 min</source>
+    <translation>unter 1 Min.</translation></message>
   <message><source>up</source>
     <translation>läuft</translation></message>
   <message><source>up for %1</source>
@@ -12131,6 +12363,136 @@
     <translation>Partition</translation></message>
   <message><source>any</source>
     <translation>beliebig</translation></message>
+</context>
+<context>
+  <name>Problem</name>
+  <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
+    <translation><numerusform>%Ln Dead Letter wartete in %1.</numerusform><numerusform>%Ln Dead Letters warteten in %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) expired before group %1 read them.</source>
+    <translation><numerusform>%Ln Nachricht ist verfallen, bevor Gruppe %1 sie gelesen hat.</numerusform><numerusform>%Ln Nachrichten sind verfallen, bevor Gruppe %1 sie gelesen hat.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were offline.</source>
+    <translation><numerusform>%Ln Partition war offline.</numerusform><numerusform>%Ln Partitionen waren offline.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were under min ISR.</source>
+    <translation><numerusform>%Ln Partition war unter Min-ISR.</numerusform><numerusform>%Ln Partitionen waren unter Min-ISR.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
+    <translation><numerusform>%Ln Partition war unterrepliziert.</numerusform><numerusform>%Ln Partitionen waren unterrepliziert.</numerusform></translation></message>
+  <message><source>Backup</source>
+    <translation>Sicherung</translation></message>
+  <message><source>Broker %1 is down.</source>
+    <translation>Broker %1 ist ausgefallen.</translation></message>
+  <message><source>Broker %1 was down.</source>
+    <translation>Broker %1 war ausgefallen.</translation></message>
+  <message><source>Broker down</source>
+    <translation>Broker ausgefallen</translation></message>
+  <message><source>Connector %1 failed.</source>
+    <translation>Connector %1 war fehlgeschlagen.</translation></message>
+  <message><source>Connector %1 has failed.</source>
+    <translation>Connector %1 ist fehlgeschlagen.</translation></message>
+  <message><source>Connector failed</source>
+    <translation>Connector-Fehler</translation></message>
+  <message><source>Dead letters</source>
+    <translation>Dead Letters</translation></message>
+  <message><source>Dead letters are waiting in %1.</source>
+    <translation>In %1 warten Dead Letters.</translation></message>
+  <message><source>Expired unread</source>
+    <translation>Ungelesen verfallen</translation></message>
+  <message><source>Falling behind</source>
+    <translation>Fällt zurück</translation></message>
+  <message><source>Group %1 fell behind.</source>
+    <translation>Gruppe %1 fiel zurück.</translation></message>
+  <message><source>Group %1 has stopped reading.</source>
+    <translation>Gruppe %1 liest nicht mehr.</translation></message>
+  <message><source>Group %1 is falling behind.</source>
+    <translation>Gruppe %1 fällt zurück.</translation></message>
+  <message><source>Group %1 is stalled.</source>
+    <translation>Gruppe %1 stockt.</translation></message>
+  <message><source>Group %1 keeps rebalancing.</source>
+    <translation>Gruppe %1 ist immer wieder im Rebalancing.</translation></message>
+  <message><source>Group %1 kept rebalancing.</source>
+    <translation>Gruppe %1 war immer wieder im Rebalancing.</translation></message>
+  <message><source>Group %1 was not reading.</source>
+    <translation>Gruppe %1 las nicht.</translation></message>
+  <message><source>Group %1 was stalled.</source>
+    <translation>Gruppe %1 stockte.</translation></message>
+  <message><source>No quorum</source>
+    <translation>Kein Quorum</translation></message>
+  <message><source>No response</source>
+    <translation>Keine Antwort</translation></message>
+  <message><source>Offline</source>
+    <translation>Offline</translation></message>
+  <message><source>Partitions are offline.</source>
+    <translation>Partitionen sind offline.</translation></message>
+  <message><source>Partitions are under min ISR.</source>
+    <translation>Partitionen sind unter Min-ISR.</translation></message>
+  <message><source>Partitions are under-replicated.</source>
+    <translation>Partitionen sind unterrepliziert.</translation></message>
+  <message><source>Rebalancing</source>
+    <translation>Rebalancing</translation></message>
+  <message><source>Silent</source>
+    <translation>Still</translation></message>
+  <message><source>Stalled</source>
+    <translation>Stockt</translation></message>
+  <message><source>Stopped</source>
+    <translation>Gestoppt</translation></message>
+  <message><source>The backup in %1 needed attention.</source>
+    <translation>Bei der Sicherung in %1 bestand Handlungsbedarf.</translation></message>
+  <message><source>The backup in %1 needs attention.</source>
+    <translation>Bei der Sicherung in %1 besteht Handlungsbedarf.</translation></message>
+  <message><source>The cluster did not respond.</source>
+    <translation>Der Cluster antwortete nicht.</translation></message>
+  <message><source>The cluster does not respond.</source>
+    <translation>Der Cluster antwortet nicht.</translation></message>
+  <message><source>The controllers had no quorum.</source>
+    <translation>Die Controller hatten kein Quorum.</translation></message>
+  <message><source>The controllers have no quorum.</source>
+    <translation>Die Controller haben kein Quorum.</translation></message>
+  <message><source>Topic %1 has gone silent.</source>
+    <translation>Topic %1 ist still geworden.</translation></message>
+  <message><source>Topic %1 was silent.</source>
+    <translation>Topic %1 war still.</translation></message>
+  <message><source>Under min ISR</source>
+    <translation>Unter Min-ISR</translation></message>
+  <message><source>Under-replicated</source>
+    <translation>Unterrepliziert</translation></message>
+</context>
+<context>
+  <name>ProblemEvents</name>
+  <message><source>backup needs attention</source>
+    <translation>Sicherung mit Handlungsbedarf</translation></message>
+  <message><source>backup no longer needs attention</source>
+    <translation>Sicherung wieder in Ordnung</translation></message>
+  <message><source>connector failed</source>
+    <translation>Connector fehlgeschlagen</translation></message>
+  <message><source>connector no longer failed</source>
+    <translation>Connector nicht mehr fehlerhaft</translation></message>
+  <message><source>dead letters no longer waiting</source>
+    <translation>Dead Letters warten nicht mehr</translation></message>
+  <message><source>dead letters waiting</source>
+    <translation>Dead Letters warten</translation></message>
+  <message><source>group falling behind</source>
+    <translation>Gruppe fällt zurück</translation></message>
+  <message><source>group keeps rebalancing</source>
+    <translation>Gruppe immer wieder im Rebalancing</translation></message>
+  <message><source>group no longer behind</source>
+    <translation>Gruppe nicht mehr im Rückstand</translation></message>
+  <message><source>group no longer keeps rebalancing</source>
+    <translation>Gruppe nicht mehr ständig im Rebalancing</translation></message>
+  <message><source>group no longer stalled</source>
+    <translation>Gruppe stockt nicht mehr</translation></message>
+  <message><source>group no longer stopped</source>
+    <translation>Gruppe nicht mehr gestoppt</translation></message>
+  <message><source>group stalled</source>
+    <translation>Gruppe stockt</translation></message>
+  <message><source>group stopped</source>
+    <translation>Gruppe gestoppt</translation></message>
+  <message><source>messages expired unread</source>
+    <translation>Nachrichten ungelesen verfallen</translation></message>
+  <message><source>messages no longer expire unread</source>
+    <translation>Nachrichten verfallen nicht mehr ungelesen</translation></message>
+  <message><source>topic no longer silent</source>
+    <translation>Topic nicht mehr still</translation></message>
+  <message><source>topic went silent</source>
+    <translation>Topic still geworden</translation></message>
 </context>
 <context>
   <name>ProblemPills</name>
@@ -16459,6 +16821,8 @@
     <translation>%1 ist das Topic mit der ID %2.</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 wurde gelöscht und neu erstellt</translation></message>
+  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
+    <translation><numerusform>%Ln Problem ist stummgeschaltet: %1.</numerusform><numerusform>%Ln Probleme sind stummgeschaltet: %1.</numerusform></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>(%Ln internes Topic)</numerusform><numerusform>(%Ln interne Topics)</numerusform></translation></message>
   <message><source>; did you mean %1?</source>
@@ -16609,6 +16973,8 @@
     <translation>Nachrichten</translation></message>
   <message><source>Moves leadership to other brokers, then restarts the broker.</source>
     <translation>Übergibt die Leader-Rolle an andere Broker und startet den Broker dann neu.</translation></message>
+  <message><source>Muted</source>
+    <translation>Stumm</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
   <message><source>Next offset</source>
@@ -16665,6 +17031,8 @@
     <translation>Schreibgeschützt</translation></message>
   <message><source>Reads</source>
     <translation>Liest</translation></message>
+  <message><source>Recovering</source>
+    <translation>Erholt sich</translation></message>
   <message><source>Replicas</source>
     <translation>Replikate</translation></message>
   <message><source>Resume it.</source>
@@ -16760,7 +17128,7 @@
   <message><source>Under-replicated</source>
     <translation>Unterrepliziert</translation></message>
   <message><source>Unread messages expire</source>
-    <translation>Ungelesenes läuft ab</translation></message>
+    <translation>Ungelesene Nachrichten verfallen</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
   <message><source>Version</source>
@@ -19741,6 +20109,10 @@
 </context>
 <context>
   <name>models::lab::LabState</name>
+  <message><source>Samsa finds a stalled group: %1</source>
+    <translation>Samsa findet eine stockende Gruppe: %1</translation></message>
+  <message><source>The clients' requests do not show why. The group's page under Consumers has the diagnosis.</source>
+    <translation>Die Anfragen der Clients zeigen den Grund nicht. Die Diagnose steht auf der Seite der Gruppe unter „Consumer“.</translation></message>
   <message><source>its supervisor has not answered for 10 s</source>
     <translation>sein Supervisor antwortet seit 10 s nicht</translation></message>
 </context>
@@ -20195,7 +20567,7 @@
   <message><source>User:name</source>
     <translation>User:Name</translation></message>
   <message><source>any host</source>
-    <translation>jeder Host</translation></message>
+    <translation>jedem Host</translation></message>
   <message><source>from</source>
     <translation>von</translation></message>
   <message><source>named</source>
@@ -20487,6 +20859,8 @@
     <translation>Abbrechen</translation></message>
   <message><source>Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.</source>
     <translation>Jede Gruppe hat ihren eigenen Alarm, auch neue Gruppen. Derzeit passende Gruppen: %1 von %2.</translation></message>
+  <message><source>Each topic has its own alert, and new topics are included. Topics that match now: %1 of %2.</source>
+    <translation>Jedes Topic hat seinen eigenen Alarm, auch neue Topics. Derzeit passende Topics: %1 von %2.</translation></message>
   <message><source>Edit alert rule</source>
     <translation>Alarmregel bearbeiten</translation></message>
   <message><source>Enter a pattern. * matches any text.</source>
@@ -20497,10 +20871,12 @@
     <translation>Wird ausgelöst, wenn eine Gruppe mehr als so viele ungelesene Nachrichten hat. Bei einer Dauer wie 5 Min. wird er ausgelöst, wenn die erste ungelesene Nachricht älter ist.</translation></message>
   <message><source>Fires when a group has unread messages in a partition that no member reads.</source>
     <translation>Wird ausgelöst, wenn eine Gruppe ungelesene Nachrichten in einer Partition hat, die kein Mitglied liest.</translation></message>
-  <message><source>Fires when a member holds a partition with unread messages but commits nothing.</source>
-    <translation>Wird ausgelöst, wenn ein Mitglied eine Partition mit ungelesenen Nachrichten hält, aber nichts committet.</translation></message>
+  <message><source>Fires when a group's consumers run or keep restarting, but get no further in a partition with unread messages.</source>
+    <translation>Wird ausgelöst, wenn die Consumer einer Gruppe laufen oder immer wieder neu starten, aber in einer Partition mit ungelesenen Nachrichten nicht weiterkommen.</translation></message>
   <message><source>Fires when a place that this computer backs up to has had no backup for this many hours.</source>
     <translation>Wird ausgelöst, wenn ein Speicherort, an den dieser Computer sichert, so viele Stunden lang keine Sicherung erhalten hat.</translation></message>
+  <message><source>Fires when a topic that was steadily busy gets no messages for much longer than usual.</source>
+    <translation>Wird ausgelöst, wenn ein sonst stetig aktives Topic viel länger als üblich keine Nachrichten erhält.</translation></message>
   <message><source>Fires when more than this many brokers are down or do not answer.</source>
     <translation>Wird ausgelöst, wenn mehr als so viele Broker ausgefallen sind oder nicht antworten.</translation></message>
   <message><source>Fires when more than this many partitions have a replica that is not in sync. Replicas that a reassignment is adding do not count.</source>
@@ -20513,6 +20889,8 @@
     <translation>Wird ausgelöst, wenn in den Connect-Clustern der Verbindung mehr als so viele Tasks fehlgeschlagen sind.</translation></message>
   <message><source>Fires when no broker responds, or when the login fails.</source>
     <translation>Wird ausgelöst, wenn kein Broker antwortet oder die Anmeldung fehlschlägt.</translation></message>
+  <message><source>Fires when retention deletes messages that a group has not read.</source>
+    <translation>Wird ausgelöst, wenn die Retention Nachrichten löscht, die eine Gruppe nicht gelesen hat.</translation></message>
   <message><source>Fires when the controllers have no leader, so that the cluster cannot recover from a failure or accept changes.</source>
     <translation>Wird ausgelöst, wenn die Controller keinen Leader haben, sodass der Cluster sich weder von einem Ausfall erholen noch Änderungen annehmen kann.</translation></message>
   <message><source>Fires when the disk of any log directory is fuller than this percentage.</source>
@@ -20531,16 +20909,26 @@
     <translation>Regel ersetzen</translation></message>
   <message><source>Samsa has not seen any consumer group on this cluster.</source>
     <translation>Samsa hat auf diesem Cluster noch keine Consumer-Gruppe gesehen.</translation></message>
+  <message><source>Samsa has not seen any topic on this cluster.</source>
+    <translation>Samsa hat auf diesem Cluster noch kein Topic gesehen.</translation></message>
   <message><source>Samsa notifies you when the alert fires, and again when it resolves.</source>
     <translation>Samsa benachrichtigt Sie, wenn der Alarm ausgelöst wird, und erneut, wenn er behoben ist.</translation></message>
   <message><source>Save rule</source>
     <translation>Regel speichern</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
   <message><source>all groups</source>
     <translation>alle Gruppen</translation></message>
+  <message><source>all topics</source>
+    <translation>alle Topics</translation></message>
   <message><source>groups that match a pattern</source>
     <translation>Gruppen nach Muster</translation></message>
   <message><source>one group</source>
     <translation>eine Gruppe</translation></message>
+  <message><source>one topic</source>
+    <translation>ein Topic</translation></message>
+  <message><source>topics that match a pattern</source>
+    <translation>Topics nach Muster</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleTable</name>
@@ -21115,8 +21503,39 @@
   <name>ui::charts::ChartLegend</name>
   <message><source>Lines: %1</source>
     <translation>Linien: %1</translation></message>
-  <message><source>and %1 more</source>
-    <translation>und %1 weitere</translation></message>
+</context>
+<context>
+  <name>ui::charts::PeriodChoice</name>
+  <message><source>1 d</source>
+    <translation>1 Tg.</translation></message>
+  <message><source>1 h</source>
+    <translation>1 Std.</translation></message>
+  <message><source>15 min</source>
+    <translation>15 Min.</translation></message>
+  <message><source>6 h</source>
+    <translation>6 Std.</translation></message>
+  <message><source>7 d</source>
+    <translation>7 Tg.</translation></message>
+  <message><source>Cancel</source>
+    <translation>Abbrechen</translation></message>
+  <message><source>Choose a range between 20 seconds and 400 days.</source>
+    <translation>Wählen Sie einen Zeitraum zwischen 20 Sekunden und 400 Tagen.</translation></message>
+  <message><source>From</source>
+    <translation>Von</translation></message>
+  <message><source>Period</source>
+    <translation>Zeitraum</translation></message>
+  <message><source>Range…</source>
+    <translation>Von–bis…</translation></message>
+  <message><source>Show</source>
+    <translation>Anzeigen</translation></message>
+  <message><source>Show a range</source>
+    <translation>Zeitraum anzeigen</translation></message>
+  <message><source>The start must be in the past, and before the end.</source>
+    <translation>Der Beginn muss in der Vergangenheit und vor dem Ende liegen.</translation></message>
+  <message><source>To</source>
+    <translation>Bis</translation></message>
+  <message><source>Type times such as 14:00, yesterday 9:30, 2026-11-26 14:00 or 2 h ago.</source>
+    <translation>Geben Sie Zeiten wie 14:00, gestern 9:30, 26.11.2026 14:00 oder vor 2 Std. ein.</translation></message>
 </context>
 <context>
   <name>ui::charts::TimeChart</name>
@@ -21126,8 +21545,6 @@
     <translation>%1 jetzt %2, höchstens %3</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
-  <message><source>%1, mean of %2</source>
-    <translation>%1, Mittel über %2</translation></message>
   <message><source>%1: no data for the last %2.</source>
     <translation>%1: keine Daten im letzten Zeitraum (%2).</translation></message>
   <message><source>Back to live</source>
@@ -21138,12 +21555,36 @@
     <translation>Diagrammoptionen</translation></message>
   <message><source>Could not write %1: %2. Choose another folder.</source>
     <translation>%1 konnte nicht geschrieben werden: %2. Wählen Sie einen anderen Ordner.</translation></message>
+  <message><source>Full names: %1</source>
+    <translation>Vollständige Namen: %1</translation></message>
+  <message><source>History unreadable</source>
+    <translation>Verlauf nicht lesbar</translation></message>
   <message><source>Image</source>
     <translation>Bild</translation></message>
+  <message><source>Loading history…</source>
+    <translation>Verlauf lädt…</translation></message>
+  <message><source>Loading…</source>
+    <translation>Lädt…</translation></message>
+  <message><source>No data</source>
+    <translation>Keine Daten</translation></message>
   <message><source>No data yet</source>
     <translation>Noch keine Daten</translation></message>
+  <message><source>Not measured</source>
+    <translation>Nicht gemessen</translation></message>
+  <message><source>Not watched</source>
+    <translation>Nicht beobachtet</translation></message>
   <message><source>Pause or resume live view</source>
     <translation>Live-Ansicht anhalten oder fortsetzen</translation></message>
+  <message><source>Prometheus gave no values for this time.</source>
+    <translation>Prometheus hat für diese Zeit keine Werte geliefert.</translation></message>
+  <message><source>Samsa could not read its history.</source>
+    <translation>Samsa konnte seinen Verlauf nicht lesen.</translation></message>
+  <message><source>Samsa is reading its history.</source>
+    <translation>Samsa liest seinen Verlauf.</translation></message>
+  <message><source>Samsa was not watching this, and has no values for it.</source>
+    <translation>Samsa hat dies nicht beobachtet und hat keine Werte dafür.</translation></message>
+  <message><source>Samsa watched the cluster, but got no values for this chart.</source>
+    <translation>Samsa hat den Cluster beobachtet, aber keine Werte für dieses Diagramm erhalten.</translation></message>
   <message><source>Save as CSV…</source>
     <translation>Als CSV speichern…</translation></message>
   <message><source>Save as image…</source>
@@ -21158,8 +21599,6 @@
     <translation>Vergrößern</translation></message>
   <message><source>Zoom out</source>
     <translation>Verkleinern</translation></message>
-  <message><source>loading history…</source>
-    <translation>Verlauf wird geladen…</translation></message>
   <message><source>paused at %1; press Home for live view</source>
     <translation>angehalten um %1; Pos1 führt zur Live-Ansicht</translation></message>
   <message><source>the last %1</source>
@@ -22205,7 +22644,7 @@
   <message><source>More properties</source>
     <translation>Weitere Properties</translation></message>
   <message><source>More settings</source>
-    <translation>Weitere Werte</translation></message>
+    <translation>Weitere Einstellungen</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
   <message><source>Namespace</source>
@@ -23079,7 +23518,7 @@
   <message><source>Show the transaction</source>
     <translation>Transaktion anzeigen</translation></message>
   <message><source>Unread messages expire</source>
-    <translation>Ungelesenes läuft ab</translation></message>
+    <translation>Ungelesene Nachrichten verfallen</translation></message>
   <message><source>as of %1</source>
     <translation>Stand %1</translation></message>
   <message><source>falling by %1</source>
@@ -23341,8 +23780,6 @@
 </context>
 <context>
   <name>ui::groups::RatesCard</name>
-  <message><source>%1 written, %2 read</source>
-    <translation>%1 geschrieben, %2 gelesen</translation></message>
   <message><source>Chart</source>
     <translation>Diagramm</translation></message>
   <message><source>Lag</source>
@@ -23351,16 +23788,20 @@
     <translation>Lag von %1</translation></message>
   <message><source>No data for this period.</source>
     <translation>Keine Daten für diesen Zeitraum.</translation></message>
-  <message><source>No rates have been measured yet.</source>
-    <translation>Es wurden noch keine Raten gemessen.</translation></message>
   <message><source>Rates</source>
     <translation>Raten</translation></message>
   <message><source>Written and read</source>
     <translation>Geschrieben und gelesen</translation></message>
+  <message><source>messages expired</source>
+    <translation>Nachrichten verfallen</translation></message>
+  <message><source>messages skipped</source>
+    <translation>Nachrichten übersprungen</translation></message>
+  <message><source>offsets reset</source>
+    <translation>Offsets zurückgesetzt</translation></message>
   <message><source>read</source>
     <translation>gelesen</translation></message>
-  <message><source>unread messages</source>
-    <translation>ungelesene Nachrichten</translation></message>
+  <message><source>unread messages in all topics</source>
+    <translation>ungelesene Nachrichten in allen Topics</translation></message>
   <message><source>written</source>
     <translation>geschrieben</translation></message>
 </context>
@@ -25828,6 +26269,16 @@
   <name>ui::overview::AttentionCard</name>
   <message numerus="yes"><source>%Ln problem(s)</source>
     <translation><numerusform>%Ln Problem</numerusform><numerusform>%Ln Probleme</numerusform></translation></message>
+  <message><source>All known problems are muted</source>
+    <translation>Alle bekannten Probleme sind stummgeschaltet</translation></message>
+  <message><source>Each until it changes</source>
+    <translation>Jedes, bis es sich ändert</translation></message>
+  <message><source>For a day</source>
+    <translation>Für einen Tag</translation></message>
+  <message><source>For an hour</source>
+    <translation>Für eine Stunde</translation></message>
+  <message><source>Mute</source>
+    <translation>Stumm</translation></message>
   <message><source>Needs attention</source>
     <translation>Handlungsbedarf</translation></message>
   <message><source>No problems found so far</source>
@@ -25840,17 +26291,27 @@
     <translation>Alle %1 anzeigen</translation></message>
   <message><source>Show fewer</source>
     <translation>Weniger anzeigen</translation></message>
+  <message><source>Unmute</source>
+    <translation>Wieder melden</translation></message>
+  <message><source>Until it changes</source>
+    <translation>Bis es sich ändert</translation></message>
   <message><source>since %1</source>
     <translation>seit %1</translation></message>
+  <message><source>since at least %1</source>
+    <translation>mindestens seit %1</translation></message>
 </context>
 <context>
   <name>ui::overview::BrokersCard</name>
   <message><source>Address</source>
     <translation>Adresse</translation></message>
+  <message><source>All brokers</source>
+    <translation>Alle Broker</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1</source>
     <translation>Broker %1</translation></message>
+  <message><source>Broker %1 (%2)</source>
+    <translation>Broker %1 (%2)</translation></message>
   <message><source>Broker %1 log</source>
     <translation>Log von Broker %1</translation></message>
   <message><source>Brokers</source>
@@ -25859,12 +26320,16 @@
     <translation>Bytes eingehend</translation></message>
   <message><source>Commands</source>
     <translation>Befehle</translation></message>
+  <message><source>Hide brokers</source>
+    <translation>Broker ausblenden</translation></message>
   <message><source>It is running</source>
     <translation>Er läuft</translation></message>
   <message><source>Kill</source>
     <translation>Kill</translation></message>
   <message><source>Kill broker %1</source>
     <translation>Broker %1 hart beenden</translation></message>
+  <message><source>Largest</source>
+    <translation>Größter</translation></message>
   <message><source>Leaders</source>
     <translation>Leader</translation></message>
   <message><source>Log</source>
@@ -25903,8 +26368,25 @@
     <translation>Der Broker ist nicht angehalten</translation></message>
   <message><source>The broker is paused</source>
     <translation>Der Broker ist angehalten</translation></message>
+  <message><source>Written</source>
+    <translation>Geschrieben</translation></message>
   <message><source>quorum leader</source>
     <translation>Quorum-Leader</translation></message>
+</context>
+<context>
+  <name>ui::overview::ChartCard</name>
+  <message numerus="yes"><source>Sum of %Ln other(s)</source>
+    <translation><numerusform>Summe von %Ln weiteren</numerusform><numerusform>Summe von %Ln weiteren</numerusform></translation></message>
+  <message><source>What the chart shows</source>
+    <translation>Inhalt des Diagramms</translation></message>
+  <message numerus="yes"><source>Without %Ln muted or idle group(s)</source>
+    <translation><numerusform>Ohne %Ln stumme oder inaktive Gruppe</numerusform><numerusform>Ohne %Ln stumme oder inaktive Gruppen</numerusform></translation></message>
+  <message numerus="yes"><source>Worst of %Ln other(s)</source>
+    <translation><numerusform>Maximum von %Ln weiteren</numerusform><numerusform>Maximum von %Ln weiteren</numerusform></translation></message>
+  <message><source>broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>whole cluster</source>
+    <translation>ganzer Cluster</translation></message>
 </context>
 <context>
   <name>ui::overview::ChartRow</name>
@@ -25916,43 +26398,47 @@
     <translation>Diagramm nach Topic</translation></message>
   <message><source>Chart bytes</source>
     <translation>Bytes darstellen</translation></message>
+  <message><source>Chart lag in messages</source>
+    <translation>Lag in Nachrichten darstellen</translation></message>
   <message><source>Chart messages</source>
     <translation>Nachrichten darstellen</translation></message>
   <message><source>Chart the whole cluster</source>
     <translation>Diagramm des ganzen Clusters</translation></message>
+  <message><source>Chart time behind</source>
+    <translation>Zeitrückstand darstellen</translation></message>
   <message><source>Choose what the overview chart shows</source>
     <translation>Wählen, was das Diagramm der Übersicht zeigt</translation></message>
-  <message><source>Collecting data…</source>
-    <translation>Daten werden gesammelt…</translation></message>
-  <message><source>Lag by group</source>
-    <translation>Lag nach Gruppe</translation></message>
+  <message><source>Lag in messages</source>
+    <translation>Lag in Nachrichten</translation></message>
   <message><source>Lag is unknown while there is no connection.</source>
     <translation>Ohne Verbindung ist der Lag unbekannt.</translation></message>
   <message><source>Messages per second</source>
     <translation>Nachrichten pro Sekunde</translation></message>
-  <message><source>What the chart shows</source>
-    <translation>Inhalt des Diagramms</translation></message>
-  <message><source>broker %1</source>
-    <translation>Broker %1</translation></message>
+  <message><source>No data for this period.</source>
+    <translation>Keine Daten für diesen Zeitraum.</translation></message>
+  <message><source>No traffic was recorded in this period.</source>
+    <translation>In diesem Zeitraum wurde kein Traffic aufgezeichnet.</translation></message>
+  <message><source>Time behind</source>
+    <translation>Zeitrückstand</translation></message>
   <message><source>by broker</source>
     <translation>nach Broker</translation></message>
+  <message><source>by group</source>
+    <translation>nach Gruppe</translation></message>
   <message><source>by topic</source>
     <translation>nach Topic</translation></message>
-  <message numerus="yes"><source>not drawn: %n idle group(s) with lag, up to %1 for %2</source>
-    <translation><numerusform>nicht gezeichnet: %n untätige Gruppe mit Lag, %1 bei %2</numerusform><numerusform>nicht gezeichnet: %n untätige Gruppen mit Lag, bis zu %1 bei %2</numerusform></translation></message>
   <message><source>whole cluster</source>
     <translation>ganzer Cluster</translation></message>
 </context>
 <context>
   <name>ui::overview::EventsCard</name>
+  <message><source>All events</source>
+    <translation>Alle Ereignisse</translation></message>
   <message><source>No events of this kind since connecting.</source>
     <translation>Keine Ereignisse dieser Art seit dem Verbinden.</translation></message>
   <message><source>No events since connecting.</source>
     <translation>Keine Ereignisse seit dem Verbinden.</translation></message>
   <message><source>Only %1</source>
     <translation>Nur %1</translation></message>
-  <message><source>Recent events</source>
-    <translation>Letzte Ereignisse</translation></message>
   <message><source>brokers</source>
     <translation>Broker</translation></message>
   <message><source>elections</source>
@@ -25967,6 +26453,21 @@
     <translation>Quorum</translation></message>
   <message><source>topics and groups</source>
     <translation>Topics und Gruppen</translation></message>
+</context>
+<context>
+  <name>ui::overview::HappenedCard</name>
+  <message><source>%1 to before %2</source>
+    <translation>%1 bis vor %2</translation></message>
+  <message><source>Show %1 more</source>
+    <translation>%1 weitere anzeigen</translation></message>
+  <message><source>Show fewer</source>
+    <translation>Weniger anzeigen</translation></message>
+  <message><source>What happened</source>
+    <translation>Was geschah</translation></message>
+  <message><source>before %1 to %2</source>
+    <translation>vor %1 bis %2</translation></message>
+  <message><source>before %1 to before %2</source>
+    <translation>vor %1 bis vor %2</translation></message>
 </context>
 <context>
   <name>ui::overview::LeadershipStrip</name>
@@ -25999,6 +26500,8 @@
     <translation><numerusform>%Ln Partition wird verschoben</numerusform><numerusform>%Ln Partitionen werden verschoben</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s)</source>
     <translation><numerusform>%n Broker</numerusform><numerusform>%n Broker</numerusform></translation></message>
+  <message><source>All events</source>
+    <translation>Alle Ereignisse</translation></message>
   <message><source>Apache Kafka</source>
     <translation>Apache Kafka</translation></message>
   <message><source>Broker %1 log</source>
@@ -26017,6 +26520,10 @@
     <translation>Seinen Prozess sofort beenden, wie kill -9</translation></message>
   <message><source>Freeze its process until you resume it</source>
     <translation>Seinen Prozess einfrieren, bis Sie ihn fortsetzen</translation></message>
+  <message><source>Health</source>
+    <translation>Zustand</translation></message>
+  <message><source>Hide events</source>
+    <translation>Ereignisse ausblenden</translation></message>
   <message><source>It is already stopped</source>
     <translation>Er ist bereits gestoppt</translation></message>
   <message><source>It is running</source>
@@ -26027,8 +26534,6 @@
     <translation>Broker hart beenden</translation></message>
   <message><source>Let its process continue</source>
     <translation>Seinen Prozess weiterlaufen lassen</translation></message>
-  <message><source>Now</source>
-    <translation>Jetzt</translation></message>
   <message><source>Overview</source>
     <translation>Übersicht</translation></message>
   <message><source>Pause the broker</source>
@@ -26049,6 +26554,8 @@
     <translation>Broker-Log anzeigen</translation></message>
   <message><source>Show its latest output</source>
     <translation>Seine letzte Ausgabe anzeigen</translation></message>
+  <message><source>Show or hide the list of elections, new topics and other events</source>
+    <translation>Die Liste der Wahlen, neuen Topics und anderen Ereignisse ein- oder ausblenden</translation></message>
   <message><source>Shut down the brokers cleanly. The data is kept.</source>
     <translation>Die Broker sauber herunterfahren. Die Daten bleiben erhalten.</translation></message>
   <message><source>Shut it down cleanly and start it again</source>
@@ -27505,8 +28012,8 @@
     <translation>%1 (angeheftet)</translation></message>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
-  <message numerus="yes"><source>%n problem(s)</source>
-    <translation><numerusform>%n Problem</numerusform><numerusform>%n Probleme</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln Problem</numerusform><numerusform>%Ln Probleme</numerusform></translation></message>
   <message><source>Add one to begin</source>
     <translation>Fügen Sie einen hinzu</translation></message>
   <message><source>Choose one</source>

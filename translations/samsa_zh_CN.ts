@@ -620,12 +620,18 @@
     <translation>%1 及另外 %2 个</translation></message>
   <message><source>%1 because %2</source>
     <translation>%1，原因：%2</translation></message>
+  <message><source>%1 expired before the group read them</source>
+    <translation>%1在该组读取前已过期</translation></message>
   <message><source>%1 for %2</source><comment>limit, duration</comment>
     <translation>%1，持续 %2</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 条消息</numerusform></translation></message>
   <message><source>%1 · Rule: %2</source>
     <translation>%1 · 规则：%2</translation></message>
+  <message><source>%1 · The problem began at %2</source>
+    <translation>%1 · 问题始于 %2</translation></message>
+  <message><source>%1 · The problem began before %2</source>
+    <translation>%1 · 问题在 %2 之前已出现</translation></message>
   <message><source>%1, and the true figure may be higher</source>
     <translation>%1，实际数值可能更高</translation></message>
   <message><source>%1, in the topics that this login can see</source>
@@ -746,6 +752,10 @@
     <translation>事件仅在窗口打开期间记录。</translation></message>
   <message><source>Every partition has a leader</source>
     <translation>每个分区都有 Leader</translation></message>
+  <message><source>Expired messages of %1</source>
+    <translation>%1 的过期消息</translation></message>
+  <message><source>Expired messages of groups matching %1</source>
+    <translation>匹配 %1 的组的过期消息</translation></message>
   <message><source>Expired on %2: %3, on broker %1</source>
     <translation>已于 %2 过期：%3，位于 Broker %1</translation></message>
   <message><source>Expires on %2: %3, on broker %1</source>
@@ -786,6 +796,8 @@
     <translation>Broker %1 的日志目录 %2 已离线</translation></message>
   <message><source>Looking for backups</source>
     <translation>正在查找备份</translation></message>
+  <message><source>Messages expired unread</source>
+    <translation>消息未读即过期</translation></message>
   <message><source>No backup of this cluster was completed on this computer</source>
     <translation>此计算机上尚未完成过此集群的备份</translation></message>
   <message><source>No connector task has failed</source>
@@ -802,8 +814,14 @@
     <translation>没有组匹配此模式</translation></message>
   <message><source>No member reads partition %2 of %1, with %3 unread</source>
     <translation>没有成员读取 %1 的分区 %2，未读 %3</translation></message>
+  <message><source>No message has expired unread</source>
+    <translation>没有消息未读即过期</translation></message>
   <message><source>No partition is below min.insync.replicas</source>
     <translation>没有分区低于 min.insync.replicas</translation></message>
+  <message><source>No topic has gone silent</source>
+    <translation>没有断流的主题</translation></message>
+  <message><source>No topic matches this pattern</source>
+    <translation>没有主题匹配此模式</translation></message>
   <message><source>Not connected</source>
     <translation>未连接</translation></message>
   <message><source>Not every group is visible</source>
@@ -812,6 +830,8 @@
     <translation>正常</translation></message>
   <message><source>Offline partitions</source>
     <translation>离线分区</translation></message>
+  <message><source>Only muted problems are open</source>
+    <translation>未解决的问题均已屏蔽</translation></message>
   <message><source>Partitions under min ISR</source>
     <translation>低于最小 ISR 的分区</translation></message>
   <message><source>Pause the notifications of one alert rule, or of all</source>
@@ -838,6 +858,8 @@
     <translation>Samsa 可以向此 Webhook 发送告警</translation></message>
   <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
     <translation>Samsa 在窗口打开期间检查这些规则。集群不会被更改。</translation></message>
+  <message><source>Samsa has not watched for long enough to know a silence</source>
+    <translation>Samsa 观察的时间还不够长，无法判断是否断流</translation></message>
   <message><source>Samsa has not watched the group for long enough</source>
     <translation>Samsa 监视该组的时间还不够长</translation></message>
   <message><source>Set the webhook of %1</source>
@@ -856,6 +878,12 @@
     <translation>已静默 %1 的告警</translation></message>
   <message><source>Silenced until</source>
     <translation>静默至</translation></message>
+  <message><source>Silent topic %1</source>
+    <translation>断流的主题 %1</translation></message>
+  <message><source>Silent topics</source>
+    <translation>断流的主题</translation></message>
+  <message><source>Silent topics matching %1</source>
+    <translation>匹配 %1 的断流主题</translation></message>
   <message><source>Stalled group %1</source>
     <translation>停滞的组 %1</translation></message>
   <message><source>Stalled groups</source>
@@ -894,6 +922,8 @@
     <translation>客户端证书将于 %1 过期</translation></message>
   <message><source>The cluster does not list this group</source>
     <translation>集群未列出此组</translation></message>
+  <message><source>The cluster does not list this topic</source>
+    <translation>集群未列出此主题</translation></message>
   <message><source>The cluster has no groups</source>
     <translation>集群没有组</translation></message>
   <message><source>The cluster is responding</source>
@@ -904,6 +934,8 @@
     <translation>控制器没有 Leader</translation></message>
   <message><source>The format to post. By default, the URL's host decides.</source>
     <translation>发送的格式。默认由 URL 的主机决定。</translation></message>
+  <message><source>The group gets no further in partition %2 of %1, with %3 unread</source>
+    <translation>该组在 %1 的分区 %2 中没有进展，未读：%3</translation></message>
   <message><source>The group has no lag</source>
     <translation>该组没有积压</translation></message>
   <message><source>The group is %1 behind</source>
@@ -914,10 +946,16 @@
     <translation>该组未停止</translation></message>
   <message><source>The group is not visible</source>
     <translation>该组不可见</translation></message>
+  <message><source>The group is stalled</source>
+    <translation>该组已停滞</translation></message>
+  <message><source>The group is stopped</source>
+    <translation>该组已停止</translation></message>
   <message><source>The group no longer exists</source>
     <translation>该组已不存在</translation></message>
-  <message><source>The group of a lag, stalled or stopped alert. In its name, * matches any text.</source>
-    <translation>lag、stalled 或 stopped 告警所针对的组。名称中的 * 匹配任意文本。</translation></message>
+  <message><source>The group of a lag, stalled, stopped or expired alert. In its name, * matches any text.</source>
+    <translation>lag、stalled、stopped 或 expired 告警所针对的组。名称中的 * 匹配任意文本。</translation></message>
+  <message><source>The group reads again, but has not recovered yet</source>
+    <translation>该组已重新开始读取，但尚未恢复</translation></message>
   <message><source>The group reads no topic</source>
     <translation>该组未读取任何主题</translation></message>
   <message><source>The group's lag is not known yet</source>
@@ -928,10 +966,24 @@
     <translation>距上次备份到 %1 已有 %2 小时</translation></message>
   <message><source>The list of brokers cannot be confirmed</source>
     <translation>无法确认 Broker 列表</translation></message>
+  <message><source>The problem is muted</source>
+    <translation>该问题已屏蔽</translation></message>
   <message><source>The quorum cannot be checked</source>
     <translation>无法检查仲裁</translation></message>
   <message><source>The saved URL and headers are deleted.</source>
     <translation>已保存的 URL 和请求头将被删除。</translation></message>
+  <message><source>The topic cannot be checked</source>
+    <translation>无法检查该主题</translation></message>
+  <message><source>The topic gets messages again, but has not recovered yet</source>
+    <translation>该主题已重新收到消息，但尚未恢复</translation></message>
+  <message><source>The topic has had no message for %1</source>
+    <translation>该主题已有 %1 未收到消息</translation></message>
+  <message><source>The topic has not gone silent</source>
+    <translation>该主题未断流</translation></message>
+  <message><source>The topic no longer exists</source>
+    <translation>该主题已不存在</translation></message>
+  <message><source>The topic of a silent alert. In its name, * matches any text.</source>
+    <translation>silent 告警所针对的主题。名称中的 * 匹配任意文本。</translation></message>
   <message><source>The webhook's URL.</source>
     <translation>Webhook 的 URL。</translation></message>
   <message><source>There are no rules.</source>
@@ -954,6 +1006,8 @@
     <translation>此登录身份看不到任何主题</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
   <message><source>Under-replicated partitions</source>
     <translation>副本不足的分区</translation></message>
   <message><source>Undo removes the webhook.</source>
@@ -996,6 +1050,8 @@
     <translation>它拒绝了请求（%1）</translation></message>
   <message numerus="yes"><source>less than %Ln day(s) left</source>
     <translation><numerusform>剩余不足 %Ln 天</numerusform></translation></message>
+  <message><source>messages expire unread</source>
+    <translation>消息未读即过期</translation></message>
   <message><source>more than %1</source>
     <translation>超过 %1</translation></message>
   <message><source>name an alert, such as brokers-down or lag</source>
@@ -1016,12 +1072,16 @@
     <translation>没有被静默的告警</translation></message>
   <message><source>older than %1 h</source>
     <translation>超过 %1 小时</translation></message>
-  <message><source>only lag, stalled and stopped alerts watch a group</source>
-    <translation>只有 lag、stalled 和 stopped 告警会监视组</translation></message>
+  <message><source>only lag, stalled, stopped and expired alerts watch a group</source>
+    <translation>只有 lag、stalled、stopped 和 expired 告警会监视组</translation></message>
+  <message><source>only the silent alert watches a topic</source>
+    <translation>只有 silent 告警会监视主题</translation></message>
   <message><source>over %1% full</source>
     <translation>已用超过 %1%</translation></message>
   <message><source>silenced until %1</source>
     <translation>静默至 %1</translation></message>
+  <message><source>silent</source>
+    <translation>断流</translation></message>
   <message><source>stalled</source>
     <translation>停滞</translation></message>
   <message><source>stopped</source>
@@ -1038,6 +1098,8 @@
     <translation>该规则不存在；请参见 samsa alert list</translation></message>
   <message><source>this alert needs a group, or '*' for all groups</source>
     <translation>此告警需要指定组，或用 '*' 表示所有组</translation></message>
+  <message><source>this alert needs a topic, or '*' for all topics</source>
+    <translation>此告警需要指定主题，或用 '*' 表示所有主题</translation></message>
   <message><source>this login needs the Describe permission on the cluster</source>
     <translation>此登录身份需要集群的 Describe 权限</translation></message>
   <message><source>this time has passed; choose a later one</source>
@@ -1067,6 +1129,8 @@
     <translation><numerusform>最近有 %Ln 条其他格式的消息将无法解码。</numerusform></translation></message>
   <message numerus="yes"><source>%n internal topic(s) deleted</source>
     <translation><numerusform>已删除 %n 个内部主题</numerusform></translation></message>
+  <message><source>A later message is unusual, so look at that one. Do not skip the next one.</source>
+    <translation>后面有一条消息异常，请查看该消息。不要跳过下一条消息。</translation></message>
   <message><source>A reset leaves such a topic alone unless you include it</source>
     <translation>除非明确包含，否则重置不会改动此类主题</translation></message>
   <message><source>Add sasl.jaas.config: this login has no equivalent in Java's client.</source>
@@ -1189,6 +1253,8 @@
     <translation>列取自主题的 Schema 或其最新消息。Source 只读取已提交的消息，机密以占位符表示。</translation></message>
   <message numerus="yes"><source>The fields come from the newest %Ln message(s). Older ones may have others.</source>
     <translation><numerusform>字段取自最新的 %Ln 条消息。更早的消息可能有其他字段。</numerusform></translation></message>
+  <message><source>The first uncommitted message is unusual. Skip it if the consumer cannot handle it.</source>
+    <translation>第一条未提交的消息异常。如果消费者无法处理，请将其跳过。</translation></message>
   <message><source>The first uncommitted message of %1</source>
     <translation>%1 的第一条未提交消息</translation></message>
   <message><source>The format is that of the subject, because no message could be read: %1</source>
@@ -2425,8 +2491,12 @@
   <name>Charts</name>
   <message><source>%1 ms</source>
     <translation>%1 毫秒</translation></message>
+  <message><source>%1, mean of %2</source>
+    <translation>%1，%2 平均值</translation></message>
   <message><source>%1/s</source>
     <translation>%1/秒</translation></message>
+  <message><source>0 s</source>
+    <translation>0 秒</translation></message>
   <message><source>Close</source>
     <translation>关闭</translation></message>
   <message><source>Copy</source>
@@ -2447,6 +2517,8 @@
     <translation>此处没有图表。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
+  <message><source>and %1 more</source>
+    <translation>另有 %1 个</translation></message>
 </context>
 <context>
   <name>ClientSettings</name>
@@ -2607,6 +2679,8 @@
     <translation>活动日志段滚动后，压实最早于 %1 完成。日志段仅在有消息到达时才会滚动。</translation></message>
   <message><source>Compaction has nothing to remove</source>
     <translation>压实没有可移除的内容</translation></message>
+  <message><source>Compaction has removed %1</source>
+    <translation>压实已移除 %1</translation></message>
   <message><source>Compaction is off, so old values stay, too.</source>
     <translation>压实已关闭，因此旧值也会保留。</translation></message>
   <message><source>Compaction is off. Add --set cleanup.policy=compact to see what it would remove.</source>
@@ -2631,6 +2705,8 @@
     <translation>保留所有消息</translation></message>
   <message><source>How many messages retention deletes now is not known from this sample.</source>
     <translation>无法从此样本得知保留策略现在会删除多少消息。</translation></message>
+  <message><source>It has kept the latest message of each key, which makes %1.</source>
+    <translation>已保留每个键的最新消息，共 %1。</translation></message>
   <message><source>It reads the whole topic once, and changes nothing.</source>
     <translation>会完整读取主题一次，不做任何更改。</translation></message>
   <message><source>Kafka does not report its segments, so the time is an estimate.</source>
@@ -5027,22 +5103,34 @@
   <name>Diagnosis</name>
   <message><source>%1 and %2 more</source>
     <translation>%1 及另外 %2 个</translation></message>
-  <message><source>%1 are slower than the other members, and hold %2 of the lag.</source>
-    <translation>%1 比其他成员慢，占积压的 %2。</translation></message>
+  <message><source>%1 are slower than the other members.</source>
+    <translation>%1 比其他成员慢。</translation></message>
+  <message><source>%1 can't keep up.</source>
+    <translation>%1 跟不上。</translation></message>
   <message><source>%1 get far more messages than the other partitions.</source>
     <translation>%1 收到的消息远多于其他分区。</translation></message>
   <message><source>%1 gets far more messages than the topic's other partitions.</source>
     <translation>%1 收到的消息远多于该主题的其他分区。</translation></message>
+  <message><source>%1 has caught up after waves of about this size before.</source>
+    <translation>%1 此前曾在类似规模的波峰之后追上。</translation></message>
   <message><source>%1 holds %2 of the lag. It reads %3, while %4 are written.</source>
     <translation>%1 占积压的 %2。其读取速率为 %3，而写入速率为 %4。</translation></message>
-  <message><source>%1 is slower than the other members, and holds %2 of the lag.</source>
-    <translation>%1 比其他成员慢，占积压的 %2。</translation></message>
+  <message><source>%1 is slower than the other members.</source>
+    <translation>%1 比其他成员慢。</translation></message>
+  <message><source>%1 may also be slower than the other members.</source>
+    <translation>%1 也可能比其他成员慢。</translation></message>
+  <message><source>%1 may also be so slow that one batch takes longer than %2.</source>
+    <translation>%1 也可能太慢，处理一个批次的时间超过 %2。</translation></message>
+  <message><source>%1 may also have stopped running.</source>
+    <translation>%1 也可能已停止运行。</translation></message>
   <message><source>%1 on %2</source><comment>a member and its host</comment>
     <translation>%2 上的 %1</translation></message>
   <message><source>%1 on %2 reads %3, while %4 are written to its partitions.</source>
     <translation>%2 上的 %1 读取速率为 %3，而其分区的写入速率为 %4。</translation></message>
   <message><source>%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.</source>
     <translation>%1 的读取速率为 %2，与消息到达的速率相同。它可能已达到极限，也可能在有意延迟处理消息。</translation></message>
+  <message><source>%1 reads %2, while %3 are written. It kept up before, so this may be a wave that passes.</source>
+    <translation>%1 的读取速率为 %2，而写入速率为 %3。此前一直跟得上，因此这可能只是暂时的波峰。</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1：%2</translation></message>
   <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
@@ -5051,12 +5139,22 @@
     <translation>可能有成员卡在 %1。</translation></message>
   <message><source>A quota may be throttling the client %1.</source>
     <translation>客户端 %1 可能正被配额限流。</translation></message>
+  <message><source>A quota may be throttling the group's consumers.</source>
+    <translation>该组的消费者可能正被配额限流。</translation></message>
+  <message><source>A sink connector commits a partition only when its file is full, so a quiet partition waits while a busy one moves.</source>
+    <translation>Sink 连接器只在文件写满时才提交分区，因此繁忙的分区在推进时，消息少的分区仍在等待。</translation></message>
   <message><source>A static member keeps its partitions until its session times out.</source>
     <translation>静态成员在会话超时前会一直保留其分区。</translation></message>
   <message><source>Abort the hanging transaction.</source>
     <translation>请中止悬挂的事务。</translation></message>
-  <message numerus="yes"><source>Add %Ln member(s), which makes %1. The partitions allow that.</source>
-    <translation><numerusform>请增加 %Ln 个成员，使总数达到 %1 个。分区数量足够。</numerusform></translation></message>
+  <message><source>Add a fifth consumer.</source>
+    <translation>请添加第五个消费者。</translation></message>
+  <message><source>Add a fourth consumer.</source>
+    <translation>请添加第四个消费者。</translation></message>
+  <message><source>Add a second consumer.</source>
+    <translation>请添加第二个消费者。</translation></message>
+  <message><source>Add a third consumer.</source>
+    <translation>请添加第三个消费者。</translation></message>
   <message><source>After %1, it is not yet clear whether the lag of %2 grows or falls. That takes at least 30 s and three commits.</source>
     <translation>已观察 %1，尚不清楚 %2 的积压是在增长还是下降。这至少需要 30 秒和三次提交。</translation></message>
   <message><source>All members are stuck, in %1.</source>
@@ -5069,10 +5167,14 @@
     <translation>%2 的偏移量在 %1 回退了 %3。</translation></message>
   <message><source>At any moment</source>
     <translation>随时</translation></message>
-  <message><source>Check that member's host and log. If it is stopped, the others take over its partitions.</source>
-    <translation>请检查该成员的主机和日志。停止该成员后，其他成员会接管其分区。</translation></message>
+  <message><source>By default, Kafka then forgets the group's offsets.</source>
+    <translation>默认情况下，Kafka 届时会清除该组的偏移量。</translation></message>
+  <message><source>Check that member's host and log.</source>
+    <translation>请检查该成员的主机和日志。</translation></message>
   <message><source>Check the brokers. The group continues by itself afterwards.</source>
     <translation>请检查 Broker。之后该组会自行继续。</translation></message>
+  <message><source>Check the job's schedule and its log.</source>
+    <translation>请检查该作业的调度计划和日志。</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
     <translation>请检查成员订阅的内容。如果成员不再需要该主题，这些偏移量只是残留。</translation></message>
   <message><source>Check whether its process is running.</source>
@@ -5081,8 +5183,6 @@
     <translation>请检查消费者提交的是哪个偏移量。</translation></message>
   <message><source>Exactly one message stays uncommitted in %1.</source>
     <translation>%1 中始终恰好有一条消息未提交。</translation></message>
-  <message><source>Find out whether the rise will last.</source>
-    <translation>请确认这次增长是否会持续。</translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>请找到该事务的生产者。</translation></message>
   <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
@@ -5091,14 +5191,20 @@
     <translation>如果该消费者本应持续运行，请在其日志中查找退出的原因。</translation></message>
   <message><source>If that does not change, Samsa can tell in about %1.</source>
     <translation>如果情况不变，Samsa 约 %1 后即可判断。</translation></message>
-  <message><source>In that share, %1 are written and %2 are read.</source>
-    <translation>这部分的写入速率为 %1，读取速率为 %2。</translation></message>
+  <message><source>In %1, the committed offset lies before the oldest message that is left.</source>
+    <translation>在 %1 中，已提交的偏移量位于现存最早的消息之前。</translation></message>
+  <message numerus="yes"><source>In that time a member has left %Ln time(s), most recently %1 on %2 at %3.</source>
+    <translation><numerusform>在此期间有成员离开 %Ln 次，最近一次是 %2 上的 %1，时间为 %3。</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>最近 %1 内，有 %Ln 个成员加入后不久就离开，约每 %2 一个：%3。</numerusform></translation></message>
+  <message><source>In those partitions, %1 are written and %2 are read.</source>
+    <translation>这些分区的写入速率为 %1，读取速率为 %2。</translation></message>
   <message><source>It applies only if the members log in as %1.</source>
     <translation>仅当成员以 %1 登录时，该配额才适用。</translation></message>
   <message><source>It begins at offset %1 of %2, and read_committed consumers cannot get past it.</source>
     <translation>该事务始于 %2 的偏移量 %1，read_committed 消费者无法越过它。</translation></message>
+  <message><source>It commits a partition after every %1 messages, as a sink connector does when a file is full.</source>
+    <translation>该组每读取 %1 条消息提交一次分区，与 Sink 连接器在文件写满时的做法相同。</translation></message>
   <message><source>It has been rebalancing for at least %1. A rebalance waits until every member has polled again.</source>
     <translation>再均衡已持续至少 %1。再均衡会一直等到每个成员都再次轮询。</translation></message>
   <message><source>It has had no member in the %1 that Samsa has watched.</source>
@@ -5113,16 +5219,20 @@
     <translation>该组尚未开始处理 %1，Samsa 无法判断届时能否顺利读取。</translation></message>
   <message><source>It has not seen the group yet.</source>
     <translation>Samsa 尚未观察到该组。</translation></message>
+  <message><source>It holds %1 of the lag.</source>
+    <translation>该成员占积压的 %1。</translation></message>
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
     <translation>它保存着一次正在运行或已中断的重放的位置。</translation></message>
   <message><source>It keeps up</source>
     <translation>跟得上</translation></message>
+  <message><source>It usually pauses for about %1.</source>
+    <translation>该组通常暂停约 %1。</translation></message>
   <message numerus="yes"><source>It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add partitions, which moves keys to other partitions.</source>
     <translation><numerusform>需要 %1 个成员，但 %2 只有 %Ln 个分区。请提高成员的处理速度，或增加分区（这会使键落入其他分区）。</numerusform></translation></message>
   <message><source>Its ID is %1. It has been open for %2, and times out after %3.</source>
     <translation>其 ID 为 %1，已持续 %2，超时时间为 %3。</translation></message>
-  <message><source>Its commits are at least %1 apart, and at the last one it had read everything.</source>
-    <translation>其提交间隔至少为 %1，且上次提交时已读完所有消息。</translation></message>
+  <message><source>Its commits are about %1 apart, and at the last one it had read everything.</source>
+    <translation>该组的提交间隔约为 %1，上次提交时已读完所有消息。</translation></message>
   <message numerus="yes"><source>Its committed offset has gone back %Ln time(s), most recently by %1.</source>
     <translation><numerusform>其已提交的偏移量已回退 %Ln 次，最近一次回退了 %1。</numerusform></translation></message>
   <message><source>Its coordinator does not know it, so it will never end by itself.</source>
@@ -5139,24 +5249,32 @@
     <translation><numerusform>其成员已重新加入 %Ln 次，约每 %1 一次。</numerusform></translation></message>
   <message><source>Its members have no partitions.</source>
     <translation>其成员没有分区。</translation></message>
+  <message><source>Its offsets advance about every %1, most recently at %2.</source>
+    <translation>其偏移量大约每 %1 推进一次，最近一次在 %2。</translation></message>
   <message><source>Its offsets expired, or its topics were deleted.</source>
     <translation>其偏移量已过期，或其主题已被删除。</translation></message>
+  <message><source>Its offsets were moved forward by %1, most recently at %2.</source>
+    <translation>其偏移量被向前移动了 %1，最近一次在 %2。</translation></message>
   <message><source>Its offsets were reset at %1.</source>
     <translation>其偏移量已于 %1 重置。</translation></message>
   <message><source>Its partition of __consumer_offsets has had fewer replicas in sync than min.insync.replicas for at least %1.</source>
     <translation>该组所在的 __consumer_offsets 分区的已同步副本数少于 min.insync.replicas，已持续至少 %1。</translation></message>
+  <message><source>Kafka then forgets the group's offsets.</source>
+    <translation>Kafka 届时会清除该组的偏移量。</translation></message>
   <message><source>Keep watching.</source>
     <translation>请继续观察。</translation></message>
   <message><source>Keep watching. A commit would settle it.</source>
     <translation>请继续观察。出现一次提交即可确定。</translation></message>
   <message><source>Let its producer finish, or abort the transaction.</source>
     <translation>请等待其生产者完成，或中止该事务。</translation></message>
-  <message><source>Look at the message and at the member's log. Skip the message only if it is the cause.</source>
-    <translation>请查看该消息和成员的日志。只有确认该消息是原因时才跳过它。</translation></message>
+  <message><source>Look in the consumer's log for why it exits.</source>
+    <translation>请在消费者的日志中查找退出原因。</translation></message>
+  <message><source>Look in the consumer's log for work that takes longer than max.poll.interval.ms.</source>
+    <translation>请在消费者的日志中查找耗时超过 max.poll.interval.ms 的操作。</translation></message>
   <message><source>Look in the member's log for the failure that makes it seek back.</source>
     <translation>请在该成员的日志中查找导致其回退消费位置的错误。</translation></message>
-  <message><source>Look in the member's log for what it waits for. Skipping helps only if a message is the cause.</source>
-    <translation>请在该成员的日志中查看它在等待什么。只有原因是某条消息时，跳过才有用。</translation></message>
+  <message><source>Look in the member's log for what it waits for.</source>
+    <translation>请在该成员的日志中查看其在等待什么。</translation></message>
   <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
     <translation>请在成员的日志中查找崩溃，以及耗时超过 max.poll.interval.ms 的处理。</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
@@ -5165,6 +5283,10 @@
     <translation>成员不断加入又离开。</translation></message>
   <message><source>Messages of %1 were deleted before the group read them.</source>
     <translation>%1 的部分消息在该组读取之前已被删除。</translation></message>
+  <message><source>More messages arrive than the group reads at the moment.</source>
+    <translation>目前到达的消息多于该组读取的消息。</translation></message>
+  <message><source>Never</source>
+    <translation>永不</translation></message>
   <message><source>No consumer of this group is running.</source>
     <translation>此组没有正在运行的消费者。</translation></message>
   <message><source>No member has it, but a consumer may be restarting, or may commit without joining.</source>
@@ -5173,6 +5295,8 @@
     <translation>没有成员读取 %1。</translation></message>
   <message><source>None has committed for %1.</source>
     <translation>已有 %1 没有任何成员提交。</translation></message>
+  <message><source>None is running at the moment.</source>
+    <translation>目前没有一个在运行。</translation></message>
   <message><source>Not at this rate</source>
     <translation>按此速率不会</translation></message>
   <message><source>Not known yet</source>
@@ -5185,18 +5309,8 @@
     <translation>%1 中没有任何提交。</translation></message>
   <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
     <translation>%2 已提交偏移量 %1，但分区在 %3 处结束：主题被重新创建过，或丢失了消息。</translation></message>
-  <message><source>On broker %1, %2 are waiting and %3 are written. The client has committed too rarely to measure its rate, as happens in the long pauses of throttling.</source>
-    <translation>Broker %1 上有 %2 等待读取，写入速率为 %3。客户端提交次数太少，无法测量其速率；限流造成的长时间暂停就会如此。</translation></message>
-  <message><source>One message in %1 may make its members fail.</source>
-    <translation>%1 中的某条消息可能导致成员出错。</translation></message>
-  <message><source>Or %1 is no longer running.</source>
-    <translation>也可能是 %1 已不再运行。</translation></message>
-  <message><source>Or %1 is so slow that one batch takes longer than %2.</source>
-    <translation>也可能是 %1 太慢，处理一个批次的时间超过 %2。</translation></message>
-  <message><source>Or %1, with %2 of the lag, is slower than the other members.</source>
-    <translation>也可能是占积压 %2 的 %1 比其他成员慢。</translation></message>
-  <message><source>Or it commits less often than every %1.</source>
-    <translation>也可能是其提交间隔超过 %1。</translation></message>
+  <message><source>On broker %1, %2 are waiting and %3 are written. The consumers have committed too rarely to measure their rate, as happens in the long pauses of throttling.</source>
+    <translation>Broker %1 上有 %2 等待读取，写入速率为 %3。消费者提交次数太少，无法测量其速率；限流造成长时间停顿时就会如此。</translation></message>
   <message><source>Other members read %1 each.</source>
     <translation>其他成员各自的读取速率为 %1。</translation></message>
   <message><source>Producers write %1 times as much as before.</source>
@@ -5205,6 +5319,10 @@
     <translation>生产者的写入速率为 %1，所有成员的读取速率合计为 %2。</translation></message>
   <message><source>Raise the quota. The client's metric fetch-throttle-time-avg confirms throttling.</source>
     <translation>请提高配额。可通过客户端指标 fetch-throttle-time-avg 确认是否被限流。</translation></message>
+  <message><source>Raise the topic's retention, so that no more are lost.</source>
+    <translation>请延长该主题的保留时间，以免丢失更多消息。</translation></message>
+  <message><source>Run %1 consumers instead of %2.</source>
+    <translation>请运行 %1 个消费者，而不是 %2 个。</translation></message>
   <message><source>Samsa cannot tell whether this group keeps up.</source>
     <translation>Samsa 无法判断此组是否跟得上。</translation></message>
   <message><source>Samsa could not check whether a quota throttles them.</source>
@@ -5217,20 +5335,30 @@
     <translation>Samsa 只能通过提交得知读取情况。消费者可能是从末尾开始读取的，或将消费位置保存在别处。</translation></message>
   <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
     <translation>请查看哪些键占满了该分区，并将其分散。多个成员无法分担同一个分区。</translation></message>
-  <message><source>Several partitions stop together if the consumer waits for something else, such as a database, or if it blocks on a message in one of them.</source>
-    <translation>如果消费者在等待其他事物（例如数据库），或阻塞在其中某个分区的一条消息上，多个分区就会同时停滞。</translation></message>
   <message><source>Since about %1 they write %2, after %3 in the %4 before.</source>
     <translation>大约从 %1 起，写入速率为 %2，而此前 %4 内为 %3。</translation></message>
+  <message><source>Skip the message if the consumer's log names it.</source>
+    <translation>如果消费者的日志提到了该消息，请将其跳过。</translation></message>
   <message><source>Some already have</source>
     <translation>部分已过期</translation></message>
+  <message><source>Start its consumers.</source>
+    <translation>请启动该组的消费者。</translation></message>
   <message><source>Start its consumers. If nobody needs the group any more, delete it.</source>
     <translation>请启动其消费者。如果不再需要该组，请将其删除。</translation></message>
-  <message><source>The client reads about %1 from broker %2, where %3 are written.</source>
-    <translation>客户端从 Broker %2 读取的速率约为 %1，而那里的写入速率为 %3。</translation></message>
-  <message><source>The committed offset has not moved for %1, while members came and went.</source>
-    <translation>已提交的偏移量已有 %1 未移动，其间不断有成员加入和离开。</translation></message>
+  <message><source>That delay does not grow. The consumers of a retry topic wait like this on purpose.</source>
+    <translation>该延迟没有增长。重试主题的消费者会有意这样等待。</translation></message>
+  <message><source>The committed offset has not moved for %1, while the group kept rebalancing.</source>
+    <translation>已提交的偏移量已有 %1 未变化，其间该组在反复再均衡。</translation></message>
+  <message><source>The committed offset has not moved for %1.</source>
+    <translation>已提交的偏移量已有 %1 未变化。</translation></message>
+  <message><source>The consumer may also be waiting for more messages before it commits.</source>
+    <translation>消费者也可能在等待更多消息，然后才提交。</translation></message>
+  <message><source>The consumer may be waiting for something else, such as a database, or may block on a message.</source>
+    <translation>消费者可能在等待数据库等其他资源，也可能阻塞在某条消息上。</translation></message>
   <message><source>The consumers probably commit the offset of their last message instead of the next one, which is harmless. They may also be stuck on that message.</source>
     <translation>消费者提交的很可能是最后一条消息的偏移量，而不是下一条的，这并无害处。但它们也可能卡在了这条消息上。</translation></message>
+  <message><source>The consumers read about %1 from broker %2, where %3 are written.</source>
+    <translation>消费者从 Broker %2 读取的速率约为 %1，而写入速率为 %3。</translation></message>
   <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
     <translation>由于 Broker %2 不可用，该组无法读取 %1。</translation></message>
   <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
@@ -5241,46 +5369,60 @@
     <translation>该组的再均衡一直无法完成。</translation></message>
   <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
     <translation><numerusform>该组有 %Ln 个成员，但都没有分配到这些分区。</numerusform></translation></message>
+  <message><source>The group has jumped over deleted messages in %1, most recently at %2.</source>
+    <translation>该组在 %1 中越过了已删除的消息，最近一次在 %2。</translation></message>
   <message><source>The group has read everything.</source>
     <translation>该组已读完所有消息。</translation></message>
-  <message><source>The group has too few members: the share of %1 is too large.</source>
-    <translation>该组成员太少：%1 承担的份额过大。</translation></message>
   <message><source>The group is catching up.</source>
     <translation>该组正在追赶。</translation></message>
-  <message><source>The group is not behind, but it has missed messages.</source>
-    <translation>该组没有落后，但漏掉了消息。</translation></message>
+  <message><source>The group is not behind, but it has skipped messages.</source>
+    <translation>该组没有落后，但跳过了一些消息。</translation></message>
+  <message><source>The group is stuck in %1, and a member has left.</source>
+    <translation>该组卡在 %1，且有一个成员已离开。</translation></message>
   <message><source>The group is stuck in %1.</source>
     <translation>该组卡在 %1。</translation></message>
-  <message><source>The group is stuck on one message in %1.</source>
-    <translation>该组卡在 %1 中的一条消息上。</translation></message>
   <message><source>The group keeps going back to messages that it has read in %1.</source>
     <translation>该组在 %1 中反复回到已读过的消息。</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>该组在反复再均衡。</translation></message>
   <message><source>The group keeps up.</source>
     <translation>该组跟得上。</translation></message>
-  <message><source>The group may be stuck on one message in %1.</source>
-    <translation>该组可能卡在 %1 中的一条消息上。</translation></message>
+  <message><source>The group may also commit less often than every %1.</source>
+    <translation>该组的提交间隔也可能超过 %1。</translation></message>
+  <message><source>The group may be stuck in %1.</source>
+    <translation>该组可能卡在 %1。</translation></message>
   <message><source>The group only looks behind, because it commits rarely.</source>
     <translation>该组只是因为很少提交而显得落后。</translation></message>
+  <message><source>The group only looks behind, because it commits whole batches.</source>
+    <translation>该组只是看起来落后，因为其按整批提交。</translation></message>
   <message><source>The group reads %1, which was enough before.</source>
     <translation>该组的读取速率为 %1，之前是足够的。</translation></message>
   <message><source>The group reads %1, which would not have been enough before either.</source>
     <translation>该组的读取速率为 %1，即使在之前也不够。</translation></message>
+  <message><source>The group reads each message about %1 after it was written.</source>
+    <translation>该组在每条消息写入约 %1 后才读取。</translation></message>
   <message><source>The group reads more slowly than messages arrive.</source>
     <translation>该组的读取速度低于消息到达的速度。</translation></message>
   <message><source>The group reads no topic.</source>
     <translation>该组未读取任何主题。</translation></message>
   <message><source>The group runs from time to time, and catches up when it does.</source>
     <translation>该组间歇运行，每次运行时都能追上。</translation></message>
+  <message><source>The group's consumer keeps crashing at one message in %1.</source>
+    <translation>该组的消费者在 %1 中的某条消息处反复崩溃。</translation></message>
+  <message><source>The group's consumers keep failing in %1.</source>
+    <translation>该组的消费者在 %1 中反复失败。</translation></message>
   <message><source>The group's coordinator, broker %1, cannot store commits.</source>
     <translation>该组的协调器 Broker %1 无法存储提交。</translation></message>
   <message><source>The group's coordinator, broker %1, is unavailable.</source>
     <translation>该组的协调器 Broker %1 不可用。</translation></message>
+  <message><source>The group's next run is overdue.</source>
+    <translation>该组的下一次运行已逾期。</translation></message>
   <message><source>The group's offsets were reset, so it reads messages again.</source>
     <translation>该组的偏移量已重置，因此正在重新读取消息。</translation></message>
   <message><source>The hot partition gets %1 and a usual one %2. Its member %3 reads %4 in all.</source>
     <translation>热点分区的写入速率为 %1，普通分区为 %2。其成员 %3 的总读取速率为 %4。</translation></message>
+  <message><source>The lag comes in waves, and the group works them off.</source>
+    <translation>积压呈波峰式出现，该组能将其消化。</translation></message>
   <message><source>The lag is unknown because %1.</source>
     <translation>积压未知。原因：%1。</translation></message>
   <message><source>The lag may be higher because %1.</source>
@@ -5289,8 +5431,12 @@
     <translation>%1 的积压未知。</translation></message>
   <message><source>The lag of %1 neither grows nor falls.</source>
     <translation>%1 的积压不增也不减。</translation></message>
+  <message><source>The last member has just left, and may be restarting.</source>
+    <translation>最后一个成员刚刚离开，可能正在重启。</translation></message>
   <message><source>The last member, %1 on %2, left at %3.</source>
     <translation>最后一个成员（%2 上的 %1）已于 %3 离开。</translation></message>
+  <message><source>The last member, %1 on %2, left before %3.</source>
+    <translation>最后一个成员（%2 上的 %1）已在 %3 之前离开。</translation></message>
   <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
     <translation>该成员已有 %1 没有任何提交，但 Kafka 仍认为它存活。</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
@@ -5305,18 +5451,22 @@
     <translation>其他成员要读取的消息较少，因此无法得知其速度。</translation></message>
   <message><source>The quota for %1 allows %2 % of the time of one broker thread. Samsa cannot measure how much the client uses.</source>
     <translation>%1 的配额允许占用一个 Broker 线程 %2 % 的时间。Samsa 无法测量客户端的实际用量。</translation></message>
+  <message><source>The quota for %1 allows %2 from each broker, for all of that user's clients together.</source>
+    <translation>%1 的配额允许从每个 Broker 读取 %2，由该用户的所有客户端共用。</translation></message>
   <message><source>The quota for %1 allows %2 from each broker.</source>
     <translation>%1 的配额允许从每个 Broker 读取 %2。</translation></message>
   <message><source>The unread messages have only just arrived.</source>
     <translation>未读消息都是刚刚到达的。</translation></message>
+  <message><source>They hold %1 of the lag.</source>
+    <translation>这些成员占积压的 %1。</translation></message>
   <message><source>They read %1 before, so something has slowed them down.</source>
     <translation>之前的读取速率为 %1，说明有因素拖慢了它们。</translation></message>
-  <message><source>They were deleted before it read them.</source>
-    <translation>这些消息在该组读取之前已被删除。</translation></message>
   <message><source>This is no emergency.</source>
     <translation>情况并不紧急。</translation></message>
   <message><source>Unread messages of %1 are beyond its retention.</source>
     <translation>%1 的未读消息已超过保留期限。</translation></message>
+  <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>最多有 %Ln 条消息在该组读取前已被删除。</numerusform></translation></message>
   <message><source>Watching has not settled it. The members' logs show what they are doing.</source>
     <translation>观察未能得出结论。成员的日志会显示它们正在做什么。</translation></message>
   <message><source>at the earliest, in %1, if the rates stay</source>
@@ -5325,12 +5475,16 @@
     <translation>按当前速率</translation></message>
   <message><source>behind a hot partition</source>
     <translation>受热点分区拖累</translation></message>
+  <message><source>behind a wave</source>
+    <translation>因波峰落后</translation></message>
   <message><source>cannot commit</source>
     <translation>无法提交</translation></message>
   <message><source>catching up</source>
     <translation>正在追赶</translation></message>
   <message><source>commits rarely</source>
     <translation>很少提交</translation></message>
+  <message><source>delayed</source>
+    <translation>延迟</translation></message>
   <message><source>deleted</source>
     <translation>已删除</translation></message>
   <message><source>diagnose group %1</source>
@@ -5345,16 +5499,16 @@
     <translation>热点</translation></message>
   <message><source>hot partition</source>
     <translation>热点分区</translation></message>
-  <message><source>in %1</source>
-    <translation>%1 后</translation></message>
   <message><source>in %1 or more</source>
     <translation>至少 %1 后</translation></message>
-  <message><source>in %1 to %2</source>
-    <translation>%1 至 %2 后</translation></message>
+  <message><source>in about %1</source>
+    <translation>约 %1 后</translation></message>
   <message><source>keeping up</source>
     <translation>跟得上</translation></message>
   <message><source>may be throttled</source>
     <translation>可能被限流</translation></message>
+  <message><source>messages expired</source>
+    <translation>消息已过期</translation></message>
   <message><source>more traffic</source>
     <translation>流量增加</translation></message>
   <message><source>no emergency</source>
@@ -5391,6 +5545,8 @@
     <translation>不可用</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
+  <message><source>within %1</source>
+    <translation>%1 内</translation></message>
 </context>
 <context>
   <name>Discovery</name>
@@ -7712,6 +7868,10 @@
     <translation>%1 已失败</translation></message>
   <message><source>%1 has failed tasks</source>
     <translation>%1 有多个失败的任务</translation></message>
+  <message><source>%1 has gone silent</source>
+    <translation>%1 已断流</translation></message>
+  <message><source>%1 has missed messages</source>
+    <translation>%1 漏读了消息</translation></message>
   <message><source>%1 has offline partitions</source>
     <translation>%1 有离线分区</translation></message>
   <message><source>%1 has partitions whose leader does not answer</source>
@@ -7730,6 +7890,8 @@
     <translation>%1 无响应</translation></message>
   <message><source>%1 is not running</source>
     <translation>%1 未运行</translation></message>
+  <message><source>%1 keeps rebalancing</source>
+    <translation>%1 在反复再均衡</translation></message>
   <message numerus="yes"><source>%1 reader(s) and writer(s)</source>
     <translation><numerusform>%1 个读取方和写入方</numerusform></translation></message>
   <message><source>%1 refuses writes</source>
@@ -7802,6 +7964,10 @@
     <translation>内部主题</translation></message>
   <message><source>Internal topics need --internal.</source>
     <translation>内部主题需要 --internal。</translation></message>
+  <message><source>It began before %1.</source>
+    <translation>在 %1 之前已出现。</translation></message>
+  <message><source>It began on %1.</source>
+    <translation>始于 %1。</translation></message>
   <message><source>It lists topics, groups, applications, connectors, ksqlDB queries, mirrors and producers, and the edges between them. Each edge says how it is known.</source>
     <translation>列出主题、组、应用、连接器、ksqlDB 查询、镜像和生产者，以及它们之间的连线。每条连线都注明其依据。</translation></message>
   <message><source>It may copy more topics, because %1.</source>
@@ -7938,6 +8104,8 @@
     <translation>事务生产者 %1 曾写入该主题。</translation></message>
   <message><source>There is too much here for one map.</source>
     <translation>内容太多，一张图放不下。</translation></message>
+  <message><source>This problem is muted.</source>
+    <translation>此问题已屏蔽。</translation></message>
   <message><source>To</source>
     <translation>终点</translation></message>
   <message><source>Topic</source>
@@ -8065,8 +8233,6 @@
 </context>
 <context>
   <name>Format</name>
-  <message><source>%1 %</source>
-    <translation>%1%</translation></message>
   <message><source>%1 %2 h</source>
     <translation>%1 %2 小时</translation></message>
   <message><source>%1 days</source>
@@ -8091,6 +8257,8 @@
     <translation>%1 秒</translation></message>
   <message><source>%1 s ago</source>
     <translation>%1 秒前</translation></message>
+  <message><source>%1%</source>
+    <translation>%1%</translation></message>
   <message><source>%1/s</source>
     <translation>%1/秒</translation></message>
   <message><source>1 day</source>
@@ -8367,6 +8535,8 @@
     <translation>该组可能在其他主题中还有偏移量，它们不会被重置。原因：%1。</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
     <translation>该组将再均衡。该成员已读取但未提交的消息会被再次读取。</translation></message>
+  <message><source>The group seems to be recovering.</source>
+    <translation>该组似乎正在恢复。</translation></message>
   <message><source>The group starts at the present end of this topic.</source>
     <translation>该组从此主题当前的末尾开始。</translation></message>
   <message><source>The group.</source>
@@ -8385,6 +8555,10 @@
     <translation>成员的 ID、其实例 ID，或其他成员都没有的客户端 ID。</translation></message>
   <message><source>The name of the new group.</source>
     <translation>新组的名称。</translation></message>
+  <message><source>The problem began at %1.</source>
+    <translation>问题始于 %1。</translation></message>
+  <message><source>The problem began before %1.</source>
+    <translation>问题在 %1 之前已出现。</translation></message>
   <message><source>The share group.</source>
     <translation>共享组。</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
@@ -11759,12 +11933,20 @@
   <name>Overview</name>
   <message><source>%1 %2</source>
     <translation>%2%1</translation></message>
+  <message><source>%1 It looks fine now, and Samsa is checking that this lasts.</source>
+    <translation>%1目前看起来正常，Samsa 正在确认能否保持。</translation></message>
+  <message><source>%1 It usually gets about %2.</source>
+    <translation>%1通常的写入速率约为 %2。</translation></message>
+  <message><source>%1 Samsa last saw this at %2.</source>
+    <translation>%1Samsa 最近一次发现此情况是在 %2。</translation></message>
+  <message numerus="yes"><source>%1 There are %Ln more problem(s) of this kind.</source>
+    <translation><numerusform>%1还有 %Ln 个同类问题。</numerusform></translation></message>
   <message><source>%1 alerts are firing, among them %2.</source>
     <translation>%1 个告警正在触发，其中包括 %2。</translation></message>
-  <message><source>%1 at risk</source>
-    <translation>%1 个有风险</translation></message>
   <message><source>%1 behind</source>
     <translation>%1 个落后</translation></message>
+  <message><source>%1 busy topics have gone silent, and %2 is usually the busiest.</source>
+    <translation>%1 个繁忙的主题已断流，其中 %2 通常最繁忙。</translation></message>
   <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
     <translation>%1 个连接器已失败或有失败的任务，其中包括 %2。</translation></message>
   <message><source>%1 dead-letter topics hold messages, and %2 has the most: %3.</source>
@@ -11779,28 +11961,32 @@
     <translation>%1 个组跟不上，其中 %2 落后最多。</translation></message>
   <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
     <translation>%1 个组已停止读取，其中 %2 落后最多。</translation></message>
+  <message><source>%1 groups keep rebalancing, and %2 is furthest behind.</source>
+    <translation>%1 个组在反复再均衡，其中 %2 落后最多。</translation></message>
   <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
     <translation><numerusform>%1 中有 %2 条死信尚未重新发送。</numerusform></translation></message>
-  <message numerus="yes"><source>%1 is %2 message(s) behind.</source>
-    <translation><numerusform>%1 落后 %2 条消息。</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>刚刚%1</translation></message>
+  <message><source>%1 lost data</source>
+    <translation>%1 个丢失数据</translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚未重新发送。</numerusform></translation></message>
-  <message><source>%1 needs attention.</source>
-    <translation>%1 需要关注。</translation></message>
-  <message><source>%1 not in sync</source>
-    <translation>%1 个未同步</translation></message>
-  <message><source>%1 of %2 up</source>
-    <translation>%1/%2 在线</translation></message>
-  <message><source>%1 offline</source>
-    <translation>%1 个离线</translation></message>
+  <message><source>%1 of %2 up.</source>
+    <translation>%1 个在线，共 %2 个。</translation></message>
+  <message numerus="yes"><source>%1 partition(s)</source>
+    <translation><numerusform>%1 个分区</numerusform></translation></message>
   <message><source>%1 paused</source>
     <translation>%1 个已暂停</translation></message>
+  <message><source>%1 rebalancing</source>
+    <translation>%1 个再均衡中</translation></message>
+  <message><source>%1 silent</source>
+    <translation>%1 个断流</translation></message>
   <message><source>%1 stalled</source>
     <translation>%1 个停滞</translation></message>
   <message><source>%1 stopped</source>
     <translation>%1 个已停止</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
     <translation><numerusform>%1；%Ln 个问题</numerusform></translation></message>
   <message numerus="yes"><source>%Ln alert(s)</source>
@@ -11809,18 +11995,18 @@
     <translation><numerusform>%Ln 个备份</numerusform></translation></message>
   <message numerus="yes"><source>%Ln consumer group(s)</source>
     <translation><numerusform>%Ln 个消费者组</numerusform></translation></message>
-  <message numerus="yes"><source>%n broker(s), all replicas in sync</source>
-    <translation><numerusform>%n 个 Broker，所有副本已同步</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s) came and went in this period.</source>
+    <translation><numerusform>此时间段内有 %Ln 个问题出现后又消失。</numerusform></translation></message>
   <message><source>A backup is overdue: %1.</source>
     <translation>有备份已逾期：%1。</translation></message>
   <message><source>Alert</source>
     <translation>告警</translation></message>
+  <message><source>All %1 are up, and every replica is in sync.</source>
+    <translation>全部 %1 个均在线，所有副本均已同步。</translation></message>
   <message><source>Backup</source>
     <translation>备份</translation></message>
   <message><source>Backup overdue</source>
     <translation>备份逾期</translation></message>
-  <message><source>Behind</source>
-    <translation>落后</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1 does not respond.</source>
@@ -11853,12 +12039,20 @@
     <translation>复制</translation></message>
   <message><source>Dead letters</source>
     <translation>死信</translation></message>
+  <message><source>Each is muted until it changes.</source>
+    <translation>每个问题都将屏蔽至其发生变化。</translation></message>
   <message><source>From</source>
     <translation>从</translation></message>
+  <message><source>It is muted until %1.</source>
+    <translation>已屏蔽至 %1。</translation></message>
+  <message><source>It is muted until it changes.</source>
+    <translation>已屏蔽至其发生变化。</translation></message>
   <message><source>It was already running when Samsa connected. Kafka does not report its start time.</source>
     <translation>Samsa 连接时它已在运行。Kafka 不报告其启动时间。</translation></message>
   <message><source>Kafka Connect could not be read, so connectors may have failed unnoticed.</source>
     <translation>无法读取 Kafka Connect，因此可能有连接器已失败而未被发现。</translation></message>
+  <message><source>Messages expired before %1 groups read them, and %2 lost the most.</source>
+    <translation>%1 个组有消息未读即过期，其中 %2 丢失最多。</translation></message>
   <message><source>Messages lost</source>
     <translation>消息丢失</translation></message>
   <message><source>Needs attention</source>
@@ -11871,6 +12065,22 @@
     <translation>此登录身份看不到任何消费者组。</translation></message>
   <message><source>No consumer groups in this cluster.</source>
     <translation>此集群中没有消费者组。</translation></message>
+  <message><source>No problem ended in this period.</source>
+    <translation>此时间段内没有问题结束。</translation></message>
+  <message><source>No problem has ended since Samsa began to watch at %1.</source>
+    <translation>自 Samsa 于 %1 开始观察以来，没有问题结束。</translation></message>
+  <message numerus="yes"><source>No problems in the last %n day(s).</source>
+    <translation><numerusform>最近 %n 天没有问题。</numerusform></translation></message>
+  <message numerus="yes"><source>No problems in the last %n hour(s).</source>
+    <translation><numerusform>最近 %n 小时没有问题。</numerusform></translation></message>
+  <message numerus="yes"><source>No problems in the last %n minute(s).</source>
+    <translation><numerusform>最近 %n 分钟没有问题。</numerusform></translation></message>
+  <message><source>No problems in the last hour.</source>
+    <translation>最近 1 小时没有问题。</translation></message>
+  <message><source>No problems in this period.</source>
+    <translation>此时间段内没有问题。</translation></message>
+  <message><source>No problems since Samsa began to watch at %1.</source>
+    <translation>自 Samsa 于 %1 开始观察以来没有问题。</translation></message>
   <message><source>No quorum</source>
     <translation>无仲裁</translation></message>
   <message><source>No topics are visible to this login.</source>
@@ -11901,10 +12111,20 @@
     <translation><numerusform>%1 个分区中有副本未同步。</numerusform></translation></message>
   <message><source>Resume broker %1</source>
     <translation>恢复 Broker %1</translation></message>
+  <message><source>Samsa did not watch all of it.</source>
+    <translation>Samsa 未全程观察。</translation></message>
   <message><source>Samsa has not seen enough commits</source>
     <translation>Samsa 观察到的提交还不够多</translation></message>
+  <message><source>Samsa has not watched the cluster in this period.</source>
+    <translation>Samsa 在此时间段内未观察该集群。</translation></message>
+  <message><source>Samsa has watched since %1.</source>
+    <translation>Samsa 自 %1 起开始观察。</translation></message>
   <message><source>Samsa holds the cluster for a snapshot or a rewind.</source>
     <translation>Samsa 因快照或回退而暂停了集群。</translation></message>
+  <message><source>Samsa watched for only %1 of this period, and saw no problem end.</source>
+    <translation>Samsa 在此时间段内只观察了 %1，未发现有问题结束。</translation></message>
+  <message><source>See activity</source>
+    <translation>查看活动</translation></message>
   <message><source>See the error</source>
     <translation>查看错误</translation></message>
   <message><source>See why</source>
@@ -11939,6 +12159,8 @@
     <translation>%1 中的备份不存在。</translation></message>
   <message><source>The backups in %1 places have failed or are incomplete.</source>
     <translation>%1 个位置的备份失败或不完整。</translation></message>
+  <message><source>The broker is up, and every replica is in sync.</source>
+    <translation>Broker 在线，所有副本均已同步。</translation></message>
   <message><source>The cluster does not answer, so what you see may be out of date.</source>
     <translation>集群无响应，因此显示的内容可能已过时。</translation></message>
   <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
@@ -11953,6 +12175,8 @@
     <translation>连接器 %1 已失败。</translation></message>
   <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
     <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
+  <message><source>The first returns at %1.</source>
+    <translation>最早的一个将于 %1 重新显示。</translation></message>
   <message><source>The last backup to %1 failed.</source>
     <translation>上次备份到 %1 失败。</translation></message>
   <message><source>The last backup to %1 has gaps.</source>
@@ -11965,6 +12189,8 @@
     <translation>Schema Registry 已宕机，将自动重启；其日志为 %1。</translation></message>
   <message><source>The topics that this login can see have no traffic at the moment.</source>
     <translation>当前登录身份可见的主题目前没有流量。</translation></message>
+  <message><source>They are muted until %1.</source>
+    <translation>均已屏蔽至 %1。</translation></message>
   <message><source>This login cannot see the whole lag.</source>
     <translation>此登录身份看不到完整的积压。</translation></message>
   <message><source>To</source>
@@ -11995,6 +12221,8 @@
     <translation>意外退出</translation></message>
   <message><source>down</source>
     <translation>已宕机</translation></message>
+  <message><source>down for %1</source>
+    <translation>已宕机 %1</translation></message>
   <message><source>joining</source>
     <translation>加入中</translation></message>
   <message><source>killed</source>
@@ -12013,6 +12241,8 @@
     <translation>分区</translation></message>
   <message><source>paused</source>
     <translation>已暂停</translation></message>
+  <message><source>paused for %1</source>
+    <translation>已暂停 %1</translation></message>
   <message><source>starting</source>
     <translation>启动中</translation></message>
   <message><source>state unknown</source>
@@ -12027,6 +12257,8 @@
     <translation>集群没有仲裁</translation></message>
   <message><source>topics that this login cannot see</source>
     <translation>当前登录身份不可见的主题</translation></message>
+  <message><source>under 1 min</source>
+    <translation>不到 1 分钟</translation></message>
   <message><source>up</source>
     <translation>在线</translation></message>
   <message><source>up for %1</source>
@@ -12131,6 +12363,136 @@
     <translation>分区</translation></message>
   <message><source>any</source>
     <translation>任意</translation></message>
+</context>
+<context>
+  <name>Problem</name>
+  <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
+    <translation><numerusform>%1 中曾有 %Ln 条死信等待处理。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) expired before group %1 read them.</source>
+    <translation><numerusform>%Ln 条消息在组 %1 读取前已过期。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were offline.</source>
+    <translation><numerusform>%Ln 个分区曾离线。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were under min ISR.</source>
+    <translation><numerusform>%Ln 个分区曾低于最小 ISR。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
+    <translation><numerusform>%Ln 个分区曾副本不足。</numerusform></translation></message>
+  <message><source>Backup</source>
+    <translation>备份</translation></message>
+  <message><source>Broker %1 is down.</source>
+    <translation>Broker %1 已宕机。</translation></message>
+  <message><source>Broker %1 was down.</source>
+    <translation>Broker %1 曾宕机。</translation></message>
+  <message><source>Broker down</source>
+    <translation>Broker 宕机</translation></message>
+  <message><source>Connector %1 failed.</source>
+    <translation>连接器 %1 曾失败。</translation></message>
+  <message><source>Connector %1 has failed.</source>
+    <translation>连接器 %1 已失败。</translation></message>
+  <message><source>Connector failed</source>
+    <translation>连接器失败</translation></message>
+  <message><source>Dead letters</source>
+    <translation>死信</translation></message>
+  <message><source>Dead letters are waiting in %1.</source>
+    <translation>%1 中有死信等待处理。</translation></message>
+  <message><source>Expired unread</source>
+    <translation>未读即过期</translation></message>
+  <message><source>Falling behind</source>
+    <translation>越落越远</translation></message>
+  <message><source>Group %1 fell behind.</source>
+    <translation>组 %1 曾落后。</translation></message>
+  <message><source>Group %1 has stopped reading.</source>
+    <translation>组 %1 已停止读取。</translation></message>
+  <message><source>Group %1 is falling behind.</source>
+    <translation>组 %1 正越来越落后。</translation></message>
+  <message><source>Group %1 is stalled.</source>
+    <translation>组 %1 已停滞。</translation></message>
+  <message><source>Group %1 keeps rebalancing.</source>
+    <translation>组 %1 在反复再均衡。</translation></message>
+  <message><source>Group %1 kept rebalancing.</source>
+    <translation>组 %1 曾反复再均衡。</translation></message>
+  <message><source>Group %1 was not reading.</source>
+    <translation>组 %1 曾停止读取。</translation></message>
+  <message><source>Group %1 was stalled.</source>
+    <translation>组 %1 曾停滞。</translation></message>
+  <message><source>No quorum</source>
+    <translation>无仲裁</translation></message>
+  <message><source>No response</source>
+    <translation>无响应</translation></message>
+  <message><source>Offline</source>
+    <translation>离线</translation></message>
+  <message><source>Partitions are offline.</source>
+    <translation>有分区离线。</translation></message>
+  <message><source>Partitions are under min ISR.</source>
+    <translation>有分区低于最小 ISR。</translation></message>
+  <message><source>Partitions are under-replicated.</source>
+    <translation>有分区副本不足。</translation></message>
+  <message><source>Rebalancing</source>
+    <translation>再均衡中</translation></message>
+  <message><source>Silent</source>
+    <translation>断流</translation></message>
+  <message><source>Stalled</source>
+    <translation>停滞</translation></message>
+  <message><source>Stopped</source>
+    <translation>已停止</translation></message>
+  <message><source>The backup in %1 needed attention.</source>
+    <translation>%1 中的备份曾需要关注。</translation></message>
+  <message><source>The backup in %1 needs attention.</source>
+    <translation>%1 中的备份需要关注。</translation></message>
+  <message><source>The cluster did not respond.</source>
+    <translation>集群曾无响应。</translation></message>
+  <message><source>The cluster does not respond.</source>
+    <translation>集群无响应。</translation></message>
+  <message><source>The controllers had no quorum.</source>
+    <translation>控制器曾无法形成仲裁。</translation></message>
+  <message><source>The controllers have no quorum.</source>
+    <translation>控制器无法形成仲裁。</translation></message>
+  <message><source>Topic %1 has gone silent.</source>
+    <translation>主题 %1 已断流。</translation></message>
+  <message><source>Topic %1 was silent.</source>
+    <translation>主题 %1 曾断流。</translation></message>
+  <message><source>Under min ISR</source>
+    <translation>低于最小 ISR</translation></message>
+  <message><source>Under-replicated</source>
+    <translation>副本不足</translation></message>
+</context>
+<context>
+  <name>ProblemEvents</name>
+  <message><source>backup needs attention</source>
+    <translation>备份需要关注</translation></message>
+  <message><source>backup no longer needs attention</source>
+    <translation>备份不再需要关注</translation></message>
+  <message><source>connector failed</source>
+    <translation>连接器失败</translation></message>
+  <message><source>connector no longer failed</source>
+    <translation>连接器不再处于失败状态</translation></message>
+  <message><source>dead letters no longer waiting</source>
+    <translation>不再有死信等待处理</translation></message>
+  <message><source>dead letters waiting</source>
+    <translation>有死信等待处理</translation></message>
+  <message><source>group falling behind</source>
+    <translation>组越来越落后</translation></message>
+  <message><source>group keeps rebalancing</source>
+    <translation>组反复再均衡</translation></message>
+  <message><source>group no longer behind</source>
+    <translation>组不再落后</translation></message>
+  <message><source>group no longer keeps rebalancing</source>
+    <translation>组不再反复再均衡</translation></message>
+  <message><source>group no longer stalled</source>
+    <translation>组不再停滞</translation></message>
+  <message><source>group no longer stopped</source>
+    <translation>组不再处于停止状态</translation></message>
+  <message><source>group stalled</source>
+    <translation>组停滞</translation></message>
+  <message><source>group stopped</source>
+    <translation>组已停止</translation></message>
+  <message><source>messages expired unread</source>
+    <translation>消息未读即过期</translation></message>
+  <message><source>messages no longer expire unread</source>
+    <translation>消息不再未读即过期</translation></message>
+  <message><source>topic no longer silent</source>
+    <translation>主题不再断流</translation></message>
+  <message><source>topic went silent</source>
+    <translation>主题断流</translation></message>
 </context>
 <context>
   <name>ProblemPills</name>
@@ -16459,6 +16821,8 @@
     <translation>%1 是 ID 为 %2 的主题。</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 已被删除并重新创建</translation></message>
+  <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
+    <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>（%Ln 个内部主题）</numerusform></translation></message>
   <message><source>; did you mean %1?</source>
@@ -16609,6 +16973,8 @@
     <translation>消息</translation></message>
   <message><source>Moves leadership to other brokers, then restarts the broker.</source>
     <translation>先将 Leader 角色移交给其他 Broker，再重启该 Broker。</translation></message>
+  <message><source>Muted</source>
+    <translation>已屏蔽</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
   <message><source>Next offset</source>
@@ -16665,6 +17031,8 @@
     <translation>只读</translation></message>
   <message><source>Reads</source>
     <translation>读取</translation></message>
+  <message><source>Recovering</source>
+    <translation>恢复中</translation></message>
   <message><source>Replicas</source>
     <translation>副本</translation></message>
   <message><source>Resume it.</source>
@@ -19741,6 +20109,10 @@
 </context>
 <context>
   <name>models::lab::LabState</name>
+  <message><source>Samsa finds a stalled group: %1</source>
+    <translation>Samsa 发现停滞的组：%1</translation></message>
+  <message><source>The clients' requests do not show why. The group's page under Consumers has the diagnosis.</source>
+    <translation>从客户端的请求看不出原因。诊断见“消费者”下该组的页面。</translation></message>
   <message><source>its supervisor has not answered for 10 s</source>
     <translation>其监管进程已 10 秒无响应</translation></message>
 </context>
@@ -20487,6 +20859,8 @@
     <translation>取消</translation></message>
   <message><source>Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.</source>
     <translation>每个组都有各自的告警，新建的组也包括在内。当前匹配的组：%1 个，共 %2 个。</translation></message>
+  <message><source>Each topic has its own alert, and new topics are included. Topics that match now: %1 of %2.</source>
+    <translation>每个主题都有各自的告警，新建的主题也包括在内。当前匹配的主题：%1 个，共 %2 个。</translation></message>
   <message><source>Edit alert rule</source>
     <translation>编辑告警规则</translation></message>
   <message><source>Enter a pattern. * matches any text.</source>
@@ -20497,10 +20871,12 @@
     <translation>组的未读消息超过此数量时触发。若填写 5 min 这样的时长，则在第一条未读消息早于该时长时触发。</translation></message>
   <message><source>Fires when a group has unread messages in a partition that no member reads.</source>
     <translation>组在没有成员读取的分区中有未读消息时触发。</translation></message>
-  <message><source>Fires when a member holds a partition with unread messages but commits nothing.</source>
-    <translation>成员持有含未读消息的分区却没有任何提交时触发。</translation></message>
+  <message><source>Fires when a group's consumers run or keep restarting, but get no further in a partition with unread messages.</source>
+    <translation>当组的消费者在运行或反复重启，却在有未读消息的分区中没有进展时触发。</translation></message>
   <message><source>Fires when a place that this computer backs up to has had no backup for this many hours.</source>
     <translation>当此计算机所用的某个备份位置在这么多小时内都没有新备份时触发。</translation></message>
+  <message><source>Fires when a topic that was steadily busy gets no messages for much longer than usual.</source>
+    <translation>当一直繁忙的主题未收到消息的时间远超平常时触发。</translation></message>
   <message><source>Fires when more than this many brokers are down or do not answer.</source>
     <translation>宕机或无响应的 Broker 超过此数量时触发。</translation></message>
   <message><source>Fires when more than this many partitions have a replica that is not in sync. Replicas that a reassignment is adding do not count.</source>
@@ -20513,6 +20889,8 @@
     <translation>此连接的 Connect 集群中失败的任务超过此数量时触发。</translation></message>
   <message><source>Fires when no broker responds, or when the login fails.</source>
     <translation>没有 Broker 响应或登录失败时触发。</translation></message>
+  <message><source>Fires when retention deletes messages that a group has not read.</source>
+    <translation>当保留策略删除了组尚未读取的消息时触发。</translation></message>
   <message><source>Fires when the controllers have no leader, so that the cluster cannot recover from a failure or accept changes.</source>
     <translation>控制器没有 Leader，导致集群无法从故障中恢复或接受变更时触发。</translation></message>
   <message><source>Fires when the disk of any log directory is fuller than this percentage.</source>
@@ -20531,16 +20909,26 @@
     <translation>替换规则</translation></message>
   <message><source>Samsa has not seen any consumer group on this cluster.</source>
     <translation>Samsa 在此集群上尚未发现任何消费者组。</translation></message>
+  <message><source>Samsa has not seen any topic on this cluster.</source>
+    <translation>Samsa 尚未在此集群上发现任何主题。</translation></message>
   <message><source>Samsa notifies you when the alert fires, and again when it resolves.</source>
     <translation>Samsa 会在告警触发时通知您，恢复时再次通知。</translation></message>
   <message><source>Save rule</source>
     <translation>保存规则</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
   <message><source>all groups</source>
     <translation>所有组</translation></message>
+  <message><source>all topics</source>
+    <translation>所有主题</translation></message>
   <message><source>groups that match a pattern</source>
     <translation>匹配模式的组</translation></message>
   <message><source>one group</source>
     <translation>一个组</translation></message>
+  <message><source>one topic</source>
+    <translation>一个主题</translation></message>
+  <message><source>topics that match a pattern</source>
+    <translation>匹配模式的主题</translation></message>
 </context>
 <context>
   <name>ui::alerts::RuleTable</name>
@@ -21115,8 +21503,39 @@
   <name>ui::charts::ChartLegend</name>
   <message><source>Lines: %1</source>
     <translation>曲线：%1</translation></message>
-  <message><source>and %1 more</source>
-    <translation>另有 %1 个</translation></message>
+</context>
+<context>
+  <name>ui::charts::PeriodChoice</name>
+  <message><source>1 d</source>
+    <translation>1 天</translation></message>
+  <message><source>1 h</source>
+    <translation>1 小时</translation></message>
+  <message><source>15 min</source>
+    <translation>15 分钟</translation></message>
+  <message><source>6 h</source>
+    <translation>6 小时</translation></message>
+  <message><source>7 d</source>
+    <translation>7 天</translation></message>
+  <message><source>Cancel</source>
+    <translation>取消</translation></message>
+  <message><source>Choose a range between 20 seconds and 400 days.</source>
+    <translation>请选择 20 秒到 400 天之间的范围。</translation></message>
+  <message><source>From</source>
+    <translation>从</translation></message>
+  <message><source>Period</source>
+    <translation>时间段</translation></message>
+  <message><source>Range…</source>
+    <translation>范围…</translation></message>
+  <message><source>Show</source>
+    <translation>显示</translation></message>
+  <message><source>Show a range</source>
+    <translation>显示时间范围</translation></message>
+  <message><source>The start must be in the past, and before the end.</source>
+    <translation>开始时间必须是过去的时间，且早于结束时间。</translation></message>
+  <message><source>To</source>
+    <translation>到</translation></message>
+  <message><source>Type times such as 14:00, yesterday 9:30, 2026-11-26 14:00 or 2 h ago.</source>
+    <translation>请输入时间，例如 14:00、昨天 9:30、2026-11-26 14:00 或 2 小时前。</translation></message>
 </context>
 <context>
   <name>ui::charts::TimeChart</name>
@@ -21126,8 +21545,6 @@
     <translation>%1 当前 %2，最高 %3</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
-  <message><source>%1, mean of %2</source>
-    <translation>%1，%2 平均值</translation></message>
   <message><source>%1: no data for the last %2.</source>
     <translation>%1：最近 %2 没有数据。</translation></message>
   <message><source>Back to live</source>
@@ -21138,12 +21555,36 @@
     <translation>图表选项</translation></message>
   <message><source>Could not write %1: %2. Choose another folder.</source>
     <translation>无法写入 %1：%2。请选择其他文件夹。</translation></message>
+  <message><source>Full names: %1</source>
+    <translation>完整名称：%1</translation></message>
+  <message><source>History unreadable</source>
+    <translation>无法读取历史</translation></message>
   <message><source>Image</source>
     <translation>图片</translation></message>
+  <message><source>Loading history…</source>
+    <translation>正在加载历史…</translation></message>
+  <message><source>Loading…</source>
+    <translation>正在加载…</translation></message>
+  <message><source>No data</source>
+    <translation>无数据</translation></message>
   <message><source>No data yet</source>
     <translation>暂无数据</translation></message>
+  <message><source>Not measured</source>
+    <translation>未测量</translation></message>
+  <message><source>Not watched</source>
+    <translation>未观察</translation></message>
   <message><source>Pause or resume live view</source>
     <translation>暂停或恢复实时视图</translation></message>
+  <message><source>Prometheus gave no values for this time.</source>
+    <translation>Prometheus 未返回这段时间的值。</translation></message>
+  <message><source>Samsa could not read its history.</source>
+    <translation>Samsa 无法读取历史数据。</translation></message>
+  <message><source>Samsa is reading its history.</source>
+    <translation>Samsa 正在读取历史数据。</translation></message>
+  <message><source>Samsa was not watching this, and has no values for it.</source>
+    <translation>Samsa 当时未观察此项，因此没有相应的值。</translation></message>
+  <message><source>Samsa watched the cluster, but got no values for this chart.</source>
+    <translation>Samsa 观察了该集群，但未获得此图表的值。</translation></message>
   <message><source>Save as CSV…</source>
     <translation>保存为 CSV…</translation></message>
   <message><source>Save as image…</source>
@@ -21158,8 +21599,6 @@
     <translation>放大</translation></message>
   <message><source>Zoom out</source>
     <translation>缩小</translation></message>
-  <message><source>loading history…</source>
-    <translation>正在加载历史…</translation></message>
   <message><source>paused at %1; press Home for live view</source>
     <translation>已于 %1 暂停；按 Home 返回实时视图</translation></message>
   <message><source>the last %1</source>
@@ -23341,8 +23780,6 @@
 </context>
 <context>
   <name>ui::groups::RatesCard</name>
-  <message><source>%1 written, %2 read</source>
-    <translation>写入 %1，读取 %2</translation></message>
   <message><source>Chart</source>
     <translation>图表</translation></message>
   <message><source>Lag</source>
@@ -23351,16 +23788,20 @@
     <translation>%1 的积压</translation></message>
   <message><source>No data for this period.</source>
     <translation>此时段没有数据。</translation></message>
-  <message><source>No rates have been measured yet.</source>
-    <translation>尚未测得速率。</translation></message>
   <message><source>Rates</source>
     <translation>速率</translation></message>
   <message><source>Written and read</source>
     <translation>写入与读取</translation></message>
+  <message><source>messages expired</source>
+    <translation>消息已过期</translation></message>
+  <message><source>messages skipped</source>
+    <translation>消息已跳过</translation></message>
+  <message><source>offsets reset</source>
+    <translation>偏移量已重置</translation></message>
   <message><source>read</source>
     <translation>读取</translation></message>
-  <message><source>unread messages</source>
-    <translation>未读消息数</translation></message>
+  <message><source>unread messages in all topics</source>
+    <translation>所有主题中的未读消息</translation></message>
   <message><source>written</source>
     <translation>写入</translation></message>
 </context>
@@ -25828,6 +26269,16 @@
   <name>ui::overview::AttentionCard</name>
   <message numerus="yes"><source>%Ln problem(s)</source>
     <translation><numerusform>%Ln 个问题</numerusform></translation></message>
+  <message><source>All known problems are muted</source>
+    <translation>所有已知问题均已屏蔽</translation></message>
+  <message><source>Each until it changes</source>
+    <translation>直到各自发生变化</translation></message>
+  <message><source>For a day</source>
+    <translation>1 天</translation></message>
+  <message><source>For an hour</source>
+    <translation>1 小时</translation></message>
+  <message><source>Mute</source>
+    <translation>屏蔽</translation></message>
   <message><source>Needs attention</source>
     <translation>需要关注</translation></message>
   <message><source>No problems found so far</source>
@@ -25840,17 +26291,27 @@
     <translation>显示全部 %1 个</translation></message>
   <message><source>Show fewer</source>
     <translation>收起</translation></message>
+  <message><source>Unmute</source>
+    <translation>取消屏蔽</translation></message>
+  <message><source>Until it changes</source>
+    <translation>直到发生变化</translation></message>
   <message><source>since %1</source>
     <translation>自 %1 起</translation></message>
+  <message><source>since at least %1</source>
+    <translation>至少自 %1 起</translation></message>
 </context>
 <context>
   <name>ui::overview::BrokersCard</name>
   <message><source>Address</source>
     <translation>地址</translation></message>
+  <message><source>All brokers</source>
+    <translation>所有 Broker</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1</source>
     <translation>Broker %1</translation></message>
+  <message><source>Broker %1 (%2)</source>
+    <translation>Broker %1（%2）</translation></message>
   <message><source>Broker %1 log</source>
     <translation>Broker %1 的日志</translation></message>
   <message><source>Brokers</source>
@@ -25859,12 +26320,16 @@
     <translation>流入字节</translation></message>
   <message><source>Commands</source>
     <translation>命令</translation></message>
+  <message><source>Hide brokers</source>
+    <translation>隐藏 Broker</translation></message>
   <message><source>It is running</source>
     <translation>正在运行</translation></message>
   <message><source>Kill</source>
     <translation>强制终止</translation></message>
   <message><source>Kill broker %1</source>
     <translation>强制终止 Broker %1</translation></message>
+  <message><source>Largest</source>
+    <translation>最大</translation></message>
   <message><source>Leaders</source>
     <translation>Leader 数</translation></message>
   <message><source>Log</source>
@@ -25903,8 +26368,25 @@
     <translation>Broker 未暂停</translation></message>
   <message><source>The broker is paused</source>
     <translation>Broker 已暂停</translation></message>
+  <message><source>Written</source>
+    <translation>写入</translation></message>
   <message><source>quorum leader</source>
     <translation>仲裁 Leader</translation></message>
+</context>
+<context>
+  <name>ui::overview::ChartCard</name>
+  <message numerus="yes"><source>Sum of %Ln other(s)</source>
+    <translation><numerusform>其他 %Ln 个的总和</numerusform></translation></message>
+  <message><source>What the chart shows</source>
+    <translation>图表显示的内容</translation></message>
+  <message numerus="yes"><source>Without %Ln muted or idle group(s)</source>
+    <translation><numerusform>不含 %Ln 个已屏蔽或空闲的组</numerusform></translation></message>
+  <message numerus="yes"><source>Worst of %Ln other(s)</source>
+    <translation><numerusform>其他 %Ln 个中的最差值</numerusform></translation></message>
+  <message><source>broker %1</source>
+    <translation>Broker %1</translation></message>
+  <message><source>whole cluster</source>
+    <translation>整个集群</translation></message>
 </context>
 <context>
   <name>ui::overview::ChartRow</name>
@@ -25916,43 +26398,47 @@
     <translation>按主题绘图</translation></message>
   <message><source>Chart bytes</source>
     <translation>绘制字节数</translation></message>
+  <message><source>Chart lag in messages</source>
+    <translation>绘制积压消息数</translation></message>
   <message><source>Chart messages</source>
     <translation>绘制消息数</translation></message>
   <message><source>Chart the whole cluster</source>
     <translation>绘制整个集群</translation></message>
+  <message><source>Chart time behind</source>
+    <translation>绘制落后时间</translation></message>
   <message><source>Choose what the overview chart shows</source>
     <translation>选择概览图表显示的内容</translation></message>
-  <message><source>Collecting data…</source>
-    <translation>正在收集数据…</translation></message>
-  <message><source>Lag by group</source>
-    <translation>各组积压</translation></message>
+  <message><source>Lag in messages</source>
+    <translation>积压消息数</translation></message>
   <message><source>Lag is unknown while there is no connection.</source>
     <translation>未连接时积压未知。</translation></message>
   <message><source>Messages per second</source>
     <translation>每秒消息数</translation></message>
-  <message><source>What the chart shows</source>
-    <translation>图表显示的内容</translation></message>
-  <message><source>broker %1</source>
-    <translation>Broker %1</translation></message>
+  <message><source>No data for this period.</source>
+    <translation>此时段没有数据。</translation></message>
+  <message><source>No traffic was recorded in this period.</source>
+    <translation>此时间段内没有记录到流量。</translation></message>
+  <message><source>Time behind</source>
+    <translation>落后时间</translation></message>
   <message><source>by broker</source>
     <translation>按 Broker</translation></message>
+  <message><source>by group</source>
+    <translation>按组</translation></message>
   <message><source>by topic</source>
     <translation>按主题</translation></message>
-  <message numerus="yes"><source>not drawn: %n idle group(s) with lag, up to %1 for %2</source>
-    <translation><numerusform>未绘制：%n 个有积压的空闲组，最高为 %2 的 %1</numerusform></translation></message>
   <message><source>whole cluster</source>
     <translation>整个集群</translation></message>
 </context>
 <context>
   <name>ui::overview::EventsCard</name>
+  <message><source>All events</source>
+    <translation>所有事件</translation></message>
   <message><source>No events of this kind since connecting.</source>
     <translation>连接以来没有此类事件。</translation></message>
   <message><source>No events since connecting.</source>
     <translation>连接以来没有事件。</translation></message>
   <message><source>Only %1</source>
     <translation>仅 %1</translation></message>
-  <message><source>Recent events</source>
-    <translation>最近事件</translation></message>
   <message><source>brokers</source>
     <translation>Broker</translation></message>
   <message><source>elections</source>
@@ -25967,6 +26453,21 @@
     <translation>仲裁</translation></message>
   <message><source>topics and groups</source>
     <translation>主题和组</translation></message>
+</context>
+<context>
+  <name>ui::overview::HappenedCard</name>
+  <message><source>%1 to before %2</source>
+    <translation>%1 至 %2 之前</translation></message>
+  <message><source>Show %1 more</source>
+    <translation>再显示 %1 个</translation></message>
+  <message><source>Show fewer</source>
+    <translation>收起</translation></message>
+  <message><source>What happened</source>
+    <translation>发生了什么</translation></message>
+  <message><source>before %1 to %2</source>
+    <translation>%1 之前至 %2</translation></message>
+  <message><source>before %1 to before %2</source>
+    <translation>%1 之前至 %2 之前</translation></message>
 </context>
 <context>
   <name>ui::overview::LeadershipStrip</name>
@@ -25999,6 +26500,8 @@
     <translation><numerusform>%Ln 个分区迁移中</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s)</source>
     <translation><numerusform>%n 个 Broker</numerusform></translation></message>
+  <message><source>All events</source>
+    <translation>所有事件</translation></message>
   <message><source>Apache Kafka</source>
     <translation>Apache Kafka</translation></message>
   <message><source>Broker %1 log</source>
@@ -26017,6 +26520,10 @@
     <translation>立即结束其进程，如同 kill -9</translation></message>
   <message><source>Freeze its process until you resume it</source>
     <translation>冻结其进程，直到恢复</translation></message>
+  <message><source>Health</source>
+    <translation>健康状况</translation></message>
+  <message><source>Hide events</source>
+    <translation>隐藏事件</translation></message>
   <message><source>It is already stopped</source>
     <translation>它已停止</translation></message>
   <message><source>It is running</source>
@@ -26027,8 +26534,6 @@
     <translation>强制终止 Broker</translation></message>
   <message><source>Let its process continue</source>
     <translation>让其进程继续运行</translation></message>
-  <message><source>Now</source>
-    <translation>当前</translation></message>
   <message><source>Overview</source>
     <translation>概览</translation></message>
   <message><source>Pause the broker</source>
@@ -26049,6 +26554,8 @@
     <translation>显示 Broker 日志</translation></message>
   <message><source>Show its latest output</source>
     <translation>显示其最新输出</translation></message>
+  <message><source>Show or hide the list of elections, new topics and other events</source>
+    <translation>显示或隐藏选举、新建主题及其他事件的列表</translation></message>
   <message><source>Shut down the brokers cleanly. The data is kept.</source>
     <translation>正常关闭 Broker。数据会保留。</translation></message>
   <message><source>Shut it down cleanly and start it again</source>
@@ -27505,8 +28012,8 @@
     <translation>%1（已固定）</translation></message>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
-  <message numerus="yes"><source>%n problem(s)</source>
-    <translation><numerusform>%n 个问题</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln problem(s)</source>
+    <translation><numerusform>%Ln 个问题</numerusform></translation></message>
   <message><source>Add one to begin</source>
     <translation>添加一个以开始</translation></message>
   <message><source>Choose one</source>
