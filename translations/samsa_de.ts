@@ -858,7 +858,7 @@
     <translation>Samsa kann Alarme an diesen Webhook zustellen</translation></message>
   <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
     <translation>Samsa prüft diese Regeln, solange das Fenster geöffnet ist. Der Cluster wird nicht geändert.</translation></message>
-  <message><source>Samsa has not watched for long enough to know a silence</source>
+  <message><source>Samsa has not watched the topic for long enough</source>
     <translation>Samsa hat noch nicht lange genug beobachtet, um Stille zu erkennen</translation></message>
   <message><source>Samsa has not watched the group for long enough</source>
     <translation>Samsa hat die Gruppe noch nicht lange genug beobachtet</translation></message>
@@ -5475,7 +5475,7 @@
     <translation>bei den aktuellen Raten</translation></message>
   <message><source>behind a hot partition</source>
     <translation>hinter heißer Partition</translation></message>
-  <message><source>behind a wave</source>
+  <message><source>rising in a wave</source>
     <translation>Rückstand durch Welle</translation></message>
   <message><source>cannot commit</source>
     <translation>kann nicht committen</translation></message>
@@ -11967,7 +11967,7 @@
     <translation><numerusform>%1 enthält %2 Dead Letter, der nicht erneut gesendet wurde.</numerusform><numerusform>%1 enthält %2 Dead Letters, die nicht erneut gesendet wurden.</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>soeben %1</translation></message>
-  <message><source>%1 lost data</source>
+  <message><source>%1 with losses</source>
     <translation>%1 mit Verlust</translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%1 Nachricht von %2 ist in %3 fehlgeschlagen und wurde nicht erneut gesendet.</numerusform><numerusform>%1 Nachrichten von %2 sind in %3 fehlgeschlagen und wurden nicht erneut gesendet.</numerusform></translation></message>
@@ -12175,7 +12175,7 @@
     <translation>Der Connector %1 ist fehlgeschlagen.</translation></message>
   <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
     <translation>Beim Connector %1 laufen nur %2 von %3 Tasks.</translation></message>
-  <message><source>The first returns at %1.</source>
+  <message><source>The first is unmuted at %1.</source>
     <translation>Das erste erscheint um %1 wieder.</translation></message>
   <message><source>The last backup to %1 failed.</source>
     <translation>Die letzte Sicherung nach %1 ist fehlgeschlagen.</translation></message>
@@ -12463,7 +12463,7 @@
     <translation>Sicherung wieder in Ordnung</translation></message>
   <message><source>connector failed</source>
     <translation>Connector fehlgeschlagen</translation></message>
-  <message><source>connector no longer failed</source>
+  <message><source>connector has recovered</source>
     <translation>Connector nicht mehr fehlerhaft</translation></message>
   <message><source>dead letters no longer waiting</source>
     <translation>Dead Letters warten nicht mehr</translation></message>
@@ -12475,7 +12475,7 @@
     <translation>Gruppe immer wieder im Rebalancing</translation></message>
   <message><source>group no longer behind</source>
     <translation>Gruppe nicht mehr im Rückstand</translation></message>
-  <message><source>group no longer keeps rebalancing</source>
+  <message><source>group has settled</source>
     <translation>Gruppe nicht mehr ständig im Rebalancing</translation></message>
   <message><source>group no longer stalled</source>
     <translation>Gruppe stockt nicht mehr</translation></message>

@@ -858,7 +858,7 @@
     <translation>Samsa 可以向此 Webhook 发送告警</translation></message>
   <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
     <translation>Samsa 在窗口打开期间检查这些规则。集群不会被更改。</translation></message>
-  <message><source>Samsa has not watched for long enough to know a silence</source>
+  <message><source>Samsa has not watched the topic for long enough</source>
     <translation>Samsa 观察的时间还不够长，无法判断是否断流</translation></message>
   <message><source>Samsa has not watched the group for long enough</source>
     <translation>Samsa 监视该组的时间还不够长</translation></message>
@@ -5475,7 +5475,7 @@
     <translation>按当前速率</translation></message>
   <message><source>behind a hot partition</source>
     <translation>受热点分区拖累</translation></message>
-  <message><source>behind a wave</source>
+  <message><source>rising in a wave</source>
     <translation>因波峰落后</translation></message>
   <message><source>cannot commit</source>
     <translation>无法提交</translation></message>
@@ -11967,7 +11967,7 @@
     <translation><numerusform>%1 中有 %2 条死信尚未重新发送。</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>刚刚%1</translation></message>
-  <message><source>%1 lost data</source>
+  <message><source>%1 with losses</source>
     <translation>%1 个丢失数据</translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚未重新发送。</numerusform></translation></message>
@@ -12175,7 +12175,7 @@
     <translation>连接器 %1 已失败。</translation></message>
   <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
     <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
-  <message><source>The first returns at %1.</source>
+  <message><source>The first is unmuted at %1.</source>
     <translation>最早的一个将于 %1 重新显示。</translation></message>
   <message><source>The last backup to %1 failed.</source>
     <translation>上次备份到 %1 失败。</translation></message>
@@ -12463,7 +12463,7 @@
     <translation>备份不再需要关注</translation></message>
   <message><source>connector failed</source>
     <translation>连接器失败</translation></message>
-  <message><source>connector no longer failed</source>
+  <message><source>connector has recovered</source>
     <translation>连接器不再处于失败状态</translation></message>
   <message><source>dead letters no longer waiting</source>
     <translation>不再有死信等待处理</translation></message>
@@ -12475,7 +12475,7 @@
     <translation>组反复再均衡</translation></message>
   <message><source>group no longer behind</source>
     <translation>组不再落后</translation></message>
-  <message><source>group no longer keeps rebalancing</source>
+  <message><source>group has settled</source>
     <translation>组不再反复再均衡</translation></message>
   <message><source>group no longer stalled</source>
     <translation>组不再停滞</translation></message>

@@ -74,7 +74,7 @@ StoredWording makeAlertWording() {
                            {"The topic no longer exists"},
                            {"The cluster does not list this topic"},
                            {"The topic cannot be checked"},
-                           {"Samsa has not watched for long enough to know a silence"},
+                           {"Samsa has not watched the topic for long enough"},
                            {"No topic matches this pattern"},
                            {"No topic has gone silent"},
                            {"The problem is muted"},

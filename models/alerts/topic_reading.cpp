@@ -16,7 +16,7 @@ bool isFirstLook(const timeline::Timeline& timeline, qint64 nowMs) {
 }
 
 Reading firstLookReading() {
-    return {std::nullopt, Text::tr("Samsa has not watched for long enough to know a silence"), true};
+    return {std::nullopt, Text::tr("Samsa has not watched the topic for long enough"), true};
 }
 
 bool hasGrownWhileWatched(const timeline::Timeline& timeline, const QString& topic) {

@@ -87,7 +87,7 @@ QString verdictText(Remainder remainder) {
         return Text::tr("catching up");
     case Remainder::Rising:
     case Remainder::InWaves:
-        return Text::tr("behind a wave");
+        return Text::tr("rising in a wave");
     case Remainder::Delayed:
         return Text::tr("delayed");
     case Remainder::FillsBatch:

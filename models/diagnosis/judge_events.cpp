@@ -25,14 +25,14 @@ QString eventTitleOf(const Problem& problem) {
         return began ? ProblemEventText::tr("group falling behind") : ProblemEventText::tr("group no longer behind");
     case Problem::Kind::Rebalancing:
         return began ? ProblemEventText::tr("group keeps rebalancing")
-                     : ProblemEventText::tr("group no longer keeps rebalancing");
+                     : ProblemEventText::tr("group has settled");
     case Problem::Kind::Expired:
         return began ? ProblemEventText::tr("messages expired unread")
                      : ProblemEventText::tr("messages no longer expire unread");
     case Problem::Kind::Silent:
         return began ? ProblemEventText::tr("topic went silent") : ProblemEventText::tr("topic no longer silent");
     case Problem::Kind::ConnectorFailed:
-        return began ? ProblemEventText::tr("connector failed") : ProblemEventText::tr("connector no longer failed");
+        return began ? ProblemEventText::tr("connector failed") : ProblemEventText::tr("connector has recovered");
     case Problem::Kind::DeadLetters:
         return began ? ProblemEventText::tr("dead letters waiting")
                      : ProblemEventText::tr("dead letters no longer waiting");

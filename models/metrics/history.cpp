@@ -57,7 +57,8 @@ Result<void> readPast(Archive& archive, Connection& connection, const QString& c
         TRY(archive.read(connection, cluster, past.fromMs, past.toMs, isOther, add));
         past.pieces.insert(others, line.pieces());
     }
-    past.marks = TRY(readMarks(connection, cluster, past.fromMs, past.toMs));
+    // A run continues the series of the one before where they ended, which may be minutes before its last marks.
+    past.marks = TRY(readMarks(connection, cluster, past.fromMs, past.toMs + MetricsStore::kCurrentMs));
     return {};
 }
 

@@ -37,12 +37,12 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
 
 } // namespace
 
-RecentSteps recentStepsOf(const timeline::Trail& commits) {
+RecentSteps recentStepsOf(const timeline::Trail& commits, qint64 resumedMs) {
     constexpr int kStepsMax = 8;
-    constexpr int kStepsTimed = 3;
+    constexpr int kStepsTimed = 2;
     RecentSteps steps;
     const auto& points = commits.points;
-    int found = 0;
+    int found = 0, timed = 0;
     qint64 laterMs = 0;
     for (qsizetype i = points.size() - 1; i > 0 && found < kStepsMax; --i) {
         if (points[i - 1].timeMs < commits.observedFromMs)
@@ -50,8 +50,9 @@ RecentSteps recentStepsOf(const timeline::Trail& commits) {
         if (points[i].offset == points[i - 1].offset)
             continue;
         steps.largest = std::max(steps.largest, points[i].offset - points[i - 1].offset);
-        if (const qint64 apartMs = laterMs - points[i].timeMs; found > 0 && found < kStepsTimed)
-            steps.apartMs = found == 1 ? apartMs : std::min(steps.apartMs, apartMs);
+        const bool isTimed = laterMs > 0 && laterMs != resumedMs && points[i].timeMs != resumedMs;
+        if (const qint64 apartMs = laterMs - points[i].timeMs; isTimed && timed++ < kStepsTimed)
+            steps.apartMs = steps.apartMs == 0 ? apartMs : std::min(steps.apartMs, apartMs);
         laterMs = points[i].timeMs;
         ++found;
     }

@@ -10,9 +10,10 @@ namespace models::session {
 /// The last steps of a trail of commits, as far as they were observed.
 struct RecentSteps {
     qint64 largest = 0; ///< In offsets. It is 0 without a step.
-    qint64 apartMs = 0; ///< The shorter of the times between the last three steps. It is 0 without two steps.
+    qint64 apartMs = 0; ///< The shorter of the last two times between steps. It is 0 if none is known.
 };
-RecentSteps recentStepsOf(const timeline::Trail& commits);
+/// A step that was seen at `resumedMs` was taken at some time during a break, so it says nothing about their rhythm.
+RecentSteps recentStepsOf(const timeline::Trail& commits, qint64 resumedMs = 0);
 
 /// Who may have committed.
 enum class Committer {

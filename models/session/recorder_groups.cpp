@@ -102,7 +102,7 @@ qint64 commitPatienceMs(const GroupRecord& record) {
         return 0;
     qint64 apartMs = 0;
     for (const auto& progress : record.partitions)
-        if (const qint64 ownMs = recentStepsOf(progress.commits).apartMs; ownMs > 0)
+        if (const qint64 ownMs = recentStepsOf(progress.commits, record.resumedMs).apartMs; ownMs > 0)
             apartMs = apartMs == 0 ? ownMs : std::min(apartMs, ownMs);
     return apartMs == 0 ? kWithoutCommitsMs : std::clamp(2 * apartMs, kLeastMs, kMostMs);
 }
@@ -311,7 +311,13 @@ void Recorder::countGroup(GroupRecord& record, const Group& group, const Visit& 
     if (visit.isAfterBreak || visit.isUnread || !group.lagCertainty.isUpperBound())
         return;
     addLevel({Quantity::Lag, Scope::Group, record.group}, visit.beforeMs, visit.nowMs, static_cast<double>(group.lag));
-    if (const Figure behind = group.timeLagFigure(visit.nowMs); behind.certainty.isUpperBound())
+    // Messages that were there before Samsa looked are dated by their timestamps, which may be of much older events. A
+    // group that keeps up is past them after two commits.
+    constexpr qint64 kFirstCommitsMs = 12'000, kSurprisingMs = 60'000;
+    const Figure behind = group.timeLagFigure(visit.nowMs);
+    const bool mayBeOldEvents =
+        !record.members.isEmpty() && visit.nowMs - record.fromMs < kFirstCommitsMs && behind.value > kSurprisingMs;
+    if (behind.certainty.isUpperBound() && !mayBeOldEvents)
         addLevel({Quantity::TimeBehind, Scope::Group, record.group}, visit.beforeMs, visit.nowMs,
                  static_cast<double>(behind.value));
 }

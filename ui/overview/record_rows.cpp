@@ -80,7 +80,7 @@ QString badgeOfRecords(RecordKind kind, qsizetype count) {
     case RecordKind::Rebalancing:
         return Text::tr("%1 rebalancing").arg(number);
     case RecordKind::Expired:
-        return Text::tr("%1 lost data").arg(number);
+        return Text::tr("%1 with losses").arg(number);
     case RecordKind::Silent:
         return Text::tr("%1 silent").arg(number);
     default:
@@ -191,7 +191,7 @@ QString sentenceOfMuting(const QList<Record>& muted, qint64 nowMs) {
         return isOne ? Text::tr("It is muted until it changes.") : Text::tr("Each is muted until it changes.");
     const QString time = timeText(first.mutedUntilMs, nowMs);
     if (first.mutedUntilMs != last.mutedUntilMs)
-        return Text::tr("The first returns at %1.").arg(time);
+        return Text::tr("The first is unmuted at %1.").arg(time);
     return (isOne ? Text::tr("It is muted until %1.") : Text::tr("They are muted until %1.")).arg(time);
 }
 

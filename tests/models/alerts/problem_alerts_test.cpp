@@ -86,8 +86,11 @@ private slots:
     }
 
     void aMutedProblemStaysQuiet() {
+        Rule rule = defaultRule(Kind::Stopped).withTypedSubject(u"*"_s);
+        rule.forMs = 180'000;
+        m_monitor->set(rule);
         reader().member = 0;
-        QCOMPARE(after(50), u"");
+        QCOMPARE(after(120), u"");
         QCOMPARE(m_cluster->records(), u"stopped a");
         m_cluster->session.problems()->mute({m_cluster->openProblem().id}, m_cluster->nowMs + 3'600'000);
         QCOMPARE(after(3595), u"");

@@ -26,17 +26,17 @@ private slots:
             group.lag = lag;
             return groupHealth(group);
         };
-        // What Burrow finds is never talked down by which way the sum goes.
+        // An open problem is never talked down by which way the sum goes.
         QVERIFY(standing(Verdict::Warn, GroupPace::CatchingUp) == GroupHealth::LagGrowing);
         QVERIFY(standing(Verdict::Stall, GroupPace::FallingBehind) == GroupHealth::Stalled);
         QVERIFY(standing(Verdict::Stop, GroupPace::UpToDate) == GroupHealth::Stopped);
         QVERIFY(standing(Verdict::Rewind, GroupPace::CatchingUp) == GroupHealth::Rewound);
-        // A lag that falls now and then on each partition is fine for Burrow, also where it grows all the same.
-        QVERIFY(standing(Verdict::Ok, GroupPace::FallingBehind) == GroupHealth::LagGrowing);
+        // A lag that grows is only a wave until it has become a problem.
+        QVERIFY(standing(Verdict::Ok, GroupPace::FallingBehind) == GroupHealth::Lagging);
         QVERIFY(standing(Verdict::Ok, GroupPace::CatchingUp) == GroupHealth::Recovering);
         QVERIFY(standing(Verdict::Ok, GroupPace::Steady) == GroupHealth::Lagging);
         QVERIFY(standing(Verdict::Ok, GroupPace::Steady, 300) == GroupHealth::Fine);
-        QVERIFY(standing(Verdict::Unknown, GroupPace::FallingBehind) == GroupHealth::LagGrowing);
+        QVERIFY(standing(Verdict::Unknown, GroupPace::FallingBehind) == GroupHealth::Lagging);
         QVERIFY(standing(Verdict::Unknown, GroupPace::Stopped) == GroupHealth::Unknown);
         QVERIFY(standing(Verdict::Unknown, GroupPace::Unknown) == GroupHealth::Unknown);
         QVERIFY(standing(Verdict::Ok, GroupPace::Unknown) == GroupHealth::Fine);

@@ -335,7 +335,10 @@ private:
         for (const auto& each : std::as_const(m_alerts))
             expect(false, u"Nobody planted the alert %1 at %2."_s.arg(each.title(), timeText(each.timeMs)));
         const auto lost = static_cast<double>(m_model.groups[u"analytics"_s].expired);
-        expect(m_expired == lost, u"Samsa counts %1 expired messages, and the model %2."_s.arg(m_expired).arg(lost));
+        // A consumer that returns just before a deletion may read some of it first, between two polls.
+        const double doubt = static_cast<double>(std::ranges::count(m_planted, Problem::Kind::Expired, &Planted::kind)) *
+                             m_model.groups[u"analytics"_s].speed * kPollMaxMs / 1000;
+        expect(m_expired >= lost && m_expired <= lost + doubt, u"Samsa counts %1 expired messages, and the model %2."_s.arg(m_expired).arg(lost));
     }
 
     QTemporaryDir m_folder;
