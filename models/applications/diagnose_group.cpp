@@ -46,8 +46,8 @@ struct DiagnosisRecord {
         add(u"command"_s, Text::tr("Command"), json[u"command"].toString(), json[u"command"]);
         addRest(json);
     }
-    void addRate(const QString& id, const QString& title, double perSecond) {
-        add(id, title, perSecond < 0 ? QString() : format::rate(perSecond),
+    void addRate(const QString& id, const QString& title, double perSecond, const Certainty& certainty) {
+        add(id, title, perSecond < 0 ? QString() : qualified(format::rate(perSecond), certainty),
             perSecond < 0 ? QJsonValue() : QJsonValue(perSecond));
     }
     void addEstimate(const QString& id, const QString& title, const diagnosis::Estimate& estimate) {
@@ -63,8 +63,10 @@ operations::Section diagnosisSection(const Diagnosis& found) {
     record.addFinding(found.first());
     record.add(u"causes"_s, {}, {}, summaryJson(found)[u"causes"]);
     record.add(u"lag"_s, Text::tr("Lag"), operations::figureCell(found.lag).text, models::toJson(found.lag));
-    record.addRate(u"writtenPerSecond"_s, Text::tr("Written"), found.writtenPerSecond);
-    record.addRate(u"readPerSecond"_s, Text::tr("Read"), found.readPerSecond);
+    // Rates count offsets. Where those include markers or gaps, the lag is an upper bound too.
+    const Certainty ofRates = found.lag.certainty.kind == Certainty::Kind::AtMost ? found.lag.certainty : Certainty();
+    record.addRate(u"writtenPerSecond"_s, Text::tr("Written"), found.writtenPerSecond, ofRates);
+    record.addRate(u"readPerSecond"_s, Text::tr("Read"), found.readPerSecond, ofRates);
     record.addEstimate(u"catchUp"_s, Text::tr("Catches up"), found.catchUp);
     record.addEstimate(u"expiry"_s, Text::tr("Unread messages expire"), found.expiry);
     record.add(u"watchedMs"_s, Text::tr("Watched for"), format::duration(found.watchedMs / 1000 * 1000),

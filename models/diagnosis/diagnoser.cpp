@@ -22,6 +22,7 @@ struct Diagnoser::Private {
         std::shared_ptr<const Diagnosis> diagnosis;
         qint64 changedMs = 0;
         qint64 takenMs = 0;
+        bool hadLag = false;
     };
 
     [[nodiscard]] const timeline::Timeline& seen() const { return *session->timeline(); }
@@ -32,6 +33,12 @@ struct Diagnoser::Private {
         if (record == nullptr)
             return 0;
         return std::max({record->membersChangedMs, record->disturbedMs, record->jumps.value(record->jumps.size() - 1).timeMs});
+    }
+
+    [[nodiscard]] bool hasLag(const QString& group) const {
+        const auto* record = seen().groupOf(group);
+        return record != nullptr &&
+               std::ranges::any_of(record->partitions, [](const auto& progress) { return progress.lag > 0; });
     }
 
     void sweep() {
@@ -93,7 +100,7 @@ struct Diagnoser::Private {
         const auto* listed = session->groups() ? session->groups()->find(group) : nullptr;
         auto made =
             std::make_shared<const Diagnosis>(diagnosis::diagnose(inquirer.historyOf(seen(), group, listed), topic));
-        summaries.insert({group, topic}, {made, changedMs(group), seen().nowMs});
+        summaries.insert({group, topic}, {made, changedMs(group), seen().nowMs, hasLag(group)});
         return made;
     }
 
@@ -140,6 +147,7 @@ Diagnosis Diagnoser::diagnose(const QString& group, const QString& topic) {
 std::shared_ptr<const Diagnosis> Diagnoser::summary(const QString& group, const QString& topic) {
     const auto known = m_private->summaries.value({group, topic});
     const bool isFresh = known.diagnosis && known.changedMs == m_private->changedMs(group) &&
+                         known.hadLag == m_private->hasLag(group) &&
                          std::abs(m_private->seen().nowMs - known.takenMs) < m_private->summaryFreshMs();
     return isFresh ? known.diagnosis : m_private->diagnoseNow(group, topic);
 }

@@ -169,7 +169,13 @@ std::optional<Trend> longTrendOf(Reader& reader, Troughs growth) {
     if (!growsForLong && mayKeepDelay(reader, growth))
         return Trend::Unclear;
     measureRates(reader, growth);
-    return mayBeFirstWave(reader, all, episode) ? Trend::Rising : Trend::Growing;
+    if (mayBeFirstWave(reader, all, episode))
+        return Trend::Rising;
+    // A reader that was still working off an old backlog began to fall behind where its lag was lowest.
+    const Trough& lowest = *std::ranges::min_element(episode, {}, &Trough::high);
+    if (reader.fellBehindMs == 0 && episode.front().low - lowest.high > noiseOf(reader, episode))
+        reader.fellBehindMs = lowest.timeMs;
+    return Trend::Growing;
 }
 
 /// The trend of a reader whose lag does not grow, from its recent troughs.

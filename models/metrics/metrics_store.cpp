@@ -46,7 +46,19 @@ double MetricsStore::newest(const SeriesKey& key) const {
     const auto* found = series(key);
     // Time goes on while nothing arrives. Only that difference is taken from the clock, so virtual time works too.
     const qint64 nowMs = m_newestMs + std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - m_arrivalMs);
-    return found == nullptr || nowMs - found->lastMs() > kCurrentMs ? kGap : found->last();
+    if (found == nullptr || nowMs - found->lastMs() > kCurrentMs)
+        return kGap;
+    if (key.quantity != Quantity::ReadPerSecond || std::isnan(found->last()))
+        return found->last();
+    // A commit is seen up to a poll late, so only the mean over several of them tells the rate.
+    constexpr qint64 kSeveralCommitsMs = 30'000;
+    double amount = 0, seconds = 0;
+    for (const Piece& piece : overlapping(found->pieces(), found->lastMs() - kSeveralCommitsMs, found->lastMs())) {
+        const Piece part = partOf(piece, found->lastMs() - kSeveralCommitsMs, found->lastMs());
+        amount += part.source == Source::Watched ? part.amount : 0;
+        seconds += part.source == Source::Watched ? part.seconds() : 0;
+    }
+    return amount / seconds;
 }
 
 QStringList MetricsStore::entities(Quantity quantity, Scope scope) const {

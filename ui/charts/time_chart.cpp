@@ -55,6 +55,18 @@ int freeColourFor(const ChartLine& line, const QSet<int>& taken) {
     return kGray;
 }
 
+/// A commit is seen up to a poll late, so narrow columns would draw steady reading as a zigzag.
+int columnsOfLines(const QList<ChartLine>& lines, qint64 spanMs, int widthPx) {
+    constexpr qint64 kReadingColumnMs = 30'000, kColumnsMin = 4;
+    const auto isReading = [](const ChartLine& line) {
+        return line.key.quantity == models::metrics::Quantity::ReadPerSecond;
+    };
+    const int columns = columnsFor(spanMs, widthPx);
+    if (std::ranges::none_of(lines, isReading))
+        return columns;
+    return static_cast<int>(std::clamp<qint64>(spanMs / kReadingColumnMs, kColumnsMin, columns));
+}
+
 } // namespace
 
 TimeChart::TimeChart(const QString& title, Unit unit, const models::metrics::MetricsStore* store, TimeAxis* axis,
@@ -238,7 +250,7 @@ void TimeChart::refresh() {
     m_cutMs = m_axis->nowMs();
     m_cutRevision = m_store->revision();
     const Stretch time = shownTime();
-    const int columns = columnsFor(m_axis->spanMs(), width());
+    const int columns = columnsOfLines(m_lines, m_axis->spanMs(), width());
     QList<models::metrics::SeriesKey> keys;
     for (const auto& line : std::as_const(m_lines))
         keys.append(line.key);
@@ -343,7 +355,7 @@ QString TimeChart::summary() const {
     for (const auto& line : m_lines) {
         double highest = models::metrics::kGap;
         for (const auto& bucket :
-             m_past->cut(line.key, m_axis->fromMs(), m_axis->toMs(), columnsFor(m_axis->spanMs(), width())))
+             m_past->cut(line.key, m_axis->fromMs(), m_axis->toMs(), columnsOfLines(m_lines, m_axis->spanMs(), width())))
             highest = std::isnan(highest) ? bucket.max : std::isnan(bucket.max) ? highest : std::max(highest, bucket.max);
         if (std::isnan(highest))
             continue;

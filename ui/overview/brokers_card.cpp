@@ -31,20 +31,16 @@ struct BrokerLine {
 using BrokerFigure = std::pair<QString, QString>;
 
 /// A sum is left out unless every broker's part of it is known.
-QList<BrokerFigure> figuresOfBrokers(const QList<BrokerFacts>& brokers) {
+QList<BrokerFigure> figuresOfBrokers(const QList<BrokerFacts>& brokers, double written) {
     namespace format = models::format;
-    double written = 0;
     qint64 bytes = 0;
-    bool knowsWritten = !brokers.isEmpty();
     bool knowsBytes = !brokers.isEmpty();
     for (const BrokerFacts& broker : brokers) {
-        written += broker.messagesPerSecond;
         bytes += broker.bytes;
-        knowsWritten = knowsWritten && broker.messagesPerSecond >= 0;
         knowsBytes = knowsBytes && broker.bytes >= 0 && broker.size.isExact();
     }
     QList<BrokerFigure> figures;
-    if (knowsWritten)
+    if (written >= 0)
         figures.append({BrokersCard::tr("Written"), format::rate(written)});
     if (knowsBytes)
         figures.append({BrokersCard::tr("On disk"), format::bytes(bytes)});
@@ -303,11 +299,11 @@ void BrokersCard::setBrokers(const QList<BrokerFacts>& brokers, qint64 nowMs, co
     m_brokers = brokers;
     m_nowMs = nowMs;
     m_refusal = refusal;
-    m_figures->set(figuresOfBrokers(brokers));
     refreshTable();
 }
 
-void BrokersCard::setSummary(const Sentence& summary) {
+void BrokersCard::setSummary(const Sentence& summary, double writtenPerSecond) {
+    m_figures->set(figuresOfBrokers(m_brokers, writtenPerSecond));
     m_summary->setText(summary.text);
     switch (summary.tone) {
     case theme::Tone::Good:

@@ -26,7 +26,8 @@ public:
 
     /// `refusal` says why the cluster may not be changed, and is empty if it may.
     void setBrokers(const QList<BrokerFacts>& brokers, qint64 nowMs, const QString& refusal = {});
-    void setSummary(const Sentence& summary);
+    /// Call it after setBrokers(). The rate is the one that the chart shows, without internal topics, or -1.
+    void setSummary(const Sentence& summary, double writtenPerSecond);
     /// The table, or the button that unfolds it.
     [[nodiscard]] QWidget* firstFocus() const;
     /// The broker of the current line, or of the first if there is no current one.

@@ -376,7 +376,9 @@ void OverviewPage::refreshCards(qint64 nowMs) {
     m_attention->setAttention(m_problems->attention(), nowMs);
     const auto refusal = m_changes && m_local ? m_changes->refusal({.localCluster = true}) : std::nullopt;
     m_brokers->setBrokers(m_facts, nowMs, refusal ? shell::whatFailed(*refusal) : QString());
-    m_brokers->setSummary(brokersSummary(m_facts, m_session->health()));
+    const bool hasRate = m_session->topics() && m_session->state() == SessionState::Connected;
+    m_brokers->setSummary(brokersSummary(m_facts, m_session->health()),
+                          hasRate ? m_session->topics()->messagesPerSecond : -1);
 }
 
 void OverviewPage::refreshPast() {
