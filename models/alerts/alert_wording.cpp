@@ -63,6 +63,8 @@ StoredWording makeAlertWording() {
                            {"A member holds partition %2 of %1 but commits nothing, with %3 unread", "niq"},
                            {"No member reads partition %2 of %1, with %3 unread", "niq"},
                            {"The group gets no further in partition %2 of %1, with %3 unread", "niq"},
+                           {"No member reads %Ln partition(s), with %1 unread", "q"},
+                           {"The group gets no further in %Ln partition(s), with %1 unread", "q"},
                            {"The group is stalled"},
                            {"The group is stopped"},
                            {"The group reads again, but has not recovered yet"},

@@ -53,11 +53,21 @@ std::optional<Problem::Kind> problemKindFor(Kind kind) {
     return std::nullopt;
 }
 
-/// Names the first of the problem's partitions in which messages wait.
+/// Names the partition in which messages wait, or counts them if there are several.
 QString standstillText(const Problem& problem, const session::ClusterSession& session) {
     const bool isStalled = problem.kind == Problem::Kind::Stalled;
     const session::Group* group = session.groups() ? session.groups()->find(problem.subject) : nullptr;
-    if (group != nullptr && !problem.partitions.isEmpty()) {
+    if (group != nullptr && problem.partitions.size() > 1) {
+        const QSet<client::TopicPartition> affected(problem.partitions.cbegin(), problem.partitions.cend());
+        qint64 lag = 0;
+        for (const auto& each : group->partitions)
+            lag += affected.contains(each.partition) ? std::max<qint64>(0, each.lag) : 0;
+        const int count = static_cast<int>(affected.size());
+        if (lag > 0)
+            return (isStalled ? Text::tr("The group gets no further in %Ln partition(s), with %1 unread", nullptr, count)
+                              : Text::tr("No member reads %Ln partition(s), with %1 unread", nullptr, count))
+                .arg(lagText(Rule::Measure::Messages, lag));
+    } else if (group != nullptr && !problem.partitions.isEmpty()) {
         const auto& first = problem.partitions.first();
         const auto found = std::ranges::find(group->partitions, first, &session::GroupPartition::partition);
         if (found != group->partitions.end() && found->lag > 0) {

@@ -122,9 +122,11 @@ bool findCrashLoop(Examination& examination) {
     if (failures.attempts == 0)
         finding->sentence = Text::tr("The group is stuck in %1, and a member has left.")
                                 .arg(Examination::namesOf(examination.reported(stuck)));
-    finding->evidence += u' ' + Text::tr("In that time a member has left %Ln time(s), most recently %1 on %2 at %3.",
-                                         nullptr, failures.departures)
-                                    .arg(examination.nameOf(last), last.host, momentText(last.leftMs, history.nowMs));
+    // A member that lives for a second may come and go between two polls.
+    finding->evidence +=
+        u' ' + Text::tr("In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.",
+                        nullptr, failures.departures)
+                   .arg(examination.nameOf(last), last.host, momentText(last.leftMs, history.nowMs));
     if (history.members.isEmpty())
         finding->evidence += u' ' + Text::tr("None is running at the moment.");
     finding->figures.insert(u"departures"_s, failures.departures);

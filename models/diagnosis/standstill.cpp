@@ -124,10 +124,12 @@ Finding* addStuck(Examination& examination, const Partitions& partitions, const 
                              [&](const auto* each) { return ageMs(*each, each->position, history.nowMs); });
     const PartitionHistory& first = *shown.first();
     const qint64 lastedMs = uncommittedMs(history, first);
+    const bool beganEarlier = examination.verdictOf(&first).sinceMs == 0;
+    const QString lasted = beganEarlier ? Text::tr("at least %1").arg(spanText(lastedMs)) : spanText(lastedMs);
     Finding finding{
         .cause = Cause::Stuck,
         .sentence = QString(sentence).replace(u"%1"_s, Examination::namesOf(shown)),
-        .evidence = evidence.arg(spanText(lastedMs)) + u' ' +
+        .evidence = evidence.arg(lasted) + u' ' +
                     Text::tr("The oldest uncommitted message is at offset %1 of %2.")
                         .arg(format::count(first.position), client::partitionName(first.partition)),
         .figures = {{u"stillMs"_s, lastedMs}, {u"lag"_s, lagOf(shown)}, {u"share"_s, examination.shareOf(shown)}},

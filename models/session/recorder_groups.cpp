@@ -19,6 +19,7 @@ struct Recorder::Visit {
     bool isAfterBreak = false;
     bool isUnread = false;
     bool hasHadMembers = false; ///< At this reading or the previous one.
+    bool hasJustStarted = false; ///< It has members, and had none at the previous reading.
     qint64 stillSinceMs = 0;    ///< When an offset had last moved before.
     qint64 lagBefore = 0;
     bool hasAdvanced = false;
@@ -95,6 +96,12 @@ Committer committerOf(const GroupRecord& record, const GroupPartition& seen, boo
     return earlier >= 1 ? Committer::Consumer : Committer::Unknown;
 }
 
+/// Raises the earlier commits by messages that were never read, so that the trail keeps showing the speed of reading.
+void leaveOut(timeline::Trail& commits, qint64 unread) {
+    for (auto& point : commits.points)
+        point.offset += unread;
+}
+
 /// For how long messages may wait for a commit before they count as not read. Until then, the line of reading waits.
 qint64 commitPatienceMs(const GroupRecord& record) {
     constexpr qint64 kLeastMs = 15'000, kWithoutCommitsMs = 150'000, kMostMs = 10 * 60'000;
@@ -152,6 +159,7 @@ void Recorder::noteGroup(const Group& group, const timeline::Moment& moment) {
     visit.isAfterBreak = lastSeenMs < m_timeline.breakMs || visit.nowMs - lastSeenMs > kReadingsApartMaxMs;
     // The members of a group that could not be read are not known to have left.
     visit.isUnread = group.error || (group.partitions.isEmpty() && group.pending);
+    visit.hasJustStarted = record.members.isEmpty() && !group.members.isEmpty();
     visit.hasHadMembers = !record.members.isEmpty() || !group.members.isEmpty();
 
     record.group = group.id;
@@ -220,10 +228,8 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
     timeline::Trail& commits = progress.commits;
     const qint64 from = commits.last();
     const auto jump = [&](Jump::Kind kind, qint64 first, qint64 length) {
-        if (length == 0)
-            return;
-        appendBounded(record.jumps, {kind, nowMs, seen.partition, first, first + length}, kJumpsMax);
-        commits = {};
+        if (length != 0)
+            appendBounded(record.jumps, {kind, nowMs, seen.partition, first, first + length}, kJumpsMax);
     };
     const auto* log = m_timeline.logOf(seen.partition);
     const bool isOfOldTopic = log != nullptr && !commits.isEmpty() && log->ends.firstMs() > commits.lastMs();
@@ -240,6 +246,7 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         progress.resetMs = nowMs;
         progress.resetBy = progress.position - seen.position();
         jump(Jump::Kind::Reset, progress.position, -progress.resetBy);
+        commits = {};
         visit.hasGoneBack = true;
     } else if (hasCommit && record.isShare) {
         // The end and the lag are read at different times, so their difference may jitter.
@@ -247,10 +254,16 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         read = visit.hasHadMembers ? step : 0;
         visit.hasAdvanced = visit.hasAdvanced || step > 0;
     } else if (hasCommit && seen.committed > from) {
-        const Step step =
-            explainStep(progress, seen, committerOf(record, seen, visit.hasHadMembers), visit.isAfterBreak, nowMs);
+        // A script may have moved the offsets and started the consumers between two readings.
+        const bool mayBeScript = visit.hasJustStarted && seen.leaderEpoch < 0;
+        const Committer committer = mayBeScript ? Committer::Unknown : committerOf(record, seen, visit.hasHadMembers);
+        const Step step = explainStep(progress, seen, committer, visit.isAfterBreak, nowMs);
         jump(Jump::Kind::Expired, from, step.expired);
         jump(Jump::Kind::Skip, from + step.expired, step.skipped);
+        if (step.skipped > 0 || (step.expired > 0 && step.read == 0))
+            commits = {};
+        else if (step.expired > 0)
+            leaveOut(commits, step.expired);
         read = step.read;
         visit.isReadingKnown = visit.isReadingKnown && from + step.expired + step.skipped + read == seen.committed;
         visit.hasAdvanced = true;

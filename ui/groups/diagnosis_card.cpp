@@ -56,7 +56,9 @@ QString lagTrendText(const Diagnosis& diagnosis) {
         cause == models::diagnosis::Cause::None || cause == models::diagnosis::Cause::Unknown)
         return DiagnosisCard::tr("unread messages");
     const double growth = diagnosis.writtenPerSecond - diagnosis.readPerSecond;
-    if (std::abs(growth) < 0.05)
+    constexpr double kNoise = 0.05; // In messages a second, or as a share of what is written if the lag is harmless.
+    const bool isHarmless = cause == models::diagnosis::Cause::Harmless;
+    if (std::abs(growth) < kNoise * (isHarmless ? std::max(1.0, diagnosis.writtenPerSecond) : 1))
         return DiagnosisCard::tr("steady");
     return (growth > 0 ? DiagnosisCard::tr("growing by %1") : DiagnosisCard::tr("falling by %1"))
         .arg(models::format::rate(std::abs(growth)));

@@ -86,7 +86,7 @@ public:
         checkBackups();
         addOtherRecords(healthRows);
         checkAlerts(); // It comes last, because it leaves out what the others have reported.
-        std::ranges::stable_partition(m_result.problems, [](const Problem& each) { return each.tone == Tone::Bad; });
+        sortRows();
         m_result.reasons.removeDuplicates();
         return m_result;
     }
@@ -100,6 +100,16 @@ private:
         return at(u"brokers"_s, {}, {{kProblemCommand, command}, {kProblemBroker, QString::number(broker)}});
     }
     void add(const Problem& problem) { m_result.problems.append(problem); }
+    /// Severe problems come first. Among equally severe ones, those that look fine again come last.
+    void sortRows() {
+        QSet<qint64> recovering;
+        for (const auto& [key, record] : m_records)
+            if (record->recoveringSinceMs > 0)
+                recovering.insert(record->id);
+        std::ranges::stable_sort(m_result.problems, {}, [&recovering](const Problem& each) {
+            return std::pair(each.tone != Tone::Bad, each.records.size() == 1 && recovering.contains(each.records[0]));
+        });
+    }
     [[nodiscard]] bool isMuted(Record::Kind kind, const QString& subject) const {
         const auto found = m_records.find({kind, subject});
         return found != m_records.end() && found->second->isMuted(m_evidence.nowMs);

@@ -111,7 +111,10 @@ QString sentenceOfDiagnosis(const Record& record, const Evidence& evidence) {
     if (!record.isOfProgress() || !evidence.diagnosisOf || evidence.silentSinceMs > 0)
         return {};
     const auto diagnosis = evidence.diagnosisOf(record.subject);
-    return isAlarming(diagnosis->cause()) ? Text::tr("%1: %2").arg(record.subject, diagnosis->headline()) : QString();
+    if (!isAlarming(diagnosis->progress().cause))
+        return {};
+    // Messages that expired have a row of their own.
+    return Text::tr("%1: %2").arg(record.subject, diagnosis->progress().sentence);
 }
 
 theme::Tone toneOfRecord(const Record& record) {

@@ -18,11 +18,13 @@ constexpr int kHeightsKeptMax = 16;
 
 /// Where `name` stands in `text` without being part of a longer word, or -1.
 qsizetype indexOfName(const QString& text, const QString& name, qsizetype from) {
-    const auto isLetterAt = [&text](qsizetype at) {
-        return at >= 0 && at < text.size() && text[at].script() == QChar::Script_Latin;
+    const auto isOfWord = [&text](qsizetype at) {
+        if (at < 0 || at >= text.size())
+            return false;
+        return text[at].script() == QChar::Script_Latin || text[at].isDigit() || text[at] == u'-' || text[at] == u'_';
     };
     qsizetype at = name.isEmpty() ? -1 : text.indexOf(name, from);
-    while (at >= 0 && (isLetterAt(at - 1) || isLetterAt(at + name.size())))
+    while (at >= 0 && (isOfWord(at - 1) || isOfWord(at + name.size())))
         at = text.indexOf(name, at + 1);
     return at;
 }

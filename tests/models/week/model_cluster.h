@@ -52,6 +52,7 @@ struct Group {
     bool hasMember = true;
     int starts = 1;
     std::array<qint64, kPartitions> positions = {}, commits = {};
+    int epoch = 0; ///< Of the commits. A tool names none.
     qint64 uncommitted = 0;
     qint64 expired = 0;
     Counter read = {}; ///< A message counts when it is committed.
@@ -133,8 +134,10 @@ private:
             group.uncommitted += count;
         }
         const bool commits = works && nowMs % group.commitMs == 0;
-        if (commits)
+        if (commits) {
             group.commits = group.positions;
+            group.epoch = 0;
+        }
         group.read.add(commits ? std::exchange(group.uncommitted, 0) : 0);
     }
 };

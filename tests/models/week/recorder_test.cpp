@@ -218,6 +218,29 @@ private slots:
         }
     }
 
+    void aSkipJustBeforeAConsumerStartsIsNotReading() {
+        Rig rig;
+        rig.hasMember = false;
+        rig.poll();
+        rig.run(60, 0);
+        rig.committed = rig.end;
+        rig.hasMember = true;
+        rig.run(60, 100, 1);
+        QVERIFY(rig.total(Quantity::ReadPerSecond) > 5000);
+        QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 101);
+    }
+
+    void theSpeedOfAGroupIsStillKnownAfterItsMessagesExpired() {
+        Rig rig;
+        rig.poll();
+        rig.run(100, 10);
+        rig.begin = rig.committed + 520;
+        rig.committed = rig.begin + 20;
+        rig.run(10, 10);
+        const auto& commits = rig.recorder.timeline().groupOf(u"billing"_s)->partitions.first().commits;
+        QCOMPARE(commits.at(rig.nowMs) - commits.at(rig.nowMs - 60'000), 60 * 10 + 20);
+    }
+
     void theTimelineOutlivesTheProgram() {
         const QTemporaryDir folder;
         const auto history = metrics::History::open(folder.filePath(u"history.db"_s)).value();

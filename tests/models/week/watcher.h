@@ -115,7 +115,7 @@ private:
         QList<client::CommittedOffset> committed;
         for (int p = 0; p < kPartitions; ++p) {
             member.assignment.append({group.topic, p});
-            committed.append({{group.topic, p}, group.commits.at(p), -1, {}, {}});
+            committed.append({{group.topic, p}, group.commits.at(p), group.epoch, {}, {}});
         }
         groups.listings.append({id, state, u"Classic"_s, false});
         groups.descriptions.append({id, state, {}, {}, {}, {}});

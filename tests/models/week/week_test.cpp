@@ -166,6 +166,7 @@ private:
                 commit -= 20'000;
         }
         group.positions = group.commits;
+        group.epoch = -1;
         watch(kPollMaxMs);
         group.mode = Group::Mode::Running;
     }

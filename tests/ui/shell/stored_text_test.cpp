@@ -115,6 +115,8 @@ private slots:
                        alert("%1 expired before the group read them").arg(many),
                        alert("Brokers %1 are down").arg(u"1, 2"_s),
                        alert("No member reads partition %2 of %1, with %3 unread").arg(u"orders"_s, u"3"_s, many),
+                       alert("No member reads %Ln partition(s), with %1 unread", 2).arg(many),
+                       alert("The group gets no further in %Ln partition(s), with %1 unread", 2).arg(many),
                        alert("Broker %1 is %2% full, with %3 free in %4")
                            .arg(u"2"_s, u"91"_s, format::bytes(4'100'000'000), u"/data"_s),
                        alert("%1 because %2").arg(alert("This cannot be checked"), u"1.500 timeouts"_s)};
