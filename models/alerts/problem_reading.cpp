@@ -64,8 +64,9 @@ QString standstillText(const Problem& problem, const session::ClusterSession& se
             lag += affected.contains(each.partition) ? std::max<qint64>(0, each.lag) : 0;
         const int count = static_cast<int>(affected.size());
         if (lag > 0)
-            return (isStalled ? Text::tr("The group gets no further in %Ln partition(s), with %1 unread", nullptr, count)
-                              : Text::tr("No member reads %Ln partition(s), with %1 unread", nullptr, count))
+            return (isStalled
+                        ? Text::tr("The group gets no further in %Ln partition(s), with %1 unread", nullptr, count)
+                        : Text::tr("No member reads %Ln partition(s), with %1 unread", nullptr, count))
                 .arg(lagText(Rule::Measure::Messages, lag));
     } else if (group != nullptr && !problem.partitions.isEmpty()) {
         const auto& first = problem.partitions.first();

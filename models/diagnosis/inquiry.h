@@ -16,7 +16,7 @@ namespace models::diagnosis {
 
 struct Inquiry {
     bool quotas = false;
-    QSet<QString> retention = {}; ///< Topics.
+    QSet<QString> retention = {};  ///< Topics.
     bool offsetsRetention = false; ///< It is asked only along with `retention`.
     QSet<client::TopicPartition> transactions = {};
     QSet<client::TopicPartition> earlierEnds = {};

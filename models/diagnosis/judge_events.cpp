@@ -24,8 +24,7 @@ QString eventTitleOf(const Problem& problem) {
     case Problem::Kind::Behind:
         return began ? ProblemEventText::tr("group falling behind") : ProblemEventText::tr("group no longer behind");
     case Problem::Kind::Rebalancing:
-        return began ? ProblemEventText::tr("group keeps rebalancing")
-                     : ProblemEventText::tr("group has settled");
+        return began ? ProblemEventText::tr("group keeps rebalancing") : ProblemEventText::tr("group has settled");
     case Problem::Kind::Expired:
         return began ? ProblemEventText::tr("messages expired unread")
                      : ProblemEventText::tr("messages no longer expire unread");

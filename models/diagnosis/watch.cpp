@@ -38,7 +38,8 @@ Result<History> watchGroup(session::Observer& observer, const client::ClientConf
         last = seen;
         // The inquiry has its own thread, because a broker that hangs must not leave a gap in the history.
         takeReplies(0s);
-        if (const Inquiry inquiry = replies.valid() ? Inquiry() : inquirer.takeInquiry(*seen.timeline, group); !inquiry.isEmpty()) {
+        if (const Inquiry inquiry = replies.valid() ? Inquiry() : inquirer.takeInquiry(*seen.timeline, group);
+            !inquiry.isEmpty()) {
             const auto promise = std::make_shared<std::promise<Replies>>();
             replies = promise->get_future();
             task::start([=, nowMs = seen.takenMs] { promise->set_value(inquire(*admin, inquiry, nowMs)); },

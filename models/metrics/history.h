@@ -48,9 +48,10 @@ class History {
 public:
     struct Limits {
         qint64 keepMs = 400 * kDayMs;
-        qint64 bytesMax = 256'000'000; ///< A file that is nearly full is thinned earlier, and then loses its oldest part.
-        int eventsMax = 20'000;        ///< For each cluster.
-        int problemsMax = 20'000;      ///< For each cluster. Open problems are always kept.
+        qint64 bytesMax =
+            256'000'000;          ///< A file that is nearly full is thinned earlier, and then loses its oldest part.
+        int eventsMax = 20'000;   ///< For each cluster.
+        int problemsMax = 20'000; ///< For each cluster. Open problems are always kept.
         qint64 logEndsKeepMs = 100 * kDayMs;
     };
 

@@ -71,8 +71,8 @@ private:
     bool m_isOnlyOutside = false;
     bool m_isCopy = false; ///< It asks the outside source nothing.
     Past m_past;
-    QList<SeriesKey> m_keys;     ///< Those of the last want().
-    QList<SeriesKey> m_pastKeys; ///< Those that `m_past` was read for.
+    QList<SeriesKey> m_keys;          ///< Those of the last want().
+    QList<SeriesKey> m_pastKeys;      ///< Those that `m_past` was read for.
     bool m_isPastOfLiveStore = false; ///< Whether the store had begun to measure when `m_past` was read.
     qint64 m_pastReadAtMs = 0;        ///< The store's newest time then.
     mutable QHash<SeriesKey, RecentOthers> m_recentOthers;

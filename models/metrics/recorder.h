@@ -41,7 +41,7 @@ private:
     QString m_key;
     QString m_clusterId;
     PiecesByKey m_waiting;
-    qint64 m_flushedMs = 0; ///< The store's newest time at the last flush.
+    qint64 m_flushedMs = 0;                                    ///< The store's newest time at the last flush.
     qint64 m_rewoundToMs = std::numeric_limits<qint64>::max(); ///< The earliest rewind since claim().
     QList<PastEvent> m_eventsWaiting;
     bool m_claimed = false;

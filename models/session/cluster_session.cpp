@@ -64,9 +64,13 @@ private:
 } // namespace
 
 ClusterSession::ClusterSession(SessionConfig config, QObject* parent)
-    : QObject(parent), m_config(std::move(config)), m_relock(new QTimer(this)), m_events(new EventLog(this)),
-      m_metrics(new metrics::MetricsStore(this)), m_problems(new timeline::ProblemLog(this)),
-      m_timeline(std::make_shared<const timeline::Timeline>()) {
+    : QObject(parent)
+    , m_config(std::move(config))
+    , m_relock(new QTimer(this))
+    , m_events(new EventLog(this))
+    , m_metrics(new metrics::MetricsStore(this))
+    , m_problems(new timeline::ProblemLog(this))
+    , m_timeline(std::make_shared<const timeline::Timeline>()) {
     m_relock->setSingleShot(true);
     connect(m_relock, &QTimer::timeout, this, [this] { setReadOnly(true); });
     connect(m_events, &EventLog::added, this, [this](const Event& event) {

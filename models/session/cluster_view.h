@@ -1,5 +1,6 @@
 #pragma once
-// Inside models/session: gathers what the answers say into snapshots and the timeline. Pure state, no threads, no clock of its own: testable.
+// Inside models/session: gathers what the answers say into snapshots and the timeline. Pure state, no threads, no clock
+// of its own: testable.
 
 #include "models/client/kafka_types.h"
 #include "models/session/group_tracker.h"

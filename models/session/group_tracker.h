@@ -77,7 +77,7 @@ private:
         qint64 listedMs = 0;       ///< when its coordinator said so last; 0 = librdkafka asks
         client::GroupDescription description;
         QList<client::CommittedOffset> committed;
-        qint64 committedMs = -1; ///< When the offsets were last read.
+        qint64 committedMs = -1;        ///< When the offsets were last read.
         std::optional<qint64> wantedMs; ///< Since when newer ones have been asked for in vain.
         std::optional<timeline::Moment> news;
         std::optional<Group> built;

@@ -83,7 +83,8 @@ void showProblem(Group& group, const Problem& problem) {
         judgement.after = std::max<qint64>(0, partition.lag);
         concerned.append(judgement);
     }
-    group.judgement = concerned.isEmpty() ? Assessment{.verdict = verdict, .sinceMs = problem.startMs} : worstOf(concerned);
+    group.judgement =
+        concerned.isEmpty() ? Assessment{.verdict = verdict, .sinceMs = problem.startMs} : worstOf(concerned);
 }
 
 } // namespace

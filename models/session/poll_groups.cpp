@@ -112,15 +112,16 @@ void PollThread::pollCommitted() {
         if (m_committedInFlight.contains(id))
             continue;
         m_committedInFlight.insert(id);
-        whenDone(m_handle->committedOffsets(id),
-                 [id, asked = ClockWatch::now()](PollThread* self, const Result<QList<client::CommittedOffset>>& answer) {
-                     self->m_committedInFlight.remove(id);
-                     const auto moment = ClockWatch::momentOf(asked);
-                     if (moment && (answer || answer.error().code != ErrorCode::Cancelled))
-                         self->m_view.setCommitted(id, answer, *moment);
-                     if (self->m_committedInFlight.isEmpty())
-                         self->publishGroups();
-                 });
+        whenDone(
+            m_handle->committedOffsets(id),
+            [id, asked = ClockWatch::now()](PollThread* self, const Result<QList<client::CommittedOffset>>& answer) {
+                self->m_committedInFlight.remove(id);
+                const auto moment = ClockWatch::momentOf(asked);
+                if (moment && (answer || answer.error().code != ErrorCode::Cancelled))
+                    self->m_view.setCommitted(id, answer, *moment);
+                if (self->m_committedInFlight.isEmpty())
+                    self->publishGroups();
+            });
     }
     m_nextGroup = ids.isEmpty() ? 0 : (m_nextGroup + count) % static_cast<int>(ids.size());
 }
@@ -192,7 +193,7 @@ void PollThread::pollStableOffsets() {
             self->m_stableInFlight.remove(leader);
             for (const auto& each : answer.value_or(QList<client::OffsetResult>()))
                 self->m_view.stableOffsets().insert(each.partition,
-                                             each.offset < ends.value(each.partition) ? each.offset : -1);
+                                                    each.offset < ends.value(each.partition) ? each.offset : -1);
         };
         if (leader >= 0 && !m_stableInFlight.contains(leader) && askBroker(leader, ask, take))
             m_stableInFlight.insert(leader);

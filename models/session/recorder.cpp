@@ -162,7 +162,8 @@ bool Recorder::countWritten(const metrics::SeriesKey& key, const Trails& ends, q
     if (toMs - untilMs < kPieceMinMs)
         return false;
     const qint64 fromMs = std::exchange(untilMs, toMs);
-    const bool isWatched = toMs - fromMs <= kReadingsApartMaxMs && (m_timeline.breakMs <= fromMs || m_timeline.breakMs >= toMs);
+    const bool isWatched =
+        toMs - fromMs <= kReadingsApartMaxMs && (m_timeline.breakMs <= fromMs || m_timeline.breakMs >= toMs);
     if (isWatched)
         addPieces(key, ends, fromMs, toMs);
     else if (firstMs <= fromMs)

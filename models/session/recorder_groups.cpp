@@ -18,9 +18,9 @@ struct Recorder::Visit {
     qint64 nowMs = 0;
     bool isAfterBreak = false;
     bool isUnread = false;
-    bool hasHadMembers = false; ///< At this reading or the previous one.
+    bool hasHadMembers = false;  ///< At this reading or the previous one.
     bool hasJustStarted = false; ///< It has members, and had none at the previous reading.
-    qint64 stillSinceMs = 0;    ///< When an offset had last moved before.
+    qint64 stillSinceMs = 0;     ///< When an offset had last moved before.
     qint64 lagBefore = 0;
     bool hasAdvanced = false;
     bool hasGoneBack = false;

@@ -152,9 +152,9 @@ struct Timeline {
     QString clusterId = {};
     QHash<QString, TopicRecord> topics = {};
     QHash<QString, GroupRecord> groups = {};
-    qint64 nowMs = 0;                      ///< When the cluster last answered.
-    qint64 resumedMs = 0;                  ///< Since when Samsa has watched it without a break.
-    qint64 breakMs = 0;                    ///< The middle of the break before that.
+    qint64 nowMs = 0;                           ///< When the cluster last answered.
+    qint64 resumedMs = 0;                       ///< Since when Samsa has watched it without a break.
+    qint64 breakMs = 0;                         ///< The middle of the break before that.
     QHash<QString, qint64> countedUntilMs = {}; ///< As in TopicRecord, for each broker's ID, and "" for the cluster.
     bool operator==(const Timeline&) const = default;
 

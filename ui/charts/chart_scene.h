@@ -20,7 +20,7 @@ struct ChartScene {
     Unit unit = Unit::Messages;
     ValueScale scale{0, 0};
     QVector<ChartPlot::Line> lines;
-    QStringList names; ///< Of the lines.
+    QStringList names;      ///< Of the lines.
     QList<Stretch> known;   ///< Where a line is drawn.
     QList<Stretch> watched; ///< The part of that which Samsa measured itself.
     QList<UnknownStretch> unknown;

@@ -66,8 +66,8 @@ void TimeAxis::setRange(qint64 fromMs, qint64 toMs) {
 void TimeAxis::zoom(double factor, qint64 aroundMs) {
     const qint64 before = m_spanMs;
     m_spanChosen = true;
-    m_spanMs = std::clamp(static_cast<qint64>(std::llround(static_cast<double>(m_spanMs) * factor)), kSpanMinMs,
-                          kSpanMaxMs);
+    m_spanMs =
+        std::clamp(static_cast<qint64>(std::llround(static_cast<double>(m_spanMs) * factor)), kSpanMinMs, kSpanMaxMs);
     if (!m_live && before > 0) {
         const double share = static_cast<double>(m_endMs - aroundMs) / static_cast<double>(before);
         m_endMs = std::min(m_nowMs, aroundMs + static_cast<qint64>(share * static_cast<double>(m_spanMs)));

@@ -354,8 +354,8 @@ QString TimeChart::summary() const {
     QStringList parts;
     for (const auto& line : m_lines) {
         double highest = models::metrics::kGap;
-        for (const auto& bucket :
-             m_past->cut(line.key, m_axis->fromMs(), m_axis->toMs(), columnsOfLines(m_lines, m_axis->spanMs(), width())))
+        for (const auto& bucket : m_past->cut(line.key, m_axis->fromMs(), m_axis->toMs(),
+                                              columnsOfLines(m_lines, m_axis->spanMs(), width())))
             highest = std::isnan(highest) ? bucket.max : std::isnan(bucket.max) ? highest : std::max(highest, bucket.max);
         if (std::isnan(highest))
             continue;

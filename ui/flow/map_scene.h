@@ -16,7 +16,7 @@ struct MapScene {
     double textScale = 1;
     models::flow::LayoutInput input = {};
     models::flow::Layout layout = {};
-    QStringList headings = {}; ///< By column.
+    QStringList headings = {};           ///< By column.
     widgets::ShortNames topicNames = {}; ///< These shorten the names that do not fit into their nodes.
     widgets::ShortNames otherNames = {};
 

@@ -134,9 +134,8 @@ void OverviewPage::followCards() {
         m_place.view[u"events"_s] = m_events->filter();
         emit locationChanged();
     });
-    connect(m_events, &EventsCard::topicWanted, this, [this](const QString& topic) {
-        follow({m_place.cluster, u"partitions"_s, topic, {}});
-    });
+    connect(m_events, &EventsCard::topicWanted, this,
+            [this](const QString& topic) { follow({m_place.cluster, u"partitions"_s, topic, {}}); });
     // Killing a broker adds rows above its line. The page scrolls along, so that no other Kill comes under the pointer.
     auto* bar = m_scroll->verticalScrollBar();
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar, before = 0](int, int maximum) mutable {

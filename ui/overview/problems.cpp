@@ -138,7 +138,7 @@ private:
     }
     /// `items` has the worst first. If there are many, `fold` rewords the problem of that one for all of them.
     template <class Item, class Word, class Fold>
-    void addEach(Record::Kind kind, const QList<Item>& items, QString Item::*subject, const Word& word,
+    void addEach(Record::Kind kind, const QList<Item>& items, QString Item::* subject, const Word& word,
                  const Fold& fold) {
         if (items.size() <= kUnfoldedMax) {
             for (const auto& item : items)

@@ -37,9 +37,9 @@ struct Evidence {
 };
 
 struct Attention {
-    QList<shell::Problem> problems; ///< The worst comes first. More than two of one kind are folded into one.
-    QStringList unchecked;          ///< Where problems may be hiding, such as "partitions".
-    QStringList reasons;            ///< Sentences that say why, as far as that is known.
+    QList<shell::Problem> problems;           ///< The worst comes first. More than two of one kind are folded into one.
+    QStringList unchecked;                    ///< Where problems may be hiding, such as "partitions".
+    QStringList reasons;                      ///< Sentences that say why, as far as that is known.
     std::optional<shell::Problem> muted = {}; ///< One row for all muted problems, which are not among `problems`.
     bool isHealthMuted = false;               ///< Brokers or partitions have problems, and all of those are muted.
     bool operator==(const Attention&) const = default;

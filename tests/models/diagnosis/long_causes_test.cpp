@@ -272,8 +272,7 @@ const Plot kWaves[] = {
     {"it falls behind in waves of traffic", "too-slow",
      [](Scene& s) {
          startUsual(s, {54});
-         fallBehindInWaves(
-             s, [&s](int seconds) { watchWaves(s, seconds, 240); }, 750);
+         fallBehindInWaves(s, [&s](int seconds) { watchWaves(s, seconds, 240); }, 750);
      }},
     {"it falls behind, and its speed comes in waves too", "too-slow",
      [](Scene& s) {

@@ -175,7 +175,8 @@ private slots:
         const Inquiry inquiry = scene.inquirer.takeInquiry(scene.recorder.timeline());
         QVERIFY(inquiry.quotas && inquiry.earlierEnds.size() == 1 && inquiry.retention.isEmpty());
         QVERIFY(scene.inquirer.takeInquiry(scene.recorder.timeline()).isEmpty());
-        QCOMPARE(scene.inquirer.takeInquiry(scene.recorder.timeline(), u"billing"_s).retention.values(), QStringList{u"orders"_s});
+        QCOMPARE(scene.inquirer.takeInquiry(scene.recorder.timeline(), u"billing"_s).retention.values(),
+                 QStringList{u"orders"_s});
     }
 
     void aSessionsGroupIsUnknownOnceItIsStale() {

@@ -276,9 +276,13 @@ private slots:
         past.topics[QStringLiteral("orders")].partitions = {{.ends = {{{base - 600'000, 40}}}}};
         view.recorder().resumeFrom(past, base);
         const auto look = [&](int second, qint64 first, qint64 second1) {
-            view.setOffsets(offsets(2, 1000 + second * 100), OffsetAt::Latest, second * kSecond, {base + second * 1000});
-            view.setCommitted(QStringLiteral("billing"),
-                QList<client::CommittedOffset>{{{QStringLiteral("orders"), 0}, first, -1, {}, std::nullopt}, {{QStringLiteral("orders"), 1}, second1, -1, {}, std::nullopt}}, {base + second * 1000});
+            view.setOffsets(offsets(2, 1000 + second * 100), OffsetAt::Latest, second * kSecond,
+                            {base + second * 1000});
+            view.setCommitted(
+                QStringLiteral("billing"),
+                QList<client::CommittedOffset>{{{QStringLiteral("orders"), 0}, first, -1, {}, std::nullopt},
+                                               {{QStringLiteral("orders"), 1}, second1, -1, {}, std::nullopt}},
+                {base + second * 1000});
             (void)view.groups(base + second * 1000);
         };
         for (int second = 0; second <= 10; ++second)

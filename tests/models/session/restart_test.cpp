@@ -57,7 +57,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(measured(session) >= 1, 30'000);
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
         QTRY_VERIFY_WITH_TIMEOUT(
-            (view.want({rate}, now - 300'000, now, 300), !view.cut(rate, firstMs, lastMs - 1000, 60).isEmpty()), 20'000);
+            (view.want({rate}, now - 300'000, now, 300), !view.cut(rate, firstMs, lastMs - 1000, 60).isEmpty()),
+            20'000);
         QVERIFY(session.metrics()->series(rate)->firstMs() >= lastMs); // This run continues where that one ended.
         QTRY_VERIFY_WITH_TIMEOUT(!session.events()->events().isEmpty() && session.events()->events().first().title == QStringLiteral("broker 1 killed"), 20'000);
         QTRY_COMPARE_WITH_TIMEOUT(view.marks(firstMs, now).size(), 1, 20'000);

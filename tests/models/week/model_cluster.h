@@ -128,8 +128,8 @@ private:
             qint64& position = group.positions.at(p);
             group.expired += std::max<qint64>(0, topic.begins.at(p) - position);
             position = std::max(position, topic.begins.at(p));
-            const auto count = std::min(topic.ends.at(p) - position,
-                                        static_cast<qint64>(group.speed * kTickMs / 1000 / kPartitions));
+            const auto count =
+                std::min(topic.ends.at(p) - position, static_cast<qint64>(group.speed * kTickMs / 1000 / kPartitions));
             position += count;
             group.uncommitted += count;
         }

@@ -230,8 +230,8 @@ private:
     // ---- What must hold ----
 
     static bool overlaps(const QList<Span>& spans, const Span& span) {
-        return std::ranges::any_of(spans,
-                                   [&](const Span& each) { return each.fromMs < span.toMs && each.toMs > span.fromMs; });
+        return std::ranges::any_of(
+            spans, [&](const Span& each) { return each.fromMs < span.toMs && each.toMs > span.fromMs; });
     }
 
     void load(metrics::PastView& view, const Span& span, int columns) {
@@ -254,9 +254,10 @@ private:
             // Nobody knows when between two polls, or two commits, a message came.
             const double fastest = isRead ? std::min(line.fastest, 200.0) : line.fastest;
             const double tolerance = 2 + fastest * static_cast<double>(line.commitMs + kPollMaxMs) / 1000;
-            const QString said = u"%1 from %2: Samsa counts %3, and the model %4."_s.arg(line.key.entity, timeText(span.fromMs))
-                                     .arg(total.amount)
-                                     .arg(truth);
+            const QString said =
+                u"%1 from %2: Samsa counts %3, and the model %4."_s.arg(line.key.entity, timeText(span.fromMs))
+                    .arg(total.amount)
+                    .arg(truth);
             if (total.isExact)
                 expect(std::abs(total.amount - truth) <= tolerance, said);
             else if (isRead)
@@ -315,7 +316,8 @@ private:
             const auto isDuring = [&](qint64 timeMs) {
                 return timeMs >= planted.span.fromMs - kMinuteMs && timeMs <= planted.span.toMs + kMinuteMs;
             };
-            const QString name = u"%1 of %2 at %3"_s.arg(nameOf(planted.kind), planted.subject, timeText(planted.span.fromMs));
+            const QString name =
+                u"%1 of %2 at %3"_s.arg(nameOf(planted.kind), planted.subject, timeText(planted.span.fromMs));
             const auto records = problems.removeIf([&](const Problem& each) {
                 if (each.subject != planted.subject || each.kind != planted.kind || !isDuring(each.startMs))
                     return false;
@@ -328,7 +330,8 @@ private:
                 return each.rule.subject() == planted.subject && isDuring(each.timeMs) &&
                        (each.rule.kind == alerts::Kind::Expired) == isExpiry;
             });
-            expect(records == 1 && alerts == 1, u"%1 has %2 records and %3 alerts."_s.arg(name).arg(records).arg(alerts));
+            expect(records == 1 && alerts == 1,
+                   u"%1 has %2 records and %3 alerts."_s.arg(name).arg(records).arg(alerts));
         }
         for (const auto& each : std::as_const(problems))
             expect(false, u"Nobody planted %1 (%2) of %3 at %4."_s.arg(nameOf(each.kind), each.cause, each.subject,
@@ -337,9 +340,11 @@ private:
             expect(false, u"Nobody planted the alert %1 at %2."_s.arg(each.title(), timeText(each.timeMs)));
         const auto lost = static_cast<double>(m_model.groups[u"analytics"_s].expired);
         // A consumer that returns just before a deletion may read some of it first, between two polls.
-        const double doubt = static_cast<double>(std::ranges::count(m_planted, Problem::Kind::Expired, &Planted::kind)) *
-                             m_model.groups[u"analytics"_s].speed * kPollMaxMs / 1000;
-        expect(m_expired >= lost && m_expired <= lost + doubt, u"Samsa counts %1 expired messages, and the model %2."_s.arg(m_expired).arg(lost));
+        const double doubt =
+            static_cast<double>(std::ranges::count(m_planted, Problem::Kind::Expired, &Planted::kind)) *
+            m_model.groups[u"analytics"_s].speed * kPollMaxMs / 1000;
+        expect(m_expired >= lost && m_expired <= lost + doubt,
+               u"Samsa counts %1 expired messages, and the model %2."_s.arg(m_expired).arg(lost));
     }
 
     QTemporaryDir m_folder;
