@@ -5,6 +5,8 @@
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/text.h"
 
+#include <ranges>
+
 namespace models::diagnosis {
 
 using namespace Qt::StringLiterals;
@@ -25,11 +27,20 @@ struct Failures {
     const Member* last = nullptr;
 };
 
+/// A skip or a reset may have removed the cause of all earlier failures, in whichever partition it was made.
+qint64 lastMoveByHandMs(const History& history) {
+    for (const Jump& jump : history.jumps | std::views::reverse)
+        if (jump.kind != Jump::Kind::Expired)
+            return jump.timeMs;
+    return 0;
+}
+
 Failures failuresAt(const History& history, const PartitionHistory& partition) {
     const qint64 sinceMs = history.nowMs - uncommittedMs(history, partition);
     const qint64 resumedMs = watchedFromMs(history);
     Failures failures;
-    const auto first = std::ranges::lower_bound(history.departed, sinceMs - kDepartureSlackMs, {}, &Member::leftMs);
+    const qint64 countedFromMs = std::max(sinceMs - kDepartureSlackMs, lastMoveByHandMs(history));
+    const auto first = std::ranges::lower_bound(history.departed, countedFromMs, {}, &Member::leftMs);
     for (const Member& each : std::ranges::subrange(first, history.departed.end())) {
         // After a longer absence, a member has been started anew, unless Samsa did not watch in between.
         if (const Member* before = failures.last;
@@ -73,6 +84,16 @@ bool isCrashLoop(const Examination& examination, const PartitionHistory& partiti
     const bool hasFailedAgain = failures.attempts > 0 && failures.departures > 1;
     return failures.attempts > 1 || (hasFailedAgain && lastedMs >= stuckAfterMs) ||
            (wasStuckBeforeLeaving && (failures.attempts == 0 || hasFailedAgain));
+}
+
+/// A crash stops all of a member's partitions. One is to blame only if the consumers got on in the others.
+bool isOnlySuspect(const History& history, const PartitionHistory& suspect, const Failures& failures) {
+    return std::ranges::all_of(history.partitions, [&](const PartitionHistory& each) {
+        const qint64 movedMs = std::max(each.commits.stillSinceMs(), each.clearMs);
+        const bool wasByConsumer = !history.members.isEmpty() || movedMs <= failures.last->leftMs + kDepartureSlackMs;
+        return each.partition == suspect.partition || !isWaiting(history, each) ||
+               (movedMs > failures.firstAttemptEndMs && wasByConsumer);
+    });
 }
 
 /// The partitions in which a loop would show.
@@ -134,7 +155,8 @@ bool findCrashLoop(Examination& examination) {
     finding->next.text = crashes ? Text::tr("Look in the consumer's log for why it exits.")
                                  : Text::tr("Look in the consumer's log for work that takes longer than "
                                             "max.poll.interval.ms.");
-    finding->crashesAtMessage = crashes && failures.attempts > 1 && stuck.size() == 1;
+    finding->crashesAtMessage =
+        crashes && failures.attempts > 1 && stuck.size() == 1 && isOnlySuspect(history, first, failures);
     if (finding->crashesAtMessage) {
         finding->sentence =
             Text::tr("The group's consumer keeps crashing at one message in %1.").arg(Examination::namesOf(stuck));

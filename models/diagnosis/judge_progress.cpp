@@ -81,7 +81,11 @@ const Finding* decisiveFinding(const Diagnosis& diagnosis) {
             found != diagnosis.findings.end())
             return &*found;
     }
-    return &diagnosis.progress();
+    // A stream processor keeps each transaction open until its next checkpoint, which is often a minute away.
+    constexpr qint64 kUsualTransactionMaxMs = 90'000;
+    const Finding& finding = diagnosis.progress();
+    const qint64 lastedMs = finding.sinceMs > 0 ? diagnosis.takenMs - finding.sinceMs : diagnosis.watchedMs;
+    return finding.cause == Cause::OpenTransaction && lastedMs < kUsualTransactionMaxMs ? nullptr : &finding;
 }
 
 Problem::Kind kindOfFinding(const Finding& finding, const GroupRecord& record) {

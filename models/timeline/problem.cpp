@@ -28,7 +28,7 @@ QString presentSentence(const Problem& problem) {
     case Problem::Kind::Rebalancing:
         return ProblemText::tr("Group %1 keeps rebalancing.").arg(name);
     case Problem::Kind::Expired:
-        return ProblemText::tr("%Ln message(s) expired before group %1 read them.", nullptr, count).arg(name);
+        return ProblemText::tr("Samsa saw %Ln message(s) expire before group %1 read them.", nullptr, count).arg(name);
     case Problem::Kind::Silent:
         return ProblemText::tr("Topic %1 has gone silent.").arg(name);
     case Problem::Kind::Unreachable:

@@ -61,7 +61,9 @@ private slots:
         cluster.run(300);
         reader.speed = 0;
         reader.isHeldByTransaction = true;
-        cluster.run(90);
+        cluster.run(75); // A stream processor's checkpoints are often a minute apart.
+        QCOMPARE(cluster.records(), u"");
+        cluster.run(45);
         QCOMPARE(cluster.records(), u"stalled a");
         QCOMPARE(cluster.openProblem().cause, u"open-transaction");
     }

@@ -100,6 +100,22 @@ const Plot kLoops[] = {
              restartAfter(s, 10, 8);
          QVERIFY(!s.last.first().crashesAtMessage && !s.last.first().next.command.contains(u"skip"));
      }},
+    {"after the bad message is skipped, no other one is blamed", "stuck",
+     [](Scene& s) {
+         startBlocked(s, 2);
+         for (int i = 0; i < 8; ++i)
+             restartAfter(s, 10, 8);
+         s.stop(0);
+         s.watch(20);
+         s.partitions[0].committed = ++s.partitions[0].position;
+         s.partitions[0].poison = s.partitions[0].position;
+         for (int i = 0; i < 4; ++i)
+             QVERIFY(!s.watch(10).first().crashesAtMessage);
+         for (int i = 0; i < 8; ++i) {
+             restartAfter(s, 10, 8);
+             QVERIFY(!s.last.first().crashesAtMessage);
+         }
+     }},
     {"it exceeds max.poll.interval.ms again and again", "stuck",
      [](Scene& s) {
          startBlocked(s, 1);
