@@ -812,6 +812,8 @@
     <translation>Keine Gruppe ist gestoppt</translation></message>
   <message><source>No group matches this pattern</source>
     <translation>Keine Gruppe passt auf dieses Muster</translation></message>
+  <message numerus="yes"><source>No member reads %Ln partition(s), with %1 unread</source>
+    <translation><numerusform>%Ln Partition wird von keinem Mitglied gelesen; ungelesen: %1</numerusform><numerusform>%Ln Partitionen werden von keinem Mitglied gelesen; ungelesen: %1</numerusform></translation></message>
   <message><source>No member reads partition %2 of %1, with %3 unread</source>
     <translation>Kein Mitglied liest Partition %2 von %1; ungelesen: %3</translation></message>
   <message><source>No message has expired unread</source>
@@ -858,10 +860,10 @@
     <translation>Samsa kann Alarme an diesen Webhook zustellen</translation></message>
   <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
     <translation>Samsa prüft diese Regeln, solange das Fenster geöffnet ist. Der Cluster wird nicht geändert.</translation></message>
-  <message><source>Samsa has not watched the topic for long enough</source>
-    <translation>Samsa hat noch nicht lange genug beobachtet, um Stille zu erkennen</translation></message>
   <message><source>Samsa has not watched the group for long enough</source>
     <translation>Samsa hat die Gruppe noch nicht lange genug beobachtet</translation></message>
+  <message><source>Samsa has not watched the topic for long enough</source>
+    <translation>Samsa hat noch nicht lange genug beobachtet, um Stille zu erkennen</translation></message>
   <message><source>Set the webhook of %1</source>
     <translation>Webhook von %1 festlegen</translation></message>
   <message><source>Set the webhook of %1</source><comment>done</comment>
@@ -934,6 +936,8 @@
     <translation>Die Controller haben keinen Leader</translation></message>
   <message><source>The format to post. By default, the URL's host decides.</source>
     <translation>Das zu sendende Format. Standardmäßig entscheidet der Host der URL.</translation></message>
+  <message numerus="yes"><source>The group gets no further in %Ln partition(s), with %1 unread</source>
+    <translation><numerusform>Die Gruppe kommt in %Ln Partition nicht weiter, ungelesen: %1</numerusform><numerusform>Die Gruppe kommt in %Ln Partitionen nicht weiter, ungelesen: %1</numerusform></translation></message>
   <message><source>The group gets no further in partition %2 of %1, with %3 unread</source>
     <translation>Die Gruppe kommt in Partition %2 von %1 nicht weiter, ungelesen: %3</translation></message>
   <message><source>The group has no lag</source>
@@ -5193,8 +5197,8 @@
     <translation>Bleibt das so, kann Samsa es in etwa %1 sagen.</translation></message>
   <message><source>In %1, the committed offset lies before the oldest message that is left.</source>
     <translation>In %1 liegt der committete Offset vor der ältesten noch vorhandenen Nachricht.</translation></message>
-  <message numerus="yes"><source>In that time a member has left %Ln time(s), most recently %1 on %2 at %3.</source>
-    <translation><numerusform>In dieser Zeit hat einmal ein Mitglied die Gruppe verlassen: %1 auf %2 um %3.</numerusform><numerusform>In dieser Zeit hat %Ln-mal ein Mitglied die Gruppe verlassen, zuletzt %1 auf %2 um %3.</numerusform></translation></message>
+  <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
+    <translation><numerusform>In dieser Zeit hat mindestens einmal ein Mitglied die Gruppe verlassen. Zuletzt gesehen wurde %1 auf %2 um %3.</numerusform><numerusform>In dieser Zeit hat mindestens %Ln-mal ein Mitglied die Gruppe verlassen. Zuletzt gesehen wurde %1 auf %2 um %3.</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>Innerhalb von %1 ist zuletzt %Ln Mitglied kurz nach dem Beitritt ausgetreten, etwa eines alle %2: %3.</numerusform><numerusform>Innerhalb von %1 sind zuletzt %Ln Mitglieder kurz nach dem Beitritt ausgetreten, etwa eines alle %2: %3.</numerusform></translation></message>
   <message><source>In those partitions, %1 are written and %2 are read.</source>
@@ -5469,14 +5473,14 @@
     <translation><numerusform>Bis zu %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Bis zu %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>Watching has not settled it. The members' logs show what they are doing.</source>
     <translation>Die Beobachtung hat keine Klarheit gebracht. Die Logs der Mitglieder zeigen, was sie tun.</translation></message>
+  <message><source>at least %1</source>
+    <translation>mindestens %1</translation></message>
   <message><source>at the earliest, in %1, if the rates stay</source>
     <translation>frühestens, in %1, bei gleichbleibenden Raten</translation></message>
   <message><source>at the present rates</source>
     <translation>bei den aktuellen Raten</translation></message>
   <message><source>behind a hot partition</source>
     <translation>hinter heißer Partition</translation></message>
-  <message><source>rising in a wave</source>
-    <translation>Rückstand durch Welle</translation></message>
   <message><source>cannot commit</source>
     <translation>kann nicht committen</translation></message>
   <message><source>catching up</source>
@@ -5531,6 +5535,8 @@
     <translation>liest erneut</translation></message>
   <message><source>rebalancing</source>
     <translation>Rebalancing</translation></message>
+  <message><source>rising in a wave</source>
+    <translation>Rückstand durch Welle</translation></message>
   <message><source>slow member</source>
     <translation>langsames Mitglied</translation></message>
   <message><source>stalled</source>
@@ -11967,8 +11973,6 @@
     <translation><numerusform>%1 enthält %2 Dead Letter, der nicht erneut gesendet wurde.</numerusform><numerusform>%1 enthält %2 Dead Letters, die nicht erneut gesendet wurden.</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>soeben %1</translation></message>
-  <message><source>%1 with losses</source>
-    <translation>%1 mit Verlust</translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%1 Nachricht von %2 ist in %3 fehlgeschlagen und wurde nicht erneut gesendet.</numerusform><numerusform>%1 Nachrichten von %2 sind in %3 fehlgeschlagen und wurden nicht erneut gesendet.</numerusform></translation></message>
   <message><source>%1 of %2 up.</source>
@@ -11985,6 +11989,8 @@
     <translation>%1 stockend</translation></message>
   <message><source>%1 stopped</source>
     <translation>%1 gestoppt</translation></message>
+  <message><source>%1 with losses</source>
+    <translation>%1 mit Verlust</translation></message>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
@@ -12368,8 +12374,6 @@
   <name>Problem</name>
   <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
     <translation><numerusform>%Ln Dead Letter wartete in %1.</numerusform><numerusform>%Ln Dead Letters warteten in %1.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln message(s) expired before group %1 read them.</source>
-    <translation><numerusform>%Ln Nachricht ist verfallen, bevor Gruppe %1 sie gelesen hat.</numerusform><numerusform>%Ln Nachrichten sind verfallen, bevor Gruppe %1 sie gelesen hat.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were offline.</source>
     <translation><numerusform>%Ln Partition war offline.</numerusform><numerusform>%Ln Partitionen waren offline.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under min ISR.</source>
@@ -12428,6 +12432,8 @@
     <translation>Partitionen sind unterrepliziert.</translation></message>
   <message><source>Rebalancing</source>
     <translation>Rebalancing</translation></message>
+  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
+    <translation><numerusform>Samsa hat %Ln Nachricht verfallen sehen, bevor Gruppe %1 sie gelesen hat.</numerusform><numerusform>Samsa hat %Ln Nachrichten verfallen sehen, bevor Gruppe %1 sie gelesen hat.</numerusform></translation></message>
   <message><source>Silent</source>
     <translation>Still</translation></message>
   <message><source>Stalled</source>
@@ -12471,12 +12477,12 @@
     <translation>Dead Letters warten</translation></message>
   <message><source>group falling behind</source>
     <translation>Gruppe fällt zurück</translation></message>
+  <message><source>group has settled</source>
+    <translation>Gruppe nicht mehr ständig im Rebalancing</translation></message>
   <message><source>group keeps rebalancing</source>
     <translation>Gruppe immer wieder im Rebalancing</translation></message>
   <message><source>group no longer behind</source>
     <translation>Gruppe nicht mehr im Rückstand</translation></message>
-  <message><source>group has settled</source>
-    <translation>Gruppe nicht mehr ständig im Rebalancing</translation></message>
   <message><source>group no longer stalled</source>
     <translation>Gruppe stockt nicht mehr</translation></message>
   <message><source>group no longer stopped</source>

@@ -46,6 +46,10 @@
     <translation><numerusform>%n alert rule will notify you again.</numerusform><numerusform>%n alert rules will notify you again.</numerusform></translation></message>
   <message numerus="yes"><source>%n rule(s)</source>
     <translation><numerusform>%n rule</numerusform><numerusform>%n rules</numerusform></translation></message>
+  <message numerus="yes"><source>No member reads %Ln partition(s), with %1 unread</source>
+    <translation><numerusform>No member reads %Ln partition, with %1 unread</numerusform><numerusform>No member reads %Ln partitions, with %1 unread</numerusform></translation></message>
+  <message numerus="yes"><source>The group gets no further in %Ln partition(s), with %1 unread</source>
+    <translation><numerusform>The group gets no further in %Ln partition, with %1 unread</numerusform><numerusform>The group gets no further in %Ln partitions, with %1 unread</numerusform></translation></message>
   <message numerus="yes"><source>it has %n rule(s)</source>
     <translation><numerusform>it has %n rule</numerusform><numerusform>it has %n rules</numerusform></translation></message>
   <message numerus="yes"><source>it has %n silenced rule(s)</source>
@@ -241,8 +245,8 @@
   <name>Diagnosis</name>
   <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
     <translation><numerusform>For at least %1, no leader has answered for %Ln partition.</numerusform><numerusform>For at least %1, no leader has answered for %Ln partitions.</numerusform></translation></message>
-  <message numerus="yes"><source>In that time a member has left %Ln time(s), most recently %1 on %2 at %3.</source>
-    <translation><numerusform>In that time a member has left once: %1 on %2 at %3.</numerusform><numerusform>In that time a member has left %Ln times, most recently %1 on %2 at %3.</numerusform></translation></message>
+  <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
+    <translation><numerusform>In that time a member has left at least once. The last one seen was %1 on %2, at %3.</numerusform><numerusform>In that time a member has left at least %Ln times. The last one seen was %1 on %2, at %3.</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>In the last %1, %Ln member left soon after joining, about one every %2: %3.</numerusform><numerusform>In the last %1, %Ln members left soon after joining, about one every %2: %3.</numerusform></translation></message>
   <message numerus="yes"><source>It would take %1 members, but %2 has only %Ln partition(s). Make the members faster, or add partitions, which moves keys to other partitions.</source>
@@ -533,14 +537,14 @@
   <name>Problem</name>
   <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
     <translation><numerusform>%Ln dead letter waited in %1.</numerusform><numerusform>%Ln dead letters waited in %1.</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln message(s) expired before group %1 read them.</source>
-    <translation><numerusform>%Ln message expired before group %1 read it.</numerusform><numerusform>%Ln messages expired before group %1 read them.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were offline.</source>
     <translation><numerusform>%Ln partition was offline.</numerusform><numerusform>%Ln partitions were offline.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under min ISR.</source>
     <translation><numerusform>%Ln partition was under min ISR.</numerusform><numerusform>%Ln partitions were under min ISR.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under-replicated.</source>
     <translation><numerusform>%Ln partition was under-replicated.</numerusform><numerusform>%Ln partitions were under-replicated.</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
+    <translation><numerusform>Samsa saw %Ln message expire before group %1 read it.</numerusform><numerusform>Samsa saw %Ln messages expire before group %1 read them.</numerusform></translation></message>
 </context>
 <context>
   <name>ProviderAdmin</name>

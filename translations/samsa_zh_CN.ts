@@ -812,6 +812,8 @@
     <translation>没有停止的组</translation></message>
   <message><source>No group matches this pattern</source>
     <translation>没有组匹配此模式</translation></message>
+  <message numerus="yes"><source>No member reads %Ln partition(s), with %1 unread</source>
+    <translation><numerusform>%Ln 个分区没有成员读取，未读 %1</numerusform></translation></message>
   <message><source>No member reads partition %2 of %1, with %3 unread</source>
     <translation>没有成员读取 %1 的分区 %2，未读 %3</translation></message>
   <message><source>No message has expired unread</source>
@@ -858,10 +860,10 @@
     <translation>Samsa 可以向此 Webhook 发送告警</translation></message>
   <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
     <translation>Samsa 在窗口打开期间检查这些规则。集群不会被更改。</translation></message>
-  <message><source>Samsa has not watched the topic for long enough</source>
-    <translation>Samsa 观察的时间还不够长，无法判断是否断流</translation></message>
   <message><source>Samsa has not watched the group for long enough</source>
     <translation>Samsa 监视该组的时间还不够长</translation></message>
+  <message><source>Samsa has not watched the topic for long enough</source>
+    <translation>Samsa 观察的时间还不够长，无法判断是否断流</translation></message>
   <message><source>Set the webhook of %1</source>
     <translation>设置 %1 的 Webhook</translation></message>
   <message><source>Set the webhook of %1</source><comment>done</comment>
@@ -934,6 +936,8 @@
     <translation>控制器没有 Leader</translation></message>
   <message><source>The format to post. By default, the URL's host decides.</source>
     <translation>发送的格式。默认由 URL 的主机决定。</translation></message>
+  <message numerus="yes"><source>The group gets no further in %Ln partition(s), with %1 unread</source>
+    <translation><numerusform>该组在 %Ln 个分区中没有进展，未读：%1</numerusform></translation></message>
   <message><source>The group gets no further in partition %2 of %1, with %3 unread</source>
     <translation>该组在 %1 的分区 %2 中没有进展，未读：%3</translation></message>
   <message><source>The group has no lag</source>
@@ -5193,8 +5197,8 @@
     <translation>如果情况不变，Samsa 约 %1 后即可判断。</translation></message>
   <message><source>In %1, the committed offset lies before the oldest message that is left.</source>
     <translation>在 %1 中，已提交的偏移量位于现存最早的消息之前。</translation></message>
-  <message numerus="yes"><source>In that time a member has left %Ln time(s), most recently %1 on %2 at %3.</source>
-    <translation><numerusform>在此期间有成员离开 %Ln 次，最近一次是 %2 上的 %1，时间为 %3。</numerusform></translation></message>
+  <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
+    <translation><numerusform>在此期间有成员离开至少 %Ln 次，最近看到的是 %2 上的 %1，时间为 %3。</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>最近 %1 内，有 %Ln 个成员加入后不久就离开，约每 %2 一个：%3。</numerusform></translation></message>
   <message><source>In those partitions, %1 are written and %2 are read.</source>
@@ -5469,14 +5473,14 @@
     <translation><numerusform>最多有 %Ln 条消息在该组读取前已被删除。</numerusform></translation></message>
   <message><source>Watching has not settled it. The members' logs show what they are doing.</source>
     <translation>观察未能得出结论。成员的日志会显示它们正在做什么。</translation></message>
+  <message><source>at least %1</source>
+    <translation>至少 %1</translation></message>
   <message><source>at the earliest, in %1, if the rates stay</source>
     <translation>速率不变时最早的情况，位于 %1</translation></message>
   <message><source>at the present rates</source>
     <translation>按当前速率</translation></message>
   <message><source>behind a hot partition</source>
     <translation>受热点分区拖累</translation></message>
-  <message><source>rising in a wave</source>
-    <translation>因波峰落后</translation></message>
   <message><source>cannot commit</source>
     <translation>无法提交</translation></message>
   <message><source>catching up</source>
@@ -5531,6 +5535,8 @@
     <translation>正在重读</translation></message>
   <message><source>rebalancing</source>
     <translation>再均衡中</translation></message>
+  <message><source>rising in a wave</source>
+    <translation>因波峰落后</translation></message>
   <message><source>slow member</source>
     <translation>成员缓慢</translation></message>
   <message><source>stalled</source>
@@ -11967,8 +11973,6 @@
     <translation><numerusform>%1 中有 %2 条死信尚未重新发送。</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>刚刚%1</translation></message>
-  <message><source>%1 with losses</source>
-    <translation>%1 个丢失数据</translation></message>
   <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
     <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚未重新发送。</numerusform></translation></message>
   <message><source>%1 of %2 up.</source>
@@ -11985,6 +11989,8 @@
     <translation>%1 个停滞</translation></message>
   <message><source>%1 stopped</source>
     <translation>%1 个已停止</translation></message>
+  <message><source>%1 with losses</source>
+    <translation>%1 个丢失数据</translation></message>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
@@ -12368,8 +12374,6 @@
   <name>Problem</name>
   <message numerus="yes"><source>%Ln dead letter(s) waited in %1.</source>
     <translation><numerusform>%1 中曾有 %Ln 条死信等待处理。</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln message(s) expired before group %1 read them.</source>
-    <translation><numerusform>%Ln 条消息在组 %1 读取前已过期。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were offline.</source>
     <translation><numerusform>%Ln 个分区曾离线。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) were under min ISR.</source>
@@ -12428,6 +12432,8 @@
     <translation>有分区副本不足。</translation></message>
   <message><source>Rebalancing</source>
     <translation>再均衡中</translation></message>
+  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before group %1 read them.</source>
+    <translation><numerusform>Samsa 观察到 %Ln 条消息在组 %1 读取前过期。</numerusform></translation></message>
   <message><source>Silent</source>
     <translation>断流</translation></message>
   <message><source>Stalled</source>
@@ -12471,12 +12477,12 @@
     <translation>有死信等待处理</translation></message>
   <message><source>group falling behind</source>
     <translation>组越来越落后</translation></message>
+  <message><source>group has settled</source>
+    <translation>组不再反复再均衡</translation></message>
   <message><source>group keeps rebalancing</source>
     <translation>组反复再均衡</translation></message>
   <message><source>group no longer behind</source>
     <translation>组不再落后</translation></message>
-  <message><source>group has settled</source>
-    <translation>组不再反复再均衡</translation></message>
   <message><source>group no longer stalled</source>
     <translation>组不再停滞</translation></message>
   <message><source>group no longer stopped</source>
