@@ -5171,6 +5171,8 @@
     <translation>Um %1 ging der Offset von %2 um %3 zurück.</translation></message>
   <message><source>At any moment</source>
     <translation>Jeden Moment</translation></message>
+  <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>Mindestens %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Mindestens %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>By default, Kafka then forgets the group's offsets.</source>
     <translation>Standardmäßig vergisst Kafka dann die Offsets der Gruppe.</translation></message>
   <message><source>Check that member's host and log.</source>
@@ -12404,10 +12406,10 @@
     <translation>Fällt zurück</translation></message>
   <message><source>Group %1 fell behind.</source>
     <translation>Gruppe %1 fiel zurück.</translation></message>
+  <message><source>Group %1 has fallen behind.</source>
+    <translation>Gruppe %1 ist in Rückstand geraten.</translation></message>
   <message><source>Group %1 has stopped reading.</source>
     <translation>Gruppe %1 liest nicht mehr.</translation></message>
-  <message><source>Group %1 is falling behind.</source>
-    <translation>Gruppe %1 fällt zurück.</translation></message>
   <message><source>Group %1 is stalled.</source>
     <translation>Gruppe %1 stockt.</translation></message>
   <message><source>Group %1 keeps rebalancing.</source>

@@ -243,6 +243,8 @@
 </context>
 <context>
   <name>Diagnosis</name>
+  <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>At least %Ln message was deleted before the group read it.</numerusform><numerusform>At least %Ln messages were deleted before the group read them.</numerusform></translation></message>
   <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
     <translation><numerusform>For at least %1, no leader has answered for %Ln partition.</numerusform><numerusform>For at least %1, no leader has answered for %Ln partitions.</numerusform></translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>

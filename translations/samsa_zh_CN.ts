@@ -5171,6 +5171,8 @@
     <translation>%2 的偏移量在 %1 回退了 %3。</translation></message>
   <message><source>At any moment</source>
     <translation>随时</translation></message>
+  <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
+    <translation><numerusform>至少 %Ln 条消息在该组读取前已被删除。</numerusform></translation></message>
   <message><source>By default, Kafka then forgets the group's offsets.</source>
     <translation>默认情况下，Kafka 届时会清除该组的偏移量。</translation></message>
   <message><source>Check that member's host and log.</source>
@@ -12404,10 +12406,10 @@
     <translation>越落越远</translation></message>
   <message><source>Group %1 fell behind.</source>
     <translation>组 %1 曾落后。</translation></message>
+  <message><source>Group %1 has fallen behind.</source>
+    <translation>组 %1 已落后。</translation></message>
   <message><source>Group %1 has stopped reading.</source>
     <translation>组 %1 已停止读取。</translation></message>
-  <message><source>Group %1 is falling behind.</source>
-    <translation>组 %1 正越来越落后。</translation></message>
   <message><source>Group %1 is stalled.</source>
     <translation>组 %1 已停滞。</translation></message>
   <message><source>Group %1 keeps rebalancing.</source>

@@ -22,7 +22,7 @@ QDateTime utcTimeOf(const Event& event) {
 QString footerOf(const Event& event) {
     const auto textOf = [](const QDateTime& time) { return time.toString(u"yyyy-MM-dd HH:mm:ss 'UTC'"); };
     const QString time = textOf(utcTimeOf(event));
-    const QString footer = event.hasRule() ? Text::tr("%1 · Rule: %2").arg(time, conditionOf(event.rule)) : time;
+    QString footer = event.hasRule() ? Text::tr("%1 · Rule: %2").arg(time, conditionOf(event.rule)) : time;
     if (event.problem.isEmpty())
         return footer;
     const QString start = textOf(QDateTime::fromString(event.problem[u"start"].toString(), Qt::ISODateWithMs));

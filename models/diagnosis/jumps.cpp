@@ -60,10 +60,15 @@ void findExpired(Examination& examination) {
     if (affected.isEmpty())
         return;
     const QString names = Examination::namesOf(affected);
-    // Offsets include transaction markers and the gaps of compaction.
+    // Offsets include transaction markers and the gaps of compaction. What expired during a break cannot be counted.
+    const bool spansBreak = history.resumedMs > history.fromMs && !jumps.isEmpty() &&
+                            jumps.last().timeMs - history.resumedMs < kJumpShownMs;
+    const QString sentence =
+        spansBreak ? Text::tr("At least %Ln message(s) were deleted before the group read them.", nullptr, plural(lost))
+                   : Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
     examination.add(
         {.cause = Cause::Expired,
-         .sentence = Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost)),
+         .sentence = sentence,
          .evidence =
              jumps.isEmpty()
                  ? Text::tr("In %1, the committed offset lies before the oldest message that is left.").arg(names)

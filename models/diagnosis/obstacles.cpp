@@ -267,7 +267,14 @@ void findRebalancing(Examination& examination) {
     if (!churn)
         return;
     if (churn->figures.contains(u"departures") && examination.findings.isEmpty() && runsAsJob(history)) {
-        const qint64 intervalMs = churn->figures[u"intervalMs"].toInteger();
+        qint64 intervalMs = churn->figures[u"intervalMs"].toInteger();
+        // Members that came and went while Samsa did not watch are missing from that mean, but the pauses are exact.
+        if (const qint64 pauseMs = usualPauseMs(examination); pauseMs > 0) {
+            const timeline::Run& last = history.runs.last();
+            intervalMs = std::min(intervalMs, pauseMs + last.toMs - last.fromMs);
+            if (history.members.isEmpty() && history.nowMs - last.toMs > 2 * intervalMs)
+                return;
+        }
         examination.add(
             {Cause::Harmless,
              Text::tr("The group runs from time to time, and catches up when it does."),

@@ -14,9 +14,10 @@ bool isReadingSteadily(const timeline::Trail& commits, const RecentSteps& steps,
 }
 
 /// The step passes the start of the log. The messages before that are gone, but they may have been read first.
-std::optional<Step> explainPassedStart(const timeline::Progress& before, const GroupPartition& seen, qint64 nowMs) {
+std::optional<Step> explainPassedStart(const timeline::Progress& before, const GroupPartition& seen, qint64 resumedMs,
+                                       qint64 nowMs) {
     const qint64 from = before.commits.last();
-    const RecentSteps steps = recentStepsOf(before.commits);
+    const RecentSteps steps = recentStepsOf(before.commits, resumedMs);
     const bool wasReading = isReadingSteadily(before.commits, steps, nowMs);
     const qint64 plausible = kStepsPlausible * steps.largest;
     if (wasReading && seen.committed - from <= plausible)
@@ -24,6 +25,8 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
     // Kafka Streams deletes what it has read from its repartition topics, right up to its commit.
     const bool wasPurged = seen.partition.topic.endsWith(u"-repartition") || seen.committed == seen.begin;
     const bool wasFarBehind = steps.largest > 0 && before.lag > plausible;
+    if (before.deletedUnread == 0 && !wasPurged && steps.largest == 0)
+        return Step(); // Without the size of its commits, reading and expiry look alike.
     if (before.deletedUnread == 0 && (wasPurged || !wasFarBehind))
         return std::nullopt;
 
@@ -49,7 +52,9 @@ RecentSteps recentStepsOf(const timeline::Trail& commits, qint64 resumedMs) {
             break;
         if (points[i].offset == points[i - 1].offset)
             continue;
-        steps.largest = std::max(steps.largest, points[i].offset - points[i - 1].offset);
+        constexpr qint64 kUnwatchedMs = 45'000; // An earlier break lies between readings that are this far apart.
+        if (points[i].timeMs != resumedMs && points[i].timeMs - points[i - 1].timeMs < kUnwatchedMs)
+            steps.largest = std::max(steps.largest, points[i].offset - points[i - 1].offset);
         const bool isTimed = laterMs > 0 && laterMs != resumedMs && points[i].timeMs != resumedMs;
         if (const qint64 apartMs = laterMs - points[i].timeMs; isTimed && timed++ < kStepsTimed)
             steps.apartMs = steps.apartMs == 0 ? apartMs : std::min(steps.apartMs, apartMs);
@@ -59,16 +64,16 @@ RecentSteps recentStepsOf(const timeline::Trail& commits, qint64 resumedMs) {
     return steps;
 }
 
-Step explainStep(const timeline::Progress& before, const GroupPartition& seen, Committer committer, bool isAfterBreak,
+Step explainStep(const timeline::Progress& before, const GroupPartition& seen, Committer committer, qint64 resumedMs,
                  qint64 nowMs) {
     const qint64 from = before.commits.last();
     const qint64 length = seen.committed - from;
-    if (isAfterBreak) // Anything may have happened, but what was gone before the break was not read in it.
+    if (resumedMs == nowMs) // Anything may have happened, but what was gone before the break was not read in it.
         return {.expired = before.memberId.isEmpty() ? std::min(length, before.deletedUnread) : 0};
     if (from < seen.begin && seen.committed >= seen.begin) {
         if (committer == Committer::Tool)
             return {.expired = seen.begin - from, .skipped = seen.committed - seen.begin};
-        if (const auto step = explainPassedStart(before, seen, nowMs))
+        if (const auto step = explainPassedStart(before, seen, resumedMs, nowMs))
             return *step;
     }
     switch (committer) {

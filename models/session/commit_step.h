@@ -12,7 +12,8 @@ struct RecentSteps {
     qint64 largest = 0; ///< In offsets. It is 0 without a step.
     qint64 apartMs = 0; ///< The shorter of the last two times between steps. It is 0 if none is known.
 };
-/// A step that was seen at `resumedMs` was taken at some time during a break, so it says nothing about their rhythm.
+/// A step that was seen at `resumedMs` was taken at some time during a break, so it says nothing about their size
+/// or rhythm.
 RecentSteps recentStepsOf(const timeline::Trail& commits, qint64 resumedMs = 0);
 
 /// Who may have committed.
@@ -28,8 +29,9 @@ struct Step {
     qint64 skipped = 0;
     qint64 read = 0;
 };
-/// `before` is the group's progress up to the previous reading. `isAfterBreak` says that Samsa has not watched since.
-Step explainStep(const timeline::Progress& before, const GroupPartition& seen, Committer committer, bool isAfterBreak,
+/// `before` is the group's progress up to the previous reading. Samsa has watched it without a break since
+/// `resumedMs`, which may be now.
+Step explainStep(const timeline::Progress& before, const GroupPartition& seen, Committer committer, qint64 resumedMs,
                  qint64 nowMs);
 
 } // namespace models::session

@@ -257,7 +257,7 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         // A script may have moved the offsets and started the consumers between two readings.
         const bool mayBeScript = visit.hasJustStarted && seen.leaderEpoch < 0;
         const Committer committer = mayBeScript ? Committer::Unknown : committerOf(record, seen, visit.hasHadMembers);
-        const Step step = explainStep(progress, seen, committer, visit.isAfterBreak, nowMs);
+        const Step step = explainStep(progress, seen, committer, record.resumedMs, nowMs);
         jump(Jump::Kind::Expired, from, step.expired);
         jump(Jump::Kind::Skip, from + step.expired, step.skipped);
         if (step.skipped > 0 || (step.expired > 0 && step.read == 0))
@@ -328,8 +328,11 @@ void Recorder::countGroup(GroupRecord& record, const Group& group, const Visit& 
     // group that keeps up is past them after two commits.
     constexpr qint64 kFirstCommitsMs = 12'000, kSurprisingMs = 60'000;
     const Figure behind = group.timeLagFigure(visit.nowMs);
+    qint64 firstLookMs = record.fromMs;
+    for (const timeline::Trail* each : std::as_const(ends))
+        firstLookMs = std::max(firstLookMs, each->firstMs()); // Its topic may have been created again.
     const bool mayBeOldEvents =
-        !record.members.isEmpty() && visit.nowMs - record.fromMs < kFirstCommitsMs && behind.value > kSurprisingMs;
+        !record.members.isEmpty() && visit.nowMs - firstLookMs < kFirstCommitsMs && behind.value > kSurprisingMs;
     if (behind.certainty.isUpperBound() && !mayBeOldEvents)
         addLevel({Quantity::TimeBehind, Scope::Group, record.group}, visit.beforeMs, visit.nowMs,
                  static_cast<double>(behind.value));

@@ -24,7 +24,7 @@ QString presentSentence(const Problem& problem) {
     case Problem::Kind::Stopped:
         return ProblemText::tr("Group %1 has stopped reading.").arg(name);
     case Problem::Kind::Behind:
-        return ProblemText::tr("Group %1 is falling behind.").arg(name);
+        return ProblemText::tr("Group %1 has fallen behind.").arg(name);
     case Problem::Kind::Rebalancing:
         return ProblemText::tr("Group %1 keeps rebalancing.").arg(name);
     case Problem::Kind::Expired:

@@ -149,9 +149,11 @@ struct ProblemLog::Private {
         problem.partitions = seen.partitions;
         problem.lostUpTo = seen.lostUpTo;
         problem.seenMs = nowMs;
-        if (std::exchange(problem.recoveringSinceMs, 0) != 0)
-            ++entry.returns;
         entry.isSaved = false;
+        if (std::exchange(problem.recoveringSinceMs, 0) != 0) {
+            ++entry.returns;
+            save(entry);
+        }
         if (std::abs(nowMs - figuresSavedMs) >= kSaveFiguresEveryMs) {
             figuresSavedMs = nowMs;
             saveOpen();
@@ -274,6 +276,7 @@ void ProblemLog::reportFine(Problem::Kind kind, const QString& subject, qint64 n
     if (entry.problem.recoveringSinceMs == 0) {
         entry.problem.recoveringSinceMs = nowMs;
         entry.fineForMs = 0;
+        m_private->save(entry);
     } else if (stepMs > 0 && stepMs <= kReportGapMs) {
         entry.fineForMs += stepMs;
     }

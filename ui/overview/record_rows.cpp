@@ -106,12 +106,14 @@ QString sentenceOfRecord(const Record& record, const Evidence& evidence) {
     return sentenceOf(record);
 }
 
-/// It is empty unless the group's diagnosis is alarming now.
+/// It is empty unless the group's diagnosis is alarming now, or says that it is catching up.
 QString sentenceOfDiagnosis(const Record& record, const Evidence& evidence) {
     if (!record.isOfProgress() || !evidence.diagnosisOf || evidence.silentSinceMs > 0)
         return {};
     const auto diagnosis = evidence.diagnosisOf(record.subject);
-    if (!isAlarming(diagnosis->progress().cause))
+    const bool isCatchingUp = record.kind == RecordKind::Behind && !isRecovering(record) &&
+                              diagnosis->progress().figures[u"reason"].toString() == u"catching-up";
+    if (!isAlarming(diagnosis->progress().cause) && !isCatchingUp)
         return {};
     // Messages that expired have a row of their own.
     return Text::tr("%1: %2").arg(record.subject, diagnosis->progress().sentence);

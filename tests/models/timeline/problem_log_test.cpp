@@ -92,6 +92,26 @@ private slots:
         QCOMPARE(log.findEnded(m_stalled.kind, m_stalled.subject)->startMs, kStartMs - 3'600'000);
     }
 
+    void aRecoveryOutlivesARestart() {
+        const QTemporaryDir folder;
+        const auto history = models::metrics::History::open(folder.filePath(u"history.db"_s)).value();
+        qint64 recoveredMs = 0;
+        {
+            ProblemLog log;
+            log.attach(history, u"dev"_s);
+            QTRY_VERIFY(!log.isReading());
+            log.report(m_stalled, m_nowMs);
+            QCOMPARE(recover(log, m_stalled, 60), -1);
+            recoveredMs = log.open().first().recoveringSinceMs;
+        }
+        m_nowMs += 600'000;
+        ProblemLog log;
+        log.attach(history, u"dev"_s);
+        QTRY_VERIFY(!log.isReading());
+        QVERIFY(recover(log, m_stalled, 3600) > 0);
+        QCOMPARE(log.findEnded(m_stalled.kind, m_stalled.subject)->endMs, recoveredMs);
+    }
+
     void savedProblemsMergeWithThoseThatWereReportedFirst() {
         const QTemporaryDir folder;
         const auto history = models::metrics::History::open(folder.filePath(u"history.db"_s)).value();

@@ -230,6 +230,21 @@ private slots:
         QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 101);
     }
 
+    void expiredMessagesAreNotReadAfterASleep() {
+        Rig rig;
+        rig.poll();
+        rig.run(100, 10);
+        rig.nowMs += 600'000;
+        rig.end += 60'000;
+        rig.committed += 6000;
+        rig.run(20, 10);
+        rig.begin = rig.committed + 520;
+        rig.committed = rig.begin + 20;
+        rig.run(60, 10);
+        QCOMPARE(rig.jumps(), (Jumps{{Jump::Kind::Expired, 520}}));
+        QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 20);
+    }
+
     void theSpeedOfAGroupIsStillKnownAfterItsMessagesExpired() {
         Rig rig;
         rig.poll();
