@@ -29,8 +29,8 @@ struct Failures {
 
 /// A skip or a reset may have removed the cause of all earlier failures, in whichever partition it was made.
 qint64 lastMoveByHandMs(const History& history) {
-    for (const Jump& jump : history.jumps | std::views::reverse)
-        if (jump.kind != Jump::Kind::Expired)
+    for (const auto& jump : history.jumps | std::views::reverse)
+        if (jump.kind != timeline::Jump::Kind::Expired)
             return jump.timeMs;
     return 0;
 }
