@@ -81,11 +81,13 @@ const Finding* decisiveFinding(const Diagnosis& diagnosis) {
             found != diagnosis.findings.end())
             return &*found;
     }
-    // A stream processor keeps each transaction open until its next checkpoint, which is often a minute away.
-    constexpr qint64 kUsualTransactionMaxMs = 90'000;
+    // A stream processor keeps each transaction open until its next checkpoint, which is often a minute away. A short
+    // outage is the broker's problem, and not one of each group.
+    constexpr qint64 kPassingMaxMs = 90'000;
     const Finding& finding = diagnosis.progress();
+    const bool mayPass = finding.cause == Cause::OpenTransaction || finding.cause == Cause::Unavailable;
     const qint64 lastedMs = finding.sinceMs > 0 ? diagnosis.takenMs - finding.sinceMs : diagnosis.watchedMs;
-    return finding.cause == Cause::OpenTransaction && lastedMs < kUsualTransactionMaxMs ? nullptr : &finding;
+    return mayPass && lastedMs < kPassingMaxMs ? nullptr : &finding;
 }
 
 Problem::Kind kindOfFinding(const Finding& finding, const GroupRecord& record) {
@@ -167,6 +169,16 @@ bool hasLagComeDown(const Problem& problem, const Diagnosis& diagnosis, const Gr
            static_cast<double>(diagnosis.lag.value) <= problem.amount / kPartOfPeak;
 }
 
+/// Whether the last reading shows all of the group. A partition whose topic was deleted has no log.
+bool isInSight(const Hearing& hearing, const GroupRecord& record) {
+    return record.disturbedMs < record.nowMs && std::ranges::none_of(
+                                                    record.partitions,
+                                                    [&](const Progress& progress) {
+                                                        return progress.lag < 0 &&
+                                                               hearing.timeline.logOf(progress.partition) != nullptr;
+                                                    });
+}
+
 /// For a diagnosis that is not alarming. Commits and a small lag are evidence even when the diagnosis has no word yet.
 bool looksRecovered(const Problem& problem, const Diagnosis& diagnosis, const GroupRecord& record) {
     const Finding& finding = diagnosis.progress();
@@ -217,7 +229,7 @@ void ProgressJudge::conclude(Look& look, const Hearing& hearing, const GroupReco
             look.differsSinceMs = differsSinceMs;
         }
     } else if (open != nullptr) {
-        look.isFine = looksRecovered(*open, diagnosis, record);
+        look.isFine = isInSight(hearing, record) && looksRecovered(*open, diagnosis, record);
         const bool isStillBehind =
             !look.isFine && open->kind == Problem::Kind::Behind && diagnosis.progress().cause == Cause::Harmless;
         if (isStillBehind)
@@ -243,7 +255,7 @@ void ProgressJudge::judge(const Hearing& hearing, const session::GroupsSnapshot&
             conclude(look, hearing, *record, *diagnose(group.id));
         if (look.problem)
             hearing.problems.report(*look.problem, hearing.nowMs);
-        else if (look.isFine)
+        else if (look.isFine && isInSight(hearing, *record))
             hearing.problems.reportFine(Problem::Kind::Stalled, group.id, hearing.nowMs);
     }
     m_looks = std::move(looks);

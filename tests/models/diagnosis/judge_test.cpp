@@ -68,6 +68,21 @@ private slots:
         QCOMPARE(cluster.openProblem().cause, u"open-transaction");
     }
 
+    void aShortOutageNeitherBeginsNorEndsAProblemOfAGroup() {
+        JudgedCluster cluster;
+        cluster.readers[u"healthy"_s] = cluster.readers[m_name] = {};
+        cluster.run(300);
+        cluster.readers[m_name].speed = 0;
+        cluster.run(200);
+        cluster.run(300, [&](int seconds) {
+            for (auto& reader : cluster.readers)
+                reader.isLeaderDown = seconds >= 10 && seconds < 60;
+            cluster.readers[u"healthy"_s].speed = seconds < 60 ? 0 : 1000;
+            QCOMPARE(cluster.records(), u"stalled a");
+            QCOMPARE(cluster.openProblem().recoveringSinceMs, 0);
+        });
+    }
+
     void wavesOfTrafficDoNotEndFallingBehind() {
         JudgedCluster cluster;
         auto& reader = cluster.readers[m_name];

@@ -23,6 +23,7 @@ struct JudgedCluster {
         qint64 end = 100;
         qint64 committed = 100;
         bool isHeldByTransaction = false;
+        bool isLeaderDown = false;
     };
 
     JudgedCluster() {
@@ -82,6 +83,8 @@ private:
         partition.judgement.verdict = models::session::Verdict::Ok;
         partition.judgement.deletedUnread = partition.position() - reader.committed;
         partition.judgement.openTransactionAt = reader.isHeldByTransaction ? reader.committed : -1;
+        if (reader.isLeaderDown)
+            partition.end = partition.lag = group.lag = -1;
         if (reader.member > 0) {
             partition.memberId = QStringLiteral("member-%1").arg(reader.member);
             group.members.append({partition.memberId, {}, name, QStringLiteral("/10.0.0.7"), {partition.partition}});
@@ -97,7 +100,7 @@ private:
             topics.rowOfName.insert(name, static_cast<int>(topics.topics.size()));
             auto& topic = topics.topics.emplaceBack();
             topic.name = name;
-            topic.partitions.append({0, 1, {1}, {1}, reader.begin, reader.end});
+            topic.partitions.append({0, reader.isLeaderDown ? -1 : 1, {1}, {1}, reader.begin, reader.end});
             if (reader.hasGroup)
                 groups.groups.append(groupOf(name, reader));
         }

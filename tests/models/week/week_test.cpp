@@ -305,11 +305,11 @@ private:
     void checkProblems() {
         // Until Samsa has seen the hourly job's rhythm, it looks like a group that has stopped.
         const auto isLearning = [](const QString& subject, qint64 timeMs) {
-            return subject == u"report" && timeMs < kStartMs + 2 * kHourMs;
+            return subject == u"report" && timeMs < kStartMs + 3 * kHourMs;
         };
         const auto* log = m_watcher->clusterSession().problems();
         auto problems = log->ended(kStartMs, m_model.nowMs) + log->open();
-        problems.removeIf([&](const Problem& each) { return isLearning(each.subject, each.startMs); });
+        problems.removeIf([&](const Problem& each) { return !each.isOpen() && isLearning(each.subject, each.seenMs); });
         m_alerts.removeIf([&](const auto& each) { return isLearning(each.rule.subject(), each.timeMs); });
         for (const auto& planted : std::as_const(m_planted)) {
             const bool isExpiry = planted.kind == Problem::Kind::Expired;
