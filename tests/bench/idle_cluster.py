@@ -139,8 +139,12 @@ class IdleCluster:
             self.ask_coordinator(HEARTBEAT, group.identity(), 0)
         self.seconds += 1
 
-    def plant_stall(self) -> Group:
-        """Messages begin to arrive for a quiet group, whose member reads none. This takes longest to notice."""
+    def stall_busy_group(self) -> Group:
+        """A group that has kept up stops committing."""
+        return self.busy_groups.pop()
+
+    def stall_quiet_group(self) -> Group:
+        """Messages begin to arrive for a group that Samsa has never seen commit. This takes longest to notice."""
         group = self.quiet_groups[-1]
         self.busy_topics.append(group.topic)
         return group
