@@ -39,9 +39,8 @@ bool isAmongOthers(const SeriesKey& key, const SeriesKey& others, const QList<Se
     if (key.quantity != others.quantity || key.scope != others.scope || shown.contains(key))
         return false;
     // The cluster's total leaves out the same topics.
-    const bool isInternal =
-        key.scope == Scope::Topic && (key.entity.startsWith(u"__") || ownerOfTopic(key.entity) == TopicOwner::Registry);
-    return !isInternal;
+    const TopicOwner owner = key.scope == Scope::Topic ? ownerOfTopic(key.entity) : TopicOwner::User;
+    return owner != TopicOwner::Kafka && owner != TopicOwner::Registry;
 }
 
 bool showsLargest(Quantity quantity) {

@@ -173,8 +173,10 @@ def check_window(version: int, home: Path) -> None:
             last = "visits" if version >= 2 else "scratch"
             expect("the sort order of topics", lambda: [row[0] for row in rows()[:1]], [last])
             expect("internal topics", lambda: "__consumer_offsets" in [row[0] for row in rows()], True)
-            samsa("samsa:local%3Ashop/overview")
+            samsa("samsa:local%3Ashop/overview?events=all")
             expect("stored events", lambda: any(set(event) <= set(row) for row in rows() for event in events), True)
+            # Old samples are converted when a chart first reads them.
+            expect("the converted samples", lambda: converted_amount(home / "history.db", samples) > 0, True)
             if version >= 2:
                 samsa("samsa:local%3Ashop/messages/prices")
                 expect("the chosen decoder", lambda: any({"milk", "34"} <= set(row) for row in rows()), True)
