@@ -42,7 +42,7 @@ Failures failuresAt(const History& history, const PartitionHistory& partition) {
     const qint64 countedFromMs = std::max(sinceMs - kDepartureSlackMs, lastMoveByHandMs(history));
     const auto first = std::ranges::lower_bound(history.departed, countedFromMs, {}, &Member::leftMs);
     for (const Member& each : std::ranges::subrange(first, history.departed.end())) {
-        // After a longer absence, a member has been started anew, unless Samsa did not watch in between.
+        // After a longer absence, a member counts as newly started, unless Samsa did not watch in between.
         if (const Member* before = failures.last;
             before != nullptr && each.joinedMs - before->leftMs > kBackOffMaxMs &&
             (before->leftMs > resumedMs || each.joinedMs < resumedMs || each.joinedMs - resumedMs > kBackOffMaxMs))

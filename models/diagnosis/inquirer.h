@@ -18,9 +18,9 @@ public:
     [[nodiscard]] History historyOf(const timeline::Timeline& timeline, const QString& id,
                                     const session::Group* group) const;
 
-    /// Returns what is due to be asked about this group, which somebody looks at, and counts it as asked.
+    /// Returns what is due to be asked about a group that is on screen, and counts it as asked.
     Inquiry takeInquiry(const timeline::Timeline& timeline, const QString& group);
-    /// The same for all groups that are behind although somebody reads for them.
+    /// The same for all groups that are behind although they have consumers.
     Inquiry takeInquiry(const timeline::Timeline& timeline);
     void apply(const Replies& replies);
 

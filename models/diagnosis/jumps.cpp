@@ -1,4 +1,4 @@
-// Messages that a group has passed without reading them, and offsets that somebody has moved. A lag of 0 must not hide
+// Messages that a group has passed without reading them, and offsets that a tool has moved. A lag of 0 must not hide
 // either.
 #include "models/diagnosis/examination.h"
 

@@ -321,7 +321,7 @@ qint64 abandonedAfterMs(const History& history, const Reader& reader) {
 
 qint64 returnAwaitedMs(const Examination& examination) {
     const History& history = examination.history;
-    // Samsa's break may have cut a loop short, which then goes on.
+    // A loop may have continued while Samsa was not watching.
     if (history.resumedMs > history.fromMs && history.nowMs - history.resumedMs < kBackOffMaxMs &&
         hadCrashLoop(examination))
         return kBackOffMaxMs;

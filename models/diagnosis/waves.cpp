@@ -84,7 +84,7 @@ bool hasWorkedOffAsMuch(const Reader& reader, Troughs all, Troughs episode) {
         const double inRise = readIn(reader, wave.front(), peak), inFall = readIn(reader, peak, wave.back());
         if (inRise < inFall / 4) // The reader had stopped.
             continue;
-        // If it read faster in the fall, somebody may have repaired it, so only a repetition counts.
+        // If it read faster while the lag fell, it may have been repaired, so only a repetition counts.
         weight += inFall <= 1.3 * inRise ? 2 : 1;
         highest = std::max(highest, peak.high);
         longestMs = std::max(longestMs, lengthMs(wave));

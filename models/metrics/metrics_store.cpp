@@ -44,7 +44,7 @@ MetricsStore::SeriesRange MetricsStore::allSeries(Quantity quantity, Scope scope
 
 double MetricsStore::newest(const SeriesKey& key) const {
     const auto* found = series(key);
-    // Time goes on while nothing arrives. Only that difference is taken from the clock, so virtual time works too.
+    // Time passes while nothing arrives. Only that difference is taken from the clock, so virtual time works too.
     const qint64 nowMs = m_newestMs + std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - m_arrivalMs);
     if (found == nullptr || nowMs - found->lastMs() > kCurrentMs)
         return kGap;

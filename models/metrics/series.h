@@ -55,7 +55,7 @@ private:
     Pieces m_pieces;
 };
 
-/// Turns a growing counter into a rate. A counter that went back (topic made anew, records deleted, broker restarted)
+/// Turns a growing counter into a rate. A counter that went back (topic recreated, records deleted, broker restarted)
 /// or a missing reading gives no rate and starts over: never a spike.
 class RateMeter {
 public:

@@ -39,7 +39,7 @@ struct JudgedCluster {
             step();
         }
     }
-    /// Producers and consumers go on, but Samsa does not look.
+    /// Producers and consumers keep running, but Samsa does not watch.
     void sleep(int seconds) {
         for (int passed = 0; passed < seconds; passed += kStepSeconds)
             advance();

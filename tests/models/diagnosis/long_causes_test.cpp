@@ -128,7 +128,7 @@ const Plot kLoops[] = {
          SAID_ONLY(s, "stuck");
          QVERIFY(!s.last.first().crashesAtMessage && s.last.first().next.text.contains(u"max.poll"));
      }},
-    {"a crash loop goes on while Samsa sleeps", "stuck",
+    {"a crash loop continues while Samsa sleeps", "stuck",
      [](Scene& s) {
          startBlocked(s, 1);
          for (const int seconds : {10, 20, 40, 80})
@@ -138,7 +138,7 @@ const Plot kLoops[] = {
          restartAfter(s, 200, 6);
          restartAfter(s, 300, 6);
      }},
-    {"a crash loop ends for good", "no-members",
+    {"a crash loop ends permanently", "no-members",
      [](Scene& s) {
          startBlocked(s, 1);
          for (int i = 0; i < 5; ++i)
@@ -343,7 +343,7 @@ const Plot kWaves[] = {
 };
 
 const Plot kJumps[] = {
-    {"retention overtakes a slow consumer, which goes on at the end", "expired",
+    {"retention overtakes a slow consumer, which resumes at the end", "expired",
      [](Scene& s) {
          s.addPartitions({20});
          s.addMembers({2});

@@ -305,7 +305,7 @@ private:
     void checkProblems() {
         // Until Samsa has seen the hourly job's rhythm, it looks like a group that has stopped.
         const auto isLearning = [](const QString& subject, qint64 timeMs) {
-            return subject == u"report" && timeMs < kStartMs + 3 * kHourMs;
+            return subject == u"report" && timeMs < kStartMs + 2 * kHourMs;
         };
         const auto* log = m_watcher->clusterSession().problems();
         auto problems = log->ended(kStartMs, m_model.nowMs) + log->open();
