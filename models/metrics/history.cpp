@@ -64,6 +64,8 @@ Result<void> readPast(Archive& archive, Connection& connection, const QString& c
 
 Result<void> forgetAll(Archive& archive, Connection& connection, const QString& cluster) {
     TRY(archive.forget(connection, cluster));
+    TRY(connection.execute("DELETE FROM past WHERE cluster_id IN (SELECT cluster_id FROM cluster WHERE key=?)",
+                           {cluster}));
     for (const char* sql : {"DELETE FROM event WHERE cluster=?", "DELETE FROM log_end WHERE cluster=?",
                             "DELETE FROM timeline WHERE cluster=?", "DELETE FROM problem WHERE cluster=?",
                             "DELETE FROM cluster WHERE key=?"})

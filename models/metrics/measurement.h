@@ -32,6 +32,9 @@ enum class Source : quint8 {
     /// Samsa was closed, asleep or cut off. The offsets before and after give the amount, but not when it happened.
     /// It counts in totals, and is never drawn.
     Unwatched,
+    /// Samsa did not watch, and has read it from the cluster afterwards. These two are never stored as pieces.
+    Reconstructed,
+    Approximate, ///< The same, but with a Doubt.
 };
 
 /// How much a counter grew in [startMs, endMs). Neighbouring pieces merge by adding their amounts, so merging never

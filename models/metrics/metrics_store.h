@@ -57,12 +57,15 @@ public:
     /// The wall clock went back to `toMs`. What a counter has after that moment, in memory and on disk, becomes one
     /// short Unwatched piece that ends there, so that its total stays. Levels lose it.
     void rewind(qint64 toMs);
+    /// Replaces what was reconstructed of the key in [fromMs, toMs). Readers use it only where nothing was watched.
+    void fill(const SeriesKey& key, qint64 fromMs, qint64 toMs, const Reconstruction& past);
     void addMark(const Mark& mark);
     /// It is another cluster from now on.
     void clear();
 
     /// Null if memory has nothing of the key. The pointer is valid until the store changes.
     [[nodiscard]] const Series* series(const SeriesKey& key) const;
+    [[nodiscard]] Reconstruction reconstruction(const SeriesKey& key) const { return m_reconstructed.value(key); }
     [[nodiscard]] SeriesRange allSeries() const { return m_series; }
     [[nodiscard]] SeriesRange allSeries(Quantity quantity, Scope scope) const;
     /// The value of the key's last piece, or NaN if that was not watched or is older than kCurrentMs.
@@ -94,6 +97,7 @@ signals:
     void markAdded(const models::metrics::Mark& mark);
     void added(const QList<models::metrics::Measurement>& accepted);
     void rewound(qint64 toMs);
+    void filled(const models::metrics::SeriesKey& key);
     void historyChanged(); ///< What was read from the history is out of date.
 
 private:
@@ -101,6 +105,7 @@ private:
     void age();
 
     std::map<SeriesKey, Series> m_series;
+    QHash<SeriesKey, Reconstruction> m_reconstructed;
     QList<Mark> m_marks;
     qint64 m_liveSinceMs = 0;
     qint64 m_newestMs = 0;

@@ -1,6 +1,7 @@
 #pragma once
 // The lines of one chart, from memory and from disk. It asks the history in the background for what the store no longer
-// has, and keeps the last answer. Interface thread. Where the history has holes, the store's OutsideHistory fills them.
+// has, and keeps the last answer. Interface thread. Where the history has holes, the store's OutsideHistory fills them,
+// and then what the store has reconstructed.
 
 #include "models/metrics/history.h"
 #include "models/metrics/trace_loader.h"
@@ -33,8 +34,11 @@ public:
 
     /// Past and present in one: the columns of [fromMs, toMs) as cutOf() makes them.
     [[nodiscard]] QList<Bucket> cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
-    /// The same without the values from outside, so it has only what Samsa watched.
+    /// The same without outside or reconstructed values, so it has only what Samsa watched.
     [[nodiscard]] QList<Bucket> ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const;
+    /// Why the key's line is approximate or missing in the parts of [fromMs, toMs) that Samsa did not watch, as far as
+    /// that has been found out. Oldest first.
+    [[nodiscard]] QList<Doubt> doubts(const SeriesKey& key, qint64 fromMs, qint64 toMs) const;
     /// The mean of the round column of about `columnMs` that contains the moment, or NaN.
     [[nodiscard]] double valueAt(const SeriesKey& key, qint64 timeMs, qint64 columnMs) const;
     /// The amount in [fromMs, toMs), including Unwatched pieces. It is not exact before want() has loaded the period.

@@ -38,6 +38,22 @@ struct Total {
     bool isExact = false;
 };
 
+/// Why a stretch of a reconstructed series is approximate or unknown.
+struct Doubt {
+    qint64 fromMs = 0;
+    qint64 toMs = 0;
+    bool isUnknown = false;
+    QString reason = {}; ///< A translated clause that can follow "because", as in Certainty.
+    bool operator==(const Doubt&) const = default;
+};
+
+/// What the cluster remembers of a series. Where that is nothing, there is a doubt and no piece.
+struct Reconstruction {
+    Pieces pieces = {};
+    QList<Doubt> doubts = {}; ///< Oldest first, and without overlaps.
+    bool operator==(const Reconstruction&) const = default;
+};
+
 /// Whether the quantity is a level, such as lag. The others are the rates of counters.
 bool isLevel(Quantity quantity);
 /// The latest multiple of `stepMs` that is not after `timeMs`.

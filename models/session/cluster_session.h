@@ -25,6 +25,7 @@ class Recorder;
 } // namespace models::metrics
 namespace models::timeline {
 class ProblemLog;
+struct GroupRecord;
 struct Timeline;
 } // namespace models::timeline
 
@@ -109,6 +110,8 @@ public:
     /// What has been observed, also by earlier runs. It is never null, and is as new as the snapshots.
     [[nodiscard]] const std::shared_ptr<const timeline::Timeline>& timeline() const { return m_timeline; }
     [[nodiscard]] timeline::ProblemLog* problems() const { return m_problems; }
+    /// Puts a group's reconstructed past before what was watched of it, if the two meet.
+    void takePast(std::shared_ptr<const timeline::GroupRecord> past);
     /// From now on the timeline, its series and the problems are kept there, and continue what was kept before. Call it
     /// once. Null says that there will be no history.
     void setHistory(const std::shared_ptr<metrics::History>& history);

@@ -56,6 +56,7 @@ public:
     void awaitPast() { m_view.recorder().awaitPast(); }
     /// Continues what an earlier run or connection has recorded. Any thread.
     void resumeFrom(std::shared_ptr<const timeline::Timeline> past);
+    void takePast(std::shared_ptr<const timeline::GroupRecord> past); ///< any thread
     void noteRetention(
         const QHash<QString, TopicRetention>& retention); ///< any thread; topics are published with it at once
     /// The settings of resources of a kind; `names` as WireClient::configs takes them. Any thread; `brokers` are those

@@ -35,6 +35,8 @@ public:
     void noteGroup(const Group& group, const timeline::Moment& moment);
     /// Nothing new was read of the group. That is recorded only if something prevents it.
     void noteUnreadGroup(const Group& group, qint64 nowMs);
+    /// As timeline::joinPast().
+    void takePast(const timeline::GroupRecord& past);
     void forgetGoneGroups(const GroupsSnapshot& groups);
     /// Extends the series of the cluster, its brokers and its topics as far as every partition has been read.
     void measure(const BrokersSnapshot& brokers, const TopicsSnapshot& topics, qint64 nowMs);

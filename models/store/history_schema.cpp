@@ -58,6 +58,11 @@ const QList<Migration>& historyMigrations() {
             -- These two belong to models/timeline. The end of a problem is 0 while it is open.
             CREATE TABLE timeline (cluster TEXT PRIMARY KEY, saved_ms INTEGER NOT NULL, data BLOB NOT NULL) STRICT;
             CREATE TABLE problem (cluster TEXT NOT NULL, id INTEGER NOT NULL, end_ms INTEGER NOT NULL, data TEXT NOT NULL, PRIMARY KEY (cluster, id)) STRICT, WITHOUT ROWID;
+            -- What models/past has read of a topic or a group. Kafka's ID of the cluster is the key, so that commands share it.
+            CREATE TABLE past (
+                cluster_id TEXT NOT NULL, kind TEXT NOT NULL, name TEXT NOT NULL, saved_ms INTEGER NOT NULL, data BLOB NOT NULL,
+                PRIMARY KEY (cluster_id, kind, name)
+            ) STRICT;
         )sql"},
     };
     return all;

@@ -34,7 +34,7 @@ SAMSA_FIELDS(TopicRecord, SAMSA_FIELD(id), SAMSA_FIELD(partitions), SAMSA_FIELD(
 SAMSA_FIELDS(Progress, SAMSA_FIELD(partition), SAMSA_FIELD(commits), SAMSA_FIELD(hasCommit), SAMSA_FIELD(position),
              SAMSA_FIELD(lag), SAMSA_FIELD(clearMs), SAMSA_FIELD(unreadSinceMs), SAMSA_FIELD(deletedUnread),
              SAMSA_FIELD(transactionAt), SAMSA_FIELD(memberId), SAMSA_FIELD(ownerSinceMs), SAMSA_FIELD(resetMs),
-             SAMSA_FIELD(resetBy), SAMSA_FIELD(resets), SAMSA_FIELD(reading));
+             SAMSA_FIELD(resetBy), SAMSA_FIELD(resets), SAMSA_FIELD(reading), SAMSA_FIELD(pastEnds));
 SAMSA_FIELDS(Jump, SAMSA_FIELD(kind), SAMSA_FIELD(timeMs), SAMSA_FIELD(partition), SAMSA_FIELD(from), SAMSA_FIELD(to));
 SAMSA_FIELDS(Run, SAMSA_FIELD(fromMs), SAMSA_FIELD(toMs), SAMSA_FIELD(pauseMs), SAMSA_FIELD(caughtUp));
 SAMSA_FIELDS(Member, SAMSA_FIELD(id), SAMSA_FIELD(clientId), SAMSA_FIELD(instanceId), SAMSA_FIELD(host),

@@ -44,6 +44,7 @@ struct Problem {
     qint64 recoveringSinceMs = 0; ///< It looks fine since then, but not yet for long enough.
     qint64 endMs = 0;             ///< When the lasting recovery began. It is 0 while the problem is open.
     bool endedEarlier = false;    ///< It ended between `seenMs` and `endMs`, when Samsa was not watching.
+    bool isReconstructed = false; ///< Its start was read from the cluster afterwards.
     qint64 mutedUntilMs = 0;
     /// Expired: the messages that were lost. Silent: the usual messages a second. Rebalancing: the rebalances. For
     /// partitions and dead letters: their largest number. For the other problems of a group: its largest lag.

@@ -37,6 +37,10 @@ public:
     void reportAll(Problem::Kind kind, const QList<Problem>& seen, qint64 nowMs);
     /// Ends a problem without waiting, because its subject no longer exists.
     void reportGone(Problem::Kind kind, const QString& subject, qint64 nowMs);
+    /// Takes a problem that was found afterwards, in a time that Samsa did not watch. If it overlaps a record of the
+    /// same kind and subject, it moves that record's start or end to where they really were. Otherwise it becomes an
+    /// ended record, which is not announced.
+    void takePast(const Problem& past);
     /// Moves every time, after the wall clock went back.
     void shift(qint64 byMs);
     /// A muted problem leaves the counts and raises no alert. A time of 0 unmutes it.

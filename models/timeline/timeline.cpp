@@ -36,6 +36,7 @@ struct Shifter {
             times(progress.clearMs, progress.unreadSinceMs, progress.ownerSinceMs, progress.resetMs);
             progress.commits.shift(byMs);
             progress.reading.shift(byMs);
+            progress.pastEnds.shift(byMs);
         }
     }
 };

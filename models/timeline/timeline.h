@@ -72,6 +72,8 @@ struct Progress {
     int resets = 0;          ///< and how often it did so in quick succession.
     /// The offsets that were read and are not yet in the group's series, spread over the time before their commits.
     Trail reading = {};
+    /// Where the partition ended before Samsa watched, by message timestamps, as far back as `commits` is reconstructed.
+    Trail pastEnds = {};
     bool operator==(const Progress&) const = default;
 };
 
@@ -115,7 +117,7 @@ struct Member {
 struct GroupState {
     QString group = {};
     qint64 fromMs = 0;    ///< When Samsa first saw it, perhaps in an earlier run. It is 0 if it has not been seen.
-    qint64 resumedMs = 0; ///< Since when Samsa has seen it without a break.
+    qint64 resumedMs = 0; ///< Since when Samsa has seen or reconstructed it without a break.
     qint64 nowMs = 0;     ///< When it was last seen. Quiet groups are asked about rarely.
     bool isShare = false;
     bool hasProtocol = true; ///< False if its clients only store offsets, without joining.
