@@ -1,0 +1,1 @@
+#include "models/activity/past_request.h"

@@ -1,0 +1,49 @@
+#pragma once
+// Reads the past of topics and groups from one cluster, and keeps what it has read in history.db. It serves the window
+// and the commands. The calls block and must not overlap, but cancel() may come from any thread.
+
+#include "models/activity/group_past.h"
+#include "models/activity/topic_activity.h"
+#include "models/past/group_reader.h"
+
+#include <functional>
+
+namespace models::metrics {
+class History;
+}
+
+namespace models::activity {
+
+class Reconstructor {
+public:
+    /// `history` may be null. Nothing is then kept beyond this object.
+    Reconstructor(const client::ClientConfig& config, std::shared_ptr<metrics::History> history);
+    Reconstructor(std::shared_ptr<past::OffsetReader> offsets, std::shared_ptr<past::GroupReader> groups,
+                  std::shared_ptr<metrics::History> history);
+    ~Reconstructor();
+
+    /// The logs of these topics, with their ends at these times. A topic that cannot be read has its error.
+    Result<past::TopicLogs> readTopics(const QStringList& topics, const QList<qint64>& timesMs, past::Budget& budget);
+
+    struct GroupQuestion {
+        QString group = {};
+        past::Period period = {};
+        /// If a problem lasts from before the period to its end, it reads further back to find the start.
+        bool findsOnset = false;
+        /// It gets the newest part first, and then longer ones. If it returns false, that part is the result.
+        std::function<bool(const GroupPast&)> takePart = {};
+    };
+    Result<GroupPast> readGroup(const GroupQuestion& question, past::Budget& budget);
+
+    /// What the window has watched of this cluster under the key `cluster`, as far as history.db has it.
+    metrics::PiecesByKey readWatched(const QString& cluster, const QList<metrics::SeriesKey>& keys, qint64 fromMs,
+                                     qint64 toMs);
+    /// Ends what waits now, and lets every later call fail.
+    void cancel();
+
+private:
+    struct Private;
+    const std::unique_ptr<Private> m_private;
+};
+
+} // namespace models::activity

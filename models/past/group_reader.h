@@ -1,0 +1,29 @@
+#pragma once
+// Reads a group's records from __consumer_offsets. The calls block. Tests answer them from a model.
+
+#include "models/base/error.h"
+#include "models/client/client_config.h"
+#include "models/past/group_log.h"
+#include "models/past/period.h"
+
+#include <memory>
+
+namespace models::past {
+
+class GroupReader {
+public:
+    static std::shared_ptr<GroupReader> open(const client::ClientConfig& config);
+    virtual ~GroupReader() = default;
+
+    /// Extends the log to cover [fromMs, toMs), from the newest end backwards, and reads no record that it has. Where
+    /// compaction, a missing right, the provider or the budget stops it, `whyUnknown` says so. It fails with NotFound
+    /// if there is no such group and no trace of one, and otherwise only if the cluster does not answer or the reader
+    /// was cancelled. The log then keeps what was read.
+    virtual Result<void> read(GroupLog& log, qint64 fromMs, qint64 toMs, Budget& budget) = 0;
+    /// The partitions in which the group has a commit or an assignment now. That needs no right on __consumer_offsets.
+    virtual Result<QList<client::TopicPartition>> partitionsOf(const QString& group, Budget& budget) = 0;
+    /// Ends what waits now, and lets every later call fail. Any thread.
+    virtual void cancel() = 0;
+};
+
+} // namespace models::past

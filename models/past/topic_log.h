@@ -1,0 +1,62 @@
+#pragma once
+// Where a topic's partitions ended at earlier times, by the timestamps of their messages. Kafka finds the first offset
+// at or after a time, and that was the end then, unless one of the doubts in README.md applies.
+
+#include "models/metrics/pieces.h"
+#include "models/past/offset_reader.h"
+#include "models/timeline/trail.h"
+
+#include <QMap>
+
+namespace models::past {
+
+struct Lookup {
+    qint64 offset = 0;       ///< The first offset at or after the time, or the end if there was none.
+    qint64 timestampMs = -1; ///< Of the message at that offset, or -1 for the end.
+    bool operator==(const Lookup&) const = default;
+};
+
+struct PartitionLog {
+    QMap<qint64, Lookup> lookups = {}; ///< By time. Only answers that can be trusted are kept.
+    qint64 firstMessageMs = -1;        ///< Both are -1 if there is no message, or if that is not known.
+    qint64 lastMessageMs = -1;
+    bool operator==(const PartitionLog&) const = default;
+};
+
+/// All that has been read of a topic. It stays true after retention has deleted the messages.
+struct TopicLog {
+    QString topic = {};
+    TopicFacts facts = {};
+    QList<PartitionLog> partitions = {}; ///< By number.
+    std::optional<Error> error = {};     ///< Why the topic could not be described the last time.
+    bool operator==(const TopicLog&) const = default;
+};
+using TopicLogs = QHash<QString, TopicLog>;
+
+/// Describes the topics again, and forgets what no longer holds, as after one was recreated. It adds missing topics.
+/// It fails only if the cluster does not answer or the reader was cancelled.
+Result<void> refreshTopics(OffsetReader& reader, TopicLogs& logs, const QStringList& topics, Budget& budget);
+/// Finds the ends of refreshed topics at these times, newest first, and checks them for doubts. It asks for nothing
+/// that the logs have or imply. A time after `facts.readMs` stands for that time.
+Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs, const QStringList& topics, const QList<qint64>& timesMs,
+                        Budget& budget);
+/// The same with times of its own for each partition.
+Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs,
+                        const QHash<client::TopicPartition, QList<qint64>>& timesMs, Budget& budget);
+
+/// Where the partition ended at that time, if a lookup says so or implies it.
+std::optional<qint64> endAt(const TopicLog& log, int partition, qint64 timeMs);
+/// All times at which the end is known, including those of the messages that lookups found. Between two points, it is
+/// known only that the end lay between them.
+timeline::Trail knownEnds(const TopicLog& log, int partition);
+/// The messages written to these partitions: one piece for each step of the period that is not unknown. The topics
+/// must be among the logs.
+metrics::Reconstruction writtenIn(const TopicLogs& logs, const QList<client::TopicPartition>& partitions,
+                                  const Period& period);
+QList<client::TopicPartition> partitionsOf(const TopicLog& log);
+
+/// The stored form, which history.db holds. It thins old lookups. Bytes that cannot be read give an empty log.
+QByteArray toBytes(const TopicLog& log);
+TopicLog topicLogFromBytes(const QByteArray& bytes);
+
+} // namespace models::past

@@ -1,0 +1,4 @@
+# Topics.
+
+
+# Groups.
