@@ -1,6 +1,8 @@
 samsa_qt_library(models_activity
+  OPERATIONS topic_activity_query.cpp
   SOURCES
     # Topics.
+    period_options.cpp
 
     past_request.cpp past_request.h
 

@@ -13,6 +13,12 @@ namespace models::operations {
 class Context;
 struct Plan;
 
+/// A column of numbers that a terminal draws as a chart. A cell without a number, or with a negative one, is unknown.
+struct Plot {
+    QString column;       ///< Its ID.
+    bool isLevel = false; ///< Steps that share a bar show their highest value, as lag does. Counts are added up.
+};
+
 struct Section {
     QString id;    ///< "partitions"
     QString title; ///< "Partitions", translated.
@@ -20,6 +26,8 @@ struct Section {
     Certainty certainty = {}; ///< AtLeast if rows may be missing, for example because the login cannot see them.
     bool isRecord = false;    ///< The table has one row, which is shown as names and values and is a JSON object.
     QString emptyText = {};   ///< What people read instead of a table without rows: "No partition is moving."
+    /// A terminal shows these instead of the rows. The first column then has a timeCell() for each of equal steps.
+    QList<Plot> plots = {};
 };
 
 struct Answer {

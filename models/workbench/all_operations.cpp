@@ -33,6 +33,9 @@ void registerOperations(operations::Registry& registry);
 namespace models::groups {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::activity {
+void registerOperations(operations::Registry& registry);
+}
 namespace models::deadletters {
 void registerOperations(operations::Registry& registry);
 }
@@ -104,6 +107,7 @@ const operations::Registry& allOperations() {
         sql::registerOperations(made);
         compaction::registerOperations(made);
         groups::registerOperations(made);
+        activity::registerOperations(made);
         deadletters::registerOperations(made);
         access::registerOperations(made);
         registry::registerOperations(made);
