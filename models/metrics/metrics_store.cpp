@@ -1,5 +1,6 @@
 #include "models/metrics/metrics_store.h"
 
+#include "models/metrics/reconstruction.h"
 #include "models/metrics/trace_loader.h"
 
 #include <QDateTime>
@@ -13,6 +14,18 @@ constexpr qint64 kAgeEveryMs = 30 * kMinuteMs;
 constexpr qsizetype kPastEndsMax = 100'000;
 /// No broker, topic or group has this name.
 constexpr QStringView kOthersEntity = u"\uFFFFothers";
+/// The limits of what is reconstructed, which come to 32 MB.
+constexpr qsizetype kReconstructedKeysMax = 1000;
+constexpr qsizetype kReconstructedPiecesMax = 1000;
+
+/// Forgets the key whose pieces end first, but none of `keptEntity`.
+void forgetOldest(QHash<SeriesKey, Reconstruction>& all, const QString& keptEntity) {
+    const auto ageOf = [&](const SeriesKey& key) {
+        const Pieces& pieces = all.constFind(key)->pieces;
+        return std::pair(key.entity == keptEntity, pieces.isEmpty() ? 0 : pieces.constLast().endMs);
+    };
+    all.remove(std::ranges::min(all.keys(), {}, ageOf));
+}
 
 } // namespace
 
@@ -107,7 +120,11 @@ qint64 MetricsStore::handoverMs(qint64 ageMs) const {
 qint64 MetricsStore::shownSinceMs(qint64 nowMs, qint64 spanMs) const {
     if (auto* outside = OutsideHistory::of(this); outside != nullptr && outside->generation() > 0)
         return nowMs - spanMs;
-    return m_past.lastMs > nowMs - spanMs ? m_past.firstMs : m_liveSinceMs;
+    qint64 sinceMs = m_past.lastMs > nowMs - spanMs ? m_past.firstMs : m_liveSinceMs;
+    for (const auto& [pieces, doubts] : m_reconstructed)
+        if (const auto shown = overlapping(pieces, nowMs - spanMs, nowMs); !shown.empty())
+            sinceMs = std::min(sinceMs > 0 ? sinceMs : nowMs, shown.front().startMs);
+    return sinceMs;
 }
 
 bool MetricsStore::accept(const Measurement& measurement) {
@@ -139,6 +156,22 @@ void MetricsStore::add(const QList<Measurement>& measurements) {
         age();
     }
     emit sampled(m_newestMs);
+}
+
+void MetricsStore::fill(const SeriesKey& key, qint64 fromMs, qint64 toMs, const Reconstruction& past) {
+    if (toMs <= fromMs)
+        return;
+    const Reconstruction before = m_reconstructed.value(key);
+    Reconstruction after = replaced(before, fromMs, toMs, past);
+    if (after.pieces.size() + after.doubts.size() > kReconstructedPiecesMax)
+        after = replaced({}, fromMs, toMs, past);
+    if (after == before)
+        return;
+    m_reconstructed.insert(key, after);
+    if (m_reconstructed.size() > kReconstructedKeysMax)
+        forgetOldest(m_reconstructed, key.entity);
+    ++m_revision;
+    emit filled(key);
 }
 
 void MetricsStore::age() {
@@ -175,6 +208,7 @@ void MetricsStore::rewind(qint64 toMs) {
             ++it;
         }
     }
+    m_reconstructed.clear();
     for (auto& endMs : m_past.ends)
         endMs = std::min(endMs, toMs);
     for (qint64* timeMs : {&m_past.firstMs, &m_past.lastMs, &m_liveSinceMs, &m_newestMs, &m_wholeFromMs})
@@ -187,6 +221,7 @@ void MetricsStore::rewind(qint64 toMs) {
 
 void MetricsStore::clear() {
     m_series.clear();
+    m_reconstructed.clear();
     m_marks.clear();
     m_past = {};
     m_liveSinceMs = 0;

@@ -2,6 +2,7 @@
 
 #include "models/base/future_then.h"
 #include "models/metrics/columns.h"
+#include "models/metrics/reconstruction.h"
 
 #include <QDateTime>
 #include <algorithm>
@@ -48,6 +49,28 @@ Pieces joined(const Pieces& older, qint64 seamMs, const Pieces& newer, qint64 fr
     return all;
 }
 
+/// The times before `untilMs` of which the trace has values, as pieces without an amount.
+Pieces timesOfTrace(const Traces& traces, const QString& name, qint64 untilMs) {
+    Pieces times;
+    const Trace* trace = traces.find(name);
+    for (qsizetype i = 0; trace != nullptr && i < trace->values.size(); ++i) {
+        const qint64 startMs = traces.grid.timeAt(i) - traces.grid.stepMs / 2;
+        if (!std::isnan(trace->values[i]) && startMs < untilMs)
+            appendPiece(times, {startMs, std::min(startMs + traces.grid.stepMs, untilMs)});
+    }
+    return times;
+}
+
+/// `own` is a cut of [fromMs, toMs) into `columns`. The trace fills its holes before `untilMs`.
+QList<Bucket> withTrace(const QList<Bucket>& own, const Traces& traces, const QString& name, qint64 fromMs, qint64 toMs,
+                        int columns, qint64 untilMs) {
+    const qint64 stepMs = columnStepMs(toMs - fromMs, columns);
+    const qint64 startMs = roundedDown(fromMs, stepMs);
+    const qint64 endMs = roundedUp(toMs, stepMs);
+    const auto outside = traces.cut(name, startMs, endMs, static_cast<int>((endMs - startMs) / stepMs));
+    return outside.isEmpty() ? own : withHolesFilled(own, outside, traces.grid.stepMs, untilMs);
+}
+
 } // namespace
 
 PastView::PastView(const MetricsStore* store, QObject* parent)
@@ -55,6 +78,10 @@ PastView::PastView(const MetricsStore* store, QObject* parent)
     , m_store(store)
     , m_outside(new TraceLoader(this)) {
     connect(m_outside, &TraceLoader::changed, this, &PastView::loaded);
+    connect(store, &MetricsStore::filled, this, [this](const SeriesKey& key) {
+        if (!m_isOnlyOutside && m_keys.contains(key))
+            emit loaded();
+    });
     connect(store, &MetricsStore::historyChanged, this, [this] {
         m_past = {};
         m_pastKeys.clear();
@@ -120,7 +147,9 @@ QString PastView::outsideNote(const QList<SeriesKey>& keys, qint64 fromMs, qint6
         const auto countOf = [](const QList<Bucket>& buckets) {
             return buckets.size() - std::ranges::count_if(buckets, &Bucket::isGap);
         };
-        return countOf(cut(key, fromMs, toMs, kColumns)) > countOf(ownCut(key, fromMs, toMs, kColumns));
+        const auto own = ownCut(key, fromMs, toMs, kColumns);
+        return m_outsideKeys.contains(key) &&
+               countOf(withTrace(own, traces, key.entity, fromMs, toMs, kColumns, outsideUntilMs())) > countOf(own);
     };
     if (traces.source.isEmpty() || (!m_isOnlyOutside && std::ranges::none_of(keys, isFilled)))
         return {};
@@ -228,14 +257,16 @@ QList<Bucket> PastView::cut(const SeriesKey& key, qint64 fromMs, qint64 toMs, in
     const auto& traces = m_outside->traces();
     if (m_isOnlyOutside)
         return traces.cut(key.entity, fromMs, toMs, columns);
-    auto own = ownCut(key, fromMs, toMs, columns);
-    if (columns <= 0 || toMs <= fromMs || !m_outsideKeys.contains(key))
-        return own;
+    if (columns <= 0 || toMs <= fromMs)
+        return {};
+    const bool hasTrace = m_outsideKeys.contains(key);
     const qint64 stepMs = columnStepMs(toMs - fromMs, columns);
-    const qint64 startMs = roundedDown(fromMs, stepMs);
-    const qint64 endMs = roundedUp(toMs, stepMs);
-    const auto outside = traces.cut(key.entity, startMs, endMs, static_cast<int>((endMs - startMs) / stepMs));
-    return outside.isEmpty() ? own : withHolesFilled(own, outside, traces.grid.stepMs, outsideUntilMs());
+    Pieces pieces = piecesOf(key, roundedDown(fromMs, stepMs), roundedUp(toMs, stepMs), stepMs);
+    if (const Pieces past = m_store->reconstruction(key).pieces; !past.isEmpty())
+        pieces = watchedOrReconstructed(
+            pieces, hasTrace ? partsOutside(past, timesOfTrace(traces, key.entity, outsideUntilMs())) : past);
+    const auto own = cutOf(pieces, fromMs, toMs, columns);
+    return hasTrace ? withTrace(own, traces, key.entity, fromMs, toMs, columns, outsideUntilMs()) : own;
 }
 
 QList<Bucket> PastView::ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs, int columns) const {
@@ -245,17 +276,34 @@ QList<Bucket> PastView::ownCut(const SeriesKey& key, qint64 fromMs, qint64 toMs,
     return cutOf(piecesOf(key, roundedDown(fromMs, stepMs), roundedUp(toMs, stepMs), stepMs), fromMs, toMs, columns);
 }
 
+QList<Doubt> PastView::doubts(const SeriesKey& key, qint64 fromMs, qint64 toMs) const {
+    if (m_isOnlyOutside || toMs <= fromMs)
+        return {};
+    const auto all = replaced({}, fromMs, toMs, {.doubts = m_store->reconstruction(key).doubts}).doubts;
+    if (all.isEmpty())
+        return {};
+    const auto unwatched = partsOutside(all, watchedOrReconstructed(piecesOf(key, fromMs, toMs, toMs - fromMs), {}));
+    if (!m_outsideKeys.contains(key))
+        return unwatched;
+    return partsOutside(unwatched, timesOfTrace(m_outside->traces(), key.entity, outsideUntilMs()));
+}
+
 double PastView::valueAt(const SeriesKey& key, qint64 timeMs, qint64 columnMs) const {
     const qint64 stepMs = columnStepMs(columnMs, 1);
     const qint64 startMs = roundedDown(timeMs, stepMs);
     if (const auto column = ownCut(key, startMs, startMs + stepMs, 1); !column.isEmpty())
         return column.first().mean;
     const bool hasTrace = m_isOnlyOutside || m_outsideKeys.contains(key);
-    return hasTrace && timeMs < outsideUntilMs() ? m_outside->traces().valueAt(key.entity, timeMs) : kGap;
+    const double outside =
+        hasTrace && timeMs < outsideUntilMs() ? m_outside->traces().valueAt(key.entity, timeMs) : kGap;
+    if (m_isOnlyOutside || !std::isnan(outside))
+        return outside;
+    return cutOf(m_store->reconstruction(key).pieces, startMs, startMs + stepMs, 1).value(0).mean;
 }
 
 Total PastView::total(const SeriesKey& key, qint64 fromMs, qint64 toMs) const {
-    Total total = totalOf(piecesOf(key, fromMs, toMs, columnStepMs(toMs - fromMs, 1)), fromMs, toMs);
+    Total total = totalWith(piecesOf(key, fromMs, toMs, columnStepMs(toMs - fromMs, 1)),
+                            m_isOnlyOutside ? Pieces() : m_store->reconstruction(key).pieces, fromMs, toMs);
     if (isOthersKey(key)) // That line has only what was watched, and does not know the holes of each entity.
         total.isExact = false;
     return total;
