@@ -6,6 +6,7 @@
 
 #include <QByteArray>
 #include <QMap>
+#include <limits>
 
 namespace models::past {
 
@@ -26,21 +27,28 @@ struct MemberChange {
 
 /// A time of which every record was read. Entries that are dated `fromMs` or earlier give the state at its start.
 struct GroupSpan {
+    static constexpr qint64 kNever = std::numeric_limits<qint64>::max();
+
     qint64 fromMs = 0;
     qint64 toMs = 0;
-    qint64 fromOffset = 0; ///< In the group's partition of __consumer_offsets.
+    qint64 fromOffset = 0; ///< In the group's partition of __consumer_offsets, or -1 if that is not known.
     qint64 toOffset = 0;
     /// Oldest first, without those that repeat an offset. Before its first entry, a partition's offset is not known.
     /// One that is known to have had no commit begins with an offset of -1.
     QMap<client::TopicPartition, QList<Commit>> commits = {};
     QList<MemberChange> members = {}; ///< Oldest first.
-    qint64 membersKnownFromMs = 0;    ///< Before this time, the group may have had any members.
-    QList<qint64> rebalancesMs = {};  ///< Those that ended with the same members as before.
+    /// Before this time, the group may have had any members. If it lies within the span, the members changed or
+    /// rebalanced then. It may be kNever.
+    qint64 membersKnownFromMs = 0;
+    QList<qint64> rebalancesMs = {}; ///< Those that ended with the same members as before.
+    bool hasAllPartitions = false;   ///< A partition that is not in `commits` had no commit.
     bool operator==(const GroupSpan&) const = default;
 };
 
 /// All that has been read of a group. It stays true after Kafka has compacted the records away.
 struct GroupLog {
+    static constexpr qint64 kThinnedStepMs = 30'000;
+
     QString group = {};
     QList<GroupSpan> spans = {}; ///< Oldest first. Spans that meet are merged.
     bool isShare = false;        ///< Its progress is kept elsewhere, so its spans have only members.
@@ -48,6 +56,9 @@ struct GroupLog {
     /// Why the time outside the spans could not be read the last time, as a clause that can follow "because". It is
     /// not stored.
     QString whyUnknown = {};
+    QString source = {}; ///< The cluster, topic and partition from which the spans were read.
+    /// Before this time, storing may have dropped commits between two that are at most kThinnedStepMs apart.
+    qint64 thinnedToMs = 0;
     bool operator==(const GroupLog&) const = default;
 };
 

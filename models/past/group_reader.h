@@ -8,11 +8,16 @@
 
 #include <memory>
 
+namespace models::wire {
+class OffsetsTopic;
+}
+
 namespace models::past {
 
 class GroupReader {
 public:
     static std::shared_ptr<GroupReader> open(const client::ClientConfig& config);
+    static std::shared_ptr<GroupReader> over(std::shared_ptr<wire::OffsetsTopic> topic);
     virtual ~GroupReader() = default;
 
     /// Extends the log to cover [fromMs, toMs), from the newest end backwards, and reads no record that it has. Where

@@ -37,6 +37,8 @@ ConfigsByName configsIn(const protocol::DescribeConfigsResponse& answer);
 
 /// Nothing for groups that read no topics, such as those of Connect workers.
 std::optional<client::GroupListing> listingOf(const protocol::ListGroupsResponse::ListedGroup& group);
+/// The assignment of a member of a classic consumer group. Bytes that are not one give nothing.
+QList<client::TopicPartition> assignmentOf(const broker::Slice& bytes);
 client::GroupDescription classicGroup(const client::Node& coordinator,
                                       const protocol::DescribeGroupsResponse::DescribedGroup& from);
 client::GroupDescription consumerGroup(const client::Node& coordinator,

@@ -24,8 +24,20 @@ QString text(const std::optional<std::string>& utf8) {
     return utf8 ? QString::fromStdString(*utf8) : QString();
 }
 
-/// The assignment of a member of a classic consumer group, as the consumers among themselves write it. What is not one
-/// gives nothing.
+client::GroupDescription describedBy(const client::Node& coordinator, const std::string& id, const std::string& state,
+                                     const std::string& assignor, std::int16_t errorCode) {
+    client::GroupDescription group;
+    group.id = text(id);
+    group.state = text(state);
+    group.assignor = text(assignor);
+    group.coordinator = coordinator;
+    if (errorCode != 0)
+        group.error = kafkaError(group.id, errorCode);
+    return group;
+}
+
+} // namespace
+
 QList<client::TopicPartition> assignmentOf(const broker::Slice& bytes) {
     QList<client::TopicPartition> all;
     if (bytes.empty())
@@ -44,20 +56,6 @@ QList<client::TopicPartition> assignmentOf(const broker::Slice& bytes) {
     std::sort(all.begin(), all.end());
     return all;
 }
-
-client::GroupDescription describedBy(const client::Node& coordinator, const std::string& id, const std::string& state,
-                                     const std::string& assignor, std::int16_t errorCode) {
-    client::GroupDescription group;
-    group.id = text(id);
-    group.state = text(state);
-    group.assignor = text(assignor);
-    group.coordinator = coordinator;
-    if (errorCode != 0)
-        group.error = kafkaError(group.id, errorCode);
-    return group;
-}
-
-} // namespace
 
 std::optional<client::GroupListing> listingOf(const protocol::ListGroupsResponse::ListedGroup& group) {
     static const QStringList kTypes{QStringLiteral("classic"), QStringLiteral("consumer"), QStringLiteral("share"),
